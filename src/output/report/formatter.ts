@@ -74,8 +74,10 @@ export class Formatter {
   table(rows: readonly GridRow[]): string[] {
     const totalColumns = rows[0]?.cells.length ?? 0;
     let shownColumns = 0;
-    for (let chars = 0; shownColumns < totalColumns && chars < limits.tableChars; shownColumns++) {
+    let chars = 0;
+    while (shownColumns < totalColumns && chars < limits.tableChars) {
       for (const { cells } of rows) chars += (cells[shownColumns]?.length ?? 0) + 1;
+      shownColumns++;
     }
     if (shownColumns === totalColumns) return renderTextTable(rows, indent, this.columns);
     const truncatedRows = rows.map((row) => ({ ...row, cells: row.cells.slice(0, shownColumns) }));

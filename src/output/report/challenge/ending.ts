@@ -12,20 +12,24 @@ import { type NamedTable, namedTables } from '../run-report/tables.js';
 /** Renders the final tables, next to each other if they fit, to leave more room for the timeline. */
 export function finalTableLines({ world }: Run, format: Formatter): string[] {
   const tables = namedTables(world, null);
+  // A band is a horizontal group of tables.
   const bands: string[][] = [];
   for (const lines of tables.filter(({ table }) => table.size > 0).map((table) => tableLines(table, format))) {
-    const left = bands.at(-1) ?? [];
-    const width = Math.max(0, ...left.map(widthOf));
-    const height = Math.max(left.length, lines.length);
-    const joined = Array.from({ length: height }, (_, at) => padEnd(left[at] ?? '', width) + (lines[at] ?? ''));
-    const fitsBeside = width > 0 && joined.every((line) => widthOf(line) <= format.columns);
-    if (fitsBeside) bands[bands.length - 1] = joined;
+    const lastBand = bands.at(-1) ?? [];
+    const width = Math.max(0, ...lastBand.map(widthOf));
+    const height = Math.max(lastBand.length, lines.length);
+    const sideBySide = Array.from(
+      { length: height },
+      (_, index) => padEnd(lastBand[index] ?? '', width) + (lines[index] ?? ''),
+    );
+    const fitsBeside = width > 0 && sideBySide.every((line) => widthOf(line) <= format.columns);
+    if (fitsBeside) bands[bands.length - 1] = sideBySide;
     else bands.push(lines);
   }
   const emptyTableNames = tables.flatMap(({ name, table }) => (table.size === 0 ? name : [])).join(', ');
   return [
     ...bands.flatMap((lines) =>
-      lines.map((line, at) => (at === 0 ? format.paint.heading(line.trimEnd()) : line.trimEnd())),
+      lines.map((line, index) => (index === 0 ? format.paint.heading(line.trimEnd()) : line.trimEnd())),
     ),
     ...(emptyTableNames ? format.item(challengeWordings[format.language].narration.empty(emptyTableNames)) : []),
   ];
@@ -49,16 +53,19 @@ function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
  */
 export function describeImpact({ invariants, trace }: Run, format: Formatter): string | null {
   const { lacksWork, wrongResponse, nothing } = challengeWordings[format.language].narration;
-  const [shortest] = invariants
+  const [shortestEvidence] = invariants
     .flatMap(({ verdict, evidence: [first] }) =>
       verdict === 'violated' && first ? format.wording.evidence[first.code](first.args, first.shownArgs) : [],
     )
     .toSorted((one, other) => one.length - other.length);
-  const unmet = eventsOf(trace, 'expectation').find(({ met }) => !met);
-  const list = (rows: readonly string[]) => rows.join('; ') || nothing;
-  if (!shortest && unmet?.subject === 'response') return wrongResponse(list(unmet.expected), list(unmet.found));
-  if (shortest !== undefined) return shortest;
-  return unmet ? lacksWork(unmet.subject, list(unmet.expected), list(unmet.found)) : null;
+  const failedExpectation = eventsOf(trace, 'expectation').find(({ met }) => !met);
+  const formatRows = (rows: readonly string[]) => rows.join('; ') || nothing;
+  if (!shortestEvidence && failedExpectation?.subject === 'response')
+    return wrongResponse(formatRows(failedExpectation.expected), formatRows(failedExpectation.found));
+  if (shortestEvidence !== undefined) return shortestEvidence;
+  return failedExpectation
+    ? lacksWork(failedExpectation.subject, formatRows(failedExpectation.expected), formatRows(failedExpectation.found))
+    : null;
 }
 
 /** Describes what happened in a run that missed the goal. `baseline` is the run without faults. */

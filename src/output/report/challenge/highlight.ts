@@ -24,20 +24,20 @@ export function highlight(text: string): SyntaxSpan[][] {
   const tokens = tokenize(text);
   const lines: SyntaxSpan[][] = [[]];
   const add = (kind: SyntaxKind, part: string) => {
-    for (const [at, piece] of part.split('\n').entries()) {
-      if (at > 0) lines.push([]);
+    for (const [index, piece] of part.split('\n').entries()) {
+      if (index > 0) lines.push([]);
       if (piece !== '') lines.at(-1)?.push({ kind, text: piece });
     }
   };
-  let end = 0;
-  for (const [at, token] of tokens.entries()) {
-    const span = token.start < end ? null : classify(token, tokens[at + 1], text);
+  let highlightedUpTo = 0;
+  for (const [index, token] of tokens.entries()) {
+    const span = token.start < highlightedUpTo ? null : classify(token, tokens[index + 1], text);
     if (!span) continue;
-    add('plain', text.slice(end, token.start));
+    add('plain', text.slice(highlightedUpTo, token.start));
     add(span.kind, span.text);
-    end = token.start + span.text.length;
+    highlightedUpTo = token.start + span.text.length;
   }
-  add('plain', text.slice(end));
+  add('plain', text.slice(highlightedUpTo));
   return lines;
 }
 

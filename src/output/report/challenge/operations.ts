@@ -19,9 +19,13 @@ export function operationLabel(operation: OperationDone, format: Formatter): str
 }
 
 /** Labels an operation with the record being handled, to distinguish one COMMIT from another. */
-export function labelWithRecord(operation: OperationDone, all: readonly OperationDone[], format: Formatter): string {
+export function labelWithRecord(
+  operation: OperationDone,
+  operations: readonly OperationDone[],
+  format: Formatter,
+): string {
   const label = operationLabel(operation, format);
-  const fetch = all.find((candidate) => candidate.name === 'fetch' && isSameUnit(candidate, operation));
+  const fetch = operations.find((candidate) => candidate.name === 'fetch' && isSameUnit(candidate, operation));
   const record = fetch ? formatFetchedRecords(fetch, format) : '';
   return label.includes(record) ? label : `${label} (${record})`;
 }

@@ -15,8 +15,8 @@ export function goalLines({ title }: Scenario, { kind, goal }: Challenge, format
   return [...format.prose(heading, 0).map(paint.heading), ...format.prose(goal[language], 0)];
 }
 
-function roleOf({ of }: ChallengePart, { processes }: Scenario): CodeRole {
-  return processes.find(({ name }) => name === of)?.program as CodeRole;
+function roleOf(part: ChallengePart, { processes }: Scenario): CodeRole {
+  return processes.find(({ name }) => name === part.of)?.program as CodeRole;
 }
 
 function partTitle(part: ChallengePart, scenario: Scenario, { language }: Formatter): string {
@@ -54,15 +54,15 @@ export function numberedLines(text: string, markedLines: readonly number[], form
     const isMarked = markedLines.includes(index + 1);
     const margin = lineMargin(index + 1, isMarked);
     let end = 0;
-    return wrapValue(line, columns - margin.length).map((row, at) => {
+    return wrapValue(line, columns - margin.length).map((row, rowIndex) => {
       const code = row.trimStart();
       const start = line.indexOf(code, end);
       end = start + code.length;
       const painted = start < 0 ? code : paintSpans(spans[index] ?? [], format, start, end);
       const paintMargin = isMarked ? paint.warning : paint.quiet;
-      const left = at === 0 ? paintMargin(margin) : ' '.repeat(margin.length);
+      const gutter = rowIndex === 0 ? paintMargin(margin) : ' '.repeat(margin.length);
       const indentation = row.slice(0, row.length - code.length);
-      return left + indentation + painted;
+      return gutter + indentation + painted;
     });
   });
 }

@@ -26,13 +26,16 @@ const maxMoments = 40;
 /** Renders the short timeline. The run must have been recorded with a picture. */
 export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' | 'fault', format: Formatter): string[] {
   const entries = withoutIdle(buildEntries(scenario, run, format));
-  const first = from === 'fault' ? entries.findIndex(({ operation }) => operation?.fault) : 0;
-  const { shown, repeatingActors } = withoutRepeats(entries.slice(Math.max(0, first)));
-  const interruptsWork = ({ moment: { actor, step } }: TimelineEntry, at: number) =>
-    run.branch.steps[step - 1]?.action === 'restart' &&
-    shown.slice(0, at).findLast(({ moment }) => moment.actor === actor)?.operation?.client === 'ok';
+  const firstIndex = from === 'fault' ? entries.findIndex(({ operation }) => operation?.fault) : 0;
+  const { shown, repeatingActors } = withoutRepeats(entries.slice(Math.max(0, firstIndex)));
+  const interruptsWork = ({ moment: { actor, step } }: TimelineEntry, index: number) => {
+    if (run.branch.steps[step - 1]?.action !== 'restart') return false;
+    const previousEntry = shown.slice(0, index).findLast(({ moment }) => moment.actor === actor);
+    return previousEntry?.operation?.client === 'ok';
+  };
   const relevantEntries = shown.filter(
-    (entry, at) => entry.unit !== '' || interruptsWork(entry, at) || isFollowedByWork(entry, shown.slice(at + 1)),
+    (entry, index) =>
+      entry.unit !== '' || interruptsWork(entry, index) || isFollowedByWork(entry, shown.slice(index + 1)),
   );
   const { again } = challengeWordings[format.language].narration;
   const closingNotes = [
@@ -51,14 +54,14 @@ function buildEntries(scenario: Scenario, run: Run, { language }: Formatter): Ti
   const options = { target: scenario.id, variant: null, lang: language, server: null };
   const { moments } = buildPicture({ scenario, runs: [run], options }, run, present(run.sessions, 'session history'));
   const operations = eventsOf(run.trace, 'operation');
-  const units = new Map<string | null, string>();
+  const unitByActor = new Map<string | null, string>();
   return moments.flatMap((moment) => {
     const { actor, message, outcome, changes } = moment;
     const operation = message && operations.find(({ id, arrived }) => id === message.id && arrived === message.late);
-    if (operation) units.set(actor, `${actor} ${operation.unit}`);
+    if (operation) unitByActor.set(actor, `${actor} ${operation.unit}`);
     if (operation?.client === 'not-sent' && operation.name === 'rollback') return [];
-    if (operation || outcome) return { moment, operation, unit: units.get(actor) ?? '' };
-    const hasWorked = units.has(actor);
+    if (operation || outcome) return { moment, operation, unit: unitByActor.get(actor) ?? '' };
+    const hasWorked = unitByActor.has(actor);
     return hasWorked && changes.some(({ kind }) => kind === 'participant') ? { moment, operation, unit: '' } : [];
   });
 }
@@ -69,7 +72,8 @@ function withoutIdle(entries: readonly TimelineEntry[]): TimelineEntry[] {
     const { name, result, fault } = operation;
     if (fault || !isImmediateSuccess(operation)) return true;
     if (name === 'fetch') return fetchedRecords(operation).length > 0;
-    return result?.kind === 'sql' ? Boolean(parseRowCount(result.tag)) : name !== 'join' && name !== 'leave';
+    if (result?.kind === 'sql') return Boolean(parseRowCount(result.tag));
+    return name !== 'join' && name !== 'leave';
   };
   const busyUnits = new Set(entries.flatMap(({ operation, unit }) => (operation && doesWork(operation) ? unit : [])));
   return entries.filter(({ unit }) => unit === '' || busyUnits.has(unit));

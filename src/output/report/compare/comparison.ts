@@ -91,11 +91,11 @@ const plainFormat = new Formatter('en', { columns: 80, color: 0, tables: 'none' 
 function summarizeSteps(scenario: Scenario, run: Run): Map<number, string> {
   const summaries = new Map<number, string>();
   for (const [step, world] of narratedSteps(scenario, run)) {
-    const reported = step.moments.flatMap(({ actor, brief, request }) =>
+    const narration = step.moments.flatMap(({ actor, brief, request }) =>
       brief(plainFormat).map(({ text }) => [actor, text, request?.appended?.event ?? request?.appended?.record.value]),
     );
     const { changes } = stepDocument(step, world, 'en');
-    summaries.set(step.began.step, JSON.stringify([stepHeading(step, plainFormat.wording, 'en'), reported, changes]));
+    summaries.set(step.began.step, JSON.stringify([stepHeading(step, plainFormat.wording, 'en'), narration, changes]));
   }
   return summaries;
 }
@@ -108,9 +108,9 @@ const unrelatedScore = -1;
 function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch {
   const { branch } = runs.left;
   // The drain and late arrivals may occur in one run only, so they are matched by action, not by number.
-  const key = ({ began }: StepEvents) => `${began.line === null ? '' : began.step} ${began.action}`;
+  const stepKey = ({ began }: StepEvents) => `${began.line === null ? '' : began.step} ${began.action}`;
   const score = (one: StepEvents, other: StepEvents) => {
-    if (branch === runs.right.branch) return key(one) === key(other) ? identicalScore : unrelatedScore;
+    if (branch === runs.right.branch) return stepKey(one) === stepKey(other) ? identicalScore : unrelatedScore;
     // The scenario's own variants have different steps, so their numbers do not match.
     if (one.began.line !== other.began.line || one.began.action !== other.began.action) return unrelatedScore;
     return one.began.subject.text === other.began.subject.text ? identicalScore : similarScore;
@@ -118,9 +118,9 @@ function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch
   const leftSummaries = summarizeSteps(scenario, runs.left);
   const rightSummaries = summarizeSteps(scenario, runs.right);
   const steps = pairUp(groupBySteps(runs.left.trace), groupBySteps(runs.right.trace), score).map(
-    ({ left, right }, at) => {
+    ({ left, right }, position) => {
       const differs = !left || !right || leftSummaries.get(left.began.step) !== rightSummaries.get(right.began.step);
-      return { left, right, index: at + 1, differs };
+      return { left, right, index: position + 1, differs };
     },
   );
   return {
@@ -138,10 +138,14 @@ function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch
 
 /** Aligns two lists. They are mostly equal, so only the part between their common prefix and suffix is searched. */
 function pairUp<T>(left: readonly T[], right: readonly T[], score: (one: T, other: T) => number): Pair<T>[] {
-  const [start, end] = commonAffixLengths(left, right, (one, other) => score(one, other) === identicalScore);
-  const prefix = (list: readonly T[]) => list.slice(0, start);
-  const middle = (list: readonly T[]) => list.slice(start, list.length - end);
-  const suffix = (list: readonly T[]) => list.slice(list.length - end);
+  const [prefixLength, suffixLength] = commonAffixLengths(
+    left,
+    right,
+    (one, other) => score(one, other) === identicalScore,
+  );
+  const prefix = (list: readonly T[]) => list.slice(0, prefixLength);
+  const middle = (list: readonly T[]) => list.slice(prefixLength, list.length - suffixLength);
+  const suffix = (list: readonly T[]) => list.slice(list.length - suffixLength);
   const noSearch = 0;
   return [
     ...align(prefix(left), prefix(right), score, noSearch),
@@ -159,7 +163,7 @@ function compareInvariants({ left, right }: BothSides<Run>): ComparedInvariant[]
   const names = new Set([...left.invariants, ...right.invariants].map(({ name }) => name));
   const findIn = (run: Run, name: string) => run.invariants.find((invariant) => invariant.name === name) ?? null;
   return [...names].map((name) => {
-    const both = { left: findIn(left, name), right: findIn(right, name) };
-    return { name, ...both, differs: comparableVerdict(both.left) !== comparableVerdict(both.right) };
+    const results = { left: findIn(left, name), right: findIn(right, name) };
+    return { name, ...results, differs: comparableVerdict(results.left) !== comparableVerdict(results.right) };
   });
 }

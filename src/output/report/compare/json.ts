@@ -57,7 +57,7 @@ function branchDocument(compared: ComparedBranch, { lang }: Comparison): Compari
   const wording = wordings[lang];
   const mapSides = <T, U>(
     { left, right }: BothSides<T>,
-    map: (one: NonNullable<T>, side: 'left' | 'right') => U,
+    map: (value: NonNullable<T>, side: 'left' | 'right') => U,
   ): BothSides<U | null> => ({
     left: left == null ? null : map(left, 'left'),
     right: right == null ? null : map(right, 'right'),
@@ -68,13 +68,13 @@ function branchDocument(compared: ComparedBranch, { lang }: Comparison): Compari
     steps: steps.map((step) => ({
       index: step.index,
       differs: step.differs,
-      ...mapSides(step, (one, side) => stepDocument(one, runs[side].world, lang)),
+      ...mapSides(step, (value, side) => stepDocument(value, runs[side].world, lang)),
     })),
     end,
-    invariants: invariants.map(({ name, differs, ...both }) => ({
+    invariants: invariants.map(({ name, differs, ...results }) => ({
       name,
       differs,
-      ...mapSides(both, ({ verdict, evidence }) => ({
+      ...mapSides(results, ({ verdict, evidence }) => ({
         verdict,
         evidence: evidence.map(
           ({ code, step, args, shownArgs }) => wording.evidence[code](args, shownArgs) + wording.atStep(step),

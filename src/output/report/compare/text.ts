@@ -67,10 +67,10 @@ function branchNotes(
 ): string[] {
   const { writtenFor, notInBranch } = format.wording.comparison;
   const declaredVariants = (branch: ComparedBranch) => {
-    const acting = comparedProcesses(scenario, branch).filter(({ name }) =>
+    const actingProcesses = comparedProcesses(scenario, branch).filter(({ name }) =>
       branch.branch.steps.some((step) => 'actor' in step && step.actor === name),
     );
-    return [...new Set(acting.map((spec) => processVariant(spec, undefined).variant.name))].join(', ');
+    return [...new Set(actingProcesses.map((spec) => processVariant(spec, undefined).variant.name))].join(', ');
   };
   if (new Set(branches.map(declaredVariants)).size < 2) return [];
   const branchVariants = declaredVariants(compared);
@@ -121,7 +121,7 @@ function stepsAsLines(
   const violatingSteps = { left: violatingStepsOf(runs.left), right: violatingStepsOf(runs.right) };
   const causesViolation = (step: ComparedStep) =>
     sides.some((candidate) => violatingSteps[candidate].has(step[candidate]?.began.step ?? 0));
-  const differing = new Set(
+  const differingSteps = new Set(
     steps.flatMap((step) => (step.differs || causesViolation(step) ? [step[side]?.began.step] : [])),
   );
   const databases = run.branch.name === null ? null : findUsedDatabases(scenario, run.branch);
@@ -129,7 +129,7 @@ function stepsAsLines(
   const lines = new Map<number, string[]>();
   for (const [step, world] of narratedSteps(scenario, run)) {
     // A `check` step has no operations to compare, but the state that it sees may differ by variant.
-    const showsState = differing.has(step.began.step) || step.began.action === 'check';
+    const showsState = differingSteps.has(step.began.step) || step.began.action === 'check';
     if (!showsState && (side === 'right' || isIdleDrain(step))) continue;
     const { heading, body } = stepLines(step, world, showsState ? narrowFormat : fullWidthFormat);
     lines.set(step.began.step, [
@@ -151,18 +151,18 @@ function endLines(
 ): string[] {
   const { comparison: words } = format.wording;
   const narrowFormat = sideFormat(format);
-  const differing = end.filter(({ left, right }) => left?.text !== right?.text);
+  const differingEntries = end.filter(({ left, right }) => left?.text !== right?.text);
   const storeSummaries = differingStores(scenario, [runs.left, runs.right], format);
-  const [left = [], right = []] = sides.map((side, at) => {
-    const rows = differing
+  const [left = [], right = []] = sides.map((side, sideIndex) => {
+    const rows = differingEntries
       .flatMap((pair) => pair[side] ?? [])
       .map(({ label, text }) => `${labelText(label, format)} (${format.value(text)})`);
-    const facts = storeSummaries.flat().length > 0 ? (storeSummaries[at] ?? []) : rows;
-    return [...labeledList(words.finalState, facts, narrowFormat), ...verdictLines(runs[side], narrowFormat)];
+    const stateLines = storeSummaries.flat().length > 0 ? (storeSummaries[sideIndex] ?? []) : rows;
+    return [...labeledList(words.finalState, stateLines, narrowFormat), ...verdictLines(runs[side], narrowFormat)];
   });
   const notes = [
     ...(firstDifference === null ? [words.noDifference] : []),
-    ...(differing.length === 0 ? [words.sameFinalState] : []),
+    ...(differingEntries.length === 0 ? [words.sameFinalState] : []),
     ...(runs.left.invariants.length + runs.right.invariants.length === 0 ? [words.noInvariants] : []),
   ];
   return [

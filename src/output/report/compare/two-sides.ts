@@ -31,19 +31,19 @@ export function renderTwoSides(
   const leftLines = [titleRule(variants.left.name), ...left];
   const rightLines = [titleRule(variants.right.name), ...right];
   if (columns === format.columns) return [...leftLines, ...rightLines];
-  return Array.from({ length: Math.max(leftLines.length, rightLines.length) }, (_, at) => {
-    const line = leftLines[at] ?? '';
+  return Array.from({ length: Math.max(leftLines.length, rightLines.length) }, (_, index) => {
+    const line = leftLines[index] ?? '';
     const padding = ' '.repeat(Math.max(0, columns - widthOf(stripColors(line))));
-    return `${line}${padding}${separator}${rightLines[at] ?? ''}`.trimEnd();
+    return `${line}${padding}${separator}${rightLines[index] ?? ''}`.trimEnd();
   });
 }
 
 /** Marks the indented lines that `others` lacks. Spaces do not count: a table's columns may be wider on one side. */
 export function markDifferences(lines: readonly string[], others: readonly string[]): string[] {
   const normalizeLine = (line: string) => stripColors(line).replace(/ +/g, ' ');
-  const known = new Set(others.map(normalizeLine));
+  const otherLines = new Set(others.map(normalizeLine));
   return lines.map((line) =>
-    stripColors(line).startsWith('  ') && !known.has(normalizeLine(line)) ? line.replace(' ', '≠') : line,
+    stripColors(line).startsWith('  ') && !otherLines.has(normalizeLine(line)) ? line.replace(' ', '≠') : line,
   );
 }
 

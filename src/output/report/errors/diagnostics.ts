@@ -111,9 +111,13 @@ function cropLine(line: string, column: number, length: number, width: number): 
   // Keep some context to the left of the caret.
   const contextWidth = Math.min(20, Math.trunc(width / 4));
   const start = column > width - contextWidth ? column - 1 - contextWidth : 0;
-  const left = start > 0 ? ellipsis : '';
-  const right = text.length - start > width ? ellipsis : '';
-  const shown = text.slice(start + left.length, start + width - right.length);
+  const leftEllipsis = start > 0 ? ellipsis : '';
+  const rightEllipsis = text.length - start > width ? ellipsis : '';
+  const visibleText = text.slice(start + leftEllipsis.length, start + width - rightEllipsis.length);
   const caret = column - start;
-  return { text: left + shown + right, column: caret, length: Math.max(1, Math.min(length, width - caret + 1)) };
+  return {
+    text: leftEllipsis + visibleText + rightEllipsis,
+    column: caret,
+    length: Math.max(1, Math.min(length, width - caret + 1)),
+  };
 }

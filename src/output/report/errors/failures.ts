@@ -74,12 +74,12 @@ export function refusalText(refused: StepRefused, file: string, wording: Wording
 
 /** Says what the engine does not support, and what to do instead. */
 export function refusalSentence({ refusal }: StepRefused, { failure, programReport }: Wording): string {
-  const [session = '', other = ''] = refusal.sessions.map(escapeControlChars);
+  const [session = '', otherSession = ''] = refusal.sessions.map(escapeControlChars);
   // For `refused-sql`, the refusal code follows the two names.
   const [, , refusalCode] = refusal.sessions;
   const { reason } = refusal;
   const code = reason === 'refused-sql' ? REFUSAL_CODES.find((code) => code === refusalCode) : undefined;
-  const sentence = failure.engine[reason](session, other, code ? failure.refusals[code].why : '');
+  const sentence = failure.engine[reason](session, otherSession, code ? failure.refusals[code].why : '');
   return refusal instanceof StartupRefusal && refusal.isMigration
     ? `${sentence} ${programReport.refusedAtStart}`
     : sentence;
@@ -89,8 +89,8 @@ export function refusalSentence({ refusal }: StepRefused, { failure, programRepo
 export function abortText(error: StepRefused | ScenarioFailed, file: string, wording: Wording): string {
   if (error instanceof StepRefused) return refusalSentence(error, wording);
   const { subject, line, problem } = error;
-  const what = problem.kind === 'postgres' ? wording.failure.postgresRefuses : problemText(problem, wording);
-  return `${file}:${line}: ${escapeControlChars(subject)}: ${escapeControlChars(what)}`;
+  const description = problem.kind === 'postgres' ? wording.failure.postgresRefuses : problemText(problem, wording);
+  return `${file}:${line}: ${escapeControlChars(subject)}: ${escapeControlChars(description)}`;
 }
 
 /** PostgreSQL's messages for unexpected errors, for the scenario's author. */

@@ -10,7 +10,7 @@ export class LineIndex {
 
   constructor(readonly text: string) {
     const starts = [0];
-    for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);
+    for (const newline of text.matchAll(/\n/g)) starts.push(newline.index + 1);
     this.#starts = starts;
   }
 
@@ -28,7 +28,7 @@ export class LineIndex {
   /** The text of a 1-based line, without its newline. */
   line(number: number): string {
     const start = this.#starts[number - 1] ?? this.text.length;
-    const next = this.#starts[number];
-    return this.text.slice(start, next === undefined ? undefined : next - 1);
+    const nextLineStart = this.#starts[number];
+    return this.text.slice(start, nextLineStart === undefined ? undefined : nextLineStart - 1);
   }
 }

@@ -62,9 +62,9 @@ export function renderValidation(
     problem === null ? diagnosticBlocks(file, text, diagnostics, language, layout) : [problem],
   );
   const primary = primaryDiagnostic(files.flatMap(({ diagnostics }) => diagnostics));
-  const invalid = files.filter((file) => !isValid(file)).length;
-  const hasOthers = files.some(({ isOtherKind }) => isOtherKind);
-  const totals = wording.totals(files.length, invalid, warningCount(files), hasOthers);
+  const invalidCount = files.filter((file) => !isValid(file)).length;
+  const hasNonScenarioFiles = files.some(({ isOtherKind }) => isOtherKind);
+  const totals = wording.totals(files.length, invalidCount, warningCount(files), hasNonScenarioFiles);
   return `${[...blocks, ...(primary ? [wording.explain(primary.code)] : []), totals].join('\n\n')}\n`;
 }
 

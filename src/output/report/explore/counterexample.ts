@@ -43,13 +43,13 @@ export function summarizeSteps(
   wording: Wording,
   language: Language,
 ): StepSummary[] {
-  const sent = eventsOf(run.trace, 'operation').filter(({ arrived }) => !arrived);
+  const sentOperations = eventsOf(run.trace, 'operation').filter(({ arrived }) => !arrived);
   // Number a repeated operation, such as a second commit, the same way as `matrix.ts` does.
   const nameOf = (operation: OperationDone) => {
     const { id, actor, unit, name } = operation;
     const program = scenario.processes.find((process) => process.name === actor)?.program ?? '';
     if (name === 'sql' && isInlineProgram(program)) return operationName(operation);
-    const sameNamedOperations = sent.filter(
+    const sameNamedOperations = sentOperations.filter(
       (operation) => operation.actor === actor && operation.unit === unit && operation.name === name,
     );
     return numberedOperation(
@@ -92,11 +92,11 @@ export function violationTexts(
   const findings = run.invariants
     .filter(({ name, verdict }) => verdict === 'violated' && ends.some(({ violated }) => violated.includes(name)))
     .toSorted((one, other) => rankByImpact(one.name) - rankByImpact(other.name))
-    .flatMap(({ name, evidence: [first, ...others], furtherEvidence }) => {
+    .flatMap(({ name, evidence: [first, ...otherEvidence], furtherEvidence }) => {
       if (!first) return [];
       const sentence = wording.evidence[first.code](first.args, first.shownArgs).replace(/\.$/, '');
-      const omitted = others.length + furtherEvidence;
-      const omittedNote = omitted > 0 ? ` ${wording.furtherItems(omitted)}` : '';
+      const omittedCount = otherEvidence.length + furtherEvidence;
+      const omittedNote = omittedCount > 0 ? ` ${wording.furtherItems(omittedCount)}` : '';
       return `✗ ${sentence}${describeWhen(findViolatingStep(name, first, run))}.${omittedNote}`;
     });
   const failures = eventsOf(run.trace, 'program-failed').map((failed) =>

@@ -135,8 +135,8 @@ const bigintMarker = /"whole number (\d+)"/g;
 
 /** Writes each `bigint` as a JSON number. `JSON.stringify` rejects them, so they pass through as marked strings. */
 function stringifyWithBigints(document: ExplorationDocument): string {
-  const plain: unknown = JSON.parse(
+  const withMarkers: unknown = JSON.parse(
     JSON.stringify(document, (_, value) => (typeof value === 'bigint' ? `whole number ${value}` : value)),
   );
-  return toEscapedJson(plain, 2).replaceAll(bigintMarker, '$1');
+  return toEscapedJson(withMarkers, 2).replaceAll(bigintMarker, '$1');
 }

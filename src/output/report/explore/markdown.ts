@@ -22,7 +22,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
     ]),
     ...explorations.flatMap((exploration) => counterexampleParts(exploration, lang)),
     ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.oneFault)}`]),
-    ...(rows.length === 0 ? [] : [table([heading, ...rows.map(({ cells }) => cells)])]),
+    ...(rows.length === 0 ? [] : [renderTable([heading, ...rows.map(({ cells }) => cells)])]),
     ...buildFootnotes(matrix, wording).map(escapeMarkdown),
     ...explorations.flatMap((exploration) => statisticsParts(exploration, lang)),
   ];
@@ -61,7 +61,7 @@ function statisticsParts({ name, exploration }: NamedExploration, lang: Language
   return [
     `### ${escapeMarkdown(`${name}: ${texts.statistics}`)}`,
     coverageTexts(exploration, wording, lang).map(escapeMarkdown).join('\n'),
-    ...(rows.length === 0 ? [] : [table([[texts.schedules, texts.violated], ...rows])]),
+    ...(rows.length === 0 ? [] : [renderTable([[texts.schedules, texts.violated], ...rows])]),
   ];
 }
 
@@ -69,7 +69,7 @@ function escapeMarkdown(plain: string): string {
   return escapeControlChars(plain).replaceAll(/[\\`*_[\]<>|#]/g, '\\$&');
 }
 
-function table([heading = [], ...rows]: readonly (readonly string[])[]): string {
+function renderTable([heading = [], ...rows]: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(' | ')} |`;
   return [line(heading), `| ${heading.map(() => '---').join(' | ')} |`, ...rows.map(line)].join('\n');
 }

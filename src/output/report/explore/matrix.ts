@@ -33,7 +33,7 @@ export function buildMatrix(
   if (allCells.length > 0 && allCells.every(({ verdict }) => verdict === 'masked')) {
     return { heading: [], rows: [], invariants: [], notes: [wording.allMasked] };
   }
-  const kinds = FAULT_KINDS.filter((kind) => allCells.some(({ fault }) => fault === kind));
+  const faultKinds = FAULT_KINDS.filter((kind) => allCells.some(({ fault }) => fault === kind));
   const invariants = [
     ...new Set(allCells.flatMap(({ verdict, violated }) => (verdict === 'violated' ? violated : []))),
   ];
@@ -45,7 +45,7 @@ export function buildMatrix(
   };
   const hasSeveralVariants = explorations.length > 1;
   const sites = sitesInOrder(explorations.map(({ exploration }) => exploration.callSites));
-  const heading = [wording.operation, ...(hasSeveralVariants ? [''] : []), ...kinds];
+  const heading = [wording.operation, ...(hasSeveralVariants ? [''] : []), ...faultKinds];
   const programRows = (site: CallSite, index: number) => {
     const hasSeveralOwners = sites.some((otherSite) => ownerOf(otherSite) !== ownerOf(site));
     const isFirstOfOwner = ownerOf(sites[index - 1]) !== ownerOf(site);
@@ -64,7 +64,7 @@ export function buildMatrix(
       ...programRows(site, siteIndex),
       ...explorations.map(({ name, exploration }, index) => {
         const cells = exploration.callSites.filter((cell) => isSameSite(cell, site));
-        const byFault = kinds.map((kind) => cells.find(({ fault }) => fault === kind));
+        const byFault = faultKinds.map((kind) => cells.find(({ fault }) => fault === kind));
         return {
           cells: [
             index === 0 ? numberedOperation(site, sites) : '',
@@ -81,8 +81,10 @@ export function buildMatrix(
       ...(repeatedSite ? [wording.repeated(repeatedSite.operation)] : []),
       ...new Set(stepLineNotes),
       ...(allCells.some(({ heldSoFar }) => heldSoFar) ? [wording.stateless.heldSoFarNote] : []),
-      ...(['masked', 'unknown'] as const).flatMap((word) =>
-        allCells.some(({ verdict, heldSoFar }) => verdict === word && !heldSoFar) ? [wording.cellNotes[word]] : [],
+      ...(['masked', 'unknown'] as const).flatMap((notedVerdict) =>
+        allCells.some(({ verdict, heldSoFar }) => verdict === notedVerdict && !heldSoFar)
+          ? [wording.cellNotes[notedVerdict]]
+          : [],
       ),
     ],
   };
@@ -134,8 +136,10 @@ function ownerOf(site: CallSite | undefined): string | undefined {
  * not come last.
  */
 function sitesInOrder(variants: readonly (readonly CallSite[])[]): CallSite[] {
-  const all = variants.toSorted((one, other) => other.length - one.length).flat();
-  const sites = all.filter((site, index) => all.findIndex((candidate) => isSameSite(candidate, site)) === index);
+  const allSites = variants.toSorted((one, other) => other.length - one.length).flat();
+  const sites = allSites.filter(
+    (site, index) => allSites.findIndex((candidate) => isSameSite(candidate, site)) === index,
+  );
   sites.sort((one, other) => (one.step?.number ?? 0) - (other.step?.number ?? 0));
   const owners = sites.map(ownerOf);
   return sites.toSorted((one, other) => owners.indexOf(ownerOf(one)) - owners.indexOf(ownerOf(other)));

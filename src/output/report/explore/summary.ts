@@ -33,8 +33,8 @@ export function violatedInvariants({ ends, expected, notGuaranteed }: Exploratio
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
 export function verdictText(exploration: Exploration, { exploration: wording, evidence }: Wording): string {
   const { ends, omittedSteps, unavoidable, scenario, stateless } = exploration;
-  const skipped = [...new Set(omittedSteps.map((step) => stepText(step, scenario.events)))].join('; ');
-  const skippedTexts = skipped === '' ? [] : [wording.skippedSteps(skipped)];
+  const skippedStepList = [...new Set(omittedSteps.map((step) => stepText(step, scenario.events)))].join('; ');
+  const skippedTexts = skippedStepList === '' ? [] : [wording.skippedSteps(skippedStepList)];
   if (ends.length === 0) return [wording.nothingExplored, ...skippedTexts].join(' ');
   const violated = violatedInvariants(exploration);
   const onlyUnavoidable = unavoidable.violated.filter((name) => !violated.includes(name));
@@ -70,13 +70,13 @@ function coverageCaveats(exploration: Exploration, wording: Wording['exploration
 /** Whether even a complete search covers less than the scenario asks for. */
 export function hasCoverageGaps(exploration: Exploration): boolean {
   const { omittedSteps, stateless } = exploration;
-  const parts = [
+  const uncoveredParts = [
     omittedSteps,
     actorsMissingFaults(exploration),
     groupMemberNames(exploration),
     replicatedTopics(exploration),
   ];
-  return parts.some(({ length }) => length > 0) || stateless?.onlyOneEvent === true;
+  return uncoveredParts.some(({ length }) => length > 0) || stateless?.onlyOneEvent === true;
 }
 
 function groupMemberNames({ actors }: Exploration): string[] {
@@ -100,8 +100,8 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     const result = expected === null ? outcome.actorsBreak : results[expected];
     const hasActorFault = exploration.counterexample?.schedule.steps.some((step) => 'step' in step && step.faults);
     const hints = exploration.actors.flatMap(({ hints }) => hints.map(({ kind, line }) => hintTexts[kind](line)));
-    const cause = hasActorFault && expected !== 'breaks' ? outcome.actorFaultBreaks : result;
-    return [cause, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
+    const headline = hasActorFault && expected !== 'breaks' ? outcome.actorFaultBreaks : result;
+    return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
   }
   const isPartial = hasCoverageGaps(exploration);
   if (ends.some((end) => end.violated.length > 0)) {
@@ -213,20 +213,20 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   } = exploration;
   const texts = wording.exploration;
   const format = (count: bigint | number) => formatCount(count, language);
-  const counts = [format(schedules), format(states), format(runCount), format(queries)] as const;
-  const crashes = bound.crashes < bound.maxFaults ? bound.crashes : null;
+  const describeSearch = complete ? texts.complete : texts.incomplete;
+  const crashLimit = bound.crashes < bound.maxFaults ? bound.crashes : null;
   const canFail = scenario.processes.length > 0 || exploration.actors.some(({ role }) => role !== null);
   const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && canFail;
   const hasSubscriber = exploration.base.scenario.processes.some(({ consumer }) => consumer?.partitions === null);
   const untriggeredFaults = bound.faults.filter((kind) => !fired.includes(kind));
   const refusedCount = [...refused.values()].reduce((sum, count) => sum + count, 0);
-  const sentences = [hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults];
+  const sentences = [hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashLimit) : texts.noFaults];
   if (bound.maxFaults > 0) sentences.push(...recoveryTexts(exploration, wording));
   if (time) sentences.push(texts.time[time]);
   if (time && hasSubscriber) sentences.push(texts.noRebalances);
   const statelessSentences = statelessTexts(exploration, wording, language);
   if (statelessSentences) sentences.push(...statelessSentences);
-  else sentences.push(texts[complete ? 'complete' : 'incomplete'](...counts));
+  else sentences.push(describeSearch(format(schedules), format(states), format(runCount), format(queries)));
   if (hitStateLimit) sentences.push(texts.stateLimitReached(formatCount(limits.explore.states, language)));
   if (complete && hasFaults && untriggeredFaults.length > 0)
     sentences.push(texts.inapplicableFaults(untriggeredFaults.join(', ')));

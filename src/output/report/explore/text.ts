@@ -114,11 +114,11 @@ function matrixLines(explorations: readonly NamedExploration[], context: Context
   const combined = buildMatrix(explorations, context.wording);
   const isTooWide = explorations.length > 1 && !tableFits(rowsOf(combined), 1, context.columns);
   const explorationsPerTable = isTooWide ? explorations.map((exploration) => [exploration]) : [explorations];
-  return explorationsPerTable.flatMap((shown) => {
-    const matrix = buildMatrix(shown, context.wording);
+  return explorationsPerTable.flatMap((tableExplorations) => {
+    const matrix = buildMatrix(tableExplorations, context.wording);
     return matrix.rows.length + matrix.notes.length === 0
       ? []
-      : tableLines(matrix, rowsOf(matrix), isTooWide ? (shown[0]?.name ?? '') : '', context);
+      : tableLines(matrix, rowsOf(matrix), isTooWide ? (tableExplorations[0]?.name ?? '') : '', context);
   });
 }
 

@@ -86,9 +86,9 @@ function canExplain(cause: Symptom, symptom: Symptom): boolean {
 }
 
 /** Groups the findings of one file, from any number of branches and variants. */
-export function groupByCause<F extends LinkedFinding>(all: readonly F[]): Cause<F>[] {
+export function groupByCause<F extends LinkedFinding>(allFindings: readonly F[]): Cause<F>[] {
   const groups = new Map<string, [F, ...F[]]>();
-  for (const finding of all) {
+  for (const finding of allFindings) {
     const key = finding.causeKey ?? `${finding.line} ${finding.text}`;
     const group = groups.get(key);
     if (group) group.push(finding);

@@ -27,13 +27,14 @@ export function comparisonNotes(invariants: Run['invariants'], { evidence }: Pic
 /** Describes the bugs detected in external handlers if the run did not pass. */
 export function describeHandlerBugs(run: Run, { programReport: texts }: Messages): string[] {
   return findBugsInFailedRun(run).map(({ kind, step }) => {
-    const { name, what, advice } = texts.mistakes[kind];
-    return `${texts.bugInStep(step, name)} ${what} ${advice}`;
+    const { name, what: description, advice } = texts.mistakes[kind];
+    return `${texts.bugInStep(step, name)} ${description} ${advice}`;
   });
 }
 
 function hasFailedProgram({ verdict, world }: Run): boolean {
-  return verdict !== 'as-announced' && externalHandlerProcesses(world).length > 0;
+  const isAsExpected = verdict === 'as-announced';
+  return !isAsExpected && externalHandlerProcesses(world).length > 0;
 }
 
 function findBugsInFailedRun(run: Run): ReturnType<typeof findBugPatterns> {
@@ -87,8 +88,10 @@ function relevantStepLines(run: Run, { programReport: texts }: Messages): string
   const steps = groupBySteps(run.trace)
     .map(({ began, events }) => ({ step: began.step, lines: events.flatMap(lineOf) }))
     .filter(({ lines }) => lines.length > 0);
-  const violated = run.invariants.find(({ verdict, announced: isExpected }) => verdict === 'violated' && !isExpected);
-  const firstProblemStep = findBugsInFailedRun(run)[0]?.step ?? violated?.evidence[0]?.step;
+  const unexpectedViolation = run.invariants.find(
+    ({ verdict, announced: isExpected }) => verdict === 'violated' && !isExpected,
+  );
+  const firstProblemStep = findBugsInFailedRun(run)[0]?.step ?? unexpectedViolation?.evidence[0]?.step;
   const relevantStep = steps.find(({ step }) => step === firstProblemStep) ?? steps.at(-1);
   return relevantStep ? renderList(texts.statements(relevantStep.step), relevantStep.lines.slice(-maxLines)) : [];
 }

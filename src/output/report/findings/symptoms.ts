@@ -41,8 +41,8 @@ const undefinedNameCodes = ['42P01', '42703', '42883', '42704', '3F000'];
 
 /** Everything that went wrong in a run, in step order. Within a step, possible causes come first. */
 export function collectSymptoms(run: Run, file: string, wording: Wording): Symptom[] {
-  const steps = new Map(eventsOf(run.trace, 'step-began').map((began) => [began.step, began]));
-  const databaseOf = databaseFinder(run, steps);
+  const steps = new Map(eventsOf(run.trace, 'step-began').map((stepStart) => [stepStart.step, stepStart]));
+  const databaseOf = createDatabaseFinder(run, steps);
   const problems = problemsOf(run, wording, limits.report).map((problem): Symptom => {
     const { code, line, text, event } = problem;
     const subject = event?.kind === 'expectation' ? event.subject : null;
@@ -76,7 +76,8 @@ type Steps = ReadonlyMap<number, StepBegan>;
 
 function findStep({ event, line, unmetInStep }: Problem, steps: Steps): number {
   if (event?.kind === 'fault-unfired' || event?.kind === 'run-stopped') return event.step;
-  if (event?.kind === 'step-skipped') return [...steps.values()].find((began) => began.line === line)?.step ?? Infinity;
+  if (event?.kind === 'step-skipped')
+    return [...steps.values()].find((stepStart) => stepStart.line === line)?.step ?? Infinity;
   return unmetInStep?.step ?? Infinity;
 }
 
@@ -88,19 +89,19 @@ function sqlErrors(run: Run, file: string, steps: Steps, { failure }: Wording): 
     // A step with `each` may have two notes: the error, and then the aborted transaction.
     const isFirstOfTwoNotes = notes[index + 1]?.step === step;
     const code = (isFirstOfTwoNotes ? codes?.[0] : codes?.at(-1)) ?? '';
-    const began = steps.get(step);
+    const stepStart = steps.get(step);
     const included = includedStatement(run, step, file);
-    const isKeyedByMessage = began?.action === 'run' || undefinedNameCodes.includes(code);
+    const isKeyedByMessage = stepStart?.action === 'run' || undefinedNameCodes.includes(code);
     const location = included ? locationPrefix(included) : line;
     return {
       code: 'postgres',
       included,
       line,
       text: `${failure.stepLabel(step)}: ${locationPrefix(included)}${toOneLine(failure.postgresSays(message))}`,
-      kind: code === inFailedTransactionCode && began?.action !== 'run' ? 'aborted' : 'sql-error',
+      kind: code === inFailedTransactionCode && stepStart?.action !== 'run' ? 'aborted' : 'sql-error',
       key: isKeyedByMessage ? message : `${location} ${code}`,
       step,
-      session: `${began?.actor} ${began?.subject.session}`,
+      session: `${stepStart?.actor} ${stepStart?.subject.session}`,
     };
   });
 }
@@ -126,12 +127,17 @@ function errorCodesByStep(trace: Run['trace']): Map<number, string[]> {
  * Returns a function that finds the database of an expected table or a step. It finds none if topics or replicas can
  * carry data between databases.
  */
-function databaseFinder({ trace }: Run, steps: Steps): (step: number, subject: string | null) => string | undefined {
+function createDatabaseFinder(
+  { trace }: Run,
+  steps: Steps,
+): (step: number, subject: string | null) => string | undefined {
   const [world] = eventsOf(trace, 'world-began');
   if (!world || world.topics.length > 0 || world.databases.some(({ replica }) => replica)) return () => undefined;
   return (step, subject) => {
-    const began = steps.get(step);
-    const actor = began?.subject.session ? undefined : world.processes.find(({ name }) => name === began?.actor);
+    const stepStart = steps.get(step);
+    const actor = stepStart?.subject.session
+      ? undefined
+      : world.processes.find(({ name }) => name === stepStart?.actor);
     const tableDatabase = world.databases.find(({ name }) => subject?.startsWith(`${name}.`));
     if (tableDatabase) return tableDatabase.name;
     return actor?.database ?? undefined;

@@ -15,9 +15,11 @@ export interface StepChanges {
 
 type Value = string | number | null;
 
-interface Line {
+interface StateRow {
   readonly values: readonly Value[];
+  /** The values before the last update. */
   readonly before?: readonly Value[] | null;
+  /** The number of the moment that last changed the row. */
   readonly at: number;
   readonly isDeleted?: boolean;
 }
@@ -26,7 +28,8 @@ interface Line {
 export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatMessages, step?: StepChanges): string[] {
   const since = step?.since ?? scene.at;
   const showsChange = (test: (change: PictureChange) => boolean) => !step || step.changes.some(test);
-  const grid = (columns: readonly string[], lines: readonly Line[]) => renderGrid(columns, lines, since, words);
+  const renderRows = (columns: readonly string[], lines: readonly StateRow[]) =>
+    renderGrid(columns, lines, since, words);
   const databases = cast.filter((member) => member.kind === 'database');
   const blocks: string[] = [];
   for (const topic of new Set(scene.partitions.map((log) => log.topic))) {
@@ -35,8 +38,10 @@ export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatMessag
       showsChange((change) => kinds.includes(change.kind) && 'topic' in change && change.topic === topic);
     const offsets = logs.flatMap(offsetLines);
     const grids = [
-      ...(hasTopicChange('record', 'log-start', 'log-end') ? grid(words.recordColumns, logs.flatMap(recordLines)) : []),
-      ...(hasTopicChange('committed') && (step || offsets.length > 0) ? grid(words.offsetColumns, offsets) : []),
+      ...(hasTopicChange('record', 'log-start', 'log-end')
+        ? renderRows(words.recordColumns, logs.flatMap(recordLines))
+        : []),
+      ...(hasTopicChange('committed') && (step || offsets.length > 0) ? renderRows(words.offsetColumns, offsets) : []),
     ];
     if (grids.length > 0) blocks.push(`**${words.topic} ${escapeInline(topic)}**`, ...grids);
   }
@@ -48,21 +53,21 @@ export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatMessag
     const title = databases.length > 1 ? `${database}.${name}` : name;
     blocks.push(
       `**${words.table} ${escapeInline(title)}**`,
-      ...grid(columns, [...rows, ...deletedLines(deleted, since)]),
+      ...renderRows(columns, [...rows, ...deletedLines(deleted, since)]),
     );
   }
   if (scene.effects.length > 0 && showsChange(({ kind }) => kind === 'effect')) {
     const lines = scene.effects.map(({ effect, event, actor, at }) => ({ values: [effect, event ?? '', actor], at }));
-    blocks.push(`**${words.effects}**`, ...grid(words.effectColumns, lines));
+    blocks.push(`**${words.effects}**`, ...renderRows(words.effectColumns, lines));
   }
   return blocks;
 }
 
-function recordLines({ partition, records }: ScenePartition): Line[] {
+function recordLines({ partition, records }: ScenePartition): StateRow[] {
   return records.map(({ offset, key, event, at }) => ({ values: [partition, offset, key, event ?? ''], at }));
 }
 
-function offsetLines({ partition, committed }: ScenePartition): Line[] {
+function offsetLines({ partition, committed }: ScenePartition): StateRow[] {
   return [...committed].map(([group, { offset, before, at }]) => ({
     values: [group, partition, offset],
     before: before === null ? null : [group, partition, before],
@@ -70,38 +75,40 @@ function offsetLines({ partition, committed }: ScenePartition): Line[] {
   }));
 }
 
-function deletedLines(rows: readonly SceneRow[], since: number): Line[] {
+function deletedLines(rows: readonly SceneRow[], since: number): StateRow[] {
   return rows.filter(({ at }) => at > since).map(({ values, at }) => ({ values, at, isDeleted: true }));
 }
 
 /** Renders a table. For a long table, only the changed rows are shown. */
 function renderGrid(
   columns: readonly string[],
-  lines: readonly Line[],
+  lines: readonly StateRow[],
   since: number,
   words: FormatMessages,
 ): string[] {
   if (lines.length === 0) return [words.noRows];
   const changed = lines.filter(({ at }) => at > since);
   const hasChanges = changed.length > 0;
-  const shown = (lines.length > MAX_ROWS && hasChanges ? changed : lines).slice(0, MAX_ROWS);
-  const rows = shown.map(({ values, before, at, isDeleted }) => {
-    if (at <= since) return [...(hasChanges ? [''] : []), ...values.map(cell)];
+  const shownLines = (lines.length > MAX_ROWS && hasChanges ? changed : lines).slice(0, MAX_ROWS);
+  const rows = shownLines.map(({ values, before, at, isDeleted }) => {
+    if (at <= since) return [...(hasChanges ? [''] : []), ...values.map(formatCell)];
     const cells = values.map((value, index) =>
-      before && before[index] !== value ? `${cell(before[index] ?? null)} → ${cell(value)}` : cell(value),
+      before && before[index] !== value
+        ? `${formatCell(before[index] ?? null)} → ${formatCell(value)}`
+        : formatCell(value),
     );
     let label: string = words.added;
     if (isDeleted) label = words.deleted;
     else if (before) label = words.updated;
     return [`**${label}**`, ...cells];
   });
-  const hiddenCount = lines.length - shown.length;
+  const hiddenCount = lines.length - shownLines.length;
   return [
     table([...(hasChanges ? [words.change] : []), ...columns.map(escapeInline)], rows),
     ...(hiddenCount > 0 ? [words.moreRows(hiddenCount)] : []),
   ];
 }
 
-function cell(value: Value): string {
+function formatCell(value: Value): string {
   return value === null ? '*NULL*' : escapeInline(escapeControlChars(String(value)));
 }

@@ -25,8 +25,8 @@ export function escapeInline(text: string): string {
 
 /** Renders a fenced code block. The fence is longer than any run of backticks in the code. */
 export function codeBlock(language: string, code: string): string {
-  const longest = (code.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length), 2);
-  const fence = '`'.repeat(longest + 1);
+  let fence = '```';
+  for (const [backticks] of code.matchAll(/`+/g)) if (backticks.length >= fence.length) fence = `${backticks}\``;
   return `${fence}${language}\n${code.trim().split('\t').map(escapeMultiline).join('\t')}\n${fence}`;
 }
 

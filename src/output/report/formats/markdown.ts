@@ -25,15 +25,15 @@ export function renderMarkdown(pictures: readonly Picture[], lang: Language): st
 function branchBlocks(picture: Picture, lang: Language): string[] {
   const { branchTitle, variantSummary, initial, steps, moments, end } = picture;
   const words = formatMessages[lang];
-  const level = branchTitle ? '###' : '##';
+  const headingMarker = branchTitle ? '###' : '##';
   const scene = sceneAt(picture, 0);
-  const start = stateBlocks(picture, scene, words, { since: 0, changes: initial });
+  const initialBlocks = stateBlocks(picture, scene, words, { since: 0, changes: initial });
   const stepBlocks = steps.flatMap(({ index, heading }) => {
     const stepMoments = moments.filter(({ step }) => step === index);
     const since = scene.at;
     for (const moment of stepMoments) advance(scene, moment);
     return [
-      `${level} ${words.step} ${index}. ${escapeInline(heading[lang])}`,
+      `${headingMarker} ${words.step} ${index}. ${escapeInline(heading[lang])}`,
       ...stepMoments
         .flatMap((moment) => momentBlocks(moment, lang))
         .filter((block) => !repeatsHeading(block, escapeInline(heading[lang]))),
@@ -43,9 +43,9 @@ function branchBlocks(picture: Picture, lang: Language): string[] {
   return [
     branchTitle ? `## ${escapeInline(branchTitle[lang])}` : '',
     escapeInline(variantSummary?.[lang] ?? ''),
-    ...(start.length > 0 ? [`${level} ${words.start}`, ...start] : []),
+    ...(initialBlocks.length > 0 ? [`${headingMarker} ${words.start}`, ...initialBlocks] : []),
     ...stepBlocks,
-    `${level} ${words.end}`,
+    `${headingMarker} ${words.end}`,
     ...stateBlocks(picture, scene, words),
     ...verdictBlocks(end, lang),
   ];

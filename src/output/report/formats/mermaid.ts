@@ -22,13 +22,11 @@ interface Diagram {
 
 /** A Mermaid sequence diagram. Branches are the parts of an `alt` block. */
 export function renderMermaid(pictures: readonly Picture[], lang: Language): string {
-  const cast = [
-    ...new Map(pictures.flatMap(({ cast }) => cast.map((member) => [member.id, member] as const))).values(),
-  ];
+  const cast = [...new Map(pictures.flatMap(({ cast }) => cast.map((node) => [node.id, node] as const))).values()];
   const ids = new Map(cast.map(({ id }, index) => [id, `p${index + 1}`]));
-  const participants = cast.map((member) => {
-    const { name, detail } = laneTitle(member, lang);
-    return `participant ${ids.get(member.id)} as ${[name, detail].filter(Boolean).map(escapeMermaid).join('<br/>')}`;
+  const participants = cast.map((node) => {
+    const { name, detail } = laneTitle(node, lang);
+    return `participant ${ids.get(node.id)} as ${[name, detail].filter(Boolean).map(escapeMermaid).join('<br/>')}`;
   });
   const branches = pictures.flatMap((picture, index) => {
     const lines = branchLines(picture, { lang, ids });
@@ -69,7 +67,7 @@ function branchLines({ cast, steps, moments }: Picture, diagram: Diagram): strin
       const legs = classifyLegs(message, earlierMessages.get(message.id));
       earlierMessages.set(message.id, message);
       momentLines.push(
-        ...messageLines(label[lang], message, legs, [client, server], lang),
+        ...messageLines(label[lang], message, legs, { client, server }, lang),
         ...crashNotes(moment, diagram),
       );
     } else if (primary) momentLines.push(`${primary}-)${client}: ${wrapLabel(label[lang])}`);
@@ -86,11 +84,11 @@ function messageLines(
   label: string,
   message: Message,
   { request, reply }: Legs,
-  [client, server]: readonly [string, string],
+  { client, server }: { readonly client: string; readonly server: string },
   lang: Language,
 ): string[] {
   const lines: string[] = [];
-  const withSymbolLabel = (text: string, sign: LegendSymbol) => `${text} (${symbolLabels[sign][lang]})`;
+  const withSymbolLabel = (text: string, symbol: LegendSymbol) => `${text} (${symbolLabels[symbol][lang]})`;
   const replyName = `${label}: ${symbolLabels.reply[lang]}`;
   const clientView = message.clientKnows[lang];
   if (request === 'arrives') lines.push(`${client}->>${server}: ${wrapLabel(label)}`);
@@ -113,30 +111,31 @@ function messageLines(
 
 function crashNotes({ changes }: Moment, { ids, lang }: Diagram): string[] {
   return changes.flatMap((change) => {
-    const id = change.kind === 'participant' && change.state === 'crashed' && ids.get(change.name);
+    if (change.kind !== 'participant' || change.state !== 'crashed') return [];
+    const id = ids.get(change.name);
     return id ? [note(id, symbolLabels.crashed[lang])] : [];
   });
 }
 
 /**
- * Renders transactions as activation bars. Updates `open`, which tracks each database's sessions with an open
+ * Renders transactions as activation bars. Updates `openSessions`, which tracks each database's sessions with an open
  * transaction.
  */
-function activations({ changes }: Moment, open: Map<string, Set<string>>, { ids }: Diagram): string[] {
+function activations({ changes }: Moment, openSessions: Map<string, Set<string>>, { ids }: Diagram): string[] {
   return changes.flatMap((change) => {
     if (change.kind !== 'transaction') return [];
     const id = ids.get(`db:${change.database}`);
     if (!id) return [];
-    const sessions = open.get(id) ?? new Set();
+    const sessions = openSessions.get(id) ?? new Set();
     if (change.rows === null) return sessions.delete(change.session) ? [`deactivate ${id}`] : [];
     if (sessions.has(change.session)) return [];
-    open.set(id, sessions.add(change.session));
+    openSessions.set(id, sessions.add(change.session));
     return [`activate ${id}`];
   });
 }
 
-function note(over: string, text: string, columns?: number): string {
-  return `Note over ${over}: ${wrapLabel(text, columns)}`;
+function note(participantIds: string, text: string, columns?: number): string {
+  return `Note over ${participantIds}: ${wrapLabel(text, columns)}`;
 }
 
 function wrapLabel(text: string, columns = 36): string {

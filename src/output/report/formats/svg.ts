@@ -14,6 +14,7 @@ const MAX_ROW_WIDTH = 960;
 const MIN_WIDTH = 480;
 const MAX_NAME_WIDTH = 160;
 const NAME_GAP = 12;
+/** How much wider bold text is than regular text. */
 const BOLD_WIDENING = 1.15;
 const TITLE_SIZE = 18;
 const BRANCH_TITLE_SIZE = 14;
@@ -66,16 +67,17 @@ export function renderSvg(pictures: readonly Picture[], lang: Language): string 
   ];
   let top = MARGIN;
   const body = blocks.map(({ height, markup }) => {
+    const blockTop = top;
     top += height;
-    return translate(MARGIN, top - height, markup);
+    return translate(MARGIN, blockTop, markup);
   });
   const width = contentWidth + 2 * MARGIN;
   const height = top + MARGIN;
-  const dark = Object.entries(colors).map(([tone, color]) => `.inbox-sim .${tone}{color:${color.dark}}`);
+  const darkRules = Object.entries(colors).map(([tone, color]) => `.inbox-sim .${tone}{color:${color.dark}}`);
   return `<svg xmlns="http://www.w3.org/2000/svg" class="inbox-sim" role="img" xml:lang="${lang}" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="Helvetica, Arial, sans-serif" font-size="12">
 <title>${escapeXml(toOneLine(title))}</title>
 <desc>${escapeXml(describeImage(pictures, lang))}</desc>
-<style>@media (prefers-color-scheme:dark){${dark.join('')}}</style>
+<style>@media (prefers-color-scheme:dark){${darkRules.join('')}}</style>
 <rect class="card" color="${colors.card.light}" fill="currentColor" width="${width}" height="${height}" rx="8"/>
 ${body.join('\n')}
 </svg>
@@ -96,7 +98,8 @@ function splitIntoRows({ brackets, columns, width }: Layout): Range[] {
   const rows: Range[] = [];
   let start = 0;
   for (const { first, last } of brackets) {
-    const step = { left: first.at === 1 ? 0 : first.left, right: last.right };
+    const isFirstStep = first.at === 1;
+    const step = { left: isFirstStep ? 0 : first.left, right: last.right };
     const isWiderThanRow = step.right - step.left > MAX_ROW_WIDTH;
     const pieces = isWiderThanRow ? columns.slice(first.at, last.at + 1) : [step];
     for (const { left, right } of pieces) {
@@ -122,8 +125,8 @@ function paragraph(text: string | undefined, size: number, width: number): Block
   if (!text) return [];
   const lineHeight = size + 5;
   const lines = wrapText(text, (width * TEXT_SIZE) / size / BOLD_WIDENING).map((line, index) => {
-    const at = [0, size + index * lineHeight] as const;
-    return size > TEXT_SIZE ? label(line, at, 'ink', { 'font-size': size, ...bold }) : label(line, at, 'soft');
+    const point = [0, size + index * lineHeight] as const;
+    return size > TEXT_SIZE ? label(line, point, 'ink', { 'font-size': size, ...bold }) : label(line, point, 'soft');
   });
   return [{ height: lines.length * lineHeight + 10, markup: renderShapes(lines) }];
 }
@@ -141,9 +144,10 @@ function legendBlock(layouts: readonly Layout[], width: number, lang: Language):
         x = 0;
         y = y + SAMPLE.height;
       }
+      const itemLeft = x;
       x += itemWidth;
       return translate(
-        x - itemWidth,
+        itemLeft,
         y,
         renderShapes([...drawLegendSample(sign), label(text, [SAMPLE.width + 6, 15], 'soft')]),
       );
@@ -159,8 +163,8 @@ function renderShapes(shapes: readonly Shape[]): string {
   return shapes
     .map(({ tag, tone, attributes, text }) => {
       const pairs = Object.entries({ class: tone, color: colors[tone].light, ...attributes });
-      const head = `${tag}${pairs.map(([name, value]) => ` ${name}="${value}"`).join('')}`;
-      return text === undefined ? `<${head}/>` : `<${head}>${escapeXml(text)}</${tag}>`;
+      const openingTag = `${tag}${pairs.map(([name, value]) => ` ${name}="${value}"`).join('')}`;
+      return text === undefined ? `<${openingTag}/>` : `<${openingTag}>${escapeXml(text)}</${tag}>`;
     })
     .join('\n');
 }

@@ -38,8 +38,8 @@ export function gradeReporter(
 
 function lessonLines({ name, title, status, findings }: LessonResult, layout: Layout): string[] {
   const { lang, paint, columns } = layout;
-  const word = status === 'invalid' ? gradeMessages[lang].notRun : wordings[lang].suite.status[status];
-  const note = status === 'passed' || status === 'failed' ? title : word;
+  const statusLabel = status === 'invalid' ? gradeMessages[lang].notRun : wordings[lang].suite.status[status];
+  const note = status === 'passed' || status === 'failed' ? title : statusLabel;
   const sign = signs[status === 'invalid' ? 'inconclusive' : status];
   const label = note === undefined || note === name ? name : `${name} · ${note}`;
   const line = `${sign} ${escapeControlChars(label)}`;
@@ -56,23 +56,25 @@ function isBugAdvice({ code }: LessonResult['findings'][number]): boolean {
 
 function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
   const { suggestedFix, noVerdict, shownIn } = gradeMessages[layout.lang];
-  const causes = new Map<string, LessonResult[]>();
+  const resultsByCause = new Map<string, LessonResult[]>();
   for (const result of results.filter(({ status }) => status !== 'passed')) {
     const { causeKey, text = '' } = result.findings[0] ?? {};
     const key = causeKey ?? text;
-    causes.set(key, [...(causes.get(key) ?? []), result]);
+    resultsByCause.set(key, [...(resultsByCause.get(key) ?? []), result]);
   }
-  if (causes.size === 0) return [];
-  const reported = new Set<string>();
-  const lines = [...causes.values()].flatMap(([first, ...others]) => {
-    const [reason, ...rest] = first?.findings ?? [];
+  if (resultsByCause.size === 0) return [];
+  const reportedAdvice = new Set<string>();
+  const lines = [...resultsByCause.values()].flatMap(([firstResult, ...others]) => {
+    const [reason, ...rest] = firstResult?.findings ?? [];
     const advice = new Set(rest.filter(isBugAdvice).map(({ text }) => text));
-    const newAdvice = [...advice].filter((text) => !reported.has(text));
-    for (const text of newAdvice) reported.add(text);
+    const newAdvice = [...advice].filter((text) => !reportedAdvice.has(text));
+    for (const text of newAdvice) reportedAdvice.add(text);
     return [
       ...newAdvice.flatMap((text) => ['', ...textLines(text, 2, layout)]),
       '',
-      ...textLines(shownIn(escapeControlChars(first?.name ?? ''), others.length), 2, layout).map(layout.paint.quiet),
+      ...textLines(shownIn(escapeControlChars(firstResult?.name ?? ''), others.length), 2, layout).map(
+        layout.paint.quiet,
+      ),
       ...textLines(reason?.brief ?? reason?.text ?? '', 4, layout),
     ];
   });

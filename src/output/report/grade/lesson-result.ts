@@ -46,7 +46,7 @@ export function toLessonResult(
   commandFor: (variation: Variation) => string,
   lang: Language,
 ): LessonResult {
-  const common = { ...lesson, schedules, snapshot: null };
+  const baseResult = { ...lesson, schedules, snapshot: null };
   const finding = (code: Finding['code'], text: string): Finding => ({ code, line: null, frame: [], text });
   const notes = comparisonNotes(notCompared ? [notCompared] : [], wordings[lang]);
   const adviceAndNotes = [
@@ -59,7 +59,7 @@ export function toLessonResult(
     }),
     ...notes.map((text) => finding('note', escapeControlChars(text))),
   ];
-  if (!failure) return { ...common, status: 'passed', findings: adviceAndNotes };
+  if (!failure) return { ...baseResult, status: 'passed', findings: adviceAndNotes };
   const brief = [
     ...reasonLines(failure, lang),
     ...addedFaultLines(failure, lang),
@@ -72,7 +72,7 @@ export function toLessonResult(
   const names = bugKinds.map((kind) => bugPatternText({ kind }, lang).name);
   const reason = { ...finding(findingCodeByFailure[failure.kind], [...names, brief].join('. ')), brief };
   return {
-    ...common,
+    ...baseResult,
     status: failure.kind === 'stopped' || failure.kind === 'not-judged' ? 'inconclusive' : 'failed',
     findings: [{ ...reason, causeKey: bugKinds[0] ?? identifySymptom(failure) }, ...adviceAndNotes],
     cannotStart: failure.kind === 'no-start',
@@ -97,8 +97,8 @@ function buildAdvice(bugKinds: readonly BugPatternKind[], failure: Failure | nul
   if (bugKinds.length === 0 && failure && identifySymptom(failure) === 'exited')
     return [gradeMessages[lang].keepRunning];
   return bugKinds.map((kind) => {
-    const { name, what, advice } = bugPatternText({ kind }, lang);
-    return `${name}. ${what}\n${advice}`;
+    const { name, what: description, advice } = bugPatternText({ kind }, lang);
+    return `${name}. ${description}\n${advice}`;
   });
 }
 
@@ -137,14 +137,16 @@ function reasonLines(failure: Failure, lang: Language): string[] {
   return [words.rowDiffers(args.event ?? '', args.table ?? ''), ...rowDifference(shownArgs ?? {}).map(shorten)];
 }
 
-function addedFaultLines({ variation: { added, earlier, pausedWrite }, run }: Failure, lang: Language): string[] {
+function addedFaultLines({ variation, run }: Failure, lang: Language): string[] {
+  const { added: addedFault, earlier: earlierFault, pausedWrite } = variation;
   if (pausedWrite) return [gradeMessages[lang].pausedWrite(pausedWrite.step)];
-  const step = added && run.branch.steps[added.step - 1];
-  if (!added || step?.action !== 'run') return [];
-  return [...(earlier ? [earlier] : []), added].map(({ fault, operation }) => {
+  const step = addedFault && run.branch.steps[addedFault.step - 1];
+  if (!addedFault || step?.action !== 'run') return [];
+  const faults = earlierFault ? [earlierFault, addedFault] : [addedFault];
+  return faults.map(({ fault, operation }) => {
     const sentence = faultTexts[fault.kind].sentence(step.actor, operation)[lang];
     return gradeMessages[lang].addedFault(
-      added.step,
+      addedFault.step,
       fault.kind === 'error' ? `${sentence} (${fault.code})` : sentence,
     );
   });
@@ -156,8 +158,8 @@ function outputLines(failure: Failure, lang: Language): string[] {
   const words = gradeMessages[lang];
   const [programFailure] = eventsOf(trace, 'program-failed');
   if (programFailure) return renderList(words.lastLines, programFailure.log);
-  const last = eventsOf(trace, 'concluded').at(-1);
-  const reason = last?.outcome === 'unknown' ? last.reason : null;
+  const lastOutcome = eventsOf(trace, 'concluded').at(-1);
+  const reason = lastOutcome?.outcome === 'unknown' ? lastOutcome.reason : null;
   const lastErrorLines =
     reason && !reasonLines(failure, lang).join().includes(reason) ? [words.lastUnknown(reason)] : [];
   const log = eventsOf(trace, 'program-log').flatMap(({ lines }) => lines);

@@ -51,7 +51,7 @@ ${chapters.length > 0 ? furtherReadingHeading : ''}`,
 }
 
 function lessonCard(course: Course, { lesson, minutes, challenges, homework }: PathStop, number: number): string {
-  const goals = challenges.map(challengeLine);
+  const challengeLines = challenges.map(challengeLine);
   const tasks = homework
     .flatMap((index) => course.homework[index] ?? [])
     .map(
@@ -62,7 +62,7 @@ function lessonCard(course: Course, { lesson, minutes, challenges, homework }: P
 <h3>${lessonLink(lesson)}</h3>
 <small>${renderMessage((words) => words.minutes(minutes))}</small>
 <p class="state"></p>
-${[...goals, ...tasks].join('\n')}
+${[...challengeLines, ...tasks].join('\n')}
 </li>`;
 }
 
@@ -103,8 +103,8 @@ function ruleLink(course: Course, id: string | undefined): string {
 }
 
 /** Renders the link from a homework task to the next lesson on the learning path. */
-export function backToPath({ path = [], final }: Course, task: number): string {
-  const stopIndex = path.findIndex(({ homework }) => homework.includes(task));
-  const next = stopIndex < 0 ? undefined : (path[stopIndex + 1]?.lesson ?? final?.challenges[0]);
-  return next ? `<p class="back-to-path">${renderBilingual(labels.back)} ${lessonLink(next)}</p>\n` : '';
+export function backToPath({ path = [], final }: Course, taskIndex: number): string {
+  const stopIndex = path.findIndex(({ homework }) => homework.includes(taskIndex));
+  const nextLesson = stopIndex < 0 ? undefined : (path[stopIndex + 1]?.lesson ?? final?.challenges[0]);
+  return nextLesson ? `<p class="back-to-path">${renderBilingual(labels.back)} ${lessonLink(nextLesson)}</p>\n` : '';
 }

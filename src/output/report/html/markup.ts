@@ -79,6 +79,7 @@ ${tail}
 
 function policySource(asset: Asset): string {
   if ('address' in asset) return "'self'";
-  const bytes = platform.sha256(asset.text).replace(/../g, (hex) => String.fromCharCode(Number.parseInt(hex, 16)));
+  const hexDigest = platform.sha256(asset.text);
+  const bytes = hexDigest.replace(/../g, (hexByte) => String.fromCharCode(Number.parseInt(hexByte, 16)));
   return `'sha256-${btoa(bytes)}'`;
 }

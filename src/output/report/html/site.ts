@@ -52,16 +52,16 @@ export function courseSite(
   runLesson: (lesson: string) => Promise<PlaygroundScenario>,
 ): Site {
   const playground = buildPlayground(assets);
-  const index = sharedCode('course');
+  const indexCode = sharedCode('course');
   const lessons = courseEntries(contents).map(({ id, title, challenge }) => ({
     id,
     title,
     address: lessonUrl(id),
     ...(challenge && { challenge }),
   }));
-  const site = new Map([...playground.files, ...index.files]);
+  const site = new Map([...playground.files, ...indexCode.files]);
   for (const { id, questions } of courseEntries(contents)) {
-    const course = (): PageCourse => ({
+    const buildPageCourse = (): PageCourse => ({
       id: contents.id,
       index: indexAddress,
       lessons,
@@ -72,18 +72,18 @@ export function courseSite(
       ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),
     });
     site.set(lessonUrl(id), async () =>
-      playground.render(await runLesson(id), { lang, detectsLanguage, course: course() }),
+      playground.render(await runLesson(id), { lang, detectsLanguage, course: buildPageCourse() }),
     );
   }
   if (pack) site.set(packageAddress, pack);
   site.set(indexAddress, () =>
-    renderCourseIndex(contents, lang, plainCode(index.code), pack && installSection(), detectsLanguage),
+    renderCourseIndex(contents, lang, plainCode(indexCode.code), pack && installSection(), detectsLanguage),
   );
   const pages = [indexAddress, ...lessons.map(({ address }) => address)];
   return site.set(serviceWorkerAddress, () =>
     serviceWorker({
       release: assets.folder,
-      assets: [index.code.style.address, index.code.script.address, ...playground.addresses],
+      assets: [indexCode.code.style.address, indexCode.code.script.address, ...playground.addresses],
       pages,
       pagesAhead: storesAllLessons ? pages : [indexAddress],
     }),
@@ -145,8 +145,8 @@ function buildPlayground({ folder, files }: PlaygroundAssets) {
     addresses: [...inFolder.keys()],
     render: (
       { traces, ...scenario }: PlaygroundScenario,
-      rest: Pick<PageData, 'lang' | 'detectsLanguage' | 'course'>,
-    ) => renderPage({ traces, ...rest, lab: { ...scenario, assets: folder } }, code),
+      pageOptions: Pick<PageData, 'lang' | 'detectsLanguage' | 'course'>,
+    ) => renderPage({ traces, ...pageOptions, lab: { ...scenario, assets: folder } }, code),
   };
 }
 

@@ -9,7 +9,7 @@ export type Content = Markup | string | number | false | null | undefined | read
 
 /** Escapes every value that is not {@link Markup}. An attribute needs quotes around its value. */
 export function html(parts: TemplateStringsArray, ...values: readonly Content[]): Markup {
-  return new Markup(parts.map((part, at) => part.replace(/\n\s*/g, '\n') + renderContent(values[at])).join(''));
+  return new Markup(parts.map((part, index) => part.replace(/\n\s*/g, '\n') + renderContent(values[index])).join(''));
 }
 
 function renderContent(content: Content): string {

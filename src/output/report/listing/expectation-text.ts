@@ -38,8 +38,10 @@ export function stateTexts(state: StateExpectation, subjects: SubjectWording): s
     ...offsets.map((expected) => partitionValueText(subjects.offset, expected)),
     ...lag.map((expected) => partitionValueText(subjects.lag, expected)),
     ...assignment.map(({ group, members }) => {
-      const all = Object.entries(members).map(([member, partitions]) => `${member}: ${partitionsText(partitions)}`);
-      return `assignment of ${group}: {${all.join(', ')}}`;
+      const memberTexts = Object.entries(members).map(
+        ([member, partitions]) => `${member}: ${partitionsText(partitions)}`,
+      );
+      return `assignment of ${group}: {${memberTexts.join(', ')}}`;
     }),
     ...kafkaTexts(state),
     ...lsn.map(({ database, lsn: position }) => `${subjects.lsn(database)}: ${position}`),
@@ -68,11 +70,11 @@ function kafkaTexts({ paused, transactions, lastStableOffset, highWatermark, rep
     ...offsetTexts('last-stable-offset', lastStableOffset),
     ...offsetTexts('high-watermark', highWatermark),
     ...replicas.map(({ topic, partition, leader, inSync, logEnds }) => {
-      const ends = logEnds.map(({ broker, end }) => [String(broker), String(end)] as const);
+      const logEndEntries = logEnds.map(({ broker, end }) => [String(broker), String(end)] as const);
       const parts = {
         leader,
         'in-sync': inSync && listText(inSync.map(String)),
-        'log-end': ends.length > 0 ? mappingText(ends) : null,
+        'log-end': logEndEntries.length > 0 ? mappingText(logEndEntries) : null,
       };
       const presentParts = Object.entries(parts).flatMap(([name, text]) => (text ? [[name, text] as const] : []));
       return `replicas ${topic} partition ${partition}: ${mappingText(presentParts)}`;

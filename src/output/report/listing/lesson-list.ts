@@ -86,10 +86,10 @@ export function renderHomework({ homework }: Course, { language, columns, color,
 export function renderOverview(course: Course, options: ListOptions, rows: number): string {
   const pathLayouts = pathOverviews(course, options);
   if (pathLayouts) return firstThatFits(pathLayouts, rows);
-  const next = courseLessons(course).find(({ id }) => !options.done.includes(id));
-  const current = course.chapters.filter(({ lessons }) => lessons.some((lesson) => lesson === next));
-  const layouts = [course.chapters, current, []].map((expandedChapters) =>
-    overviewLines(course, expandedChapters, next, options),
+  const nextLesson = courseLessons(course).find(({ id }) => !options.done.includes(id));
+  const currentChapter = course.chapters.filter(({ lessons }) => lessons.some((lesson) => lesson === nextLesson));
+  const layouts = [course.chapters, currentChapter, []].map((expandedChapters) =>
+    overviewLines(course, expandedChapters, nextLesson, options),
   );
   return firstThatFits(layouts, rows);
 }
@@ -97,7 +97,7 @@ export function renderOverview(course: Course, options: ListOptions, rows: numbe
 function overviewLines(
   course: Course,
   expandedChapters: readonly Chapter[],
-  next: CatalogEntry | undefined,
+  nextLesson: CatalogEntry | undefined,
   options: ListOptions,
 ): string[] {
   const { language, columns, color, done } = options;
@@ -114,7 +114,7 @@ function overviewLines(
     return [
       withNote(heading, `${countDone(lessons)}/${lessons.length}`, paint.heading),
       ...lessons.map((lesson) => {
-        const sign = lessonSign(lesson, next, done);
+        const sign = lessonSign(lesson, nextLesson, done);
         return shorten(`    ${sign} ${lesson.id} · ${toOneLine(lesson.title[language])}`, columns);
       }),
     ];
@@ -122,7 +122,7 @@ function overviewLines(
   const firstCollapsedIndex = course.chapters.findIndex((chapter) => !expandedChapters.includes(chapter));
   const tasks = course.homework.map(({ title }) => toOneLine(title[language])).join('; ');
   const hints: Hint[] = [];
-  if (next) hints.push({ label: texts.next, args: `run ${next.id}` });
+  if (nextLesson) hints.push({ label: texts.next, args: `run ${nextLesson.id}` });
   hints.push(...recapHints(course, options));
   if (firstCollapsedIndex >= 0) {
     hints.push(

@@ -41,19 +41,19 @@ export function hintLines(hints: readonly Hint[], { color, toCommand }: ListOpti
 
 /** Returns the first layout that fits, dropping blank lines if necessary. Falls back to the last layout. */
 export function firstThatFits(layouts: readonly (readonly string[])[], rows: number): string {
-  const all = layouts.flatMap((lines) => [lines, lines.filter((line) => line !== '')]);
-  return toText(all.find((lines) => lines.length <= rows) ?? all.at(-1) ?? []);
+  const candidates = layouts.flatMap((lines) => [lines, lines.filter((line) => line !== '')]);
+  return toText(candidates.find((lines) => lines.length <= rows) ?? candidates.at(-1) ?? []);
 }
 
 export function shorten(text: string, columns: number): string {
-  const whole = escapeControlChars(text);
-  if (widthOf(whole) <= columns) return whole;
-  let start = '';
-  for (const grapheme of splitGraphemes(whole)) {
-    if (widthOf(start + grapheme) >= columns) break;
-    start += grapheme;
+  const fullText = escapeControlChars(text);
+  if (widthOf(fullText) <= columns) return fullText;
+  let prefix = '';
+  for (const grapheme of splitGraphemes(fullText)) {
+    if (widthOf(prefix + grapheme) >= columns) break;
+    prefix += grapheme;
   }
-  return `${start.trimEnd()}…`;
+  return `${prefix.trimEnd()}…`;
 }
 
 export function toText(lines: readonly string[]): string {

@@ -47,9 +47,9 @@ export function renderPath(course: Course, options: ListOptions): string {
 export function renderRecap({ recap = [], chapters }: Course, options: ListOptions, rows: number): string {
   const { language, columns, color } = options;
   const texts = pathWordings[language];
-  const example = recap.find(({ lesson }) => lesson)?.lesson;
+  const exampleLesson = recap.find(({ lesson }) => lesson)?.lesson;
   const hints: Hint[] = [];
-  if (example) hints.push({ label: texts.recap.rerun, args: `run ${example}` });
+  if (exampleLesson) hints.push({ label: texts.recap.rerun, args: `run ${exampleLesson}` });
   if (chapters.length > 0) hints.push({ label: `${texts.deeper}:`, args: 'list deeper' });
   const lines = [
     ...wrapParagraph(texts.recap.title, 0, columns).map(createPalette(color).heading),
@@ -91,10 +91,10 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
     stopLine(path, stop, next, options),
     ...tasksAt(course, stop, options).map((task) => paint.quiet(shorten(`       ${task}`, columns))),
   ]);
-  const layout = (shown: readonly string[], chapterTitles: readonly string[] = []) => [
+  const layout = (stopLines: readonly string[], chapterTitles: readonly string[] = []) => [
     paint.heading(shorten(toOneLine(course.title[language]), columns)),
     paint.heading(shorten(formatHeading(course, options), columns)),
-    ...shown,
+    ...stopLines,
     paint.good(shorten(next ? texts.end : texts.finished, columns)),
     ...(chapters.length > 0 ? ['', ...furtherReadingLines(course, options), ...chapterTitles] : []),
     '',
@@ -105,15 +105,19 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
   );
   const nextStopIndex = path.findIndex((stop) => stopEntries(stop).some((entry) => entry === next));
   const windows = path.map((_, hiddenCount) => sliceAround(stops, nextStopIndex, path.length - hiddenCount));
-  return [layout(stops.flat(), titles), ...windows.map((shown) => layout(shown))];
+  return [layout(stops.flat(), titles), ...windows.map((stopLines) => layout(stopLines))];
 }
 
-/** Returns the lines of `count` path entries around index `at`, with an ellipsis for omitted entries. */
-function sliceAround(stops: readonly (readonly string[])[], at: number, count: number): string[] {
-  const centeredStart = at - Math.floor((count - 1) / 2);
+/** Returns the lines of `count` path entries around `centerIndex`, with an ellipsis for omitted entries. */
+function sliceAround(stops: readonly (readonly string[])[], centerIndex: number, count: number): string[] {
+  const centeredStart = centerIndex - Math.floor((count - 1) / 2);
   const start = Math.max(0, Math.min(centeredStart, stops.length - count));
-  const gap = (hasOmitted: boolean) => (hasOmitted ? ['    …'] : []);
-  return [...gap(start > 0), ...stops.slice(start, start + count).flat(), ...gap(start + count < stops.length)];
+  const ellipsisLine = (hasOmitted: boolean) => (hasOmitted ? ['    …'] : []);
+  return [
+    ...ellipsisLine(start > 0),
+    ...stops.slice(start, start + count).flat(),
+    ...ellipsisLine(start + count < stops.length),
+  ];
 }
 
 function formatHeading(course: Course, { language, done, wins = [] }: ListOptions): string {
@@ -146,14 +150,15 @@ function stopLine(
       return entry === next ? '▶' : '☆';
     })
     .join('');
-  const starsLabel = /^★+$/.test(stars) ? texts.won : texts.challenge;
-  const goal = stars === '' ? '' : `${stars} ${starsLabel}`;
+  const areAllSolved = /^★+$/.test(stars);
+  const starsLabel = areAllSolved ? texts.won : texts.challenge;
+  const challengeStatus = stars === '' ? '' : `${stars} ${starsLabel}`;
   const mostStars = Math.max(...path.map((other) => other.challenges.length));
   const finalTitles = challenges.map(({ title }) => toOneLine(title[language])).join();
   const name = lesson
     ? `${lessonSign(lesson, next, done)} ${String(path.indexOf(stop) + 1).padStart(2)}. ${toOneLine(lesson.title[language])}`
     : `      ${texts.final}: ${finalTitles}`;
-  const note = `${texts.minutes(stop.minutes).padStart(7)}  ${padEnd(goal, mostStars + 1 + texts.challenge.length)}`;
+  const note = `${texts.minutes(stop.minutes).padStart(7)}  ${padEnd(challengeStatus, mostStars + 1 + texts.challenge.length)}`;
   const titleWidth = Math.max(12, Math.min(columns, maxOverviewWidth) - widthOf(note) - 1);
   const title = shorten(` ${name}`, titleWidth);
   return `${padEnd(title, titleWidth)} ${paint.quiet(note.trimEnd())}`;

@@ -116,9 +116,9 @@ function entryLines(entries: readonly Entry[], wording: Wording, columns: number
 
 /** Wraps with a hanging indent, and keeps the author's indentation. */
 function wrapIndented(text: string, indent: number, columns: number): string[] {
-  const leading = Math.min(text.length - text.trimStart().length, Math.trunc(columns / 4));
-  const [first = '', ...rest] = wrapParagraph(text.trim(), indent + leading + 3, columns);
-  return [' '.repeat(indent + leading) + first.trimStart(), ...rest];
+  const authorIndent = Math.min(text.length - text.trimStart().length, Math.trunc(columns / 4));
+  const [first = '', ...rest] = wrapParagraph(text.trim(), indent + authorIndent + 3, columns);
+  return [' '.repeat(indent + authorIndent) + first.trimStart(), ...rest];
 }
 
 /** Formats one SQL line. Whitespace is preserved if the line fits, so that column definitions stay aligned. */
@@ -154,9 +154,11 @@ function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[]
         ]),
       ),
       ...rows.map(({ table, columns, row }) => {
-        const shown =
-          columns === null ? row : Object.fromEntries(columns.map((column, at) => [column, row[at] ?? null]));
-        return `${script.row} ${table} ${rowText(shown)}`;
+        const displayedRow =
+          columns === null
+            ? row
+            : Object.fromEntries(columns.map((column, columnIndex) => [column, row[columnIndex] ?? null]));
+        return `${script.row} ${table} ${rowText(displayedRow)}`;
       }),
     ],
   };
@@ -164,8 +166,8 @@ function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[]
 
 function pendingText(columns: readonly string[], values: RoleBinding['pendingValues']): string {
   if (!values) return columns.join(', ');
-  const listOf = (at: number) => (values[at] ?? []).map((value) => value ?? 'NULL').join(', ');
-  return `{${columns.map((column, at) => `${column}: [${listOf(at)}]`).join(', ')}}`;
+  const formatValues = (columnIndex: number) => (values[columnIndex] ?? []).map((value) => value ?? 'NULL').join(', ');
+  return `{${columns.map((column, columnIndex) => `${column}: [${formatValues(columnIndex)}]`).join(', ')}}`;
 }
 
 /** The schema that a run creates, and the variants that replace or extend it. */

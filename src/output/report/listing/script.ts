@@ -53,13 +53,13 @@ function programsWithChoices(processes: Scenario['processes']) {
 function variantLines({ processes }: Scenario, language: Language, columns: number): string[] {
   const wording = wordings[language];
   // A process can combine several variants, as in `a+b`.
-  const active = new Set(processes.flatMap(({ variant }) => variant.split('+')));
+  const activeVariants = new Set(processes.flatMap(({ variant }) => variant.split('+')));
   const usedPrograms = programsWithChoices(processes);
   return usedPrograms.flatMap(({ name: program, summary: description, variants }) => {
     const heading = usedPrograms.length > 1 ? wrapParagraph(`${program}: ${description[language]}`, 0, columns) : [];
     const lines = variants.flatMap(({ name, correct, summary }) => {
       const text = `${summary[language]}${correct ? '' : ` (${wording.deliberateBug})`}`;
-      return labeledLines(`${active.has(name) ? ' * ' : '   '}${name}`, text, columns);
+      return labeledLines(`${activeVariants.has(name) ? ' * ' : '   '}${name}`, text, columns);
     });
     return [...heading, ...lines];
   });
@@ -100,10 +100,10 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
     const offsets = committed
       .map((offset) => `${offset.topic ? `${offset.topic} ` : ''}${offset.partition}:${offset.offset}`)
       .join(' ');
-    const rest = offsets === '' ? '' : `, ${script.committed} ${offsets}`;
+    const committedNote = offsets === '' ? '' : `, ${script.committed} ${offsets}`;
     const deadLetterNote = deadLetter === undefined ? '' : `, dead-letter ${deadLetter}`;
     return wrapParagraph(
-      `${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${rest}${deadLetterNote}`,
+      `${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${committedNote}${deadLetterNote}`,
       3,
       columns,
     );
@@ -123,13 +123,13 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
     ...[...branch.dataInvariants, ...branch.customInvariants].map(({ name }) => name),
   ];
   const invariants = names.map((name) => (expectedViolations.includes(name) ? `${name} (${script.violated})` : name));
-  const end = stateTexts(branch.end, subjects);
-  if (invariants.length + end.length > 0) lines.push('');
+  const endTexts = stateTexts(branch.end, subjects);
+  if (invariants.length + endTexts.length > 0) lines.push('');
   if (invariants.length > 0) lines.push(...wrapParagraph(`${script.invariants}: ${invariants.join(', ')}`, 3, columns));
-  if (end.length > 0)
+  if (endTexts.length > 0)
     lines.push(
       `   ${script.end}:`,
-      ...end.flatMap((text) => wrapParagraph(excerpt(text, limits.report.passageChars, wording), 5, columns)),
+      ...endTexts.flatMap((text) => wrapParagraph(excerpt(text, limits.report.passageChars, wording), 5, columns)),
     );
   return lines;
 }
@@ -141,10 +141,15 @@ function stepLines(step: Step, { events }: Scenario, language: Language, columns
   const truncate = (text: string) => excerpt(text, limits.report.passageChars, wording);
   const questionLines = step.ask ? wrapParagraph(question(step.ask[language]), 5, columns) : [];
   const narration = step.say ? wrapParagraph(step.say[language], 5, columns) : [];
-  const expected = [
+  const expectationLines = [
     ...(step.action === 'check' ? stateTexts(step.state, subjects) : []),
     ...(step.expect ? expectationTexts(step.expect, subjects) : []),
   ].flatMap((text) => wrapParagraph(`${script.expect} ${truncate(text)}`, 7, columns));
-  if (step.action === 'say') return [...questionLines, ...narration, ...expected];
-  return [...questionLines, ...wrapParagraph(truncate(stepText(step, events)), 5, columns), ...expected, ...narration];
+  if (step.action === 'say') return [...questionLines, ...narration, ...expectationLines];
+  return [
+    ...questionLines,
+    ...wrapParagraph(truncate(stepText(step, events)), 5, columns),
+    ...expectationLines,
+    ...narration,
+  ];
 }

@@ -69,7 +69,8 @@ export function assignmentMoment(event: AssignmentChanged, { events, scenario }:
     return followsSameCause
       ? null
       : backgroundMoment(event, brokerId, label, (words) => words.partitionsReleased(process, cause));
-  if (added.length === 0 && (removed || followsSameCause || precedesSameCause)) return null;
+  const isOneOfSeveral = followsSameCause || precedesSameCause;
+  if (added.length === 0 && (removed || isOneOfSeveral)) return null;
   return backgroundMoment(event, brokerId, label, (words, format) =>
     words.assigned(process, added.map((partition) => format.partition({ topic, partition }, 'alone')).join(', ')),
   );

@@ -74,9 +74,9 @@ export function needsHeading({ action }: StepBegan): boolean {
 /** The heading as a moment, for a view that shows one moment at a time. */
 export function headingMoment({ began, events }: StepEvents, heading: LocalText): Moment {
   const { action, actor, subject } = began;
-  const broker = eventsOf(events, 'broker-changed')[0]?.text;
+  const brokerState = eventsOf(events, 'broker-changed')[0]?.text;
   const actionKey = action === 'restart' ? 'restarted' : action;
-  const key = broker === 'up' || broker === 'down' ? broker : actionKey;
+  const labelKey = brokerState === 'up' || brokerState === 'down' ? brokerState : actionKey;
   const statement = action === 'sql' ? subject.text : undefined;
   if (statement !== undefined && subject.skippedBy !== undefined)
     return skippedStatement(began, statement, subject.skippedBy);
@@ -85,7 +85,7 @@ export function headingMoment({ began, events }: StepEvents, heading: LocalText)
     kind: 'background',
     event: began,
     actor: headingRoles[action] === 'broker-action' ? brokerId : actor,
-    label: ({ wording }) => new Map(Object.entries(wording.moments.labels)).get(key) ?? fallbackLabel(),
+    label: ({ wording }) => new Map(Object.entries(wording.moments.labels)).get(labelKey) ?? fallbackLabel(),
     sentences: ({ wording, words, language }) => [
       action === 'check' ? wording.moments.world.check : heading[language],
       subject.skippedBy !== undefined && words.skippedBy[subject.skippedBy],

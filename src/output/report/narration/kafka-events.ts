@@ -12,7 +12,7 @@ import type { Formatter } from '../formatter.js';
 import type { Line, Moment, StepContext } from './moment.js';
 import { logName, partitionNote, recordList, truncatedList } from './places.js';
 
-type Reaction = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
+type CausedEvent = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
 type Messages = Wording['kafka'];
 
 function kafkaMoment(
@@ -119,25 +119,27 @@ export function replicasMoment(event: ReplicasChanged, { scenario, world }: Step
  * Maps each transactional call to the broker events that it caused, so that they can be reported with the call. In the
  * trace, these events precede the call.
  */
-export function groupReactionsByCall(events: readonly TraceEvent[]): ReadonlyMap<OperationDone, readonly Reaction[]> {
-  const reactions = new Map<OperationDone, Reaction[]>();
-  let pendingReactions: Reaction[] = [];
+export function groupBrokerEventsByCall(
+  events: readonly TraceEvent[],
+): ReadonlyMap<OperationDone, readonly CausedEvent[]> {
+  const eventsByCall = new Map<OperationDone, CausedEvent[]>();
+  let pendingEvents: CausedEvent[] = [];
   for (const event of events) {
     if (event.kind === 'operation' && TRANSACTION_OPERATIONS.some((name) => name === event.name))
-      reactions.set(event, pendingReactions);
-    if (event.kind === 'operation' || event.kind === 'clock-advanced') pendingReactions = [];
-    else if ('transactionalId' in event) pendingReactions.push(event);
+      eventsByCall.set(event, pendingEvents);
+    if (event.kind === 'operation' || event.kind === 'clock-advanced') pendingEvents = [];
+    else if ('transactionalId' in event) pendingEvents.push(event);
   }
-  return reactions;
+  return eventsByCall;
 }
 
 /** Moves each leader election before the record loss that it causes. The trace has them in the opposite order. */
 export function withElectionsFirst(events: readonly TraceEvent[]): TraceEvent[] {
-  const isTruncationBeforeElection = (at: number) =>
-    events[at]?.kind === 'log-truncated' && events[at + 1]?.kind === 'replicas-changed';
-  const swappedIndex = (at: number) => {
-    if (isTruncationBeforeElection(at)) return at + 1;
-    return isTruncationBeforeElection(at - 1) ? at - 1 : at;
+  const isTruncationBeforeElection = (index: number) =>
+    events[index]?.kind === 'log-truncated' && events[index + 1]?.kind === 'replicas-changed';
+  const swappedIndex = (index: number) => {
+    if (isTruncationBeforeElection(index)) return index + 1;
+    return isTruncationBeforeElection(index - 1) ? index - 1 : index;
   };
-  return events.map((event, at) => events[swappedIndex(at)] ?? event);
+  return events.map((event, index) => events[swappedIndex(index)] ?? event);
 }

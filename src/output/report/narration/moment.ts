@@ -64,5 +64,5 @@ export interface StepContext {
   /** The operations that the step itself sent. */
   readonly sentOperations: readonly OperationDone[];
   /** The step's operations in one unit of work. An actor has only unit 0. */
-  operationsInUnit(actor: string, operationsInUnit: number): readonly OperationDone[];
+  operationsInUnit(actor: string, unit: number): readonly OperationDone[];
 }

@@ -9,7 +9,7 @@ import { eventsOf, operationsSentByStep, type StepEvents } from '../../../simula
 import type { RecordAppended } from '../../../simulator/trace/store-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { eventMoment, timeMoment } from './events.js';
-import { flushMoment, groupReactionsByCall, withElectionsFirst } from './kafka-events.js';
+import { flushMoment, groupBrokerEventsByCall, withElectionsFirst } from './kafka-events.js';
 import type { Moment, StepContext } from './moment.js';
 import { operationMoment } from './operation.js';
 import { ReadPositions } from './read-positions.js';
@@ -75,8 +75,8 @@ export class Narrator {
     const { action, subject } = step.began;
     const endsIdle = action === 'drain' || (subject.until === 'idle' && context.sentOperations.length > 1);
     const transientStates = transientGroupStates(step.events);
-    const reactions = groupReactionsByCall(step.events);
-    const reportedByCall = new Set<TraceEvent>([...reactions.values()].flat());
+    const brokerEventsByCall = groupBrokerEventsByCall(step.events);
+    const reportedByCall = new Set<TraceEvent>([...brokerEventsByCall.values()].flat());
     // The trace reports an appended record before the operation that sent it.
     let appended: RecordAppended | null = null;
     return withElectionsFirst(step.events).flatMap((event) => {
@@ -95,8 +95,10 @@ export class Narrator {
       const request = { operation: event, world, session, wasExecuted: this.#executedIds.has(event.id), appended };
       if (event.client === 'waiting' && event.server === 'done') this.#executedIds.add(event.id);
       appended = null;
-      const causedMoments = (reactions.get(event) ?? []).flatMap((reaction) =>
-        reaction.kind === 'record-appended' ? flushMoment(reaction, context) : (eventMoment(reaction, context) ?? []),
+      const causedMoments = (brokerEventsByCall.get(event) ?? []).flatMap((brokerEvent) =>
+        brokerEvent.kind === 'record-appended'
+          ? flushMoment(brokerEvent, context)
+          : (eventMoment(brokerEvent, context) ?? []),
       );
       return operationMoment(request, context, causedMoments);
     });

@@ -41,7 +41,8 @@ export function operationMoment(request: Request, context: StepContext, causedMo
     },
     brief: (format) => {
       // With `each`, the statement is printed once under the heading, and each operation is identified by its values.
-      const isRepeated = operation.unit === 0 && !operation.arrived && sentOperations.length > 1;
+      const isScriptedActor = operation.unit === 0;
+      const isRepeated = isScriptedActor && !operation.arrived && sentOperations.length > 1;
       const values = isRepeated ? sql?.values.map((value, index) => `$${index + 1} = ${sqlValue(value)}`) : [];
       return operationBrief(operation, world, format, values?.join(', '));
     },
@@ -96,8 +97,8 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
   if (client === 'waiting' && blockedBy)
     return [{ text: words.waitsFor(name, blockedBy.join(', ')), tone: 'warning', sign, lacksActor }];
   if (client === 'not-sent') {
-    const why = isSqlOperation(operation.name) ? words.connectionGone : clientRefusalText(operation, format);
-    const text = isLocalCall(operation.name) ? words.refusedByClient(name, why) : words.notSent(name, why);
+    const reason = isSqlOperation(operation.name) ? words.connectionGone : clientRefusalText(operation, format);
+    const text = isLocalCall(operation.name) ? words.refusedByClient(name, reason) : words.notSent(name, reason);
     return [{ text, tone: 'warning', sign, lacksActor }];
   }
   let label = name;
@@ -106,20 +107,20 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
     return [
       { text: [label, replyText(operation, world, format)].filter(Boolean).join(' → '), tone: 'plain', lacksActor },
     ];
-  const first: Line = {
+  const causeLine: Line = {
     text: [label, describeCause(operation, format)].filter(Boolean).join(': '),
     tone: 'bad',
     sign,
     lacksActor,
   };
   // The client library throws these itself, so there is no server state to show.
-  if (error?.code.endsWith('Exception')) return [first];
+  if (error?.code.endsWith('Exception')) return [causeLine];
   const frame =
     subject !== null && error?.position != null
       ? statementFrame(subject, error.position, format.columns - indent - 2)
       : [];
   return [
-    first,
+    causeLine,
     ...frame.map((text): Line => ({ text, tone: 'frame' })),
     { text: describeBothViews(operation, format), tone: 'alarm' },
   ];
@@ -129,7 +130,8 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
  * Whether a failed operation aborts an inline program. False for a consumer, whose retry moment already reports this.
  */
 function abortsInlineProgram({ operation: { actor, name, client }, world }: Request): boolean {
-  const hasFailed = (client === 'error' || client === 'no-reply') && name !== 'rollback' && name !== 'respond';
+  if (name === 'rollback' || name === 'respond') return false;
+  const hasFailed = client === 'error' || client === 'no-reply';
   return hasFailed && runsInlineProgram(actor, world) && world.processes.get(actor)?.group === null;
 }
 
@@ -150,9 +152,9 @@ function successSentence(request: Request, format: Formatter): string {
   const { operation, session } = request;
   const { name, subject } = operation;
   const reply = summarizeReply(request, format);
-  const call = TRANSACTION_OPERATIONS.find((operation) => operation === name);
-  if (call === 'send-offsets') return format.wording.kafka.actions[call](session, reply);
-  if (call) return format.wording.kafka.actions[call](session) + (reply && `: ${reply}`);
+  const transactionCall = TRANSACTION_OPERATIONS.find((operation) => operation === name);
+  if (transactionCall === 'send-offsets') return format.wording.kafka.actions[transactionCall](session, reply);
+  if (transactionCall) return format.wording.kafka.actions[transactionCall](session) + (reply && `: ${reply}`);
   if (name === 'begin') return actions.begin(session);
   if (name === 'commit') return actions.commit(session);
   if (name === IMPLICIT_COMMIT) return actions.implicitCommit(session);
@@ -185,7 +187,8 @@ function failureSentence(request: Request, format: Formatter): string {
   const requestEffect = effectOnRequest(fault?.kind);
   if (arrived) {
     const isLateReply = isDelay(fault?.kind) && requestEffect === 'executed';
-    const isReply = (request.wasExecuted || isLateReply) && (client === 'ok' || client === 'error');
+    const clientGotReply = client === 'ok' || client === 'error';
+    const isReply = clientGotReply && (request.wasExecuted || isLateReply);
     const describeArrival = resumed === undefined ? words.endsLate : words.resumes;
     const text = isReply ? actions.getReply(session, name) : `${session}: ${describeArrival(name)}`;
     const result = isImmediateSuccess({ ...operation, arrived: false })
@@ -209,11 +212,13 @@ function recordNotes({ operation, appended, world }: Request, { words, options }
   const { record, event } = appended;
   const sameEventRecords = event === null ? [] : world.recordsOf(event);
   // A record from an aborted transaction does not count as a duplicate.
-  const first = sameEventRecords.find(
+  const firstCopy = sameEventRecords.find(
     (copy) => copy.topic === record.topic && copy.partition === record.partition && !isAborted(world.stored(copy)),
   );
   return [
     ...(options.payloads ? [`key: ${record.key ?? 'NULL'}`, `value: ${record.value ?? 'NULL'}`] : []),
-    ...(first && first.offset < record.offset ? [words.repeats(first.offset, first.value === record.value)] : []),
+    ...(firstCopy && firstCopy.offset < record.offset
+      ? [words.repeats(firstCopy.offset, firstCopy.value === record.value)]
+      : []),
   ];
 }

@@ -14,22 +14,22 @@ export function outcomeMoment(
   if (runsInlineProgram(event.process, world)) return retryMoment(event);
   const { process, outcome, record, reason, errorFrom } = event;
   const operations = operationsInUnit(process, event.unit);
-  const isActor = event.unit === 0;
+  const isScriptedActor = event.unit === 0;
   /** The error that the program returned, or the actor's last one. */
   const describeError: LazyText<string | null> = ({ words }) => {
     if (errorFrom === 'other') return words.programError(reason ?? '');
-    const source = isActor
+    const failedOperation = isScriptedActor
       ? sentOperations.findLast((operation) => operation.error)
       : operations.findLast(({ id }) => id === errorFrom);
-    return source ? words.errorOf(operationName(source), errorText(source)) : null;
+    return failedOperation ? words.errorOf(operationName(failedOperation), errorText(failedOperation)) : null;
   };
   const brief: LazyText<Line> = (format) => {
     const { words, wording } = format;
     if (outcome === 'unknown' && runsExternalHandler(process, world))
       return { text: wording.programReport.answersUnknown(process, reason ?? ''), tone: 'warning' };
     if (outcome === 'unknown') return { text: words.returnsUnknown(process, describeError(format)), tone: 'warning' };
-    if (outcome === 'rejected' && !isActor) return { text: words.rejects(process, reason), tone: 'warning' };
-    const text = `${isActor && record.event ? `${record.event} ` : ''}${words.outcome[outcome]}`;
+    if (outcome === 'rejected' && !isScriptedActor) return { text: words.rejects(process, reason), tone: 'warning' };
+    const text = `${isScriptedActor && record.event ? `${record.event} ` : ''}${words.outcome[outcome]}`;
     return { text, tone: 'done', lacksActor: true };
   };
   return {
@@ -39,7 +39,7 @@ export function outcomeMoment(
     label: ({ words }) => words.outcome[outcome],
     sentences: (format) => {
       const { moments } = format.wording;
-      const programError = isActor ? null : describeError(format);
+      const programError = isScriptedActor ? null : describeError(format);
       const returnedError = programError || (reason && format.words.programError(reason));
       return [
         moments.outcome[outcome](process, format.record(record)),

@@ -19,11 +19,11 @@ export function isPartitioned({ topic }: PartitionRef, world: WorldState): boole
 export function partitionNote(place: PartitionRef, world: WorldState, format: Formatter): string {
   const { words } = format;
   const { topic, partition } = place;
-  const others = [...world.partitions.values()]
+  const otherLogs = [...world.partitions.values()]
     .flat()
     .filter((log) => log.end > 0 && (log.topic !== topic || log.partition !== partition));
-  if (others.length === 0) return '';
-  if (others.every((log) => log.topic === topic)) return ` ${words.inPartition(partition)}`;
+  if (otherLogs.length === 0) return '';
+  if (otherLogs.every((log) => log.topic === topic)) return ` ${words.inPartition(partition)}`;
   return ` ${isPartitioned(place, world) ? words.inLog(format.partition(place)) : words.inTopic(topic)}`;
 }
 
@@ -50,9 +50,9 @@ export function recordList(places: readonly PartitionOffset[], world: WorldState
 }
 
 export function truncatedList<T>(items: readonly T[], formatItem: (item: T) => string, { wording }: Formatter): string {
-  const omitted = items.length - limits.report.records;
+  const omittedCount = items.length - limits.report.records;
   return (
     items.slice(0, limits.report.records).map(formatItem).join(', ') +
-    (omitted > 0 ? ` ${wording.furtherItems(omitted)}` : '')
+    (omittedCount > 0 ? ` ${wording.furtherItems(omittedCount)}` : '')
   );
 }

@@ -40,7 +40,8 @@ export function operationName(operation: OperationDone): string {
 }
 
 function plainName({ name, sql, subject }: OperationDone): string {
-  if ((name === 'produce' || name === 'effect' || name === 'respond') && subject !== null) return `${name} ${subject}`;
+  const showsSubject = name === 'produce' || name === 'effect' || name === 'respond';
+  if (showsSubject && subject !== null) return `${name} ${subject}`;
   return name === 'sql' && sql ? statementName(sql.text) : name;
 }
 
@@ -128,8 +129,8 @@ function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: 
   if (columns.length === 0) return count === 1 ? '' : words.rows(count);
   // List the rows of a program's query by id, if there is an id column.
   const idColumn = columns.indexOf(columns.includes('event_id') ? 'event_id' : 'id');
-  const tuple = (row: Row) => `(${row.map((value) => format.value(value)).join(', ')})`;
-  if (idColumn < 0) return `${words.rows(count)} ${truncatedList(rows, tuple, format)}`;
+  const formatRow = (row: Row) => `(${row.map((value) => format.value(value)).join(', ')})`;
+  if (idColumn < 0) return `${words.rows(count)} ${truncatedList(rows, formatRow, format)}`;
   return truncatedList(rows, (row) => format.value(row[idColumn] ?? null), format);
 }
 

@@ -40,14 +40,14 @@ export function collapsesRoutines(scenario: Scenario, { target, variant }: Repor
   return target === scenario.id && !scenario.challenge && runsDefaultVariants(scenario, variant);
 }
 
-/** `keptSteps` stay outside routines, as does every step with a remark, a question, a fault, an error or a wait. */
-export function findRoutines(trace: readonly TraceEvent[], keptSteps: readonly number[]): Routine[] {
+/** `excludedSteps` stay outside routines, as does every step with a remark, a question, a fault, an error or a wait. */
+export function findRoutines(trace: readonly TraceEvent[], excludedSteps: readonly number[]): Routine[] {
   const steps = groupBySteps(trace);
   // Without the author's remarks, nothing distinguishes the important steps.
   if (!steps.some(({ began }) => began.say || began.ask)) return [];
   const seenStatements = new Set<string>();
   const letters = steps.map((step) => {
-    const isOrdinary = isUneventful(step) && !keptSteps.includes(step.began.step);
+    const isOrdinary = isUneventful(step) && !excludedSteps.includes(step.began.step);
     const letter = isOrdinary ? classifyStep(step, seenStatements) : '-';
     seenStatements.add(step.began.subject.text ?? '');
     return letter;
@@ -66,17 +66,15 @@ function sessionOf({ began: { actor, subject } }: StepEvents): string {
 }
 
 function isUneventful({ began, events }: StepEvents): boolean {
-  return (
-    !began.say &&
-    !began.ask &&
-    events.every(({ kind }) => ordinaryEvents.includes(kind)) &&
-    // Overlapping transactions are a race, so the reader must see the order of the statements.
-    eventsOf(events, 'step-ended').every(({ uncommitted }) =>
-      uncommitted.every(({ session }) => session === sessionOf({ began, events })),
-    ) &&
-    eventsOf(events, 'position-moved').every(({ cause }) => cause === 'committed') &&
-    eventsOf(events, 'operation').every((operation) => isImmediateSuccess(operation) && !operation.fault)
-  );
+  if (began.say || began.ask) return false;
+  if (events.some(({ kind }) => !ordinaryEvents.includes(kind))) return false;
+
+  // Overlapping transactions are a race, so the reader must see the order of the statements.
+  const openTransactions = eventsOf(events, 'step-ended').flatMap(({ uncommitted }) => uncommitted);
+  if (openTransactions.some(({ session }) => session !== sessionOf({ began, events }))) return false;
+
+  if (eventsOf(events, 'position-moved').some(({ cause }) => cause !== 'committed')) return false;
+  return eventsOf(events, 'operation').every((operation) => isImmediateSuccess(operation) && !operation.fault);
 }
 
 const selectOrUpdate = /\b(?:SELECT|UPDATE)\b/i;

@@ -43,7 +43,8 @@ export function describeBothViews(operation: OperationDone, format: Formatter): 
 }
 
 function clientSide({ actor, client, error, name, server }: OperationDone, { words }: Formatter): string {
-  if (client === 'ok' || (client === 'no-reply' && name === 'fetch')) return words.client.noError;
+  const isUnansweredFetch = client === 'no-reply' && name === 'fetch';
+  if (client === 'ok' || isUnansweredFetch) return words.client.noError;
   if (server === 'refused' && client === 'error' && error?.exception === 'TimeoutException')
     return words.client.timesOut;
   if (client === 'error') return words.client.gets(error?.exception ?? null);
@@ -93,11 +94,11 @@ export function describeClientView(facts: OperationFacts, format: Formatter): st
         ? client.unknownCommit
         : client.unknown(operationKeyword(operation));
     case 'ok':
-      return operation.server === 'done' ? knownReply(facts, words, format) : client.noError;
+      return operation.server === 'done' ? describeReceivedReply(facts, words, format) : client.noError;
   }
 }
 
-function knownReply(facts: OperationFacts, words: Messages, format: Formatter): string {
+function describeReceivedReply(facts: OperationFacts, words: Messages, format: Formatter): string {
   const { operation } = facts;
   const { name, result } = operation;
   const tag = result?.kind === 'sql' ? result.tag : '';
@@ -147,8 +148,8 @@ function resultText(facts: OperationFacts, words: Messages, format: Formatter): 
   const { server } = words;
   const reply = summarizeReply(facts, format);
   if (isRead(facts.operation)) return server.returned(readText(facts, words, format));
-  const call = TRANSACTION_OPERATIONS.find((operation) => operation === name);
-  if (call) return format.wording.kafka.serverStates[call];
+  const transactionCall = TRANSACTION_OPERATIONS.find((operation) => operation === name);
+  if (transactionCall) return format.wording.kafka.serverStates[transactionCall];
   switch (result?.kind) {
     case 'sql':
       return sqlResultText(result.tag, facts, words);

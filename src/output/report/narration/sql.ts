@@ -7,8 +7,8 @@ import { outsideParentheses, summarizeSql, withoutComments } from '../../../simu
 export function sqlText({ text, values }: SentSql): string {
   const parts = withoutComments(text).map((token, index, tokens) => {
     const value = token.kind === 'parameter' ? values[parameterIndex(token.text)] : undefined;
-    const blank = index > 0 && tokens[index - 1]?.end !== token.start ? ' ' : '';
-    return blank + (value === undefined ? token.text.replace(/[\n\t]/g, ' ') : sqlValue(value));
+    const space = index > 0 && tokens[index - 1]?.end !== token.start ? ' ' : '';
+    return space + (value === undefined ? token.text.replace(/[\n\t]/g, ' ') : sqlValue(value));
   });
   return parts.join('');
 }
@@ -23,19 +23,19 @@ export function statementName(text: string): string {
   const { verb, table } = summarizeSql(text);
   if (verb === 'other') {
     const tokens = withoutComments(text);
-    const first = tokens.find(({ kind }) => kind === 'word');
-    const main =
-      isWord(first, 'with') &&
+    const firstWord = tokens.find(({ kind }) => kind === 'word');
+    const mainKeyword =
+      isWord(firstWord, 'with') &&
       outsideParentheses(tokens).find((token) => isWord(token, 'select', 'insert', 'update', 'delete', 'merge'));
-    if (main) return `WITH … ${statementName(text.slice(main.start))}`;
-    return isWord(first, 'rollback') ? 'ROLLBACK TO SAVEPOINT' : (first?.text.toUpperCase() ?? 'SQL');
+    if (mainKeyword) return `WITH … ${statementName(text.slice(mainKeyword.start))}`;
+    return isWord(firstWord, 'rollback') ? 'ROLLBACK TO SAVEPOINT' : (firstWord?.text.toUpperCase() ?? 'SQL');
   }
-  const word = verb === 'lock' ? 'SELECT' : verb.toUpperCase();
-  if (table === null) return word;
+  const keyword = verb === 'lock' ? 'SELECT' : verb.toUpperCase();
+  if (table === null) return keyword;
   let preposition = 'FROM ';
   if (verb === 'update') preposition = '';
   else if (verb === 'insert') preposition = 'INTO ';
-  return `${word} ${preposition}${table}`;
+  return `${keyword} ${preposition}${table}`;
 }
 
 /** A statement's main keyword, such as `INSERT`. */

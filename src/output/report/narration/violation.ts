@@ -73,18 +73,18 @@ export class ViolationQueue {
     this.#firstShownStep = from;
   }
 
-  take(reportedAt: number, showsQuestions: boolean): Violation[] {
-    if (reportedAt < this.#firstShownStep) return [];
-    const mayRevealAnswers = !showsQuestions || reportedAt >= this.#lastQuestion;
+  take(currentStep: number, showsQuestions: boolean): Violation[] {
+    if (currentStep < this.#firstShownStep) return [];
+    const mayRevealAnswers = !showsQuestions || currentStep >= this.#lastQuestion;
     const isDue = ({ invariant, step }: LocatedViolation) =>
-      step <= reportedAt && (mayRevealAnswers || invariant !== deferredInvariant);
+      step <= currentStep && (mayRevealAnswers || invariant !== deferredInvariant);
     const groups = new Map<string, LocatedViolation[]>();
     for (const violation of this.#waiting.filter(isDue)) {
       const key = `${violation.step} ${violation.invariant}`;
       groups.set(key, [...(groups.get(key) ?? []), violation]);
     }
     this.#waiting = this.#waiting.filter((violation) => !isDue(violation));
-    return [...groups.values()].map((breaches) => buildViolation(breaches, reportedAt));
+    return [...groups.values()].map((occurrences) => buildViolation(occurrences, currentStep));
   }
 }
 

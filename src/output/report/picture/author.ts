@@ -15,11 +15,11 @@ const answeringOperations: readonly { readonly question: RegExp; readonly isAnsw
 
 /** Adds the author's question and remark to a step's moments. A remark is about the whole step, so it comes last. */
 export function withAuthorTexts(moments: readonly Moment[], { ask, quiz, say, action }: StepBegan): Moment[] {
-  const askedAt = ask ? answeringMoment(moments, ask.en) : -1;
+  const questionIndex = ask ? answeringMoment(moments, ask.en) : -1;
   const answers = quiz && { quiz: { answers: quiz.answers, right: quiz.right - 1, because: quiz.because } };
   return moments.map((moment, index) => ({
     ...moment,
-    ...(ask && index === askedAt && { question: { text: ask, ...answers } }),
+    ...(ask && index === questionIndex && { question: { text: ask, ...answers } }),
     ...(say && action !== 'say' && index === moments.length - 1 && { say }),
   }));
 }

@@ -76,11 +76,11 @@ function rowChange({ table, kind, before, after }: RowChange): PictureRowChange 
   return { table, change: kind, before, after };
 }
 
-function offsetOf({ topic, partition, offset }: { topic: string; partition: number; offset: number }) {
+function pickPartitionOffset({ topic, partition, offset }: { topic: string; partition: number; offset: number }) {
   return { topic, partition, offset };
 }
 
-function toPictureChanges(event: TraceEvent, before: WorldState): PictureChange[] {
+function toPictureChanges(event: TraceEvent, worldBefore: WorldState): PictureChange[] {
   switch (event.kind) {
     case 'world-began':
       return event.topics.map(({ name, partitions }) => ({ kind: 'partitions', topic: name, count: partitions }));
@@ -91,24 +91,31 @@ function toPictureChanges(event: TraceEvent, before: WorldState): PictureChange[
     case 'record-appended': {
       const { record, transactionalId: transaction } = event;
       const content = { key: record.key, event: event.event, value: shownValue(record.value) };
-      return [{ kind: 'record', ...offsetOf(record), ...content, ...(transaction !== undefined && { transaction }) }];
+      return [
+        {
+          kind: 'record',
+          ...pickPartitionOffset(record),
+          ...content,
+          ...(transaction !== undefined && { transaction }),
+        },
+      ];
     }
     case 'marker-appended':
     case 'offset-pending':
     case 'transaction-changed':
     case 'log-compacted':
     case 'replicas-changed':
-      return brokerChanges(event, before);
+      return brokerChanges(event, worldBefore);
     case 'pause-changed':
       return [{ kind: 'paused', consumer: event.process, topic: event.topic, partitions: event.partitions }];
     case 'log-start-moved':
-      return [{ kind: 'log-start', ...offsetOf(event) }];
+      return [{ kind: 'log-start', ...pickPartitionOffset(event) }];
     case 'log-truncated':
-      return [{ kind: 'log-end', ...offsetOf(event) }];
+      return [{ kind: 'log-end', ...pickPartitionOffset(event) }];
     case 'offset-committed':
-      return [{ kind: 'committed', group: event.group, ...offsetOf(event) }];
+      return [{ kind: 'committed', group: event.group, ...pickPartitionOffset(event) }];
     case 'offset-expired':
-      return [{ kind: 'committed', group: event.group, ...offsetOf(event), offset: null }];
+      return [{ kind: 'committed', group: event.group, ...pickPartitionOffset(event), offset: null }];
     case 'broker-changed':
       return event.text === 'up' || event.text === 'down' ? [{ kind: 'broker', isUp: event.text === 'up' }] : [];
     case 'effect-done':
@@ -118,14 +125,16 @@ function toPictureChanges(event: TraceEvent, before: WorldState): PictureChange[
     case 'process': {
       const { name, state } = event;
       if (state === 'started') return [{ kind: 'participant', name, state: 'running' }];
-      const group = before.groupOf(name);
-      const lost = (group ? topicsOf(group) : []).flatMap((topic) => lostPositions(name, topic, before));
-      return [{ kind: 'participant', name, state }, ...lost];
+      const group = worldBefore.groupOf(name);
+      const clearedPositions = (group ? topicsOf(group) : []).flatMap((topic) =>
+        lostPositions(name, topic, worldBefore),
+      );
+      return [{ kind: 'participant', name, state }, ...clearedPositions];
     }
     case 'assignment-changed':
-      return lostPositions(event.process, event.topic, before, event.partitions);
+      return lostPositions(event.process, event.topic, worldBefore, event.partitions);
     case 'position-moved':
-      return [{ kind: 'position', consumer: event.process, ...offsetOf(event) }];
+      return [{ kind: 'position', consumer: event.process, ...pickPartitionOffset(event) }];
     case 'operation':
     case 'concluded':
     case 'record-queued':
@@ -153,18 +162,25 @@ function toPictureChanges(event: TraceEvent, before: WorldState): PictureChange[
 
 function brokerChanges(
   event: MarkerAppended | OffsetPending | TransactionChanged | LogCompacted | ReplicasChanged,
-  before: WorldState,
+  worldBefore: WorldState,
 ): PictureChange[] {
   switch (event.kind) {
     case 'marker-appended':
       return [
-        { kind: 'transaction-marker', ...offsetOf(event), transaction: event.transactionalId, outcome: event.outcome },
+        {
+          kind: 'transaction-marker',
+          ...pickPartitionOffset(event),
+          transaction: event.transactionalId,
+          outcome: event.outcome,
+        },
       ];
     case 'offset-pending':
-      return [{ kind: 'pending', group: event.group, ...offsetOf(event), transaction: event.transactionalId }];
+      return [
+        { kind: 'pending', group: event.group, ...pickPartitionOffset(event), transaction: event.transactionalId },
+      ];
     case 'transaction-changed': {
       const { transactionalId: transaction, process: producer, state, previous } = event;
-      const isFenced = previous !== undefined && previous !== producer && before.processes.get(previous)?.alive;
+      const isFenced = previous !== undefined && previous !== producer && worldBefore.processes.get(previous)?.alive;
       return [{ kind: 'kafka-transaction', transaction, producer, state, ...(isFenced && { fenced: previous }) }];
     }
     case 'log-compacted':

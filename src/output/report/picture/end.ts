@@ -50,16 +50,19 @@ function buildVerdict(
   const { name, verdict, announced: expectsViolation } = invariant;
   const text =
     verdict === 'not-exercised' ? sentence(({ words }) => words.notExercised(name)) : verdictText(name, verdict, run);
-  const skipped = invariant.columns?.skipped.join(', ') ?? '';
+  const skippedColumns = invariant.columns?.skipped.join(', ') ?? '';
   const evidence = sentences((format) => [
     ...evidenceTexts(invariant, format, run, { isMessageShown: true }),
     verdict === 'not-exercised' && explainNotExercised(invariant, format.wording),
     hasExternalHandler && expectsViolation && format.wording.programReport.unavoidable(name),
-    skipped && format.words.skippedColumns(skipped),
+    skippedColumns && format.words.skippedColumns(skippedColumns),
     ...(name === 'no-lost-event' ? deadLetterTexts(run.world, format) : []),
   ]);
   return { name, verdict, expected: (verdict === 'violated') === expectsViolation, text, evidence };
 }
+
+const lessonInRunCommand = /^run (\S+)$/;
+const variantInCompareCommand = /^compare .* (\S+)$/;
 
 /** Builds the suggested commands. A page contains every branch, so none of them switches branches. */
 function buildSuggestions({ scenario, runs, options }: Report): PictureEnd['next'] {
@@ -71,8 +74,8 @@ function buildSuggestions({ scenario, runs, options }: Report): PictureEnd['next
     ru: suggestionsFor(report, runs, formats.ru, quoteForPosix),
   };
   return suggestions.en.map(({ command }, index) => {
-    const lesson = /^run (\S+)$/.exec(command)?.[1];
-    const variant = /^compare .* (\S+)$/.exec(command)?.[1];
+    const lesson = lessonInRunCommand.exec(command)?.[1];
+    const variant = variantInCompareCommand.exec(command)?.[1];
     return {
       text: sentence(({ language }) => suggestions[language][index]?.why ?? ''),
       command: `inbox-sim ${command}`,

@@ -19,12 +19,12 @@ export function inferLockedRows(
   if (!sql || result?.kind !== 'sql' || !lockingClause.test(sql.text)) return undefined;
   const [, tableName = ''] = lockingSelect.exec(sql.text) ?? [];
   const table = world.databases.get(database)?.get(tableName.toLowerCase());
-  const indexes = result.columns.map((column) => table?.info.columns.indexOf(column) ?? -1);
-  if (!table || indexes.includes(-1) || result.rows.length === 0) return undefined;
-  const returned = new Set(result.rows.map((row) => JSON.stringify(row)));
+  const columnIndexes = result.columns.map((column) => table?.info.columns.indexOf(column) ?? -1);
+  if (!table || columnIndexes.includes(-1) || result.rows.length === 0) return undefined;
+  const returnedRows = new Set(result.rows.map((row) => JSON.stringify(row)));
   const rows = [...table.rows()]
     .map(({ values }) => values)
-    .filter((values) => returned.has(JSON.stringify(indexes.map((index) => values[index]))));
+    .filter((values) => returnedRows.has(JSON.stringify(columnIndexes.map((index) => values[index]))));
   return rows.length === result.rows.length
     ? { session, table: table.info.name, rows: rows.slice(0, maxUncommittedRows) }
     : undefined;

@@ -30,15 +30,16 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
     } as const;
   });
   const withRole = (...roles: string[]) => participants.filter(({ role }) => roles.includes(role));
-  const anySendsTo = (users: readonly PictureNode[], server: string) =>
-    users.some(({ id }) => serversByActor.get(id)?.has(server));
+  const anySendsTo = (nodes: readonly PictureNode[], server: string) =>
+    nodes.some(({ id }) => serversByActor.get(id)?.has(server));
   const senders = withRole('service', 'producer', 'relay');
   const consumers = withRole('consumer');
   const clients = withRole('client');
   const databases = buildDatabaseNodes(world);
   const sourceDatabases = databases.filter(({ name, replicaOf }) => {
     const id = databaseId(replicaOf ?? name);
-    return anySendsTo(senders, id) || (anySendsTo(clients, id) && !anySendsTo(consumers, id));
+    if (anySendsTo(senders, id)) return true;
+    return anySendsTo(clients, id) && !anySendsTo(consumers, id);
   });
   const groups = [...world.groups.values()].flatMap((group) =>
     topicsOf(group).map((topic) => ({ name: group.name, topic })),

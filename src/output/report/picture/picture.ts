@@ -32,19 +32,18 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
     transactions: new OpenTransactions(),
     evictions: new EvictionTracker(),
   };
-  const firstStep = run.trace.findIndex(({ kind }) => kind === 'step-began');
-  const initial = (firstStep < 0 ? run.trace : run.trace.slice(0, firstStep)).flatMap((event) =>
-    applyEvent(event, state.world),
-  );
+  const firstStepIndex = run.trace.findIndex(({ kind }) => kind === 'step-began');
+  const setupEvents = firstStepIndex < 0 ? run.trace : run.trace.slice(0, firstStepIndex);
+  const initial = setupEvents.flatMap((event) => applyEvent(event, state.world));
   const lookahead = buildLookahead(run);
   const narrator = new Narrator(report.scenario, report.options.variant, sessions, lookahead);
   const steps = groupBySteps(run.trace).map((events) => {
     const step = narrator.narrate(events, state.world);
     const heading = localText(({ wording, language }) => stepHeading(step, wording, language));
     const momentsWithEvents = new StepMoments(step, heading, state).build();
-    const all = momentsWithEvents.map(({ moment }) => moment);
+    const stepMoments = momentsWithEvents.map(({ moment }) => moment);
     const isIdle = isIdleDrain(step) && step.began.subject.count !== 0;
-    const moments = isIdle ? [idleMoment(step, all)] : withAuthorTexts(all, step.began);
+    const moments = isIdle ? [idleMoment(step, stepMoments)] : withAuthorTexts(stepMoments, step.began);
     const origins = isIdle ? [step.began] : momentsWithEvents.map(({ event }) => event);
     return { step, heading, moments, origins };
   });
@@ -92,23 +91,23 @@ function idleMoment({ began }: StepEvents, moments: readonly Moment[]): Moment {
   };
 }
 
-function variantSummary({ scenario, options }: Report, cast: ReadonlySet<string>): LocalText | null {
+function variantSummary({ scenario, options }: Report, nodeIds: ReadonlySet<string>): LocalText | null {
   const selectedScenarioVariants = scenarioVariants(scenario)
     .filter(({ name }) => name === options.variant)
     .map((variant) => ({ variant, processes: [] }));
   const shownProcesses = scenario.processes.flatMap(({ name, program }) =>
-    cast.has(name) && !isInlineProgram(program) ? name : [],
+    nodeIds.has(name) && !isInlineProgram(program) ? name : [],
   );
-  const running = runningVariants(scenario, options.variant)
+  const shownVariants = runningVariants(scenario, options.variant)
     .map(({ variant, processes }) => ({
       variant,
       processes: processes.filter((name) => shownProcesses.includes(name)),
     }))
     .filter(({ processes }) => processes.length > 0);
-  const all = [...selectedScenarioVariants, ...running];
-  const notable = all.filter(({ variant }) => !variant.correct || variant.name === options.variant);
+  const allVariants = [...selectedScenarioVariants, ...shownVariants];
+  const notableVariants = allVariants.filter(({ variant }) => !variant.correct || variant.name === options.variant);
   const texts = sentences(({ wording, language }) =>
-    (notable.length > 0 ? notable : all).map(({ variant, processes }) =>
+    (notableVariants.length > 0 ? notableVariants : allVariants).map(({ variant, processes }) =>
       wording.moments.variant(processes, variant.name, variant.correct, variant.summary[language]),
     ),
   );

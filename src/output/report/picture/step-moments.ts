@@ -55,9 +55,9 @@ export class StepMoments {
     this.#addEvent(began);
     if (needsHeading(began)) this.#addHeading();
     for (const event of withElectionsFirst(events)) this.#addEvent(event, byEvent.get(event));
-    const last = this.#drafts.at(-1) ?? this.#addHeading();
+    const lastDraft = this.#drafts.at(-1) ?? this.#addHeading();
     const showsLag = began.action === 'check' || events.some(({ kind }) => kind === 'rows-committed');
-    this.#appendNotesAndChanges(last, [
+    this.#appendNotesAndChanges(lastDraft, [
       ...(showsLag ? sentences((format) => lagTexts(this.state.world, format)) : []),
       ...moments.filter(({ kind }) => kind === 'failure').flatMap(localizeMoment),
     ]);
@@ -75,7 +75,7 @@ export class StepMoments {
           text: isRemark ? this.heading : text,
           ...messageAndOutcome,
           ...(notes.length > 0 && { notes }),
-          ...(isStopped && draft === last && { stopped: true }),
+          ...(isStopped && draft === lastDraft && { stopped: true }),
           changes,
         },
       };
@@ -94,8 +94,8 @@ export class StepMoments {
       });
     const moment = headingMoment(this.step, this.heading);
     // The word `broker` alone does not say which one stops or starts.
-    const isVague = action === 'broker' && localText(moment.label).en === action;
-    return this.#add(isVague ? { ...moment, label: ({ language }) => this.heading[language] } : moment);
+    const isLabelAmbiguous = action === 'broker' && localText(moment.label).en === action;
+    return this.#add(isLabelAmbiguous ? { ...moment, label: ({ language }) => this.heading[language] } : moment);
   }
 
   #addEvent(event: TraceEvent, moment?: Moment): void {
@@ -121,20 +121,21 @@ export class StepMoments {
     else if (moment && event.kind === 'clock-advanced') this.#addTime(moment, event, clock);
     else if (moment && event.kind === 'concluded') this.#add(moment, { outcome: event.outcome });
     else this.#addBackground(event, moment);
-    const last = this.#drafts.at(-1);
-    if (last) for (const change of lostTransactions) this.#noteRollback(last, change);
+    const lastDraft = this.#drafts.at(-1);
+    if (lastDraft) for (const change of lostTransactions) this.#noteRollback(lastDraft, change);
   }
 
   /** Records a transaction state change. `isExplained` is true if the event itself explains why the session ended. */
   #addTransaction(change: TransactionChange, event: TraceEvent, isExplained: boolean): void {
     this.state.transactions.add(change);
     const pictureChange = transactionChange(change);
-    const last = this.#drafts.at(-1);
+    const lastDraft = this.#drafts.at(-1);
     if (change.sessionEnded && !isExplained) {
       const isCrash =
-        last?.actor === change.owner && (last.event.kind === 'process' || last.message?.client === 'crashed');
+        lastDraft?.actor === change.owner &&
+        (lastDraft.event.kind === 'process' || lastDraft.message?.client === 'crashed');
       this.#pendingChanges.push(pictureChange);
-      if (isCrash) this.#noteRollback(last, change);
+      if (isCrash) this.#noteRollback(lastDraft, change);
       else this.#add(rollbackMoment(event, change));
       return;
     }
@@ -178,28 +179,28 @@ export class StepMoments {
 
   /** Merges a crash into the operation that it interrupts, and a start into the preceding stop. */
   #addProcess(moment: Moment, event: ProcessChanged): void {
-    const last = this.#drafts.at(-1);
-    const isSameProcess = last?.actor === event.name;
-    if (isSameProcess && event.state === 'crashed' && last.message?.client === 'crashed') {
-      this.#flushPendingChanges(last);
-    } else if (isSameProcess && event.state === 'started' && last.event.kind === 'process') {
+    const lastDraft = this.#drafts.at(-1);
+    const isSameProcess = lastDraft?.actor === event.name;
+    if (isSameProcess && event.state === 'crashed' && lastDraft.message?.client === 'crashed') {
+      this.#flushPendingChanges(lastDraft);
+    } else if (isSameProcess && event.state === 'started' && lastDraft.event.kind === 'process') {
       this.#drafts.pop();
-      this.#pendingChanges = [...last.changes, ...this.#pendingChanges];
-      const [, ...notes] = last.texts;
+      this.#pendingChanges = [...lastDraft.changes, ...this.#pendingChanges];
+      const [, ...notes] = lastDraft.texts;
       this.#add(processMoment(event, 'restarted')).texts.push(...notes);
     } else {
       this.#add(moment);
     }
   }
 
-  #addTime(moment: Moment, event: ClockAdvanced, before: number): void {
-    const last = this.#drafts.at(-1);
-    if (last?.event.kind === 'clock-advanced' && last.actor === null) {
+  #addTime(moment: Moment, event: ClockAdvanced, previousClock: number): void {
+    const lastDraft = this.#drafts.at(-1);
+    if (lastDraft?.event.kind === 'clock-advanced' && lastDraft.actor === null) {
       this.#drafts.pop();
-      this.#pendingChanges = [...last.changes.filter(({ kind }) => kind !== 'clock'), ...this.#pendingChanges];
+      this.#pendingChanges = [...lastDraft.changes.filter(({ kind }) => kind !== 'clock'), ...this.#pendingChanges];
       this.#add(timeMoment(event, event.clock - this.#clockBefore));
     } else {
-      this.#clockBefore = before;
+      this.#clockBefore = previousClock;
       this.#add(moment);
     }
   }
@@ -209,12 +210,12 @@ export class StepMoments {
     // The sentence about the group's settled state already lists the assignments.
     const isAssigned = event.kind === 'assignment-changed' && event.cause === 'assigned' && this.#hasGroupChanged;
     this.#hasGroupChanged ||= event.kind === 'group-changed';
-    const last = this.#drafts.at(-1);
+    const lastDraft = this.#drafts.at(-1);
     const isAlreadyDescribed = isAssigned || event.kind === 'broker-changed' || event.kind === 'partitions-added';
-    if (last && isAlreadyDescribed) this.#flushPendingChanges(last);
+    if (lastDraft && isAlreadyDescribed) this.#flushPendingChanges(lastDraft);
     const texts = moment?.kind === 'background' && !isAssigned ? localizeMoment(moment) : [];
     if (!moment || texts.length === 0) return;
-    if (last && continuesDraft(last, event, moment.actor)) this.#appendNotesAndChanges(last, texts);
+    if (lastDraft && continuesDraft(lastDraft, event, moment.actor)) this.#appendNotesAndChanges(lastDraft, texts);
     else this.#add(moment, { texts });
   }
 

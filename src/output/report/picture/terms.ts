@@ -35,20 +35,20 @@ export function collectTerms({ intro, variantSummary, cast, initial, moments, en
       ...breaches.flatMap((violation) => [violation.text, ...violation.evidence]),
     ]),
   ];
-  const mentioned = LANGUAGES.flatMap((language) =>
+  const mentions = LANGUAGES.flatMap((language) =>
     [...new Set(texts.map((text) => text?.[language] ?? ''))].flatMap((text) => termsInSentence(text, language)),
   );
   const drawnKinds = [
     ...[...initial, ...moments.flatMap(({ changes }) => changes)].map(({ kind }) => kind),
-    ...cast.flatMap((member) => (member.kind === 'participant' ? member.role : [])),
+    ...cast.flatMap((node) => (node.kind === 'participant' ? node.role : [])),
   ];
-  const used = new Set<GlossaryTerm>([
-    ...mentioned.map(({ term }) => term),
+  const usedTerms = new Set<GlossaryTerm>([
+    ...mentions.map(({ term }) => term),
     ...drawnKinds.flatMap((kind) => drawnTerms[kind] ?? []),
   ]);
-  if (end.invariants.length > 0) used.add('invariant');
-  if (cast.some((member) => member.kind === 'participant' && member.readsCommitted)) used.add('read_committed');
-  return GLOSSARY_TERMS.filter((term) => used.has(term)).map(toPictureTerm);
+  if (end.invariants.length > 0) usedTerms.add('invariant');
+  if (cast.some((node) => node.kind === 'participant' && node.readsCommitted)) usedTerms.add('read_committed');
+  return GLOSSARY_TERMS.filter((term) => usedTerms.has(term)).map(toPictureTerm);
 }
 
 function toPictureTerm(term: GlossaryTerm): PictureTerm {

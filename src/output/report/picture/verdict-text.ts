@@ -8,13 +8,13 @@ import { sentence } from './local-text.js';
 /** Describes an invariant's verdict. A custom invariant has a message only for its violation. */
 export function verdictText(name: string, verdict: 'holds' | 'violated', { branch }: Run): LocalText {
   const builtIn = INVARIANTS.find((invariant) => invariant === name);
-  const data = branch.dataInvariants.find((invariant) => invariant.name === name);
-  const custom = branch.customInvariants.find((invariant) => invariant.name === name);
+  const dataInvariant = branch.dataInvariants.find((invariant) => invariant.name === name);
+  const customInvariant = branch.customInvariants.find((invariant) => invariant.name === name);
   return sentence((format) => {
     const { invariants, world } = format.wording.moments;
     if (builtIn) return invariants[builtIn][verdict];
-    if (data) return dataSentences(data, format)[verdict];
-    if (custom && verdict === 'violated') return toOneLine(custom.message[format.language]);
+    if (dataInvariant) return dataSentences(dataInvariant, format)[verdict];
+    if (customInvariant && verdict === 'violated') return toOneLine(customInvariant.message[format.language]);
     return verdict === 'holds' ? format.words.holdingNames(name, 1) : world.violated(name);
   });
 }

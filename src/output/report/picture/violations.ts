@@ -33,26 +33,36 @@ export interface DrawnStep {
 export function attachViolations(steps: readonly DrawnStep[], run: Run): Moment[] {
   const { trace } = run;
   const moments = steps.flatMap((step) => step.moments);
-  const firstMomentIndex = (drawn: DrawnStep) => moments.findIndex(({ step }) => step === drawn.step.began.step);
+  const firstMomentIndex = (drawnStep: DrawnStep) =>
+    moments.findIndex(({ step }) => step === drawnStep.step.began.step);
   const byMoment = new Map<number, PictureViolation[]>();
   for (const reportingStep of steps) {
     for (const violation of reportingStep.step.violations) {
       const causingStep = steps.find(({ step }) => step.began.step === violation.step) ?? reportingStep;
-      const first = firstMomentIndex(causingStep);
-      const starts = causingStep.origins.map((event) => trace.indexOf(event));
-      const causeIndexes = violation.occurrences.map((breach) => first + findMomentIndex(breach, starts, trace));
+      const firstIndex = firstMomentIndex(causingStep);
+      const traceIndexes = causingStep.origins.map((event) => trace.indexOf(event));
+      const causeIndexes = violation.occurrences.map(
+        (occurrence) => firstIndex + findMomentIndex(occurrence, traceIndexes, trace),
+      );
       const lastQuestionIndex = moments.findLastIndex(
         ({ step, question }) => question && step <= reportingStep.step.began.step,
       );
-      for (const at of new Set(causeIndexes)) {
+      for (const causeIndex of new Set(causeIndexes)) {
         const partialViolation: Violation = {
           ...violation,
-          occurrences: violation.occurrences.filter((_, index) => causeIndexes[index] === at),
+          occurrences: violation.occurrences.filter((_, index) => causeIndexes[index] === causeIndex),
         };
-        const index = Math.max(at, lastQuestionIndex);
-        const breach = toPictureViolation(partialViolation, moments[index]?.step, run);
-        const earlier = index > at && { at: at + 1, evidence: formatEvidence(partialViolation, violation.step) };
-        byMoment.set(index, [...(byMoment.get(index) ?? []), earlier ? { ...breach, earlier } : breach]);
+        const index = Math.max(causeIndex, lastQuestionIndex);
+        const pictureViolation = toPictureViolation(partialViolation, moments[index]?.step, run);
+        const isDeferred = index > causeIndex;
+        const earlier = isDeferred && {
+          at: causeIndex + 1,
+          evidence: formatEvidence(partialViolation, violation.step),
+        };
+        byMoment.set(index, [
+          ...(byMoment.get(index) ?? []),
+          earlier ? { ...pictureViolation, earlier } : pictureViolation,
+        ]);
       }
     }
   }
@@ -62,22 +72,27 @@ export function attachViolations(steps: readonly DrawnStep[], run: Run): Moment[
   });
 }
 
-/** Finds the index of a violation's moment within its step. `starts` holds each moment's position in the trace. */
-function findMomentIndex({ at }: LocatedViolation, starts: readonly number[], trace: readonly TraceEvent[]): number {
-  const precedesItsOperation = earlyEventKinds.some((kind) => kind === trace[at]?.kind);
-  const nextIndex = precedesItsOperation ? starts.findIndex((start) => start >= at) : -1;
+/** Finds the index of a violation's moment within its step. `traceIndexes` holds each moment's position in the trace. */
+function findMomentIndex(
+  { at: causeIndex }: LocatedViolation,
+  traceIndexes: readonly number[],
+  trace: readonly TraceEvent[],
+): number {
+  const precedesItsOperation = earlyEventKinds.some((kind) => kind === trace[causeIndex]?.kind);
+  const nextIndex = precedesItsOperation ? traceIndexes.findIndex((start) => start >= causeIndex) : -1;
   if (nextIndex >= 0) return nextIndex;
-  const previousIndex = starts.findLastIndex((start) => start <= at);
+  const previousIndex = traceIndexes.findLastIndex((start) => start <= causeIndex);
   return Math.max(0, previousIndex);
 }
 
 function formatEvidence({ step, occurrences }: Violation, reportedAt: number | undefined): LocalText[] {
-  const shown = occurrences.slice(0, maxEvidenceItems);
+  const shownOccurrences = occurrences.slice(0, maxEvidenceItems);
   return sentences((format) => [
-    ...shown
+    ...shownOccurrences
       .map((violation) => describeFoundRow(violation.evidence, format) ?? describeViolation(violation, format))
       .map((text) => (step === reportedAt ? text : format.wording.step.ofStep(step, text))),
-    occurrences.length > shown.length && format.wording.furtherItems(occurrences.length - shown.length),
+    occurrences.length > shownOccurrences.length &&
+      format.wording.furtherItems(occurrences.length - shownOccurrences.length),
   ]);
 }
 

@@ -13,7 +13,7 @@ export function fetchedQuestion(step: StepEvents, world: WorldState) {
   const [fetch] = operationsSentByStep(step);
   if (fetch?.client !== 'ok' || fetch.fault) return [];
   const records = fetchedRecords(fetch);
-  const dependsOnLevel =
+  const dependsOnIsolationLevel =
     emptyFetchReason(fetch)?.kind === 'transaction' ||
     records.some(({ topic, partition, offset }) => {
       const log = world.partition(topic, partition);
@@ -21,7 +21,7 @@ export function fetchedQuestion(step: StepEvents, world: WorldState) {
       // An abort marker occupies the offset between an aborted record and the next record.
       return (stored && !isCommitted(stored)) || isAborted(log.at(offset - 2));
     });
-  if (!dependsOnLevel) return [];
+  if (!dependsOnIsolationLevel) return [];
   const { actor } = fetch;
   const subject = world.processes.get(actor)?.readsCommitted ? 'read_committed' : 'read_uncommitted';
   const options = numberOptions(0, 1, 2, records.length);

@@ -1,3 +1,3 @@
-export function numberOptions(...all: readonly number[]): string[] {
-  return [...new Set(all)].sort((one, other) => one - other).map(String);
+export function numberOptions(...numbers: readonly number[]): string[] {
+  return [...new Set(numbers)].sort((one, other) => one - other).map(String);
 }

@@ -70,14 +70,15 @@ function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
   let before: StateBefore = { rows: new Map(), records: 0, committed: null, hasUncommitted: false };
   let hasUncommitted = false;
   return trace.flatMap((event) => {
-    const step =
-      event.kind === 'step-began' || event.kind === 'step-ended'
-        ? questionSteps.find(({ began }) => began.step === event.step)
-        : undefined;
+    if (event.kind !== 'step-began' && event.kind !== 'step-ended') {
+      world.apply(event);
+      return [];
+    }
+    const step = questionSteps.find(({ began }) => began.step === event.step);
     if (step && event.kind === 'step-began') before = { ...captureCounts(world, step), hasUncommitted };
     world.apply(event);
-    if (event.kind === 'step-ended') hasUncommitted = event.uncommitted.length > 0;
-    if (event.kind !== 'step-ended') return [];
+    if (event.kind === 'step-began') return [];
+    hasUncommitted = event.uncommitted.length > 0;
     const fetchStep = fetches.get(event.step);
     const fetchQuestions = fetchStep ? fetchedQuestion(fetchStep, world) : [];
     if (fetchQuestions.length > 0) return [fetchQuestions.map((question) => ({ ...question, matchesAsk: false }))];
@@ -96,7 +97,7 @@ function candidatesFor(step: StepEvents, before: StateBefore, world: WorldState)
   const operations = eventsOf(events, 'operation').filter(
     (operation) => operation.actor === actor && !operation.arrived,
   );
-  const all = [
+  const questions = [
     ...inboxQuestion(step, operations),
     ...sqlQuestions(began, operations, before),
     ...faultQuestions(operations),
@@ -106,7 +107,7 @@ function candidatesFor(step: StepEvents, before: StateBefore, world: WorldState)
     ...offsetQuestion(step, before, world),
   ];
   const matchesAsk = ({ kind }: QuestionBody) => askPatterns[kind]?.test(began.ask?.en ?? '') === true;
-  return QUESTION_KINDS.flatMap((kind) => all.filter((question) => question.kind === kind)).map((question) => ({
+  return QUESTION_KINDS.flatMap((kind) => questions.filter((question) => question.kind === kind)).map((question) => ({
     step: began.step,
     actor,
     ...question,
@@ -159,9 +160,9 @@ function sqlQuestions(
 /** Builds questions about a lost request or reply, after which the client's and the server's views may differ. */
 function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
   // A response has no server that could have executed it.
-  const faulted = operations.find(({ name, fault }) => name !== 'respond' && isLoss(fault?.kind));
-  if (!faulted?.fault) return [];
-  const { name: subject, server, client } = faulted;
+  const faultedOperation = operations.find(({ name, fault }) => name !== 'respond' && isLoss(fault?.kind));
+  if (!faultedOperation?.fault) return [];
+  const { name: subject, server, client } = faultedOperation;
   let clientBelief: 'done' | 'refused' | 'nothing' = 'nothing';
   if (client === 'ok') clientBelief = 'done';
   else if (client === 'error') clientBelief = 'refused';
@@ -172,9 +173,9 @@ function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
 }
 
 function outcomeQuestion({ began, events }: StepEvents, world: WorldState): QuestionBody[] {
-  const [concluded, ...more] = eventsOf(events, 'concluded').filter(({ process }) => process === began.actor);
+  const [concluded, ...otherOutcomes] = eventsOf(events, 'concluded').filter(({ process }) => process === began.actor);
   // The author scripts an actor's outcome, so the user cannot deduce it.
-  if (!concluded || more.length > 0 || concluded.unit === 0) return [];
+  if (!concluded || otherOutcomes.length > 0 || concluded.unit === 0) return [];
   return [
     {
       kind: 'outcome',
@@ -188,19 +189,26 @@ function outcomeQuestion({ began, events }: StepEvents, world: WorldState): Ques
 
 /** Asks for the row count of an effect table: one that the step changed, or else one that its group writes to. */
 function rowsQuestion({ began, events }: StepEvents, { rows }: StateBefore, world: WorldState): QuestionBody[] {
-  const changed = eventsOf(events, 'rows-committed').flatMap(({ database, changes }) =>
+  const changedTables = eventsOf(events, 'rows-committed').flatMap(({ database, changes }) =>
     changes.map(({ table }) => `${database}.${table}`),
   );
   const group = world.processes.get(began.actor ?? '')?.group ?? null;
   const groupTables = group === null ? [] : world.effectTablesOf(group).map(nameOf);
   const effectTables = world.tablesOf('effect');
   const findAmong = (names: readonly string[]) => effectTables.find((candidate) => names.includes(nameOf(candidate)));
-  const effectTable = findAmong(changed) ?? findAmong(groupTables);
+  const effectTable = findAmong(changedTables) ?? findAmong(groupTables);
   if (!effectTable) return [];
   const subject = nameOf(effectTable);
   const { size } = effectTable.table;
-  const before = rows.get(subject) ?? 0;
-  return [{ kind: 'rows', subject, options: numberOptions(before, before + 1, before + 2, size), right: String(size) }];
+  const rowsBefore = rows.get(subject) ?? 0;
+  return [
+    {
+      kind: 'rows',
+      subject,
+      options: numberOptions(rowsBefore, rowsBefore + 1, rowsBefore + 2, size),
+      right: String(size),
+    },
+  ];
 }
 
 function nameOf({ database, table }: ReturnType<WorldState['tablesOf']>[number]): string {
@@ -213,8 +221,8 @@ function recordsQuestion(
   { records }: StateBefore,
   world: WorldState,
 ): QuestionBody[] {
-  const [topic, ...others] = world.partitions;
-  if (!topic || others.length > 0 || operations.every(({ name }) => name !== 'produce')) return [];
+  const [topic, ...otherTopics] = world.partitions;
+  if (!topic || otherTopics.length > 0 || operations.every(({ name }) => name !== 'produce')) return [];
   const [subject, partitions] = topic;
   const size = recordsIn(partitions);
   return [

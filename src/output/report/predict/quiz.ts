@@ -38,13 +38,13 @@ export function buildQuiz(report: RunReport, runs: readonly Run[]): QuizQuestion
   const isOriginalLesson =
     runsDefaultVariants(scenario, options.variant) && runs.every(({ verdict }) => verdict !== 'not-as-announced');
   const authored = runs.map((run) => authoredQuestions(run, format));
-  const all = isOriginalLesson && authored.flat().length > 0 ? authored : generatedQuestions(report, runs);
-  const asked = new Set<string>();
-  return all.map((questions, index) =>
+  const questionsByRun = isOriginalLesson && authored.flat().length > 0 ? authored : generatedQuestions(report, runs);
+  const askedKeys = new Set<string>();
+  return questionsByRun.map((questions, index) =>
     questions.filter(({ step, text, right }) => {
       const key = JSON.stringify([runs[index]?.branch.steps[step - 1]?.line, text, right]);
-      if (asked.has(key)) return false;
-      asked.add(key);
+      if (askedKeys.has(key)) return false;
+      askedKeys.add(key);
       return true;
     }),
   );

@@ -37,9 +37,9 @@ export function defaultReporter(
 
 function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, paint: Palette): string {
   const snapshotNote = snapshot === 'written' || snapshot === 'updated' ? suite[snapshot] : '';
-  const word = status === 'passed' ? snapshotNote : suite.status[status];
+  const note = status === 'passed' ? snapshotNote : suite.status[status];
   const line = `${signs[status]} ${escapeControlChars(name)}`;
-  return statusColor(status, paint)(line) + (word === '' ? '' : paint.quiet(` · ${word}`));
+  return statusColor(status, paint)(line) + (note === '' ? '' : paint.quiet(` · ${note}`));
 }
 
 /** Renders the notes of a passed case. For other cases, the notes are printed with the failure. */
@@ -73,7 +73,7 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
   const counts = statusCounts(results);
   const writtenCount = results.filter(({ snapshot }) => snapshot === 'written').length;
   const updatedCount = results.filter(({ snapshot }) => snapshot === 'updated').length;
-  const names = obsolete.map((name) => `  ${escapeControlChars(name)}`);
+  const obsoleteLines = obsolete.map((name) => `  ${escapeControlChars(name)}`);
   const color = statusColor(worstStatus(results), paint);
   const failureSection = [
     '',
@@ -81,7 +81,7 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
     ...failures.flatMap((result) => ['', ...failureLines(result, layout)]),
   ];
   const describeObsolete = pruned ? suite.pruned : suite.obsolete;
-  const obsoleteSection = ['', ...wrapParagraph(describeObsolete(obsolete.length), 0, columns), ...names];
+  const obsoleteSection = ['', ...wrapParagraph(describeObsolete(obsolete.length), 0, columns), ...obsoleteLines];
   return [
     ...(failures.length > 0 ? failureSection : []),
     ...(obsolete.length > 0 ? obsoleteSection : []),

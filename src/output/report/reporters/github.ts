@@ -47,14 +47,14 @@ function mergeIncluded(causes: readonly CaseCause[]): CaseCause[] {
   for (const cause of causes) {
     const { included, causeKey, text, result } = cause.finding;
     const key = included ? JSON.stringify([included, causeKey ?? text]) : cause;
-    const earlier = merged.get(key) ?? { finding: cause.finding, findings: [], consequences: [] };
+    const mergedCause = merged.get(key) ?? { finding: cause.finding, findings: [], consequences: [] };
     const consequences = cause.consequences.map((consequence) =>
       included ? `${result.file}: ${consequence}` : consequence,
     );
     merged.set(key, {
-      finding: earlier.finding,
-      findings: [...earlier.findings, ...cause.findings],
-      consequences: [...earlier.consequences, ...consequences],
+      finding: mergedCause.finding,
+      findings: [...mergedCause.findings, ...cause.findings],
+      consequences: [...mergedCause.consequences, ...consequences],
     });
   }
   return [...merged.values()];

@@ -37,12 +37,12 @@ function renderSuite(file: string, summary: SuiteSummary, words: StatusLabels): 
   return element('testsuite', { name: file, ...countAttributes({ results, notRun, skipped }) }, [
     ...results.map((result) => renderCase(result, words)),
     ...skipped.map(({ name, text }) =>
-      element('testcase', { name, classname: file, file, time: seconds(0) }, [
+      element('testcase', { name, classname: file, file, time: formatSeconds(0) }, [
         `<skipped${attributesText({ message: text.split('\n')[0] ?? '' })}>${escapeXml(text)}</skipped>`,
       ]),
     ),
     ...notRun.map(({ name }) =>
-      element('testcase', { name, classname: file, file, time: seconds(0) }, [element('skipped', {})]),
+      element('testcase', { name, classname: file, file, time: formatSeconds(0) }, [element('skipped', {})]),
     ),
   ]);
 }
@@ -58,16 +58,16 @@ function countAttributes({
     failures: String(failed),
     errors: String(inconclusive + invalid + bug),
     skipped: String(skipped.length + notRun.length),
-    time: seconds(totalDurationMs(results)),
+    time: formatSeconds(totalDurationMs(results)),
   };
 }
 
-function seconds(milliseconds: number): string {
+function formatSeconds(milliseconds: number): string {
   return (milliseconds / 1000).toFixed(3);
 }
 
 function renderCase({ name, file, status, durationMs = 0, findings }: CaseResult, words: StatusLabels): string {
-  const attributes = { name, classname: file, file, time: seconds(durationMs) };
+  const attributes = { name, classname: file, file, time: formatSeconds(durationMs) };
   if (status === 'passed') return element('testcase', attributes);
   const kind = status === 'failed' ? 'failure' : 'error';
   const lines = findings.flatMap(({ line, text, frame }) => [
@@ -76,9 +76,9 @@ function renderCase({ name, file, status, durationMs = 0, findings }: CaseResult
     ...text.split('\n'),
     '',
   ]);
-  const [first] = findings;
-  const line = first?.line == null ? {} : { line: String(first.line) };
-  const message = first?.text.split('\n')[0] ?? words[status];
+  const [firstFinding] = findings;
+  const line = firstFinding?.line == null ? {} : { line: String(firstFinding.line) };
+  const message = firstFinding?.text.split('\n')[0] ?? words[status];
   return element('testcase', { ...attributes, ...line }, [
     `<${kind}${attributesText({ type: status, message })}>${escapeXml(lines.join('\n').trimEnd())}</${kind}>`,
   ]);

@@ -123,8 +123,8 @@ function violatesHint({ scenario, variant }: SuiteCase, { runs }: ExecutedCase, 
     .map(({ invariants }) => invariants.filter(({ verdict }) => verdict === 'violated'))
     .find((invariants) => invariants.some(({ announced: isExpected }) => !isExpected));
   if (!violated || listExternalHandlers(scenario).size > 0) return null;
-  const list = `[${violated.map(({ name }) => name).join(', ')}]`;
-  const yamlValue = variant === null ? list : `{${variant}: ${list}}`;
+  const yamlList = `[${violated.map(({ name }) => name).join(', ')}]`;
+  const yamlValue = variant === null ? yamlList : `{${variant}: ${yamlList}}`;
   return escapeControlChars(suite.violatesHint(`violates: ${yamlValue}`));
 }
 
@@ -157,20 +157,20 @@ function snapshotFinding(
   switch (snapshot.kind) {
     case 'differs': {
       const stored = splitLines(snapshot.stored);
-      const found = splitLines(text);
-      const firstDifferentIndex = found.findIndex((line, index) => line !== stored[index]);
-      const diff = snapshotDiff(stored, found, wording, fullDiff ? Infinity : limits.report.differences);
+      const actual = splitLines(text);
+      const firstDifferentIndex = actual.findIndex((line, index) => line !== stored[index]);
+      const diff = snapshotDiff(stored, actual, wording, fullDiff ? Infinity : limits.report.differences);
       const lines = [differs(name), ...diff, ...advice];
-      const snapshotLine = firstDifferentIndex < 0 ? found.length : firstDifferentIndex + 1;
+      const snapshotLine = firstDifferentIndex < 0 ? actual.length : firstDifferentIndex + 1;
       const line = scenarioLine(suiteCase, runs, snapshotLine);
       // After an SQL error, the diff would distract from PostgreSQL's message.
-      const brief = cause?.code === 'postgres' && !canUpdate && !fullDiff ? { brief: differsToo(name) } : {};
+      const hidesDiff = cause?.code === 'postgres' && !canUpdate && !fullDiff;
       return {
         code: 'snapshot',
         line,
         text: lines.join('\n'),
         causeKey: cause?.causeKey ?? `snapshot ${line}`,
-        ...brief,
+        ...(hidesDiff && { brief: differsToo(name) }),
       };
     }
     case 'missing':

@@ -37,5 +37,6 @@ export function tapReporter({ suite }: Wording): SuiteReporter {
 
 /** Escapes a test name for TAP, where `#` starts a directive and a backslash starts an escape. */
 function escapeName(name: string): string {
-  return toEscapedJson(name).slice(1, -1).replaceAll('\\"', '"').replaceAll('#', '\\#');
+  const withoutQuotes = toEscapedJson(name).slice(1, -1);
+  return withoutQuotes.replaceAll('\\"', '"').replaceAll('#', '\\#');
 }

@@ -14,17 +14,17 @@ export function renderResultsCsv(
 ): string {
   const { columns, outOf } = courseWordings[language].results;
   const lessons = courseLessons(course);
-  const questions = students[0]?.questions ?? 0;
-  const challenges = students[0]?.challenges ?? 0;
+  const questionCount = students[0]?.questions ?? 0;
+  const challengeCount = students[0]?.challenges ?? 0;
   const heading = [
     columns.name,
     outOf(columns.read, countLessons(students[0])),
-    outOf(columns.answered, questions),
-    outOf(columns.right, questions),
+    outOf(columns.answered, questionCount),
+    outOf(columns.right, questionCount),
     columns.percent,
     columns.outdated,
     columns.files,
-    ...(challenges > 0 ? [outOf(columns.won, challenges)] : []),
+    ...(challengeCount > 0 ? [outOf(columns.won, challengeCount)] : []),
     columns.checkPassed,
     columns.checkTotal,
     ...lessons.flatMap((lesson) => [
@@ -40,7 +40,7 @@ export function renderResultsCsv(
     percent(student.right, student.questions),
     student.outdated,
     student.files.length,
-    ...(challenges > 0 ? [student.wins.length] : []),
+    ...(challengeCount > 0 ? [student.wins.length] : []),
     student.check?.passed ?? null,
     student.check?.total ?? null,
     ...student.lessons.flatMap((lesson) => {

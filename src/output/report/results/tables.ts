@@ -65,13 +65,20 @@ export function renderClassTable(
     return [results[0]?.isCounted ? id : `${id} *`, readBy, answered, right];
   });
   const notes = lessons.map(({ id }) => {
-    const wrong = wrongAnswers.find(({ lesson }) => lesson === id);
-    return wrong && wrongAnswer(toOneLine(wrong.question[language]), toOneLine(wrong.answer[language]), wrong.chosenBy);
+    const commonWrongAnswer = wrongAnswers.find(({ lesson }) => lesson === id);
+    return (
+      commonWrongAnswer &&
+      wrongAnswer(
+        toOneLine(commonWrongAnswer.question[language]),
+        toOneLine(commonWrongAnswer.answer[language]),
+        commonWrongAnswer.chosenBy,
+      )
+    );
   });
   return paragraphs([
     [...titleLines(course, language, display), size(students.length, countedLessons, students[0]?.questions ?? 0)],
-    table(studentHeading, byStudent, display),
-    table([columns.lesson, columns.readBy, columns.answered, columns.right], byLesson, display, notes),
+    renderTable(studentHeading, byStudent, display),
+    renderTable([columns.lesson, columns.readBy, columns.answered, columns.right], byLesson, display, notes),
     lessons.length > countedLessons ? wrapParagraph(notCounted, 0, display.columns) : [],
   ]);
 }
@@ -93,8 +100,8 @@ export function renderOwnResults(
   ];
   return paragraphs([
     titleLines(course, language, display),
-    table([columns.lesson, columns.read, columns.answered, columns.right], rows, display),
-    table(
+    renderTable([columns.lesson, columns.read, columns.answered, columns.right], rows, display),
+    renderTable(
       [columns.challenge, columns.won],
       ownResult.wins.map((id) => [id, '✓']),
       display,
@@ -128,29 +135,30 @@ function titleLines({ title }: Course, language: Language, { columns, color }: D
  * Renders a table whose first column wraps and whose other columns are right-aligned. Each note goes below the row with
  * the same index.
  */
-function table(
+function renderTable(
   heading: readonly string[],
   rows: readonly (readonly (string | number | null)[])[],
   { columns, color }: Display,
   notes: readonly (string | undefined)[] = [],
 ): string[] {
   if (rows.length === 0) return [];
-  const all = [heading, ...rows].map((row) => row.map((cell) => escapeControlChars(String(cell ?? '-'))));
+  const textRows = [heading, ...rows].map((row) => row.map((cell) => escapeControlChars(String(cell ?? '-'))));
   const [naturalWidth = 0, ...widths] = heading.map((_, index) =>
-    all.reduce((widest, row) => Math.max(widest, widthOf(row[index] ?? '')), 0),
+    textRows.reduce((widest, row) => Math.max(widest, widthOf(row[index] ?? '')), 0),
   );
   const numbersWidth = widths.reduce((sum, width) => sum + columnGap.length + width, 0);
   const firstColumnWidth = Math.min(naturalWidth, Math.max(minFirstColumnWidth, columns - numbersWidth));
-  return all.flatMap(([text = '', ...numbers], row) => {
+  return textRows.flatMap(([text = '', ...numbers], rowIndex) => {
     const [start = '', ...rest] = wrap(text, firstColumnWidth);
     const line = [
       padEnd(start, firstColumnWidth),
       ...numbers.map((cell, index) => cell.padStart(widths[index] ?? 0)),
     ].join(columnGap);
     const { quiet } = createPalette(color);
-    const note = notes[row - 1];
+    const isHeading = rowIndex === 0;
+    const note = isHeading ? undefined : notes[rowIndex - 1];
     return [
-      row === 0 ? quiet(line) : line,
+      isHeading ? quiet(line) : line,
       ...rest,
       ...(note ? wrapParagraph(escapeControlChars(note), 2, columns).map(quiet) : []),
     ];

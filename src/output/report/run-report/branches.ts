@@ -39,30 +39,30 @@ export function branchTable(scenario: Scenario, runs: readonly Run[], format: Fo
   const differencesByRun = finalStateDifferences(scenario, runs, format);
   const rows = scenario.branches.map((branch, index) => {
     const numberAndTitle = [String(index + 1), escapeControlChars(branchTitle(branch, format))];
-    const at = runs.findIndex((candidate) => candidate.branch.name === branch.name);
-    const run = runs[at];
+    const runIndex = runs.findIndex((candidate) => candidate.branch.name === branch.name);
+    const run = runs[runIndex];
     if (!run) return { cells: [...numberAndTitle, '', words.branchVerdict.refused], paint: paint.bad };
-    const facts = (differencesByRun[at] ?? [])
+    const facts = (differencesByRun[runIndex] ?? [])
       .map((fact) => escapeControlChars(fact).replace(unbreakableSpace, noBreakSpace))
       .join('\n');
     const cells = [...numberAndTitle, facts, verdictCell(run, format)];
     return run.verdict === 'as-announced' ? { cells } : { cells, paint: paint.bad };
   });
-  const all = [{ cells: ['', ...words.branchColumns], paint: paint.quiet }, ...rows];
-  const shown =
+  const tableRows = [{ cells: ['', ...words.branchColumns], paint: paint.quiet }, ...rows];
+  const shownRows =
     differencesByRun.flat().length > 0
-      ? all
-      : all.map((row) => ({ ...row, cells: row.cells.toSpliced(finalStateColumn, 1) }));
-  return renderTextTable(shown, 1, columns).map((line) => line.replaceAll(noBreakSpace, ' '));
+      ? tableRows
+      : tableRows.map((row) => ({ ...row, cells: row.cells.toSpliced(finalStateColumn, 1) }));
+  return renderTextTable(shownRows, 1, columns).map((line) => line.replaceAll(noBreakSpace, ' '));
 }
 
 function verdictCell({ invariants, verdict }: Run, { words }: Formatter): string {
   const violated = invariants
     .filter((invariant) => invariant.verdict === 'violated')
     .map(({ name }) => `✗${noBreakSpace}${escapeControlChars(name)}`);
-  const holds = invariants.some((invariant) => invariant.verdict === 'holds')
+  const holdsText = invariants.some((invariant) => invariant.verdict === 'holds')
     ? `✓${noBreakSpace}${words.invariantsHold}`
     : '';
-  const lines = [violated.join('\n') || holds, verdict === 'as-announced' ? '' : words.branchVerdict[verdict]];
+  const lines = [violated.join('\n') || holdsText, verdict === 'as-announced' ? '' : words.branchVerdict[verdict]];
   return lines.filter(Boolean).join('\n') || '-';
 }

@@ -29,10 +29,10 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
   if (challenge) return [{ command: `run ${challenge.id}`, why: texts.challenge[challenge.challenge] }];
   // Homework is optional, so the path comes first.
   const homework = path[index]?.homework.length ? [{ command: 'list homework', why: texts.homework }] : [];
-  const following = path[index + 1];
-  const followingNumber = index + 2;
-  if (following)
-    return [{ command: `run ${following.lesson.id}`, why: texts.lesson(followingNumber, path.length) }, ...homework];
+  const nextStop = path[index + 1];
+  const nextStopNumber = index + 2;
+  if (nextStop)
+    return [{ command: `run ${nextStop.lesson.id}`, why: texts.lesson(nextStopNumber, path.length) }, ...homework];
   const finalChallenge = stop === final ? undefined : final?.challenges[0];
   if (finalChallenge) return [{ command: `run ${finalChallenge.id}`, why: texts.final }, ...homework];
   const recap = course.recap ? [{ command: 'list recap', why: texts.recap }] : [];
@@ -51,11 +51,11 @@ export function nextInChapters(course: Course, id: string, language: Language): 
     const isAlreadySuggested = nextOnPath(course, id, language).some(({ command }) => command === `run ${companion}`);
     return isAlreadySuggested ? [] : suggestCompanion({ isNext: false });
   }
-  const next = lessons[lessons.indexOf(id) + 1];
+  const nextLessonId = lessons[lessons.indexOf(id) + 1];
   return [
-    ...suggestCompanion({ isNext: companion === next }),
-    ...(next === undefined ? [afterCourse(course, language)] : []),
-    ...(next && next !== companion ? [{ command: `run ${next}`, why: suggestions.next }] : []),
+    ...suggestCompanion({ isNext: companion === nextLessonId }),
+    ...(nextLessonId === undefined ? [afterCourse(course, language)] : []),
+    ...(nextLessonId && nextLessonId !== companion ? [{ command: `run ${nextLessonId}`, why: suggestions.next }] : []),
   ];
 }
 

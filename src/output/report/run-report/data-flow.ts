@@ -25,15 +25,14 @@ export function dataFlowLines(
     if (kind !== 'database') return kind === 'topic' ? format.words.topic(name) : name;
     const tables = [...(world.databases.get(name)?.keys() ?? [])];
     if (world.replicas.has(name)) return format.words.replica(name);
-    return world.databases.size === 1 && tables.length > 0 && tables.length <= maxNames
-      ? tables.join(', ')
-      : format.words.database(name);
+    const listsTables = world.databases.size === 1 && tables.length > 0 && tables.length <= maxNames;
+    return listsTables ? tables.join(', ') : format.words.database(name);
   };
   const chains = splitIntoChains(buildFlowGraph(scenario, branches));
-  const names = (nodes: readonly string[]) =>
+  const formatStage = (nodes: readonly string[]) =>
     nodes.slice(0, maxNames).map(label).sort().join(', ') + (nodes.length > maxNames ? ', …' : '');
   return [
-    ...chains.slice(0, maxChains).flatMap((chain) => packItems(chain.map(names), ' ──▶', 0, format.columns)),
+    ...chains.slice(0, maxChains).flatMap((chain) => packItems(chain.map(formatStage), ' ──▶', 0, format.columns)),
     ...(chains.length > maxChains ? [format.wording.furtherItems(chains.length - maxChains)] : []),
   ];
 }
@@ -46,7 +45,7 @@ function buildFlowGraph({ processes, actors, databases }: Scenario, branches: re
   const actorByName = new Map(actors.map((actor) => [actor.name, actor]));
   const processByName = new Map(processes.map((process) => [process.name, process]));
   /** The first access sets the direction. If it is a read, data flows from the database, as for a relay. */
-  const connect = (actor: string, database: string, isRead: boolean) => {
+  const connect = (actor: string, database: string, { isRead }: { isRead: boolean }) => {
     const actorNode = `actor ${actor}`;
     const databaseNode = `database ${database}`;
     if (flows.get(actorNode)?.has(databaseNode) || flows.get(databaseNode)?.has(actorNode)) return;
@@ -61,7 +60,8 @@ function buildFlowGraph({ processes, actors, databases }: Scenario, branches: re
     const consumer = (process ?? actor)?.consumer;
     const group = consumer && groups.get(consumer.group);
     for (const topic of group ? topicsOf(group) : []) add(`topic ${topic}`, node);
-    if (process?.database) connect(step.actor, process.database, programOf(process).ports.includes('changes'));
+    if (process?.database)
+      connect(step.actor, process.database, { isRead: programOf(process).ports.includes('changes') });
     if (process?.topic && processVariant(process, undefined).variant.sends?.produce !== 0)
       add(node, `topic ${process.topic}`);
     for (const topic of process?.sendsTo ?? []) add(node, `topic ${topic}`);
@@ -72,7 +72,8 @@ function buildFlowGraph({ processes, actors, databases }: Scenario, branches: re
       // A database counts as a source only if the actor consumes no topic and uses no other database.
       const canBeSource = !consumer && new Set(Object.values(actor?.sessions ?? {})).size === 1;
       const { verb } = summarizeSql(step.statement.text);
-      connect(step.actor, actor?.sessions[step.session] ?? '', canBeSource && (verb === 'select' || verb === 'lock'));
+      const isQuery = verb === 'select' || verb === 'lock';
+      connect(step.actor, actor?.sessions[step.session] ?? '', { isRead: canBeSource && isQuery });
     }
   }
   for (const { name, replica } of databases) if (replica) add(`database ${replica.of}`, `database ${name}`);
@@ -104,9 +105,10 @@ function splitIntoChains(flows: Flows): Stage[][] {
   };
   const unusedTargets = new Map([...stages.values()].map((stage) => [stage, targetStagesOf(stage)]));
   const takeTarget = (stage: Stage) => unusedTargets.get(stage)?.shift();
-  const hasSource = ([node = '']: readonly string[]) => Number(sources.has(node));
+  // Chains start at the stages that have no source.
+  const sourceRank = ([node = '']: readonly string[]) => Number(sources.has(node));
   const chains: Stage[][] = [];
-  for (const start of [...stages.values()].sort((one, other) => hasSource(one) - hasSource(other))) {
+  for (const start of [...stages.values()].sort((one, other) => sourceRank(one) - sourceRank(other))) {
     while (unusedTargets.get(start)?.length) {
       const chain = [start];
       let stage = takeTarget(start);

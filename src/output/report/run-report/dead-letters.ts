@@ -8,13 +8,15 @@ import type { Formatter } from '../formatter.js';
 /** Returns a sentence for each record in a dead-letter topic. */
 export function deadLetterTexts(world: WorldState, format: Formatter): string[] {
   const { words, wording } = format;
-  const all = deadLetteredRecords(world);
-  const texts = all
+  const deadLetters = deadLetteredRecords(world);
+  const texts = deadLetters
     .slice(0, limits.report.evidence)
     .map(({ group, event, record, copy }) =>
       format.truncate(words.parked(group, event ?? format.record(record), format.record(copy))),
     );
-  return all.length > texts.length ? [...texts, wording.furtherItems(all.length - texts.length)] : texts;
+  return deadLetters.length > texts.length
+    ? [...texts, wording.furtherItems(deadLetters.length - texts.length)]
+    : texts;
 }
 
 /** Suggests the `dead-letter` key if an unexpectedly lost event was actually forwarded to another topic. */

@@ -52,9 +52,11 @@ function findSubstituteTopics(runs: readonly Run[]): string[][] {
 function pickDifferingFacts(finalStates: readonly Facts[]): string[][] {
   const differs = (key: string) => new Set(finalStates.flatMap((finalState) => finalState.get(key) ?? [])).size > 1;
   const allKeys = new Set(finalStates.flatMap((finalState) => [...finalState.keys()]));
-  const keys = new Set([...allKeys].filter(differs));
+  const differingKeys = new Set([...allKeys].filter(differs));
   return finalStates.map((finalState) => {
-    const facts = [...finalState].filter(([key, fact]) => keys.has(key) && fact !== '').map(([, fact]) => fact);
+    const facts = [...finalState]
+      .filter(([key, fact]) => differingKeys.has(key) && fact !== '')
+      .map(([, fact]) => fact);
     return facts.length > maxFacts + 1 ? [...facts.slice(0, maxFacts), '…'] : facts;
   });
 }
@@ -105,8 +107,11 @@ function kafkaFacts({ world }: Run, substituteTopics: readonly string[], format:
   const facts = new Map(
     [...world.partitions].map(([topic, partitions]): [string, string] => {
       const records = partitions.reduce((sum, log) => sum + log.records.length, 0);
-      const size = world.partitions.size > 1 ? words.logSize(topic, records) : words.inKafka(records);
-      return [`records ${topic}`, substituteTopics.includes(topic) ? '' : size + uncommittedNote(partitions, format)];
+      const sizeText = world.partitions.size > 1 ? words.logSize(topic, records) : words.inKafka(records);
+      return [
+        `records ${topic}`,
+        substituteTopics.includes(topic) ? '' : sizeText + uncommittedNote(partitions, format),
+      ];
     }),
   );
   // Omit the offsets if there are several: the cell has no room for their groups and partitions.
@@ -116,6 +121,8 @@ function kafkaFacts({ world }: Run, substituteTopics: readonly string[], format:
 function lastOutcome({ trace, invariants }: Run, { words }: Formatter): Facts {
   // After a violation, the consumer's outcome may itself be wrong.
   if (invariants.some(({ verdict }) => verdict === 'violated')) return new Map();
-  const last = eventsOf(trace, 'concluded').findLast(({ outcome }) => outcome !== 'unknown');
-  return new Map(last ? [['outcome', `${last.process}: ${words.outcome[last.outcome]}`]] : []);
+  const lastKnownOutcome = eventsOf(trace, 'concluded').findLast(({ outcome }) => outcome !== 'unknown');
+  return new Map(
+    lastKnownOutcome ? [['outcome', `${lastKnownOutcome.process}: ${words.outcome[lastKnownOutcome.outcome]}`]] : [],
+  );
 }

@@ -23,20 +23,20 @@ export function needsTable({ markers, records, compacted, replicas, end }: Parti
 export function logLines(
   log: PartitionState,
   world: WorldState,
-  violating: ViolationSubjects,
+  violationSubjects: ViolationSubjects,
   format: Formatter,
 ): string[] {
   const { kafka, rowsAbove } = format.wording;
   const { step } = world;
-  const all = log.recordsAndMarkers;
-  const shown = all.slice(-limits.report.records);
-  const hasTransactions = shown.some((entry) => !('record' in entry) || entry.transaction);
+  const entries = log.recordsAndMarkers;
+  const shownEntries = entries.slice(-limits.report.records);
+  const hasTransactions = shownEntries.some((entry) => !('record' in entry) || entry.transaction);
   const header = hasTransactions ? [...headers.log, 'TRANSACTION'] : headers.log;
-  const rows = shown.map(
+  const rows = shownEntries.map(
     (entry): ShownRow => ({
       sign: entry.step === step && step > 0 ? '+' : '',
       values: toCells(entry, format).slice(0, header.length),
-      isViolating: violating.hasRecord(log, offsetOfEntry(entry)),
+      isViolating: violationSubjects.hasRecord(log, offsetOfEntry(entry)),
     }),
   );
   const offsetNotes = [
@@ -46,7 +46,7 @@ export function logLines(
   const title = logName(log, world, format, 'alone');
   return [
     ...format.item(offsetNotes.length > 0 ? `${title}: ${offsetNotes.join(', ')}` : title),
-    ...omittedNote(all.length - shown.length, rowsAbove, format),
+    ...omittedNote(entries.length - shownEntries.length, rowsAbove, format),
     ...drawTable(header, rows, format),
     ...(log.replicas ? replicaLines(log.replicas, format) : []),
   ];

@@ -52,10 +52,10 @@ export function changedLogLines(events: readonly TraceEvent[], world: WorldState
     const log = world.partition(topic, partition);
     if (log.end > 0) movedGroups.set(log, (movedGroups.get(log) ?? new Set()).add(group));
   }
-  const shown = [...movedGroups].slice(0, limits.report.partitions);
+  const shownLogs = [...movedGroups].slice(0, limits.report.partitions);
   return [
-    ...shown.flatMap(([log, groups]) => stripLines(log, listPointers(log, groups, world, format), world, format)),
-    ...omittedNote(movedGroups.size - shown.length, format.wording.furtherPartitions, format),
+    ...shownLogs.flatMap(([log, groups]) => stripLines(log, listPointers(log, groups, world, format), world, format)),
+    ...omittedNote(movedGroups.size - shownLogs.length, format.wording.furtherPartitions, format),
   ];
 }
 
@@ -85,15 +85,16 @@ function stripLines(log: PartitionState, pointers: readonly Pointer[], world: Wo
   );
   const hasNewEntry = log.latest(1)[0]?.step === world.step;
   const focusOffset = hasNewEntry ? log.end : (pointers.find(({ hasMoved }) => hasMoved)?.offset ?? log.end);
-  const nearby = cellsAround(log, focusOffset, world.step, format);
-  if (nearby.length === 0) return format.item(`${title}: ${words.emptyLog}`);
+  const nearbyCells = cellsAround(log, focusOffset, world.step, format);
+  if (nearbyCells.length === 0) return format.item(`${title}: ${words.emptyLog}`);
   const countFitting = (start: number) =>
-    fitCells(nearby, focusOffset, columns - start).filter(({ text }) => text !== ellipsis).length;
+    fitCells(nearbyCells, focusOffset, columns - start).filter(({ text }) => text !== ellipsis).length;
   // The title gets its own line if that makes room for the whole log, or if only one record would fit beside it.
-  const minCellCount = countFitting(indent + 2) === nearby.length ? nearby.length : Math.min(2, nearby.length);
+  const fitsOnOwnLine = countFitting(indent + 2) === nearbyCells.length;
+  const minCellCount = fitsOnOwnLine ? nearbyCells.length : Math.min(2, nearbyCells.length);
   const isBesideTitle = countFitting(indent + widthOf(title) + 2) >= minCellCount;
   const linePrefix = isBesideTitle ? `${' '.repeat(indent)}${title}  ` : ' '.repeat(indent + 2);
-  const cells = fitCells(nearby, focusOffset, columns - widthOf(linePrefix));
+  const cells = fitCells(nearbyCells, focusOffset, columns - widthOf(linePrefix));
   const heading = isBesideTitle ? [] : format.item(title);
   const strip = linePrefix + cells.map(({ text, isNew }) => (isNew ? paint.added(text) : text)).join(' ');
   const onlyPointer = pointers.length === 1 ? pointers[0] : undefined;
@@ -114,20 +115,20 @@ function stripLines(log: PartitionState, pointers: readonly Pointer[], world: Wo
 /** More cells on each side of `focusOffset` than a line can hold, without reading the whole of a long log. */
 function cellsAround(log: PartitionState, focusOffset: number, step: number, format: Formatter): Cell[] {
   const cellsPerSide = Math.ceil(format.columns / minCellColumns);
-  const around = <Entry>(entries: readonly Entry[], at: number) =>
-    entries.slice(Math.max(0, at - cellsPerSide), at + cellsPerSide);
+  const sliceAround = <Entry>(entries: readonly Entry[], centerIndex: number) =>
+    entries.slice(Math.max(0, centerIndex - cellsPerSide), centerIndex + cellsPerSide);
   const entries = [
-    ...around(log.records, log.countBelow(focusOffset, offsetOfEntry)),
-    ...around(log.markers, log.markers.findLastIndex(({ offset }) => offset < focusOffset) + 1),
+    ...sliceAround(log.records, log.countBelow(focusOffset, offsetOfEntry)),
+    ...sliceAround(log.markers, log.markers.findLastIndex(({ offset }) => offset < focusOffset) + 1),
   ].sort((one, other) => offsetOfEntry(one) - offsetOfEntry(other));
   const toCell = (offset: number, text: string, isNew = false): Cell => ({
     offset,
     text: `${isNew ? '+' : ''}[${shorten(text, format.columns - columnsAroundCell)}]`,
     isNew,
   });
-  const deleted = `${log.start > 1 ? '0–' : ''}${log.start - 1}: ${format.words.deletedRecords}`;
+  const deletedText = `${log.start > 1 ? '0–' : ''}${log.start - 1}: ${format.words.deletedRecords}`;
   return [
-    ...(log.start > 0 ? [toCell(log.start - 1, deleted)] : []),
+    ...(log.start > 0 ? [toCell(log.start - 1, deletedText)] : []),
     ...entries.map((entry) => {
       const offset = offsetOfEntry(entry);
       return toCell(offset, `${offset}: ${describeEntry(entry, format)}`, entry.step === step);
@@ -146,13 +147,13 @@ function describeEntry(entry: StoredRecord | StoredMarker, { wording: { kafka } 
 
 /** Keeps the cells nearest to `focusOffset`, and replaces the others on each side with an ellipsis. */
 function fitCells(cells: readonly Cell[], focusOffset: number, columns: number): Cell[] {
-  const between = (from: number, to: number): Cell[] => [
+  const cellsBetween = (from: number, to: number): Cell[] => [
     ...(from > 0 ? [{ offset: cells[from - 1]?.offset ?? 0, text: ellipsis, isNew: false }] : []),
     ...cells.slice(from, to),
     ...(to < cells.length ? [{ offset: Number.POSITIVE_INFINITY, text: ellipsis, isNew: false }] : []),
   ];
   // A pointer past the last cell needs a column too.
-  const fits = (from: number, to: number) => stripWidth(between(from, to)) < columns;
+  const fits = (from: number, to: number) => stripWidth(cellsBetween(from, to)) < columns;
   let from = cells.filter(({ offset }) => offset < focusOffset).length;
   let to = from;
   let previousSize: number;
@@ -161,7 +162,7 @@ function fitCells(cells: readonly Cell[], focusOffset: number, columns: number):
     if (to < cells.length && fits(from, to + 1)) to++;
     if (from > 0 && fits(from - 1, to)) from--;
   } while (to - from > previousSize);
-  return between(from, to);
+  return cellsBetween(from, to);
 }
 
 /** Includes the space after each cell. */

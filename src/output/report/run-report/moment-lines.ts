@@ -15,31 +15,31 @@ import { sqlText } from '../narration/sql.js';
 const shownCounts = limits.report;
 
 /**
- * Lays out a step's moments. If there are many units of work, prints a few and counts the rest. `inHeading` holds the
+ * Lays out a step's moments. If there are many units of work, prints a few and counts the rest. `headingEvents` holds the
  * events that the step's heading already describes.
  */
 export function momentLines(
   { began, moments }: NarratedStep,
-  inHeading: ReadonlySet<TraceEvent>,
+  headingEvents: ReadonlySet<TraceEvent>,
   format: Formatter,
 ): string[] {
   const events = moments.map(({ event }) => event);
   const unitOf = createUnitLookup(events);
   const shownUnits = unitsToShow(events, unitOf, shownCounts.units);
-  const writer = new MomentWriter(began.actor, inHeading, format);
-  const hidden: TraceEvent[] = [];
+  const writer = new MomentWriter(began.actor, headingEvents, format);
+  const hiddenEvents: TraceEvent[] = [];
   let isHiding = false;
   for (const moment of moments) {
     const unit = unitOf(moment.event);
     if (unit !== null) isHiding = !shownUnits.has(unit);
     const isHiddenPositionChange = isHiding && moment.event.kind === 'position-moved';
-    if (unit !== null && isHiding) hidden.push(moment.event);
+    if (unit !== null && isHiding) hiddenEvents.push(moment.event);
     else if (!isHiddenPositionChange) writer.add(moment, unit);
   }
-  const { total, list } = countOutcomes(hidden, format.words.outcome);
+  const { total, list } = countOutcomes(hiddenEvents, format.words.outcome);
   const hiddenSummary =
-    total > 0 ? format.wording.furtherUnits(total, list) : format.wording.furtherOperations(hidden.length);
-  return [...writer.finish(), ...(hidden.length > 0 ? format.item(hiddenSummary).map(format.paint.quiet) : [])];
+    total > 0 ? format.wording.furtherUnits(total, list) : format.wording.furtherOperations(hiddenEvents.length);
+  return [...writer.finish(), ...(hiddenEvents.length > 0 ? format.item(hiddenSummary).map(format.paint.quiet) : [])];
 }
 
 /** Renders a single operation while its step is still in progress. */
@@ -56,11 +56,11 @@ class MomentWriter {
   #showsNames = false;
   /** The number of background moments so far, by kind of event. */
   readonly #backgroundCounts = new Map<TraceEvent['kind'], number>();
-  #omitted = 0;
+  #omittedCount = 0;
 
   constructor(
     readonly stepActor: string | null,
-    readonly inHeading: ReadonlySet<TraceEvent>,
+    readonly headingEvents: ReadonlySet<TraceEvent>,
     readonly format: Formatter,
   ) {}
 
@@ -76,7 +76,7 @@ class MomentWriter {
     for (const line of lines) {
       if (line.tone !== 'done') {
         this.#addLines(layOut(line, format, line.lacksActor ? this.#prefix(actor) : ''));
-      } else if (!this.inHeading.has(event)) {
+      } else if (!this.headingEvents.has(event)) {
         const prefix = this.#successes.length === 0 ? this.#prefix(actor) : '';
         this.#successes.push(format.truncate(prefix + line.text));
       }
@@ -88,18 +88,18 @@ class MomentWriter {
   finish(): string[] {
     const { format } = this;
     this.#endLine();
-    if (this.#omitted > 0)
-      this.#addLines(format.item(format.wording.furtherItems(this.#omitted)).map(format.paint.quiet));
+    if (this.#omittedCount > 0)
+      this.#addLines(format.item(format.wording.furtherItems(this.#omittedCount)).map(format.paint.quiet));
     return this.#lines;
   }
 
   #showsBackground(event: TraceEvent): boolean {
     // The line about the group already lists the assignments.
     const isAssigned = event.kind === 'assignment-changed' && event.cause === 'assigned';
-    if (this.inHeading.has(event) || (isAssigned && this.format.options.tables !== 'all')) return false;
+    if (this.headingEvents.has(event) || (isAssigned && this.format.options.tables !== 'all')) return false;
     const count = (this.#backgroundCounts.get(event.kind) ?? 0) + 1;
     this.#backgroundCounts.set(event.kind, count);
-    if (count > shownCounts.positions) this.#omitted++;
+    if (count > shownCounts.positions) this.#omittedCount++;
     return count <= shownCounts.positions;
   }
 
@@ -131,7 +131,7 @@ function layOut({ text, tone, sign }: Line, format: Formatter, prefix = ''): str
   if (tone === 'difference') return wrapDiffLine(format.truncate(text), indent, columns).map(paint.bad);
   if (tone === 'alarm')
     return wrap(escapeControlChars(text), columns - indent - 2).map(
-      (line, at) => margin + paint.alarm(`${at === 0 ? '▶' : ' '} ${line}`),
+      (line, index) => margin + paint.alarm(`${index === 0 ? '▶' : ' '} ${line}`),
     );
   const lines = format.item((sign ? `${sign} ` : '') + prefix + text);
   return tone === 'done' || tone === 'plain' ? lines : lines.map(paint[tone]);
@@ -142,9 +142,9 @@ function layOut({ text, tone, sign }: Line, format: Formatter, prefix = ''): str
  * external handlers and inline programs.
  */
 function sqlLines({ operation: { actor, unit, sql, arrived }, world }: Request, format: Formatter): string[] {
-  const isWanted = format.options.sql || runsExternalHandler(actor, world) || runsInlineProgram(actor, world);
+  const showsSql = format.options.sql || runsExternalHandler(actor, world) || runsInlineProgram(actor, world);
   const isSentByProgram = unit > 0 && !arrived;
-  if (!isWanted || !isSentByProgram) return [];
+  if (!showsSql || !isSentByProgram) return [];
   return sql?.text.includes(' ') ? format.sql(sqlText(sql), indent + 2) : [];
 }
 

@@ -114,9 +114,9 @@ export class RunReport {
   /** The intro and the data flow diagram. Neither reveals a quiz answer. */
   overview(world: WorldState): string[] {
     const { scenario, format } = this;
-    const shown = scenario.branches.filter((branch) => this.shows(branch));
+    const shownBranches = scenario.branches.filter((branch) => this.shows(branch));
     const intro = scenario.intro ? format.prose(scenario.intro[format.language], 0) : [];
-    return [...intro, ...dataFlowLines(scenario, shown, world, format)];
+    return [...intro, ...dataFlowLines(scenario, shownBranches, world, format)];
   }
 
   /** Returns the branch's heading, or '' in a scenario without branches. */
@@ -160,13 +160,13 @@ export class RunReport {
       : 0;
     if (foldedCount === null) return emptyStep;
     const routine = this.#routines?.find(step.began.step, this.#lookahead);
-    const collapsed = routine && this.#routines?.add(routine, step, stateLines, world);
-    const lines = collapsed ?? [...heading, ...body, ...stateLines, ...answer];
-    // A question opens its step's paragraph.
-    const text = block(lines).slice(ask ? 1 : 0);
-    const shared = foldedCount > 0 ? format.prose(words.sharedSteps(foldedCount)).map(paint.quiet) : [];
-    const before = block([...this.#initialKafka.splice(0), ...shared]);
-    return [before, this.#noteTerms(block(question)), this.#noteTerms(text)];
+    const routineLines = routine && this.#routines?.add(routine, step, stateLines, world);
+    const lines = routineLines ?? [...heading, ...body, ...stateLines, ...answer];
+    // A question opens its step's paragraph, so the step needs no empty line of its own.
+    const text = ask ? block(lines).slice('\n'.length) : block(lines);
+    const sharedStepsNote = foldedCount > 0 ? format.prose(words.sharedSteps(foldedCount)).map(paint.quiet) : [];
+    const preamble = block([...this.#initialKafka.splice(0), ...sharedStepsNote]);
+    return [preamble, this.#noteTerms(block(question)), this.#noteTerms(text)];
   }
 
   /** The verdicts of a run's invariants. */
@@ -187,8 +187,8 @@ export class RunReport {
       ? [...headingLines(step, format).map(format.paint.heading), ...statementLines(step, format)]
       : [];
     const describeStop = othersContinue ? format.words.branchStopped : format.wording.atEnd.aborted;
-    const last = describeStop(step?.began.step ?? null);
-    return block([...heading, ...[...format.prose(reason), '', ...format.prose(last, 0)].map(format.paint.bad)]);
+    const stopMessage = describeStop(step?.began.step ?? null);
+    return block([...heading, ...[...format.prose(reason), '', ...format.prose(stopMessage, 0)].map(format.paint.bad)]);
   }
 
   /** The table that compares the branches, or '' if the default report shows them all. */
@@ -214,9 +214,9 @@ export class RunReport {
       ...(showsTakeaway && scenario.teaches ? format.prose(scenario.teaches[options.lang]) : []),
       ...this.#verdictLines(runs, isExpected ? verdictText : null),
     ];
-    const shown = runs.filter(({ branch }) => this.shows(branch));
+    const shownRuns = runs.filter(({ branch }) => this.shows(branch));
     // Do not wrap a command, so that the user can copy it.
-    const suggestionLines = suggestionsFor({ scenario, runs, options }, shown, format, quoteArgument).flatMap(
+    const suggestionLines = suggestionsFor({ scenario, runs, options }, shownRuns, format, quoteArgument).flatMap(
       ({ command, why }) => [
         paint.code(' '.repeat(indent) + (format.options.toCommand?.(command) ?? `inbox-sim ${command}`)),
         ...format.prose(why, indent + 2).map(paint.quiet),

@@ -11,7 +11,8 @@ export class SharedSteps {
     if (step === 1) this.#foldedCount = 0;
     const isSame = this.#texts.get(step) === `${line} ${text}`;
     this.#texts.set(step, `${line} ${text}`);
-    if (this.#foldedCount !== step - 1) return 0;
+    const areEarlierStepsFolded = this.#foldedCount === step - 1;
+    if (!areEarlierStepsFolded) return 0;
     if (!isSame) return this.#foldedCount;
     this.#foldedCount++;
     return null;

@@ -60,8 +60,9 @@ export function statementLines(step: StepEvents, format: Formatter): string[] {
   const { action, subject } = step.began;
   if (action !== 'sql' || findSkipReason(step)) return [];
   const [first, second] = operationsSentByStep(step);
+  const hasSeveralOperations = second !== undefined;
   const sql = first?.sql ?? { text: subject.text ?? '', values: [] };
-  const text = sqlText(second ? { ...sql, values: [] } : sql);
+  const text = sqlText(hasSeveralOperations ? { ...sql, values: [] } : sql);
   const isOneWord = /^\w+;?$/.test(text);
   return isOneWord && summarizeSql(text).verb !== 'other' ? [] : format.sql(text);
 }
@@ -80,22 +81,24 @@ interface HeadingResult {
   readonly events: readonly TraceEvent[];
 }
 
+const leadingSeparator = /^,? /;
+
 function buildHeadingResult(step: NarratedStep, world: WorldState, format: Formatter): HeadingResult {
   const { action, actor, subject } = step.began;
   const skipReason = findSkipReason(step);
   if (skipReason) return { text: format.words.skippedBy[skipReason], paint: format.paint.quiet, events: [] };
   const parts: string[] = [];
   const events: TraceEvent[] = action === 'seek' ? eventsOf(step.events, 'position-moved') : [];
-  const [operation, ...others] = operationsSentByStep(step);
+  const [operation, ...otherOperations] = operationsSentByStep(step);
   const fetch = headingFetch(step);
   if (fetch) {
     if (!emptyFetchReason(fetch)) events.push(fetch);
     parts.push(
       ...fetchedRecords(fetch).map((record) =>
-        (partitionNote(record, world, format) + transactionNote(record, world, format)).replace(/^,? /, ''),
+        (partitionNote(record, world, format) + transactionNote(record, world, format)).replace(leadingSeparator, ''),
       ),
     );
-  } else if (action !== 'run' && operation && others.length === 0) {
+  } else if (action !== 'run' && operation && otherOperations.length === 0) {
     events.push(operation);
     const isRejectedLocally = isLocalCall(operation.name) && operation.client === 'not-sent';
     const clientView = isRejectedLocally ? 'error' : operation.client;

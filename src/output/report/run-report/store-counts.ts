@@ -25,7 +25,8 @@ export function tableCounts(
 ): StoreCount[] {
   return namedTables(world, null).map(({ database, name, table: { size, info } }) => {
     const writers = uncommitted.filter(
-      (open) => open.database === database && open.changes.some(({ table }) => table === info.name),
+      (transaction) =>
+        transaction.database === database && transaction.changes.some(({ table }) => table === info.name),
     );
     const inserts = writers
       .flatMap(({ changes }) => changes)
@@ -83,26 +84,26 @@ function logCounts(state: PartitionState, name: string, world: WorldState, forma
 
 /** Returns the suffix for a record count if some records are in an open or aborted transaction. */
 export function uncommittedNote(logs: readonly PartitionState[], { wording }: Formatter): string {
-  const count = (wanted: string) =>
+  const countInState = (wanted: string) =>
     logs.reduce(
       (sum, { records }) => sum + records.filter(({ transaction }) => transaction?.state === wanted).length,
       0,
     );
-  const note = wording.kafka.transactionCounts(count('open'), count('aborted'));
+  const note = wording.kafka.transactionCounts(countInState('open'), countInState('aborted'));
   return note && ` (${note})`;
 }
 
 /** Adds the earlier value to each count that has changed. A log that `before` lacks was empty, with unknown offsets. */
 export function withChanges(
-  now: readonly StoreCount[],
+  counts: readonly StoreCount[],
   before: readonly StoreCount[],
   { words }: Formatter,
 ): StoreCount[] {
-  const earlier = new Map(before.map(({ key, value }) => [key, value]));
-  return now.map((count) => {
+  const previousValues = new Map(before.map(({ key, value }) => [key, value]));
+  return counts.map((count) => {
     if (before.length === 0 || count.value === undefined) return count;
-    const isNewStore = !earlier.has(count.key) && !count.key.startsWith('group ');
-    const previous = isNewStore ? 0 : earlier.get(count.key);
+    const isNewStore = !previousValues.has(count.key) && !count.key.startsWith('group ');
+    const previous = isNewStore ? 0 : previousValues.get(count.key);
     if (previous === undefined || previous === count.value) return count;
     return { ...count, text: `${count.text} (${words.previousValue(previous)})` };
   });

@@ -52,26 +52,26 @@ export function storeLines(
 ): string[] {
   const { began, events } = step;
   const isCheck = began.action === 'check';
-  const violating = new ViolationSubjects(step.violations);
+  const violationSubjects = new ViolationSubjects(step.violations);
   if (format.options.tables === 'none') return [...remarks];
-  if (format.options.tables === 'all') return [...allStoreLines(events, world, format, violating), ...remarks];
-  const committed = eventsOf(events, 'rows-committed');
-  const isChanged = ({ database, table }: NamedTable) => changesTable(committed, database, table.info.name);
+  if (format.options.tables === 'all') return [...allStoreLines(events, world, format, violationSubjects), ...remarks];
+  const commits = eventsOf(events, 'rows-committed');
+  const isChanged = ({ database, table }: NamedTable) => changesTable(commits, database, table.info.name);
   const lines = namedTables(world, null)
     .filter(isChanged)
-    .flatMap(({ database, table }) => tableLines(database, table.info.name, events, violating, world, format));
+    .flatMap(({ database, table }) => tableLines(database, table.info.name, events, violationSubjects, world, format));
   const sizes = namedTables(world, databases)
     .filter((table) => !isChanged(table))
     .filter(({ table }) => isCheck || table.size > 0 || !unusedNames.has(table.info.name))
     .map(({ name, table }) => format.words.size(name, table.size));
-  if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, violating, format));
+  if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, violationSubjects, format));
   const logs = isCheck ? [...world.partitions.values()].flat().filter(needsTable).slice(0, shownCounts.partitions) : [];
-  lines.push(...logs.flatMap((log) => logLines(log, world, violating, format)));
+  lines.push(...logs.flatMap((log) => logLines(log, world, violationSubjects, format)));
   const showsRowCounts = isCheck || lines.length > 0 || events.some(mayHaveWritten);
   const summaries = [
     ...(showsRowCounts ? labeledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format) : []),
     ...(isCheck ? kafkaLines('Kafka', kafkaCounts(world, format), format, rebalancingFacts(world, format)) : []),
-    ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
+    ...(isCheck || commits.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
   ];
   return [
     ...lines,
@@ -88,9 +88,12 @@ function mayHaveWritten(event: TraceEvent): boolean {
   return event.unit > 0 || event.name === 'commit' || event.name === 'rollback' || event.fault !== null;
 }
 
-export function labeledList(label: string, all: readonly string[], { wording, columns }: Formatter): string[] {
-  const omitted = all.length - shownCounts.rows;
-  const [first, ...rest] = [...all.slice(0, shownCounts.rows), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
+export function labeledList(label: string, items: readonly string[], { wording, columns }: Formatter): string[] {
+  const omitted = items.length - shownCounts.rows;
+  const [first, ...rest] = [
+    ...items.slice(0, shownCounts.rows),
+    ...(omitted > 0 ? [wording.furtherItems(omitted)] : []),
+  ];
   return first === undefined ? [] : packItems([`${label}: ${first}`, ...rest], ',', indent, columns);
 }
 
@@ -111,12 +114,12 @@ export function countLines(counts: readonly StoreCount[], format: Formatter): st
   return [...labeledList(format.words.tables, tables, format), ...kafkaLines('Kafka', counts, format)];
 }
 
-/** Renders a list for each partition that has records. Empty topics and `others` follow the last list. */
+/** Renders a list for each partition that has records. Empty topics and `extraItems` follow the last list. */
 function kafkaLines(
   label: string,
   counts: readonly StoreCount[],
   format: Formatter,
-  others: readonly string[] = [],
+  extraItems: readonly string[] = [],
 ): string[] {
   const byLog = new Map<string, string[]>();
   for (const { log, text } of counts) {
@@ -124,16 +127,16 @@ function kafkaLines(
   }
   const lists = [...byLog.values()].slice(0, shownCounts.partitions);
   const emptyTopics = counts.filter(({ log }) => log === '').map(({ text }) => text);
-  const last = [...(lists.pop() ?? []), ...emptyTopics, ...others];
+  const lastList = [...(lists.pop() ?? []), ...emptyTopics, ...extraItems];
   return [
-    ...[...lists, last].flatMap((texts) => labeledList(label, texts, format)),
+    ...[...lists, lastList].flatMap((texts) => labeledList(label, texts, format)),
     ...omittedNote(byLog.size - shownCounts.partitions, format.wording.furtherPartitions, format),
   ];
 }
 
 export function lagTexts({ replicas, commitCounts }: WorldState, { words }: Formatter): string[] {
-  return [...replicas].flatMap(([name, { of }]) => {
-    const lag = (commitCounts.get(of) ?? 0) - (commitCounts.get(name) ?? 0);
+  return [...replicas].flatMap(([name, { of: primary }]) => {
+    const lag = (commitCounts.get(primary) ?? 0) - (commitCounts.get(name) ?? 0);
     return lag > 0 ? [words.lags(name, lag)] : [];
   });
 }
@@ -143,9 +146,11 @@ export function lagTexts({ replicas, commitCounts }: WorldState, { words }: Form
  * appear as steps. A `check` step lists every open transaction.
  */
 function openTransactionLines({ began, events }: StepEvents, world: WorldState, format: Formatter): string[] {
-  const active = new Set(eventsOf(events, 'operation').flatMap(({ actor, unit }) => (unit > 0 ? [actor] : [])));
+  const activeProcesses = new Set(
+    eventsOf(events, 'operation').flatMap(({ actor, unit }) => (unit > 0 ? [actor] : [])),
+  );
   return openTransactions(events)
-    .filter(({ session }) => began.action === 'check' || active.has(session))
+    .filter(({ session }) => began.action === 'check' || activeProcesses.has(session))
     .flatMap(({ database, session, changes }) => {
       const tables = [...new Set(changes.map(({ table }) => tableName(world, database, table)))];
       return format.item(format.words.openTransaction(session, tables.join(', '))).map(format.paint.warning);
@@ -161,7 +166,7 @@ export function allStoreLines(
   events: readonly TraceEvent[],
   world: WorldState,
   format: Formatter,
-  violating = new ViolationSubjects([]),
+  violationSubjects = new ViolationSubjects([]),
   transactions = openTransactions(events),
 ): string[] {
   const changedLogs = changedPartitions(world, events);
@@ -170,13 +175,13 @@ export function allStoreLines(
     ...eventsOf(events, 'clock-advanced')
       .slice(-1)
       .flatMap(({ clock }) => format.item(format.wording.step.clock(isoInstant(clock))).map(format.paint.quiet)),
-    ...changedLogs.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world, violating, format)),
+    ...changedLogs.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world, violationSubjects, format)),
     ...omittedNote(changedLogs.length - shownCounts.partitions, format.wording.furtherPartitions, format),
     ...[...world.databases].flatMap(([database, tables]) =>
-      [...tables.keys()].flatMap((table) => tableLines(database, table, events, violating, world, format)),
+      [...tables.keys()].flatMap((table) => tableLines(database, table, events, violationSubjects, world, format)),
     ),
-    ...transactions.flatMap((open) => uncommittedLines(open, world, format)),
-    ...(world.ledger.length > 0 ? ledgerLines(world, violating, format) : []),
+    ...transactions.flatMap((transaction) => uncommittedLines(transaction, world, format)),
+    ...(world.ledger.length > 0 ? ledgerLines(world, violationSubjects, format) : []),
     ...(replicas.length > 0 ? drawTable(headers.replicas, replicas, format) : []),
     ...groupLines(events, world, format),
   ];
@@ -186,24 +191,24 @@ function tableLines(
   database: string,
   name: string,
   events: readonly TraceEvent[],
-  violating: ViolationSubjects,
+  violationSubjects: ViolationSubjects,
   world: WorldState,
   format: Formatter,
 ): string[] {
   const table = world.table(database, name);
   const title = tableName(world, database, name);
   const removed = removedRows(eventsOf(events, 'rows-committed'), database, name);
-  const all = [...tableRows(table, world.step), ...removed.map((values): StoreRow => ({ sign: '-', values }))];
-  if (all.length === 0) return format.item(`${title}: ${format.wording.noRows}`).map(format.paint.quiet);
-  const marked = limitRows(all, shownCounts.rows).map((row) => ({
+  const allRows = [...tableRows(table, world.step), ...removed.map((values): StoreRow => ({ sign: '-', values }))];
+  if (allRows.length === 0) return format.item(`${title}: ${format.wording.noRows}`).map(format.paint.quiet);
+  const markedRows = limitRows(allRows, shownCounts.rows).map((row) => ({
     ...row,
-    isViolating: row.sign !== '' && violating.hasRow(database, name, row.values),
+    isViolating: row.sign !== '' && violationSubjects.hasRow(database, name, row.values),
   }));
-  const rows = withFoldedPayloads(table.info.columns, marked, format);
+  const rows = withFoldedPayloads(table.info.columns, markedRows, format);
   return [
     ...format.item(title + updateNote(database, table.info, events, format)),
     ...drawTable(table.info.columns, rows, format),
-    ...omittedNote(all.length - rows.length, format.wording.furtherItems, format),
+    ...omittedNote(allRows.length - rows.length, format.wording.furtherItems, format),
   ];
 }
 
@@ -221,7 +226,8 @@ function updateNote(
     const [first, second] = updates.filter(({ before, after }) => before?.[index] !== after?.[index]);
     if (!first) return [];
     const change = [first.before, first.after].map((row) => format.value(row?.[index] ?? null)).join(' → ');
-    return [second || change.length > maxChangeLength ? column : `${column} ${change}`];
+    const showsValues = !second && change.length <= maxChangeLength;
+    return [showsValues ? `${column} ${change}` : column];
   });
   return notes.length === 0 ? '' : ` (${format.words.updated(notes.join(', '))})`;
 }
@@ -234,8 +240,8 @@ function withFoldedPayloads(
 ): readonly ShownRow[] {
   const column = header.indexOf('payload');
   const { payloads, tables } = format.options;
-  if (column < 0 || payloads || tables === 'all' || tableFits(gridRows(header, rows, format), indent, format.columns))
-    return rows;
+  if (column < 0 || payloads || tables === 'all') return rows;
+  if (tableFits(gridRows(header, rows, format), indent, format.columns)) return rows;
   return rows.map(({ values, ...row }) => ({
     ...row,
     values: values[column]?.startsWith('{') ? values.with(column, '{…}') : values,
@@ -259,12 +265,12 @@ export function uncommittedLines(
   return [...format.item(title).map(format.paint.warning), ...tables];
 }
 
-function ledgerLines(world: WorldState, violating: ViolationSubjects, format: Formatter): string[] {
+function ledgerLines(world: WorldState, violationSubjects: ViolationSubjects, format: Formatter): string[] {
   const lastRows = ledgerRows(world, shownCounts.rows);
   const firstCallIndex = world.ledger.length - lastRows.length;
   const rows = lastRows.map((row, index) => ({
     ...row,
-    isViolating: row.sign !== '' && violating.hasCall(firstCallIndex + index),
+    isViolating: row.sign !== '' && violationSubjects.hasCall(firstCallIndex + index),
   }));
   return [
     ...format.item(format.wording.ledger),
@@ -275,18 +281,18 @@ function ledgerLines(world: WorldState, violating: ViolationSubjects, format: Fo
 
 function groupLines(events: readonly TraceEvent[], world: WorldState, format: Formatter): string[] {
   const { wording, paint, columns } = format;
-  const all = groupRows(world, events, (member, topic) => [
+  const allRows = groupRows(world, events, (member, topic) => [
     ...formerPartitionsOf(member, topic),
     ...(member.formerPartitions ? [] : memberPartitions(member, topic)),
   ]);
-  if (all.length === 0) return world.groups.size > 0 ? format.item(wording.nothingCommitted).map(paint.quiet) : [];
-  const shownRows = limitRows(all, shownCounts.rows);
+  if (allRows.length === 0) return world.groups.size > 0 ? format.item(wording.nothingCommitted).map(paint.quiet) : [];
+  const shownRows = limitRows(allRows, shownCounts.rows);
   const rows = gridRows(headers.groups, shownRows, format);
   const withoutConsumer = rows.map((row) => ({ ...row, cells: row.cells.slice(0, -1) }));
   return [
     ...format.item(format.words.groups),
     ...renderTextTable(tableFits(rows, indent, columns) ? rows : withoutConsumer, indent, columns),
-    ...omittedNote(all.length - shownRows.length, wording.furtherPartitions, format),
+    ...omittedNote(allRows.length - shownRows.length, wording.furtherPartitions, format),
     ...unchangedGroups(world, events).flatMap((group) =>
       groupMoment(group)
         .brief(format)

@@ -8,10 +8,10 @@ import type { Report } from '../report.js';
 import { branchNumber, branchTitle } from './branches.js';
 import { nextInChapters, nextOnPath, type Suggestion } from './course-suggestions.js';
 
-/** The commands to suggest after a report. `shown` holds the runs that it printed in full. */
+/** The commands to suggest after a report. `shownRuns` holds the runs that it printed in full. */
 export function suggestionsFor(
   { scenario, runs, options }: Report,
-  shown: readonly Run[],
+  shownRuns: readonly Run[],
   format: Formatter,
   quote: (argument: string) => string,
 ): Suggestion[] {
@@ -29,21 +29,21 @@ export function suggestionsFor(
   if (externalProcess) {
     if (format.options.isReplay) return [];
     // Any other command would hit the same failure.
-    if (shown.some(({ trace }) => trace.some(({ kind }) => kind === 'program-failed'))) return [];
+    if (shownRuns.some(({ trace }) => trace.some(({ kind }) => kind === 'program-failed'))) return [];
     const { defaultVariant } = programOf(externalProcess);
     const why = format.wording.programReport.compare(defaultVariant);
-    if (failedRun && !shown.includes(failedRun)) return [suggestBranch(failedRun)];
+    if (failedRun && !shownRuns.includes(failedRun)) return [suggestBranch(failedRun)];
     return [...(failedRun ? [{ command: `compare ${target} ${defaultVariant}`, why }] : []), ...stepModeSuggestions];
   }
-  if (failedRun) return shown.includes(failedRun) ? stepModeSuggestions : [suggestBranch(failedRun)];
-  const nextHiddenRun = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
+  if (failedRun) return shownRuns.includes(failedRun) ? stepModeSuggestions : [suggestBranch(failedRun)];
+  const nextHiddenRun = runs[runs.findLastIndex((run) => shownRuns.includes(run)) + 1];
   const isNamedById = options.target === scenario.id;
-  const all = [
+  const candidates = [
     ...(isNamedById ? nextOnPath(currentCourse(), scenario.id, format.language) : []),
     ...(nextHiddenRun ? [suggestBranch(nextHiddenRun)] : suggestComparison(scenario, target, options.variant, format)),
     ...(isNamedById ? nextInChapters(currentCourse(), scenario.id, format.language) : []),
   ];
-  return all.length > 0 ? all : stepModeSuggestions;
+  return candidates.length > 0 ? candidates : stepModeSuggestions;
 }
 
 /**
@@ -68,14 +68,14 @@ function suggestComparison(
     const { variants, defaultVariant } = programOf({ program });
     const fixedVariants = canSwitchVariant ? [defaultVariant] : [];
     const candidateNames = variant.correct ? violatingVariants : fixedVariants;
-    const [other] = candidateNames.flatMap((name) =>
+    const [counterpart] = candidateNames.flatMap((name) =>
       variants.filter((candidate) => candidate.name === name && candidate.correct !== variant.correct),
     );
-    if (!other || !variants.some(({ name }) => name === variant.name)) continue;
+    if (!counterpart || !variants.some(({ name }) => name === variant.name)) continue;
     return [
       {
-        command: `compare ${target} ${variant.name} ${other.name}`,
-        why: words.suggestions.compare(other.name, other.correct, other.summary[language]),
+        command: `compare ${target} ${variant.name} ${counterpart.name}`,
+        why: words.suggestions.compare(counterpart.name, counterpart.correct, counterpart.summary[language]),
       },
     ];
   }

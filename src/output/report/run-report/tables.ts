@@ -35,10 +35,10 @@ export function namesOfOtherBranches({ processes, branches }: Scenario, branch: 
 
 /** The tables of the given databases, or of all databases for null. */
 export function namedTables(world: WorldState, databases: ReadonlySet<string> | null): NamedTable[] {
-  const chosen = [...world.databases].filter(([database]) => databases?.has(database) ?? true);
-  return chosen.flatMap(([database, tables]) =>
+  const selectedDatabases = [...world.databases].filter(([database]) => databases?.has(database) ?? true);
+  return selectedDatabases.flatMap(([database, tables]) =>
     [...tables].map(([name, table]) => {
-      const isUnique = chosen.every(([, others]) => others === tables || !others.has(name));
+      const isUnique = selectedDatabases.every(([, otherTables]) => otherTables === tables || !otherTables.has(name));
       return { database, table, name: isUnique ? name : `${database}.${name}` };
     }),
   );

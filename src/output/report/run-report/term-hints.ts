@@ -38,46 +38,46 @@ function termsIntroducedBefore(id: string): GlossaryTerm[] {
   if (entryLessons.includes(id)) return [];
   const course = currentCourse();
   const ids = courseLessons(course).map((lesson) => lesson.id);
-  const earlier = ids.slice(0, Math.max(0, ids.indexOf(id)));
+  const earlierLessonIds = ids.slice(0, Math.max(0, ids.indexOf(id)));
   const isAfterFirstChapter = course.chapters
     .slice(1)
     .some(({ lessons }) => lessons.some((lesson) => lesson.id === id));
   return [
     ...(isAfterFirstChapter ? basicTerms : []),
-    ...earlier.flatMap((lessonId) => explainedIn.get(lessonId) ?? []),
+    ...earlierLessonIds.flatMap((lessonId) => explainedIn.get(lessonId) ?? []),
   ];
 }
 
 /** Collects the glossary terms that a lesson's report uses, for one `explain` hint at its end. */
 export class TermHints {
-  readonly #known: Set<GlossaryTerm>;
+  readonly #knownTerms: Set<GlossaryTerm>;
   /** Names that must not be mistaken for terms: a participant may be called `publisher` or `consumer`. */
   readonly #names: ReadonlySet<string>;
   /** In order of first appearance. */
-  readonly #found: GlossaryTerm[] = [];
+  readonly #newTerms: GlossaryTerm[] = [];
 
   constructor(
     { id, processes, actors }: Scenario,
     readonly format: Formatter,
   ) {
-    this.#known = new Set([...everydayTerms, ...termsIntroducedBefore(id)]);
+    this.#knownTerms = new Set([...everydayTerms, ...termsIntroducedBefore(id)]);
     this.#names = new Set([...processes, ...actors].map(({ name }) => name));
   }
 
   read(block: string): void {
     const plain = withoutColors(block);
     for (const { term, start, end } of termsInSentence(plain, this.format.language)) {
-      if (this.#known.has(term) || this.#names.has(plain.slice(start, end))) continue;
-      this.#known.add(term);
-      this.#found.push(term);
+      if (this.#knownTerms.has(term) || this.#names.has(plain.slice(start, end))) continue;
+      this.#knownTerms.add(term);
+      this.#newTerms.push(term);
     }
   }
 
   /** Returns a line with as many terms as fit, or no line if the screen is too narrow for the command. */
   hintLines(): string[] {
     const { words, options, language, columns, paint } = this.format;
-    for (let count = this.#found.length; count > 0; count--) {
-      const names = this.#found.slice(0, count).map((term) => glossaries[language][term].name.replaceAll(' ', '-'));
+    for (let count = this.#newTerms.length; count > 0; count--) {
+      const names = this.#newTerms.slice(0, count).map((term) => glossaries[language][term].name.replaceAll(' ', '-'));
       const args = `explain ${names.join(' ')}`;
       const text = words.newTerms(options.toCommand?.(args) ?? `inbox-sim ${args}`, count);
       if (widthOf(text) <= columns) return [paint.quiet(text)];

@@ -27,13 +27,13 @@ export function invariantLines(run: Run, format: Formatter): string[] {
   const blocked = eventsOf(trace, 'run-ended').flatMap((ended) => ended.blocked);
   const withVerdict = (wanted: CheckedInvariant['verdict']) =>
     invariants.filter(({ verdict, applies }) => applies && verdict === wanted);
-  const names = (all: readonly CheckedInvariant[]) => all.map(({ name }) => name).join(', ');
+  const joinNames = (subset: readonly CheckedInvariant[]) => subset.map(({ name }) => name).join(', ');
   const violated = withVerdict('violated');
   const holding = withVerdict('holds');
   const unexercised = withVerdict('not-exercised').filter(({ name }) => name !== matchesBuiltIn);
   const listsNames = format.options.tables === 'all' || holding.length <= 2;
   const holdingText = listsNames
-    ? words.holdingNames(names(holding), holding.length)
+    ? words.holdingNames(joinNames(holding), holding.length)
     : words.holdingCount(holding.length, violated.length + unexercised.length === 0);
   return [
     ...(blocked.length > 0 ? format.item(wording.atEnd.stillBlocked(blocked.join(', '))).map(paint.warning) : []),
@@ -48,7 +48,7 @@ export function invariantLines(run: Run, format: Formatter): string[] {
       format.item(escapeControlChars(text)).map(paint.warning),
     ),
     ...deadLetterTexts(run.world, format).flatMap((text) => format.item(text).map(paint.warning)),
-    ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
+    ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(joinNames(unexercised))}`).map(paint.quiet) : []),
   ];
 }
 
@@ -83,21 +83,21 @@ export function evidenceTexts(
   { isMessageShown = false } = {},
 ): string[] {
   const { wording } = format;
-  const shown = evidence.slice(0, shownCounts.evidence);
+  const shownEvidence = evidence.slice(0, shownCounts.evidence);
   const stepsByText = new Map<string, Set<number>>();
-  for (const evidenceItem of shown) {
+  for (const evidenceItem of shownEvidence) {
     const { code, args, shownArgs } = evidenceItem;
     const step = findViolatingStep(name, evidenceItem, run);
-    const row = isMessageShown || evidenceItem !== shown[0] ? describeFoundRow(evidenceItem, format) : null;
+    const row = isMessageShown || evidenceItem !== shownEvidence[0] ? describeFoundRow(evidenceItem, format) : null;
     const text = format.truncate(row ?? wording.evidence[code](args, shownArgs));
     stepsByText.set(text, (stepsByText.get(text) ?? new Set<number>()).add(step));
   }
-  const texts = [...stepsByText].map(([text, all]) => {
-    const steps = [...all].filter((step) => step > 0);
+  const texts = [...stepsByText].map(([text, stepNumbers]) => {
+    const steps = [...stepNumbers].filter((step) => step > 0);
     if (steps.length > 1) return wording.step.ofSteps(steps, text);
     return steps[0] ? wording.step.ofStep(steps[0], text) : text;
   });
-  const omitted = evidence.length - shown.length + furtherEvidence;
+  const omitted = evidence.length - shownEvidence.length + furtherEvidence;
   return omitted > 0 ? [...texts, wording.furtherItems(omitted)] : texts;
 }
 
@@ -114,18 +114,18 @@ export function reasonLines(run: Run, format: Formatter): string[] {
   const { name } = run.branch;
   const inBranch = (text: string) => (name === null ? text : wording.atEnd.inBranch(name, text));
   const problems = problemsOf(run, wording, shownCounts);
-  const inSteps = problems.flatMap(({ unmetInStep }) =>
+  const stepProblems = problems.flatMap(({ unmetInStep }) =>
     unmetInStep ? [unmetInStepText(unmetInStep, name, wording, shownCounts)] : [],
   );
-  const omitted = inSteps.length - shownCounts.unmet;
-  const others = problems
+  const omitted = stepProblems.length - shownCounts.unmet;
+  const otherProblems = problems
     .filter(({ unmetInStep }) => unmetInStep === null)
     .map(({ text }) => inBranch(text).split('\n'));
   return [
-    ...[...inSteps.slice(0, shownCounts.unmet), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])].flatMap(
+    ...[...stepProblems.slice(0, shownCounts.unmet), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])].flatMap(
       (text) => format.item(text),
     ),
-    ...others.flatMap(([first = '', ...rows]) => [
+    ...otherProblems.flatMap(([first = '', ...rows]) => [
       ...format.item(first),
       ...rows.flatMap((row) => wrapDiffLine(format.truncate(row), indent, columns)),
     ]),

@@ -111,14 +111,14 @@ function senderOf({ clientId }: { readonly clientId: string }): string | null {
 
 function recordTexts(event: EventOf<'batch-appended'>, words: ServeWording): string[] {
   const { records, baseOffset } = event.batch;
-  const id = event.transactionalId === undefined ? null : nameText(event.transactionalId);
+  const transactionalId = event.transactionalId === undefined ? null : nameText(event.transactionalId);
   const line = (from: BatchRecord, to: BatchRecord, content: string) => {
     const place = words.places.records(
       truncateTopicName(event),
       baseOffset + from.offsetDelta,
       baseOffset + to.offsetDelta,
     );
-    return words.record(place, senderOf(event), content, id);
+    return words.record(place, senderOf(event), content, transactionalId);
   };
   const contentOf = ({ key, value }: BatchRecord) =>
     words.content(

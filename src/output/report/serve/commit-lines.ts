@@ -21,7 +21,9 @@ export function describeCommit(rows: readonly RowChange[], { postgres }: ServeWo
   const groups = new Map<string, { first: RowChange; count: number }>();
   for (const row of rows) {
     const key = `${row.kind} ${nameText(row.table)}`;
-    groups.set(key, { first: groups.get(key)?.first ?? row, count: (groups.get(key)?.count ?? 0) + 1 });
+    const group = groups.get(key);
+    if (group) group.count++;
+    else groups.set(key, { first: row, count: 1 });
   }
   const writes = [...groups]
     .slice(0, maxShownWrites)

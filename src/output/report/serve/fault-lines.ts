@@ -42,8 +42,8 @@ export function describeBothViews(
 function requestText(request: RequestSummary, words: ServeWording): string {
   const { operation, clientId, group, partitions } = request;
   const hasPartitions = partitions.length > 0 || group === null;
-  const about = hasPartitions ? partitionsText(request, words) : words.ofGroup(nameText(group));
-  return words.request(operation, nameText(clientId), about);
+  const target = hasPartitions ? partitionsText(request, words) : words.ofGroup(nameText(group));
+  return words.request(operation, nameText(clientId), target);
 }
 
 function partitionsText({ operation, partitions }: RequestSummary, words: ServeWording): string {
@@ -80,9 +80,9 @@ function brokerSide({ kind, rule, request, broker }: FaultEvent, words: ServeWor
     return words.storedOnly(partitionsText({ ...request, partitions: stored }, words));
   }
   if (broker.did === 'applied') {
-    const [firstPartition, ...others] = request.partitions;
+    const [firstPartition, ...otherPartitions] = request.partitions;
     const offset =
-      request.operation === 'commit-offset' && others.length === 0 ? (firstPartition?.offset ?? null) : null;
+      request.operation === 'commit-offset' && otherPartitions.length === 0 ? (firstPartition?.offset ?? null) : null;
     return offset === null ? `${name} ${builtInOperations[request.operation].done[lang]}` : server.offset(name, offset);
   }
   if ('code' in rule.fault) return server.refused(name);

@@ -38,12 +38,14 @@ export class MemberNames {
   recordAssignments({ group, members, protocolName }: GroupView): Assignment {
     const revoked = new Map<string, number[]>();
     if (protocolName !== 'cooperative-sticky') return revoked;
-    const pairsOf = (bytes: Uint8Array = new Uint8Array()) =>
+    const decodePartitions = (bytes: Uint8Array = new Uint8Array()) =>
       [...decodeAssignment(bytes)].flatMap(([topic, numbers]) => numbers.map((number) => [topic, number] as const));
-    const owned = new Set(members.flatMap(({ assignment }) => pairsOf(assignment).map(String)));
+    const assignedPartitions = new Set(members.flatMap(({ assignment }) => decodePartitions(assignment).map(String)));
     for (const member of members) {
       const entry = this.#entryFor({ ...member, group });
-      for (const [topic, number] of pairsOf(entry.assignment).filter((pair) => !owned.has(String(pair)))) {
+      for (const [topic, number] of decodePartitions(entry.assignment).filter(
+        (pair) => !assignedPartitions.has(String(pair)),
+      )) {
         if (!revoked.has(topic)) revoked.set(topic, []);
         revoked.get(topic)?.push(number);
       }
@@ -60,8 +62,8 @@ export class MemberNames {
     const members = this.#groups.get(group) ?? new Map<string, MemberEntry>();
     const sameIdMembers = [...members.values()].filter((member) => member.clientId === clientId);
     for (const sameIdMember of sameIdMembers) sameIdMember.isShared = true;
-    const last = sameIdMembers.at(-1)?.number ?? 0;
-    const entry = { clientId, number: last + 1, isShared: last > 0 };
+    const highestNumber = sameIdMembers.at(-1)?.number ?? 0;
+    const entry = { clientId, number: highestNumber + 1, isShared: highestNumber > 0 };
     this.#groups.set(group, members.set(memberId, entry));
     return entry;
   }

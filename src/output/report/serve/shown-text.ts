@@ -14,15 +14,15 @@ export function nameText(name: string): string {
 }
 
 /**
- * Formats the first `limit` bytes of a key or value. Binary data is shown as `\x` and hex digits. `size` formats the
+ * Formats the first `limit` bytes of a key or value. Binary data is shown as `\x` and hex digits. `formatSize` formats the
  * full length of a truncated value.
  */
-export function bytesText(bytes: Uint8Array, limit: number, size: (bytes: number) => string): string {
+export function bytesText(bytes: Uint8Array, limit: number, formatSize: (bytes: number) => string): string {
   if (bytes.length === 0) return '""';
   const text = decodePrefix(bytes, limit);
   const shownBytes = text === null ? Math.floor(limit / 4) : limit;
   const shown = text ?? `\\x${bytesToHex(bytes.subarray(0, shownBytes))}`;
-  return bytes.length > shownBytes ? `${shown}… (${size(bytes.length)})` : shown;
+  return bytes.length > shownBytes ? `${shown}… (${formatSize(bytes.length)})` : shown;
 }
 
 /**
@@ -30,11 +30,11 @@ export function bytesText(bytes: Uint8Array, limit: number, size: (bytes: number
  * are often valid UTF-8.
  */
 function decodePrefix(bytes: Uint8Array, limit: number): string | null {
-  const start = bytes.subarray(0, limit);
-  if (start.some((byte) => byte < tabByte)) return null;
+  const prefix = bytes.subarray(0, limit);
+  if (prefix.some((byte) => byte < tabByte)) return null;
   try {
     // Streaming mode holds back a character that was split by the truncation.
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(start, { stream: bytes.length > limit });
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(prefix, { stream: bytes.length > limit });
   } catch {
     return null;
   }

@@ -24,6 +24,8 @@ export interface SnapshotOutline {
   readonly verdict: readonly string[];
 }
 
+const branchHeading = /^branch \d+ of \d+: ?(.*)/;
+
 export function outlineSnapshot(lines: readonly string[]): SnapshotOutline {
   const [header = [], ...paragraphs] = splitParagraphs(lines);
   const branches: BranchOutline[] = [];
@@ -37,9 +39,9 @@ export function outlineSnapshot(lines: readonly string[]): SnapshotOutline {
   let section = header;
   let question: string[] = [];
   for (const [index, paragraph] of paragraphs.entries()) {
-    const [first = ''] = paragraph;
-    const [, title] = /^branch \d+ of \d+: ?(.*)/.exec(first) ?? [];
-    const isQuestion = first.startsWith(`   ${storedWords.question('')}`);
+    const [firstLine = ''] = paragraph;
+    const [, title] = branchHeading.exec(firstLine) ?? [];
+    const isQuestion = firstLine.startsWith(`   ${storedWords.question('')}`);
     if (isQuestion && isStep(paragraphs[index + 1])) {
       question = [...paragraph, ''];
       continue;
@@ -51,9 +53,9 @@ export function outlineSnapshot(lines: readonly string[]): SnapshotOutline {
       const { steps } = currentBranch();
       section = question.splice(0);
       const expectedNumber = (steps.at(-1)?.number ?? 0) + 1;
-      steps.push({ ...parseHeading(first, expectedNumber), lines: section });
-    } else if (first === storedWords.end) section = currentBranch().end;
-    else if (first.startsWith(' ')) section.push('');
+      steps.push({ ...parseHeading(firstLine, expectedNumber), lines: section });
+    } else if (firstLine === storedWords.end) section = currentBranch().end;
+    else if (firstLine.startsWith(' ')) section.push('');
     else section = verdict;
     for (const line of paragraph) section.push(line);
   }

@@ -27,13 +27,13 @@ export function pairBranches(
 
 export function pairSteps(stored: readonly StepOutline[], actual: readonly StepOutline[]): Pair<StepOutline>[] {
   const describe = (item: StepOutline) => {
-    const first = headingLine(item);
+    const heading = headingLine(item);
     return {
       item,
       name: item.heading,
       // The participant, if the step has one.
       kind: /^\S+(?= · )/.exec(item.heading)?.[0] ?? '',
-      content: new Set(item.lines.filter((line) => line !== first)),
+      content: new Set(item.lines.filter((line) => line !== heading)),
     };
   };
   return pairBySimilarity(stored.map(describe), actual.map(describe));
@@ -46,22 +46,22 @@ const sameContentScore = 50;
 function pairBySimilarity<T>(stored: readonly Comparable<T>[], actual: readonly Comparable<T>[]): Pair<T>[] {
   const isSame = (one: Comparable<T>, other: Comparable<T>) =>
     similarity(one, other) === sameNameScore + sameContentScore;
-  const [start, end] = commonAffixLengths(stored, actual, isSame);
+  const [prefixLength, suffixLength] = commonAffixLengths(stored, actual, isSame);
   const byPosition = (left: readonly Comparable<T>[], right: readonly Comparable<T>[]) =>
     left.map((one, index) => ({ left: one, right: right[index] }));
-  const middle = (list: readonly Comparable<T>[]) => list.slice(start, list.length - end);
+  const middle = (list: readonly Comparable<T>[]) => list.slice(prefixLength, list.length - suffixLength);
   return [
-    ...byPosition(stored.slice(0, start), actual),
+    ...byPosition(stored.slice(0, prefixLength), actual),
     ...align(middle(stored), middle(actual), similarity, limits.report.comparedPairs),
-    ...byPosition(stored.slice(stored.length - end), actual.slice(actual.length - end)),
+    ...byPosition(stored.slice(stored.length - suffixLength), actual.slice(actual.length - suffixLength)),
   ].map(({ left, right }) => ({ left: left?.item ?? null, right: right?.item ?? null }));
 }
 
 function similarity<T>(one: Comparable<T>, other: Comparable<T>): number {
   if (one.kind !== other.kind) return -1;
-  let shared = 0;
-  for (const line of one.content) if (other.content.has(line)) shared++;
+  let sharedCount = 0;
+  for (const line of one.content) if (other.content.has(line)) sharedCount++;
   const size = Math.max(one.content.size, other.content.size);
-  const contentScore = size === 0 ? sameContentScore : Math.floor((sameContentScore * shared) / size);
+  const contentScore = size === 0 ? sameContentScore : Math.floor((sameContentScore * sharedCount) / size);
   return (one.name === other.name ? sameNameScore : 0) + contentScore;
 }

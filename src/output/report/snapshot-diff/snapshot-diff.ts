@@ -39,8 +39,9 @@ export function snapshotDiff(
       ? hunks.flatMap((hunk) => [labelHunk(hunk, wording), ...hunk.lines])
       : diffLines(storedLines, actualLines, wording);
   if (lines.length <= maxLines) return lines;
-  const count = isHunkLabel(lines[maxLines - 1] ?? '') ? maxLines - 1 : maxLines;
-  return [...lines.slice(0, count), diff.truncated(lines.length - count)];
+  const wouldEndWithLabel = isHunkLabel(lines[maxLines - 1] ?? '');
+  const shownCount = wouldEndWithLabel ? maxLines - 1 : maxLines;
+  return [...lines.slice(0, shownCount), diff.truncated(lines.length - shownCount)];
 }
 
 export function isHunkLabel(line: string): boolean {
@@ -101,10 +102,10 @@ const stepReference = /(?<=\(step )\d+(?=\)$)|(?<=^ {5}step )\d+(?=: )/;
 
 /** Gives a stored line the new number of the step that it refers to, if this run printed exactly that. */
 function renumber(stored: readonly string[], actual: readonly string[], numbers: StepNumbers): string[] {
-  const printed = new Set(actual);
+  const actualLines = new Set(actual);
   return stored.map((line) => {
-    const moved = line.replace(stepReference, (number) => String(numbers.get(Number(number)) ?? number));
-    return printed.has(moved) ? moved : line;
+    const renumberedLine = line.replace(stepReference, (number) => String(numbers.get(Number(number)) ?? number));
+    return actualLines.has(renumberedLine) ? renumberedLine : line;
   });
 }
 

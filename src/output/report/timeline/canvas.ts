@@ -2,6 +2,7 @@ import { arrow, type Mark, mark, type Point, type Shape, type Stroke } from './s
 
 /** The horizontal space for one moment. Column 0 is the start, before any moment. */
 export interface Column {
+  /** The column's index, which is also the number of its moment. */
   readonly at: number;
   readonly left: number;
   readonly middle: number;
@@ -41,8 +42,8 @@ export class Canvas {
     this.column.shapes.push(...shapes);
   }
 
-  mark(kind: Mark, at: Point): void {
-    this.add(kind, ...mark(kind, at));
+  mark(kind: Mark, point: Point): void {
+    this.add(kind, ...mark(kind, point));
   }
 
   arrow(stroke: Stroke, from: Point, to: Point): void {

@@ -45,15 +45,15 @@ const roleLabels = {
 } satisfies Record<string, LocalText>;
 
 /** The two lines that name a lane. A database often has the name of its consumer, so "PostgreSQL" comes first. */
-export function laneTitle(member: PictureNode, lang: Language): { name: string; detail: string } {
-  switch (member.kind) {
+export function laneTitle(node: PictureNode, lang: Language): { name: string; detail: string } {
+  switch (node.kind) {
     case 'participant':
-      return { name: member.name, detail: roleLabels[member.role][lang] };
+      return { name: node.name, detail: roleLabels[node.role][lang] };
     case 'broker':
       return { name: 'Kafka', detail: roleLabels.broker[lang] };
     case 'database':
-      return { name: member.replicaOf === null ? 'PostgreSQL' : roleLabels.replica[lang], detail: member.name };
+      return { name: node.replicaOf === null ? 'PostgreSQL' : roleLabels.replica[lang], detail: node.name };
     case 'outside':
-      return { name: (member.id === clientId ? roleLabels.apiClient : roleLabels.outside)[lang], detail: '' };
+      return { name: (node.id === clientId ? roleLabels.apiClient : roleLabels.outside)[lang], detail: '' };
   }
 }

@@ -58,15 +58,15 @@ export function layOut(picture: Picture, lang: Language, maxLaneDistance = Infin
   const fittingGap = Math.floor(maxLaneDistance / (cast.length - 1));
   const gap = Math.max(LANE_GAP.min, Math.min(LANE_GAP.max, fittingGap));
   const violatingMoments = findViolatingMoments(picture.moments);
-  const lanes = cast.map((member, index) => ({
-    id: member.id,
-    ...laneTitle(member, lang),
+  const lanes = cast.map((node, index) => ({
+    id: node.id,
+    ...laneTitle(node, lang),
     y: FIRST_LANE_Y + index * gap,
   }));
   const laneYs = new Map(lanes.map(({ id, y }) => [id, y]));
   const height = (lanes.at(-1)?.y ?? HEADER) + 32;
   const headings = new Map(picture.steps.map(({ index, heading }) => [index, heading[lang]]));
-  const abandoned = abandonedWaits(picture.moments);
+  const abandonedWaitsByMoment = abandonedWaits(picture.moments);
   const earlierMessages = new Map<number, Message>();
   const brackets: Bracket[] = [];
   const canvas = new Canvas(gap);
@@ -83,7 +83,7 @@ export function layOut(picture: Picture, lang: Language, maxLaneDistance = Infin
     const eventY = actorY ?? laneYs.get(findAffectedServer(moment)) ?? FIRST_LANE_Y;
     let labelY = eventY - LABEL_OFFSET.above;
     if (message && actorY !== undefined && serverY !== undefined) {
-      drawMessage(canvas, message, earlierMessages.get(message.id), [actorY, serverY]);
+      drawMessage(canvas, message, earlierMessages.get(message.id), { clientY: actorY, serverY });
       earlierMessages.set(message.id, message);
       if (serverY < actorY) labelY = actorY + LABEL_OFFSET.below;
     }
@@ -92,7 +92,8 @@ export function layOut(picture: Picture, lang: Language, maxLaneDistance = Infin
       canvas.arrow('replication', [column.middle - LEG_WIDTH, primaryY], [column.middle, actorY]);
       if (primaryY < actorY) labelY = actorY + LABEL_OFFSET.below;
     }
-    for (const wait of abandoned.get(moment) ?? []) canvas.close(messageKey(wait), column.middle + LEG_WIDTH);
+    for (const wait of abandonedWaitsByMoment.get(moment) ?? [])
+      canvas.close(messageKey(wait), column.middle + LEG_WIDTH);
     drawChanges(canvas, moment.changes, laneYs, { hasMessage: message !== undefined });
     const isViolating = violatingMoments.has(moment);
     const isViolatingOutcome = isViolating && moment.outcome;
@@ -128,18 +129,18 @@ function findAffectedServer({ breaches }: Moment): string {
 /** Finds blocked statements that never get a result, keyed by the moment in which their client gives up or crashes. */
 function abandonedWaits(moments: readonly Moment[]): Map<Moment, Message[]> {
   const waits = new Map<Moment, Message[]>();
-  const seen = new Set<number>();
-  const nextEnd = new Map<string | null, Moment>();
+  const seenMessageIds = new Set<number>();
+  const nextStopByActor = new Map<string | null, Moment>();
   for (const moment of moments.toReversed()) {
     const { actor, message, changes } = moment;
-    if (message?.server === 'blocked' && !seen.has(message.id)) {
-      const end = message.client === 'waiting' ? nextEnd.get(actor) : moment;
-      if (end) waits.set(end, [...(waits.get(end) ?? []), message]);
+    if (message?.server === 'blocked' && !seenMessageIds.has(message.id)) {
+      const endMoment = message.client === 'waiting' ? nextStopByActor.get(actor) : moment;
+      if (endMoment) waits.set(endMoment, [...(waits.get(endMoment) ?? []), message]);
     }
-    if (message) seen.add(message.id);
+    if (message) seenMessageIds.add(message.id);
     for (const change of changes) {
       if (change.kind === 'participant' && ['crashed', 'stopped'].includes(change.state))
-        nextEnd.set(change.name, moment);
+        nextStopByActor.set(change.name, moment);
     }
   }
   return waits;

@@ -9,17 +9,17 @@ export interface Legs {
 }
 
 /**
- * Determines the delivery status of the request and the reply. `earlier` is the same operation in its previous moment.
+ * Determines the delivery status of the request and the reply. `previousMessage` is the same operation in its previous moment.
  */
-export function classifyLegs(message: Message, earlier: Message | undefined): Legs {
+export function classifyLegs(message: Message, previousMessage: Message | undefined): Legs {
   const { client, server, fault } = message;
   const wasSent = isCrash(fault) && effectOnRequest(fault) !== 'unsent' && !isLocalCall(message);
-  const crashedFirst = client === 'crashed' && server === 'nothing' && !wasSent;
-  if (!earlier && (client === 'not-sent' || crashedFirst)) return { request: 'unsent', reply: null };
+  const crashedBeforeSending = client === 'crashed' && server === 'nothing' && !wasSent;
+  if (!previousMessage && (client === 'not-sent' || crashedBeforeSending)) return { request: 'unsent', reply: null };
   let request: Legs['request'] = 'arrives';
   if (server === 'pending') request = 'delayed';
   else if (server === 'nothing') request = 'lost';
-  const isRequestSettled = earlier !== undefined && earlier.server !== 'pending';
+  const isRequestSettled = previousMessage !== undefined && previousMessage.server !== 'pending';
   return { request: isRequestSettled ? null : request, reply: classifyReply(message) };
 }
 

@@ -5,6 +5,13 @@ import { LEG_WIDTH } from './messages.js';
 /** Separates two state changes of one participant in the same column, such as a stop and a start. */
 const RESTART_SHIFT = 12;
 
+/** The horizontal gap between the stop mark and the restart mark of a running process. */
+const STOP_TO_RESTART_GAP = 18;
+/** The vertical distance between concurrent transactions on one lane. */
+const TRANSACTION_GAP = 11;
+/** Vertical offsets from a lane to the spans that run alongside it. */
+const SPAN_OFFSET = { above: 5, below: 4 };
+
 export const laneKey = (id: string) => `lane ${id}`;
 
 /** Draws what the changes of one moment do to the lanes: crashes, restarts, freezes, pauses, outages and transactions. */
@@ -27,7 +34,7 @@ export function drawChanges(
     } else if (change.kind === 'eviction') {
       const key = `eviction ${change.consumer}`;
       const y = laneYs.get(change.consumer);
-      if (change.isEvicted && y !== undefined) canvas.open(key, 'evicted', [middle, y + 4]);
+      if (change.isEvicted && y !== undefined) canvas.open(key, 'evicted', [middle, y + SPAN_OFFSET.below]);
       else canvas.close(key, middle);
     } else if (change.kind === 'broker') {
       const y = laneYs.get(':kafka');
@@ -41,11 +48,12 @@ export function drawChanges(
       if (y !== undefined) drawTransaction(canvas, `transaction ${change.transaction}`, change.state === 'open', y);
       const fencedY = laneYs.get(change.fenced ?? '');
       if (change.state === 'ready') canvas.close(`of ${change.producer} fenced`, middle);
-      if (fencedY !== undefined) canvas.open(`of ${change.fenced} fenced`, 'fenced', [middle, fencedY - 5]);
+      if (fencedY !== undefined)
+        canvas.open(`of ${change.fenced} fenced`, 'fenced', [middle, fencedY - SPAN_OFFSET.above]);
     } else if (change.kind === 'paused') {
       const key = `of ${change.consumer} paused ${change.topic}`;
       const y = laneYs.get(change.consumer);
-      if (change.partitions.length > 0 && y !== undefined) canvas.open(key, 'paused', [middle, y + 4]);
+      if (change.partitions.length > 0 && y !== undefined) canvas.open(key, 'paused', [middle, y + SPAN_OFFSET.below]);
       else canvas.close(key, middle);
     }
   }
@@ -54,8 +62,10 @@ export function drawChanges(
 function drawTransaction(canvas: Canvas, key: string, isOpen: boolean, y: number): void {
   const { middle } = canvas.column;
   if (!isOpen) canvas.close(key, middle);
-  else if (!canvas.openSpans.has(key))
-    canvas.open(key, 'transaction', [middle, canvas.findFreeY('transaction', [y, y + 11, y + 22, y - 11])]);
+  else if (!canvas.openSpans.has(key)) {
+    const candidateYs = [y, y + TRANSACTION_GAP, y + 2 * TRANSACTION_GAP, y - TRANSACTION_GAP] as const;
+    canvas.open(key, 'transaction', [middle, canvas.findFreeY('transaction', candidateYs)]);
+  }
 }
 
 function drawState(
@@ -67,14 +77,14 @@ function drawState(
   const key = laneKey(name);
   if (state === 'crashed' || state === 'stopped') {
     if (canvas.close(key, x)) canvas.mark(state, [x, y]);
-    for (const other of canvas.openSpans.keys()) if (other.startsWith(`of ${name} `)) canvas.close(other, x);
+    for (const spanKey of canvas.openSpans.keys()) if (spanKey.startsWith(`of ${name} `)) canvas.close(spanKey, x);
     return;
   }
   const wasFrozen = canvas.openSpans.get(key)?.stroke === 'frozen';
   const isInitialState = canvas.column.at === 0;
   if (state === 'running' && !wasFrozen && !isInitialState) {
     // Restarting a running process also ends its previous lifeline.
-    const end = canvas.close(key, x - 18);
+    const end = canvas.close(key, x - STOP_TO_RESTART_GAP);
     if (end) canvas.mark('stopped', end);
     canvas.mark('restart', [x, y]);
   }

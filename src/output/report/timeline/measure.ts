@@ -28,14 +28,14 @@ function characterWidth(character: string): number {
 export function fitText(text: string, width: number): string {
   const line = escapeControlChars(toOneLine(text));
   if (textWidth(line) <= width) return line;
-  let kept = '';
+  let prefix = '';
   let remainingWidth = width - characterWidth('…');
   for (const character of line) {
     remainingWidth -= characterWidth(character);
     if (remainingWidth < 0) break;
-    kept += character;
+    prefix += character;
   }
-  return `${kept.trimEnd()}…`;
+  return `${prefix.trimEnd()}…`;
 }
 
 /** Wraps text at spaces. A word that is wider than a line is truncated. */

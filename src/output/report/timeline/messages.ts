@@ -12,10 +12,10 @@ export const messageKey = ({ id }: Message) => `message ${id}`;
 export function drawMessage(
   canvas: Canvas,
   message: Message,
-  earlier: Message | undefined,
-  [clientY, serverY]: readonly [number, number],
+  previousMessage: Message | undefined,
+  { clientY, serverY }: { readonly clientY: number; readonly serverY: number },
 ): void {
-  const { request, reply } = classifyLegs(message, earlier);
+  const { request, reply } = classifyLegs(message, previousMessage);
   const { middle } = canvas.column;
   const key = messageKey(message);
   const direction = Math.sign(serverY - clientY);
@@ -38,7 +38,7 @@ export function drawMessage(
   else if (request === 'arrives') canvas.arrow('request', sender, server);
   else if (request) drawUndelivered(request, sender, beforeServer);
 
-  const answeredEarlier = earlier !== undefined && hasAnswered(earlier);
+  const answeredEarlier = previousMessage !== undefined && hasAnswered(previousMessage);
   const replyStart = answeredEarlier && waitEnd ? waitEnd : server;
   if (reply === 'lost' || reply === 'delayed') drawUndelivered(reply, replyStart, beforeClient);
   else if (reply) canvas.arrow(reply === 'error' ? reply : 'reply', replyStart, receiver);
@@ -49,5 +49,5 @@ export function drawMessage(
   } else if (request !== 'unsent' && hasAnswered(message) && !answeredEarlier) {
     canvas.mark(message.server === 'done' ? 'done' : 'error', server);
   }
-  if (message.client === 'no-reply' && earlier?.client !== 'no-reply') canvas.mark('unknown', receiver);
+  if (message.client === 'no-reply' && previousMessage?.client !== 'no-reply') canvas.mark('unknown', receiver);
 }

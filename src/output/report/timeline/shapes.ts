@@ -81,47 +81,56 @@ const circle = (r: number) => `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1
 
 /** Mark renderers. Each takes an SVG path that moves to the mark's center. */
 const marks = {
-  done: (at) => [fillPath(at + circle(4), 'done')],
-  error: (at) => [fillPath(`${at}m-4-4h8v8h-8z`, 'lost')],
-  lost: (at) => [strokePath(`${at}m-5-5l10 10m0-10l-10 10`, { tone: 'lost', width: 2.5 })],
-  unsent: (at) => [strokePath(`${at}${circle(5)}m1.5 3.5l7-7`, { tone: 'lost', width: 1.5 })],
-  unknown: (at) => [
-    fillPath(at + circle(7.5), 'unknown'),
-    strokePath(`${at}m-2.5-2a2.5 2.3 0 1 1 3.5 2q-1 .5-1 2m0 1.2v1.8`, { tone: 'card', width: 1.6 }),
+  done: (moveToCenter) => [fillPath(moveToCenter + circle(4), 'done')],
+  error: (moveToCenter) => [fillPath(`${moveToCenter}m-4-4h8v8h-8z`, 'lost')],
+  lost: (moveToCenter) => [strokePath(`${moveToCenter}m-5-5l10 10m0-10l-10 10`, { tone: 'lost', width: 2.5 })],
+  unsent: (moveToCenter) => [strokePath(`${moveToCenter}${circle(5)}m1.5 3.5l7-7`, { tone: 'lost', width: 1.5 })],
+  unknown: (moveToCenter) => [
+    fillPath(moveToCenter + circle(7.5), 'unknown'),
+    strokePath(`${moveToCenter}m-2.5-2a2.5 2.3 0 1 1 3.5 2q-1 .5-1 2m0 1.2v1.8`, { tone: 'card', width: 1.6 }),
   ],
-  handled: (at) => [fillPath(at + circle(7.5), 'done'), strokePath(`${at}m-4 0l3 3l5-6`, { tone: 'card', width: 1.8 })],
-  breach: (at) => [fillPath(at + circle(8), 'lost'), strokePath(`${at}m0-5v6m0 1.8v2.2`, { tone: 'card', width: 2.2 })],
-  crashed: (at) => [fillPath(`${at}m4-11l-10 13h5l-3 9l10-13h-5z`, 'lost')],
-  stopped: (at) => [strokePath(`${at}m0-7v14`, { tone: 'ink', width: 3 })],
-  restart: (at) => [fillPath(at + circle(5), 'card'), strokePath(at + circle(5), { tone: 'ink', width: 2 })],
-  clock: (at) => [
-    fillPath(at + circle(7), 'card'),
-    strokePath(`${at}${circle(7)}m7-4v4h3.5`, { tone: 'soft', width: 1.5 }),
+  handled: (moveToCenter) => [
+    fillPath(moveToCenter + circle(7.5), 'done'),
+    strokePath(`${moveToCenter}m-4 0l3 3l5-6`, { tone: 'card', width: 1.8 }),
   ],
-  event: (at) => [fillPath(`${at}m0-4l4 4l-4 4l-4-4z`, 'soft')],
-} satisfies Record<string, (at: string) => Shape[]>;
+  breach: (moveToCenter) => [
+    fillPath(moveToCenter + circle(8), 'lost'),
+    strokePath(`${moveToCenter}m0-5v6m0 1.8v2.2`, { tone: 'card', width: 2.2 }),
+  ],
+  crashed: (moveToCenter) => [fillPath(`${moveToCenter}m4-11l-10 13h5l-3 9l10-13h-5z`, 'lost')],
+  stopped: (moveToCenter) => [strokePath(`${moveToCenter}m0-7v14`, { tone: 'ink', width: 3 })],
+  restart: (moveToCenter) => [
+    fillPath(moveToCenter + circle(5), 'card'),
+    strokePath(moveToCenter + circle(5), { tone: 'ink', width: 2 }),
+  ],
+  clock: (moveToCenter) => [
+    fillPath(moveToCenter + circle(7), 'card'),
+    strokePath(`${moveToCenter}${circle(7)}m7-4v4h3.5`, { tone: 'soft', width: 1.5 }),
+  ],
+  event: (moveToCenter) => [fillPath(`${moveToCenter}m0-4l4 4l-4 4l-4-4z`, 'soft')],
+} satisfies Record<string, (moveToCenter: string) => Shape[]>;
 
 export type Mark = keyof typeof marks;
 
-export function mark(kind: Mark, at: Point): Shape[] {
-  return marks[kind](pathThrough([at]));
+export function mark(kind: Mark, center: Point): Shape[] {
+  return marks[kind](pathThrough([center]));
 }
 
 export const SAMPLE = { width: 28, height: 22 };
 
 /** A small example for the legend. */
-export function drawLegendSample(sign: LegendSymbol): Shape[] {
-  const at = (x: number): Point => [x, SAMPLE.height / 2];
-  switch (sign) {
+export function drawLegendSample(symbol: LegendSymbol): Shape[] {
+  const pointAt = (x: number): Point => [x, SAMPLE.height / 2];
+  switch (symbol) {
     case 'request':
     case 'replication':
-      return arrow(sign, at(0), at(30));
+      return arrow(symbol, pointAt(0), pointAt(30));
     case 'reply':
-      return arrow(sign, at(28), at(-2));
+      return arrow(symbol, pointAt(28), pointAt(-2));
     case 'error':
-      return [...arrow(sign, at(24), at(-2)), ...mark(sign, at(24))];
+      return [...arrow(symbol, pointAt(24), pointAt(-2)), ...mark(symbol, pointAt(24))];
     case 'lost':
-      return [line(sign, at(0), at(21)), ...mark(sign, at(21))];
+      return [line(symbol, pointAt(0), pointAt(21)), ...mark(symbol, pointAt(21))];
     case 'evicted':
     case 'fenced':
     case 'paused':
@@ -130,8 +139,8 @@ export function drawLegendSample(sign: LegendSymbol): Shape[] {
     case 'transaction':
     case 'frozen':
     case 'outage':
-      return [line(sign, at(0), at(28))];
+      return [line(symbol, pointAt(0), pointAt(28))];
     default:
-      return mark(sign, at(20));
+      return mark(symbol, pointAt(20));
   }
 }
