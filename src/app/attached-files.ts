@@ -9,14 +9,14 @@ type AttachedFiles = NonNullable<ScenarioFile['attached']>;
 /** Reads the included files and SQL files that the scenario references. */
 export function filesToAttach({ path, text }: ScenarioFile): AttachedFiles {
   const fromDisk = relativeFileReader(path);
-  const found = new Map<string, string>();
+  const textsByPath = new Map<string, string>();
   const read: ReadFile = (name) => {
     const file = fromDisk(name);
-    if ('text' in file) found.set(splitPath(name).join('/'), file.text);
+    if ('text' in file) textsByPath.set(splitPath(name).join('/'), file.text);
     return file;
   };
   loadScenario(text, Object.assign(read, { list: fromDisk.list }));
-  return Object.fromEntries(found);
+  return Object.fromEntries(textsByPath);
 }
 
 export function readAttached(attached: AttachedFiles): ReadFile {
@@ -27,8 +27,8 @@ export function readAttached(attached: AttachedFiles): ReadFile {
   };
   const list: ReadFile['list'] = (name) => {
     const prefix = [...splitPath(name), ''].join('/');
-    const inside = [...texts.keys()].filter((path) => path.startsWith(prefix));
-    const names = new Set(inside.flatMap((path) => path.slice(prefix.length).split('/', 1)));
+    const pathsInFolder = [...texts.keys()].filter((path) => path.startsWith(prefix));
+    const names = new Set(pathsInFolder.flatMap((path) => path.slice(prefix.length).split('/', 1)));
     return names.size > 0 ? { names: [...names] } : null;
   };
   return Object.assign(read, { list });

@@ -20,21 +20,25 @@ export function currentCourseSite(
   options: CourseOptions,
   warn: (text: string) => void = () => {},
 ): Site {
-  let previous: Promise<unknown> = Promise.resolve();
+  let previousRun: Promise<unknown> = Promise.resolve();
   return courseSite(currentCourse(), options, (lesson) => {
-    const lessonRun = previous.then(async () => {
+    const lessonRun = previousRun.then(async () => {
       const loaded = loadFile(readScenario(lesson), options.lang);
       const reports = await runVariants(loaded, await engine, declaredVariants(loaded.scenario));
       const refusal = reports.find((report) => report.refusal)?.refusal;
       if (refusal) warn(`${refusal.message}\n`);
-      else if (reports.some(({ runs }) => overallVerdict(runs) !== 'as-announced'))
-        warn(`${courseMessages().unexpectedEnd(loaded.file.name)}\n`);
+      else if (reports.some(endedUnexpectedly)) warn(`${courseMessages().unexpectedEnd(loaded.file.name)}\n`);
       const startsWithoutVariant = true;
       return toPlaygroundScenario(loaded, reports, startsWithoutVariant);
     });
-    previous = lessonRun.catch(() => {});
+    previousRun = lessonRun.catch(() => {});
     return lessonRun;
   });
+}
+
+function endedUnexpectedly({ runs }: Report): boolean {
+  // `as-announced` is the stored name of the verdict "as expected".
+  return overallVerdict(runs) !== 'as-announced';
 }
 
 /**

@@ -29,11 +29,15 @@ export interface ExploreTarget {
 export function baseToExplore({ scenario, file }: LoadedScenario, target: ExploreTarget): BaseScenario {
   checkVariant(scenario, target.variant);
   checkVariant(scenario, target.against);
-  const names = scenario.branches.flatMap(({ name }) => name ?? []);
-  const branch = target.branch ?? names[0] ?? null;
-  if (branch !== null && !names.includes(branch)) {
+  const branchNames = scenario.branches.flatMap(({ name }) => name ?? []);
+  const branch = target.branch ?? branchNames[0] ?? null;
+  if (branch !== null && !branchNames.includes(branch)) {
     throw new UsageError(
-      cliMessages().noBranch(escapeControlChars(branch), findSimilarNames(branch, names).join(', '), names.join(', ')),
+      cliMessages().noBranch(
+        escapeControlChars(branch),
+        findSimilarNames(branch, branchNames).join(', '),
+        branchNames.join(', '),
+      ),
     );
   }
   const replica = scenario.databases.find((database) => database.replica !== null);
@@ -68,12 +72,14 @@ export interface WantedBound extends Pick<FaultBound, 'faults'> {
 
 /** Fills in defaults for the limits that the user did not set. */
 export function resolveBound(wanted: WantedBound): FaultBound {
-  const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0) } = wanted;
-  return { faults, maxFaults: faults.length === 0 ? 0 : maxFaults, crashes: Math.min(crashes ?? maxFaults, maxFaults) };
+  const { faults, crashes } = wanted;
+  const maxFaults = wanted.maxFaults ?? Math.max(1, crashes ?? 0);
+  const maxCrashes = Math.min(crashes ?? maxFaults, maxFaults);
+  return { faults, maxFaults: faults.length === 0 ? 0 : maxFaults, crashes: maxCrashes };
 }
 
 /** The variants that run, or the scenario's id if it has none. */
 export function exploredName({ scenario, variant }: BaseScenario): string {
-  const declared = [...new Set(scenario.processes.map((process) => process.variant))].join(', ');
-  return variant ?? (declared || scenario.id);
+  const declaredVariants = [...new Set(scenario.processes.map((process) => process.variant))].join(', ');
+  return variant ?? (declaredVariants || scenario.id);
 }

@@ -39,13 +39,13 @@ export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'tex
   const load = (listedPath: string): CatalogEntry | LessonProblem => {
     // A course that was written on Windows must also build elsewhere.
     const name = listedPath.replaceAll('\\', '/').replace(/^(?:\.\/)+/, '');
-    const found = read(name);
-    if ('problem' in found) return found.problem;
-    if (!['scenario', 'unknown'].includes(detectFileKind(found.text))) return 'not-lesson';
+    const readResult = read(name);
+    if ('problem' in readResult) return readResult.problem;
+    if (!['scenario', 'unknown'].includes(detectFileKind(readResult.text))) return 'not-lesson';
     // In a suggested command, such a path would be read as a flag.
     const looksLikeFlag = folder === '' && name.startsWith('-');
     const lessonPath = looksLikeFlag ? `./${name}` : folder + name;
-    const file = { target: lessonPath, path: lessonPath, name: escapeControlChars(lessonPath), text: found.text };
+    const file = { target: lessonPath, path: lessonPath, name: escapeControlChars(lessonPath), text: readResult.text };
     const parsed = parseFile(file);
     if (parsed.kind === 'diagnostics') {
       lessons.push({ file, id: null, errors: parsed.diagnostics });
@@ -61,21 +61,21 @@ export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'tex
  * Loads a course from a file, or from a folder's `course.yaml`.
  * @throws UsageError with the errors of the course and its lessons.
  */
-export function loadCourseOrFail(given: string, layout: DiagnosticLayout): CustomCourse {
+export function loadCourseOrFail(fileOrFolder: string, layout: DiagnosticLayout): CustomCourse {
   const texts = courseMessages();
-  const isFolder = files.exists(given) && files.stat(given).kind === 'folder';
-  const path = isFolder ? `${given.replace(/[/\\]+$/, '')}/course.yaml` : given;
+  const isFolder = files.exists(fileOrFolder) && files.stat(fileOrFolder).kind === 'folder';
+  const path = isFolder ? `${fileOrFolder.replace(/[/\\]+$/, '')}/course.yaml` : fileOrFolder;
   if (!files.exists(path)) throw new UsageError(texts.noCourseFile(escapeControlChars(path)));
   const file = readScenario(looksLikePath(path) ? path : `./${path}`);
   const kind = detectFileKind(file.text);
-  if (kind !== 'course' && /^(?:steps|branches|processes):/m.test(file.text))
-    throw new UsageError(texts.notCourse(file.name));
+  const hasScenarioKeys = /^(?:steps|branches|processes):/m.test(file.text);
+  if (kind !== 'course' && hasScenarioKeys) throw new UsageError(texts.notCourse(file.name));
   const { loaded, lessons } = parseCourseFile(file);
   if (loaded.kind === 'course') {
     const lessonPaths = new Map(lessons.flatMap(({ id, file }) => (id === null ? [] : [[id, file.path] as const])));
     return { course: loaded.course, path: file.path, lessonPaths };
   }
-  const invalid = [{ file, errors: loaded.diagnostics }, ...lessons.filter(({ id }) => id === null)].map(
+  const invalidFiles = [{ file, errors: loaded.diagnostics }, ...lessons.filter(({ id }) => id === null)].map(
     ({ file: { name, text }, errors }) => ({
       file: name,
       text: normalizeSource(text),
@@ -86,6 +86,6 @@ export function loadCourseOrFail(given: string, layout: DiagnosticLayout): Custo
     }),
   );
   throw new UsageError(
-    `${texts.invalidCourse(file.name)}\n\n${renderValidation(invalid, currentLanguage(), layout).trimEnd()}`,
+    `${texts.invalidCourse(file.name)}\n\n${renderValidation(invalidFiles, currentLanguage(), layout).trimEnd()}`,
   );
 }

@@ -73,15 +73,15 @@ export function parseServiceFile(
  * Loads a service without running it. Messages are in the current language.
  * @throws UsageError with all diagnostics, if there are errors.
  */
-export function loadServiceOrFail(given: ServiceArguments, { layout, onWarnings }: ServiceMessages = {}): Service {
-  const recoveryTimeout = parseRecoveryTimeout(given.recoveryTimeout);
-  const { name, text, loaded, invalid } = isServicePath(given.target) ? loadFromFile(given) : loadFromCommand(given);
+export function loadServiceOrFail(args: ServiceArguments, { layout, onWarnings }: ServiceMessages = {}): Service {
+  const recoveryTimeout = parseRecoveryTimeout(args.recoveryTimeout);
+  const { name, text, loaded, errorHeading } = isServicePath(args.target) ? loadFromFile(args) : loadFromCommand(args);
   const lang = currentLanguage();
   const render = (diagnostics: readonly Diagnostic[]) => renderDiagnostics(name, text, diagnostics, lang, layout);
   if (loaded.kind === 'diagnostics') {
-    const count = loaded.diagnostics.filter(({ code }) => !isWarning(code)).length;
+    const errorCount = loaded.diagnostics.filter(({ code }) => !isWarning(code)).length;
     throw new UsageError(
-      `${invalid(diagnosticWordings[lang].errors(count))}\n\n${render(loaded.diagnostics).trimEnd()}`,
+      `${errorHeading(diagnosticWordings[lang].errors(errorCount))}\n\n${render(loaded.diagnostics).trimEnd()}`,
     );
   }
   if (loaded.warnings.length > 0) onWarnings?.(`${render(loaded.warnings)}\n`);
@@ -89,7 +89,7 @@ export function loadServiceOrFail(given: ServiceArguments, { layout, onWarnings 
   return {
     ...service,
     recoveryTimeout: recoveryTimeout ?? service.recoveryTimeout,
-    isolate: given.isolate ?? service.isolate,
+    isolate: args.isolate ?? service.isolate,
   };
 }
 
@@ -98,10 +98,10 @@ function isServicePath(target: string): boolean {
   return /\.ya?ml$/i.test(target) && (!/\s/.test(target) || files.exists(target));
 }
 
-function parseRecoveryTimeout(given: ServiceArguments['recoveryTimeout']): number | undefined {
-  if (typeof given !== 'string') return given;
-  const milliseconds = parseTimeoutValue(given);
-  if (milliseconds === null) throw new UsageError(wording().invalidRecoveryTimeout(escapeControlChars(given)));
+function parseRecoveryTimeout(timeout: ServiceArguments['recoveryTimeout']): number | undefined {
+  if (typeof timeout !== 'string') return timeout;
+  const milliseconds = parseTimeoutValue(timeout);
+  if (milliseconds === null) throw new UsageError(wording().invalidRecoveryTimeout(escapeControlChars(timeout)));
   return milliseconds;
 }
 
@@ -110,7 +110,7 @@ interface Source {
   readonly name: string;
   readonly text: string;
   readonly loaded: LoadedService;
-  invalid(errors: string): string;
+  errorHeading(errors: string): string;
 }
 
 function loadFromFile({ target, send = [], setup = [] }: ServiceArguments): Source {
@@ -121,8 +121,8 @@ function loadFromFile({ target, send = [], setup = [] }: ServiceArguments): Sour
   const file = readScenario(target);
   const { name } = file;
   if (detectFileKind(file.text) === 'scenario') throw new UsageError(wording().isScenario(name));
-  const invalid = (errors: string) => wording().invalidFile(name, errors);
-  return { name, text: normalizeSource(file.text), loaded: parseServiceFile(file, 'run'), invalid };
+  const errorHeading = (errors: string) => wording().invalidFile(name, errors);
+  return { name, text: normalizeSource(file.text), loaded: parseServiceFile(file, 'run'), errorHeading };
 }
 
 function loadFromCommand({ target, send = [], setup = [] }: ServiceArguments): Source {
@@ -137,5 +137,5 @@ function loadFromCommand({ target, send = [], setup = [] }: ServiceArguments): S
     return { topic, path };
   });
   const loaded = serviceFromCommand(target, { send: pairs, setup }, createLoaderHost('.'));
-  return { name: wording().commandLine, text: loaded.text, loaded, invalid: wording().invalidCommand };
+  return { name: wording().commandLine, text: loaded.text, loaded, errorHeading: wording().invalidCommand };
 }

@@ -42,14 +42,14 @@ export function loadFile(
   const render = (diagnostics: readonly Diagnostic[]) =>
     renderDiagnostics(file.name, normalizeSource(file.text), diagnostics, lang, layout);
   if (parsed.kind === 'scenario') {
-    const shown = parsed.warnings.filter(({ code }) => code !== ignoredWarning);
-    const warnings = shown.length > 0 ? `${render(shown)}\n` : '';
+    const shownWarnings = parsed.warnings.filter(({ code }) => code !== ignoredWarning);
+    const warnings = shownWarnings.length > 0 ? `${render(shownWarnings)}\n` : '';
     return { scenario: parsed.scenario, file, lang, warnings };
   }
   const kind = file.attached ? 'scenario' : detectFileKind(file.text);
   if (kind === 'service') throw new UsageError(cliMessages().isServiceFile(file.name));
   if (kind === 'course') throw new UsageError(courseMessages().isCourseFile(file.name));
   const { invalidScenario, errors } = diagnosticWordings[lang];
-  const count = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
-  throw new UsageError(`${invalidScenario(file.name, errors(count))}\n\n${render(parsed.diagnostics).trimEnd()}`);
+  const errorCount = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
+  throw new UsageError(`${invalidScenario(file.name, errors(errorCount))}\n\n${render(parsed.diagnostics).trimEnd()}`);
 }

@@ -43,8 +43,8 @@ export function readScenario(target: string): ScenarioFile {
     const path = files.packagePath(entry ? name : `dist/${name}`);
     return { target, path, name, text: readText(path, name) };
   }
-  const known = catalog().map(({ id }) => id);
-  const similarNames = findSimilarNames(target, [...new Set([...(customPaths?.keys() ?? []), ...known])]);
+  const bundledIds = catalog().map(({ id }) => id);
+  const similarNames = findSimilarNames(target, [...new Set([...(customPaths?.keys() ?? []), ...bundledIds])]);
   const path = files.exists(target) ? `./${escapeControlChars(target)}` : null;
   const hint = hasUnusedLocalCourse() ? `\n${courseMessages().localCourseHint}` : '';
   throw new UsageError(cliMessages().noScenario(escapeControlChars(target), similarNames.join(', '), path) + hint);
@@ -60,24 +60,24 @@ export function hasUnusedLocalCourse(): boolean {
 
 /** @throws UsageError */
 export function readText(path: string, name: string): string {
-  const shown = escapeControlChars(name);
+  const shownName = escapeControlChars(name);
   let bytes: Uint8Array;
   try {
     const stats = files.stat(path);
-    if (stats.kind === 'folder') throw new UsageError(cliMessages().scenarioIsFolder(shown));
+    if (stats.kind === 'folder') throw new UsageError(cliMessages().scenarioIsFolder(shownName));
     // Reading a pipe or a device might never end.
-    if (stats.kind !== 'file') throw new UsageError(cliMessages().notRegularFile(shown));
+    if (stats.kind !== 'file') throw new UsageError(cliMessages().notRegularFile(shownName));
     if (stats.bytes > limits.scenarioBytes) {
       const size = (stats.bytes / 1024 / 1024).toFixed(1);
-      throw new UsageError(cliMessages().tooLarge(shown, size, limits.scenarioBytes / 1024 / 1024));
+      throw new UsageError(cliMessages().tooLarge(shownName, size, limits.scenarioBytes / 1024 / 1024));
     }
     bytes = files.read(path);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError(cliMessages().cannotRead(shown, fileErrorText(error)));
+    throw new UsageError(cliMessages().cannotRead(shownName, fileErrorText(error)));
   }
   const text = decodeText(bytes);
-  if (text === null || text.includes('\0')) throw new UsageError(cliMessages().notUtf8(shown));
+  if (text === null || text.includes('\0')) throw new UsageError(cliMessages().notUtf8(shownName));
   return text;
 }
 
@@ -125,7 +125,8 @@ export function createFileReader(resolve: (name: string) => string | null): Read
 function decodeFile(bytes: Uint8Array): ReturnType<ReadFile> {
   // Strip zero bytes and the BOM, to also detect an archive that PowerShell re-encoded.
   const start = String.fromCharCode(...bytes.subarray(0, 20).filter((byte) => byte > 0 && byte < 0x80));
-  if (/^(PGDMP|toc\.dat)/.test(start)) return { problem: 'dump-archive' };
+  const isPgDumpArchive = /^(PGDMP|toc\.dat)/.test(start);
+  if (isPgDumpArchive) return { problem: 'dump-archive' };
   const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
   if (isGzip) return { problem: 'compressed' };
   const text = decodeText(bytes);

@@ -7,21 +7,23 @@ import { UsageError } from './errors.js';
 
 /** @throws UsageError if the file is not a JSON trace. */
 export function readTraceFile(path: string): TraceDocument {
-  const unreadable = (reason: string) => new UsageError(cliMessages().cannotRead(escapeControlChars(path), reason));
+  const cannotReadError = (reason: string) =>
+    new UsageError(cliMessages().cannotRead(escapeControlChars(path), reason));
   const withReadError = <T>(action: () => T): T => {
     try {
       return action();
     } catch (error) {
-      throw unreadable(fileErrorText(error));
+      throw cannotReadError(fileErrorText(error));
     }
   };
   const { kind, bytes } = withReadError(() => platform.files.stat(path));
   // Reading a pipe or a device might never end.
-  if (kind !== 'file') throw unreadable(cliMessages().pages.notRegularFile);
+  if (kind !== 'file') throw cannotReadError(cliMessages().pages.notRegularFile);
   const problem = traceSizeProblem(bytes);
-  const reading: TraceReadResult = problem
+  const readResult: TraceReadResult = problem
     ? { problem }
     : readTraceDocument(withReadError(() => platform.files.read(path)));
-  if ('problem' in reading) throw new UsageError(`${escapeControlChars(path)}: ${reading.problem[currentLanguage()]}`);
-  return reading.document;
+  if ('problem' in readResult)
+    throw new UsageError(`${escapeControlChars(path)}: ${readResult.problem[currentLanguage()]}`);
+  return readResult.document;
 }

@@ -12,10 +12,12 @@ import { UsageError } from './errors.js';
 /** @throws UsageError if a variant is given and neither the scenario nor one of its programs has it. */
 export function checkVariant(scenario: Scenario, variant: string | undefined): void {
   if (variant === undefined) return;
-  const known = listVariantNames(scenario);
-  if (known.includes(variant)) return;
-  const similarNames = findSimilarNames(variant, known);
-  throw new UsageError(cliMessages().noVariant(escapeControlChars(variant), similarNames.join(', '), known.join(', ')));
+  const variantNames = listVariantNames(scenario);
+  if (variantNames.includes(variant)) return;
+  const similarNames = findSimilarNames(variant, variantNames);
+  throw new UsageError(
+    cliMessages().noVariant(escapeControlChars(variant), similarNames.join(', '), variantNames.join(', ')),
+  );
 }
 
 /** @throws UsageError if neither the scenario nor one of its programs has the variant. */
@@ -31,13 +33,13 @@ export function findVariantPair(
   [left, right]: readonly [string, string],
   target: string,
 ): [VariantInfo, VariantInfo] {
-  const own = { variants: scenarioVariants(scenario) };
+  const scenarioItself = { variants: scenarioVariants(scenario) };
   const usedPrograms = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
-  if (usedPrograms.length + own.variants.length === 0)
+  if (usedPrograms.length + scenarioItself.variants.length === 0)
     throw new UsageError(cliMessages().nothingToCompare(quoteArgument(target)));
   for (const name of [left, right]) {
     const otherProgram = programs.find((program) => !usedPrograms.includes(program) && findVariant(program, name));
-    const isInScenario = [own, ...usedPrograms].some((program) => findVariant(program, name));
+    const isInScenario = [scenarioItself, ...usedPrograms].some((program) => findVariant(program, name));
     if (otherProgram && usedPrograms.length > 0 && !isInScenario) {
       const names = usedPrograms.map((program) => program.name).join(', ');
       throw new UsageError(cliMessages().variantOfOtherProgram(escapeControlChars(name), otherProgram.name, names));
@@ -45,7 +47,7 @@ export function findVariantPair(
     checkVariant(scenario, name);
   }
   if (left === right) throw new UsageError(cliMessages().variantTwice(escapeControlChars(left)));
-  for (const program of [own, ...usedPrograms]) {
+  for (const program of [scenarioItself, ...usedPrograms]) {
     const one = findVariant(program, left);
     const other = findVariant(program, right);
     if (one && other) return [one, other];

@@ -96,10 +96,10 @@ async function attackWithBlockingLocks(
   options: AttackOptions,
 ): Promise<AttackResult | null> {
   const { parts } = present(loaded.scenario.challenge, 'challenge');
-  const originals = parts.map(({ id, start }) => [id, normalizeTypography(texts[id] ?? start)] as const);
-  const blocking = Object.fromEntries(originals.map(([id, text]) => [id, withBlockingLocks(text)]));
-  if (originals.every(([id, text]) => blocking[id] === text)) return null;
-  const result = await attack(loaded, blocking, server, options);
+  const originals = parts.map(({ id, start }) => ({ id, text: normalizeTypography(texts[id] ?? start) }));
+  const blockingTexts = Object.fromEntries(originals.map(({ id, text }) => [id, withBlockingLocks(text)]));
+  if (originals.every(({ id, text }) => blockingTexts[id] === text)) return null;
+  const result = await attack(loaded, blockingTexts, server, options);
   // Unfinished work alone may be caused by the added waits.
   if (result.kind === 'lost' && result.violations.some(({ invariant }) => invariant !== 'drained'))
     return { ...result, why: challengeTexts.lateLock(result.why) };
@@ -109,7 +109,7 @@ async function attackWithBlockingLocks(
 const cannotRunResult: AttackResult = { kind: 'undecided', why: challengeTexts.cannotRun };
 const endlessResult: AttackResult = { kind: 'undecided', why: challengeTexts.endless };
 
-function requireExercised({ invariants }: Run): AttackResult | null {
+function undecidedIfUnexercised({ invariants }: Run): AttackResult | null {
   const unexercised = invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
   return unexercised ? { kind: 'undecided', why: challengeTexts.unchecked(unexercised.name) } : null;
 }
@@ -126,6 +126,7 @@ function planSearches(challenge: FixChallenge, { name }: BranchSpec): SearchLimi
 
 class Attacker {
   runCount = 0;
+  /** Whether a search left out races that happen inside a single statement. */
   skipsInnerRaces = false;
   readonly #challenge: FixChallenge;
   readonly #faultFreeRuns: Run[] = [];
@@ -139,6 +140,7 @@ class Attacker {
     readonly options: AttackOptions,
   ) {
     const { challenge } = edited.scenario;
+    // `mend` is the stored name of a fix challenge.
     this.#challenge = present(challenge?.kind === 'mend' ? challenge : null, 'fix challenge');
   }
 
@@ -146,9 +148,9 @@ class Attacker {
   async attackAllBranches(): Promise<AttackResult> {
     let firstUndecided: AttackResult | null = null;
     for (const branch of this.edited.scenario.branches) {
-      const end = await this.#attackBranch(branch);
-      if (end?.kind === 'lost') return end;
-      firstUndecided ??= end;
+      const result = await this.#attackBranch(branch);
+      if (result?.kind === 'lost') return result;
+      firstUndecided ??= result;
     }
     if (firstUndecided) return firstUndecided;
     const tried = describeCoverage(this.edited.scenario, {
@@ -171,26 +173,26 @@ class Attacker {
       end: { ...branch.end, violates: null },
     });
     if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return endlessResult;
-    const lacksWork = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
+    const hasUnmetExpectation = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
     const isViolated = withoutFaults.invariants.some(({ verdict }) => verdict === 'violated');
-    if (lacksWork || isViolated || (await sendsForever(withoutFaults, scenario, this.#challenge)))
+    if (hasUnmetExpectation || isViolated || (await sendsForever(withoutFaults, scenario, this.#challenge)))
       return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, whyStuck);
     this.#faultFreeRuns.push(withoutFaults);
-    if (this.#challenge.scripted.some((name) => name === branch.name)) return requireExercised(withoutFaults);
+    if (this.#challenge.scripted.some((name) => name === branch.name)) return undecidedIfUnexercised(withoutFaults);
     let firstUndecided: AttackResult | null = null;
     for (const limits of planSearches(this.#challenge, branch)) {
-      const end = await this.#search(branch, limits);
-      if (end?.kind === 'lost') return end;
-      firstUndecided ??= end;
+      const result = await this.#search(branch, limits);
+      if (result?.kind === 'lost') return result;
+      firstUndecided ??= result;
     }
-    return firstUndecided ?? requireExercised(withoutFaults);
+    return firstUndecided ?? undecidedIfUnexercised(withoutFaults);
   }
 
   /** Returns null if the search is complete, and every schedule passes. */
-  async #search(branch: BranchSpec, { maxFaults, ...instances }: SearchLimits): Promise<AttackResult | null> {
+  async #search(branch: BranchSpec, { maxFaults, ...instanceLimits }: SearchLimits): Promise<AttackResult | null> {
     const { source, scenario } = this.edited;
     const { faults, runsLast } = this.#challenge;
-    const base = { source, scenario, branch: branch.name, variant: null, ...instances };
+    const base = { source, scenario, branch: branch.name, variant: null, ...instanceLimits };
     const { signal } = this.options;
     const search = await explore(base, this.server, {
       bound: { ...resolveBound({ faults, maxFaults }), runsLast },
@@ -231,30 +233,28 @@ class Attacker {
 
   /** @throws StudentCodeError */
   async #run(scenario: Scenario, branch: BranchSpec): Promise<{ run: Run; whyStuck: LocalText | null }> {
-    let messages: ReadonlyMap<number, string> = new Map();
+    let serverMessages: ReadonlyMap<number, string> = new Map();
     const run = await runBranch(scenario, branch, this.server, {
       onStart: (world) => {
-        messages = world.recorder.serverMessages;
+        serverMessages = world.recorder.serverMessages;
       },
     });
-    const codeError = findCodeError(run, messages, this.edited.scenario);
+    const codeError = findCodeError(run, serverMessages, this.edited.scenario);
     if (codeError) throw codeError;
-    return { run, whyStuck: explainStuckRun(run, messages, this.edited.scenario) };
+    return { run, whyStuck: explainStuckRun(run, serverMessages, this.edited.scenario) };
   }
 
   #createStopCheck(): (progress: Progress) => Promise<boolean> {
-    let foundAt = Number.POSITIVE_INFINITY;
-    return async ({ played, foundViolation }) => {
-      if (foundViolation) foundAt = Math.min(foundAt, played);
+    let schedulesAtFirstViolation = Number.POSITIVE_INFINITY;
+    return async ({ played: scheduleCount, foundViolation }) => {
+      if (foundViolation) schedulesAtFirstViolation = Math.min(schedulesAtFirstViolation, scheduleCount);
       if (platform.host.milliseconds() - this.#reportedAt >= progressMilliseconds) {
-        this.options.onProgress?.(this.runCount + played);
+        this.options.onProgress?.(this.runCount + scheduleCount);
         await platform.host.nextTurn();
         this.#reportedAt = platform.host.milliseconds();
       }
-      return (
-        this.options.signal?.aborted === true ||
-        played >= Math.min(searchLimits.total, foundAt + searchLimits.afterViolation)
-      );
+      const maxSchedules = Math.min(searchLimits.total, schedulesAtFirstViolation + searchLimits.afterViolation);
+      return this.options.signal?.aborted === true || scheduleCount >= maxSchedules;
     };
   }
 

@@ -62,48 +62,57 @@ export function toCodeError(failure: ScenarioFailed, scenario: Scenario): Studen
 function setupCodeError({ subject, problem, statement }: ScenarioFailed, { databases }: Scenario): StudentCodeError {
   const why = { en: problemText(problem, wordings.en), ru: problemText(problem, wordings.ru) };
   const database = databases.find(({ name }) => subject === `databases: ${name}`);
-  if (database?.schema.kind !== 'custom' || problem.kind.startsWith('no-'))
+  const isSomethingMissing = problem.kind.startsWith('no-');
+  if (database?.schema.kind !== 'custom' || isSomethingMissing)
     return new StudentCodeError(null, null, asSchemaMessage(why));
   const { sql } = database.schema;
   const start = statement ? sql.indexOf(statement.text) : -1;
   const offset = statement && start >= 0 ? start + textOffset(statement.text, statement.position ?? 1) : null;
   // `applyPartTexts` appends a semicolon and an empty comment.
   const studentTextEnd = sql.replace(/\s*;\s*--\s*$/, '').length;
-  return new StudentCodeError(
-    `schema:${database.name}`,
-    offset === null ? null : lineAt(sql, Math.min(offset, studentTextEnd)),
-    (offset !== null && explainParameterInSchema(sql, offset)) || why,
-  );
+  const part = `schema:${database.name}`;
+  if (offset === null) return new StudentCodeError(part, null, why);
+  const line = lineAt(sql, Math.min(offset, studentTextEnd));
+  return new StudentCodeError(part, line, explainParameterInSchema(sql, offset) ?? why);
 }
 
 /** PostgreSQL's error messages, by operation id. */
-type Messages = ReadonlyMap<number, string>;
+type ServerMessages = ReadonlyMap<number, string>;
 
 /** Finds the first statement that PostgreSQL rejected as invalid. */
-export function findCodeError({ trace }: Run, messages: Messages, scenario: Scenario): StudentCodeError | null {
-  const failed = eventsOf(trace, 'operation').find(
+export function findCodeError({ trace }: Run, messages: ServerMessages, scenario: Scenario): StudentCodeError | null {
+  const failedOperation = eventsOf(trace, 'operation').find(
     ({ error, fault }) => !fault && invalidStatementCodes.test(error?.code ?? ''),
   );
-  return failed ? codeErrorAt(failed, messages, scenario) : null;
+  return failedOperation ? codeErrorAt(failedOperation, messages, scenario) : null;
 }
 
 /** Explains why work remains at the end: a statement fails on every attempt, or a code path has no `commit offset`. */
-export function explainStuckRun({ trace, invariants }: Run, messages: Messages, scenario: Scenario): LocalText | null {
+export function explainStuckRun(
+  { trace, invariants }: Run,
+  messages: ServerMessages,
+  scenario: Scenario,
+): LocalText | null {
   if (!invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated')) return null;
   const operations = eventsOf(trace, 'operation');
   const statements = operations.filter(({ name }) => name === 'sql');
-  const failed = statements.findLast(({ error, fault }) => error && !fault);
-  const attempts = statements.filter(({ actor, sql }) => actor === failed?.actor && sql?.text === failed.sql?.text);
-  const code = failed && findProcessCode(failed.actor, scenario)?.code;
-  const failsAgain = failed && attempts.at(-1) === failed && attempts.at(-2)?.error;
+  const failedOperation = statements.findLast(({ error, fault }) => error && !fault);
+  const attempts = statements.filter(
+    ({ actor, sql }) => actor === failedOperation?.actor && sql?.text === failedOperation.sql?.text,
+  );
+  const code = failedOperation && findProcessCode(failedOperation.actor, scenario)?.code;
+  const failsAgain = failedOperation && attempts.at(-1) === failedOperation && attempts.at(-2)?.error;
   // An `on` section does not catch errors raised inside it.
-  const isCaught = code && findErrorSection(failed.error?.code ?? '', code) && isInMainSection(failed, code);
-  const codeError = failsAgain && !isCaught ? codeErrorAt(failed, messages, scenario) : null;
-  if (failed && codeError?.line)
-    return challengeTexts.failsAgain(codeError.line, failed.actor, asSentence(codeError.why));
-  const last = statements.findLast(({ actor }) => findProcessCode(actor, scenario)?.role === 'handler');
-  const hasCommitted = operations.some(({ name, id }) => name === 'commit-offset' && id > (last?.id ?? 0));
-  return last && !hasCommitted ? challengeTexts.noOffsetCommit(last.actor) : null;
+  const isCaught =
+    code && findErrorSection(failedOperation.error?.code ?? '', code) && isInMainSection(failedOperation, code);
+  const codeError = failsAgain && !isCaught ? codeErrorAt(failedOperation, messages, scenario) : null;
+  if (failedOperation && codeError?.line)
+    return challengeTexts.failsAgain(codeError.line, failedOperation.actor, asSentence(codeError.why));
+  const lastHandlerStatement = statements.findLast(({ actor }) => findProcessCode(actor, scenario)?.role === 'handler');
+  const hasCommitted = operations.some(
+    ({ name, id }) => name === 'commit-offset' && id > (lastHandlerStatement?.id ?? 0),
+  );
+  return lastHandlerStatement && !hasCommitted ? challengeTexts.noOffsetCommit(lastHandlerStatement.actor) : null;
 }
 
 function asSentence({ en, ru }: LocalText): LocalText {
@@ -129,20 +138,24 @@ function isInMainSection(operation: OperationDone, code: Code): boolean {
 
 const noActiveTransaction = '25P01';
 
-function codeErrorAt(failed: OperationDone, messages: Messages, scenario: Scenario): StudentCodeError | null {
-  const process = findProcessCode(failed.actor, scenario);
-  if (!failed.sql || !process) return null;
-  const { text } = failed.sql;
-  const statement = statementAt(failed, process.code);
-  const offset = textOffset(text, failed.error?.position ?? 1);
+function codeErrorAt(
+  failedOperation: OperationDone,
+  messages: ServerMessages,
+  scenario: Scenario,
+): StudentCodeError | null {
+  const process = findProcessCode(failedOperation.actor, scenario);
+  if (!failedOperation.sql || !process) return null;
+  const { text } = failedOperation.sql;
+  const statement = statementAt(failedOperation, process.code);
+  const offset = textOffset(text, failedOperation.error?.position ?? 1);
   const line = statement ? statement.line + lineAt(text, offset) - 1 : null;
-  const sqlState = failed.error?.code ?? '';
-  const message = messages.get(failed.id) ?? sqlState;
+  const sqlState = failedOperation.error?.code ?? '';
+  const message = messages.get(failedOperation.id) ?? sqlState;
   const details = { sourceText: statement?.text ?? text, sentText: text, offset, message };
   const isLateRollback =
     sqlState === noActiveTransaction &&
     statement?.savepoint === 'rollback-to' &&
-    !isInMainSection(failed, process.code);
+    !isInMainSection(failedOperation, process.code);
   const why = isLateRollback
     ? codeTexts.lateRollbackTo
     : (explainParameterError(details, availableFields(process.name, scenario)) ?? challengeTexts.postgres(message));

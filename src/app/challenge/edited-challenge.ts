@@ -20,7 +20,7 @@ export interface EditedChallenge {
 }
 
 const maxCharacters = 4000;
-const pathOf = ({ kind, of }: ChallengePart) => [kind === 'code' ? 'processes' : 'databases', of, kind];
+const yamlPathOf = ({ kind, of: owner }: ChallengePart) => [kind === 'code' ? 'processes' : 'databases', owner, kind];
 
 /** Undoes the typographic quotes, dashes and spaces that phones and word processors insert. */
 export function normalizeTypography(text: string): string {
@@ -42,7 +42,7 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
     const text = normalizeTypography(texts[part.id] ?? part.start);
     validatePart(part, text, scenario);
     // This suffix keeps a text from being empty, or from being read as a path or the name of a built-in schema.
-    return [pathOf(part), `${text}\n;\n--\n`] as const;
+    return [yamlPathOf(part), `${text}\n;\n--\n`] as const;
   });
   const source = withBlocks(file.text, blocks);
   const loaded = parseFile({ ...file, text: source });
@@ -53,7 +53,7 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
   );
   const why = { en: diagnosticSentence(problem, 'en'), ru: diagnosticSentence(problem, 'ru') };
   for (const part of parts) {
-    const [start, end] = findSourceRange(source, pathOf(part));
+    const [start, end] = findSourceRange(source, yamlPathOf(part));
     const problemStart = problem.span.start;
     if (problemStart < start || problemStart >= end) continue;
     // Line 0 is the `|` that opens the block.
@@ -63,10 +63,10 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
   throw new StudentCodeError(null, null, asSchemaMessage(why));
 }
 
-function validatePart({ id, kind, of }: ChallengePart, text: string, { processes }: Scenario): void {
+function validatePart({ id, kind, of: owner }: ChallengePart, text: string, { processes }: Scenario): void {
   if (text.trim().length > maxCharacters) throw new StudentCodeError(id, null, challengeTexts.tooLong(maxCharacters));
   try {
-    if (kind === 'code') parseCode(text, processes.find(({ name }) => name === of)?.program as CodeRole);
+    if (kind === 'code') parseCode(text, processes.find(({ name }) => name === owner)?.program as CodeRole);
   } catch (error) {
     throw error instanceof CodeProblem ? new StudentCodeError(id, error.line, error.why) : error;
   }

@@ -22,21 +22,29 @@ export async function gradeMoves(
   challenge: BreakChallenge,
   server: DatabaseServer,
 ): Promise<MovesResult> {
-  let edited = start;
+  let editedRun = start;
   for (const [index, move] of moves.entries()) {
     const edit = moveToEdit(move);
-    const targets = findMoveTargets(edited, challenge).filter(({ at }) => at.step === move.step);
+    const targets = findMoveTargets(editedRun, challenge).filter(({ at }) => at.step === move.step);
     const target = targets.find(({ at }) => pointKey(at) === pointKey(edit.at));
     if (!target) {
-      const known = targets.map(({ at }) => describePoint(at)).join(', ');
-      return { kind: 'mistake', index, why: solutionMessages.noOperation(move.step, describePoint(edit.at), known) };
+      const alternatives = targets.map(({ at }) => describePoint(at)).join(', ');
+      return {
+        kind: 'mistake',
+        index,
+        why: solutionMessages.noOperation(move.step, describePoint(edit.at), alternatives),
+      };
     }
-    edited = await withEdit(edited, edit, server);
-    if (edited.edits.at(-1)?.skipReason) {
-      const known = target.faults.filter((fault) => fault !== move.fault).join(', ');
-      return { kind: 'mistake', index, why: solutionMessages.impossibleFault(move.fault, move.operation, known) };
+    editedRun = await withEdit(editedRun, edit, server);
+    if (editedRun.edits.at(-1)?.skipReason) {
+      const alternatives = target.faults.filter((fault) => fault !== move.fault).join(', ');
+      return {
+        kind: 'mistake',
+        index,
+        why: solutionMessages.impossibleFault(move.fault, move.operation, alternatives),
+      };
     }
   }
-  const score = scoreMoves(edited, challenge);
-  return { kind: score.isWon ? 'won' : 'lost', edited, moves: score.moves };
+  const score = scoreMoves(editedRun, challenge);
+  return { kind: score.isWon ? 'won' : 'lost', edited: editedRun, moves: score.moves };
 }

@@ -34,9 +34,8 @@ export function findMoveTargets({ points, scenario }: EditedRun, { faults }: Pic
   return points.flatMap(({ at, operation }) => {
     if (at === 'end' || !operation || operation.fault) return [];
     const allowedFaults = possibleFaults(operation.name).filter((kind) => faults.includes(kind));
-    return allowedFaults.length > 0 && scenario.processes.some(({ name }) => name === operation.actor)
-      ? { at, operation, faults: allowedFaults }
-      : [];
+    const isByProcess = scenario.processes.some(({ name }) => name === operation.actor);
+    return allowedFaults.length > 0 && isByProcess ? { at, operation, faults: allowedFaults } : [];
   });
 }
 
@@ -56,30 +55,33 @@ export function scoreMoves(
   challenge: BreakChallenge,
 ): { readonly isWon: boolean; readonly moves: number } {
   const appliedEdits = edited.edits.flatMap(({ edit, skipReason }) => (skipReason === null ? edit : []));
-  const isFair = appliedEdits.every(
+  const areEditsAllowed = appliedEdits.every(
     (edit) =>
       edit.kind === 'fault' &&
       (edit.fault === null || challenge.faults.includes(edit.fault)) &&
       edited.scenario.processes.some(({ name }) => name === edit.at.actor),
   );
   const faults = new Set(edited.points.flatMap(({ operation }) => (operation?.fault ? operation.id : [])));
-  return { isWon: isFair && violatesGoal(edited.run, challenge), moves: Math.min(faults.size, appliedEdits.length) };
+  return {
+    isWon: areEditsAllowed && violatesGoal(edited.run, challenge),
+    moves: Math.min(faults.size, appliedEdits.length),
+  };
 }
 
 /** Searches for at most `count` additional moves that win. Returns null if there are none. */
 export async function winningMoves(
-  from: EditedRun,
+  start: EditedRun,
   challenge: BreakChallenge,
-  count: number,
+  maxMoves: number,
   server: DatabaseServer,
 ): Promise<FaultEdit[] | null> {
-  if (violatesGoal(from.run, challenge)) return [];
-  if (count <= 0) return null;
-  for (const { at, faults } of findMoveTargets(from, challenge))
+  if (violatesGoal(start.run, challenge)) return [];
+  if (maxMoves <= 0) return null;
+  for (const { at, faults } of findMoveTargets(start, challenge))
     for (const fault of faults) {
       const edit: FaultEdit = { kind: 'fault', at, fault };
-      const rest = await winningMoves(await withEdit(from, edit, server), challenge, count - 1, server);
-      if (rest) return [edit, ...rest];
+      const remainingMoves = await winningMoves(await withEdit(start, edit, server), challenge, maxMoves - 1, server);
+      if (remainingMoves) return [edit, ...remainingMoves];
     }
   return null;
 }

@@ -47,14 +47,14 @@ export function explainParameterError(statement: FailedStatement, fields: readon
   const command = tokens[0]?.value ?? '';
   const token = tokens.find(({ end }) => offset < end);
   const knownParameters = fields.map((field) => `:${field}`);
-  const index = [...sentText.matchAll(placeholders)].findIndex((match) => match.index === offset);
-  const name = parameterAt(sourceText.match(placeholders)?.[index] ?? '', 0);
+  const placeholderIndex = [...sentText.matchAll(placeholders)].findIndex((match) => match.index === offset);
+  const name = parameterAt(sourceText.match(placeholders)?.[placeholderIndex] ?? '', 0);
   if (token?.kind === 'string' || token?.kind === 'dollar-string' || token?.kind === 'identifier') {
     if (name && command === 'do') return messages.inDo(name);
-    const quoted =
+    const quotedParameter =
       offset === token.start &&
       token.text.match(placeholders)?.find((placeholder) => knownParameters.includes(placeholder));
-    return quoted ? messages.inQuotes(quoted) : null;
+    return quotedParameter ? messages.inQuotes(quotedParameter) : null;
   }
   if (!name) return null;
   if (token?.kind !== 'parameter') return explainMissingValue(name, knownParameters);
@@ -74,6 +74,8 @@ function parameterAt(text: string, offset: number): string | undefined {
 
 function explainMissingValue(name: string, knownParameters: readonly string[]): LocalText {
   // Other records may have a field that this one lacks.
-  const others = knownParameters.filter((knownName) => knownName !== name).join(', ');
-  return others ? challengeTexts.noValue(name.slice(1), others) : challengeTexts.noField(name.slice(1));
+  const otherParameters = knownParameters.filter((knownName) => knownName !== name).join(', ');
+  return otherParameters
+    ? challengeTexts.noValue(name.slice(1), otherParameters)
+    : challengeTexts.noField(name.slice(1));
 }

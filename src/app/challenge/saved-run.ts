@@ -13,13 +13,13 @@ export function formatSavedRun(
   { file: challenge, scenario }: LoadedScenario,
 ): string {
   const unpadded = source.replace(blockHeaderWithPadding, '$1');
-  const others = scenario.branches.flatMap(({ name }) => (name === null || name === branch ? [] : name));
-  const text = others.reduce((rest, name) => withoutEntry(rest, ['branches'], name), unpadded);
+  const otherBranches = scenario.branches.flatMap(({ name }) => (name === null || name === branch ? [] : name));
+  const text = otherBranches.reduce((yaml, name) => withoutEntry(yaml, ['branches'], name), unpadded);
   const parsed = parseFile({ ...challenge, text });
-  const unused = (parsed.kind === 'scenario' ? parsed.warnings : []).flatMap((warning) =>
+  const unusedEvents = (parsed.kind === 'scenario' ? parsed.warnings : []).flatMap((warning) =>
     warning.code === 'never-produced' ? warning.args.event : [],
   );
-  const shorter = unused.reduce((rest, event) => withoutEntry(rest, ['events'], event), text);
+  const withoutUnusedEvents = unusedEvents.reduce((yaml, event) => withoutEntry(yaml, ['events'], event), text);
   // An expectation may name an event that no step sends.
-  return parseFile({ ...challenge, text: shorter }).kind === 'scenario' ? shorter : text;
+  return parseFile({ ...challenge, text: withoutUnusedEvents }).kind === 'scenario' ? withoutUnusedEvents : text;
 }

@@ -48,19 +48,20 @@ export interface InvalidSolution {
 
 export function readSolutionFile(path: string, loaded: LoadedScenario): SolutionFile | InvalidSolution {
   const { files } = platform;
-  const unreadable = (message: string) => ({ source: new LineIndex(''), errors: [{ line: null, message }] });
-  if (files.exists(path) && files.stat(path).kind !== 'file') return unreadable(solutionMessages.notFile[loaded.lang]);
+  const toUnreadableSolution = (message: string) => ({ source: new LineIndex(''), errors: [{ line: null, message }] });
+  if (files.exists(path) && files.stat(path).kind !== 'file')
+    return toUnreadableSolution(solutionMessages.notFile[loaded.lang]);
   try {
     return parseSolution(new LineIndex(normalizeSource(readText(path, path))), loaded);
   } catch (error) {
-    if (error instanceof UsageError) return unreadable(error.message);
+    if (error instanceof UsageError) return toUnreadableSolution(error.message);
     throw error;
   }
 }
 
 function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): SolutionFile | InvalidSolution {
   const challenge = present(scenario.challenge, 'challenge');
-  const invalid = (diagnostics: readonly Diagnostic[]) => ({
+  const toInvalidSolution = (diagnostics: readonly Diagnostic[]) => ({
     source,
     errors: sortAndDeduplicate(diagnostics).map((diagnostic) => ({
       line: source.at(diagnostic.span.start).line,
@@ -72,7 +73,7 @@ function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): S
   if (opened.kind === 'diagnostics') {
     // YAML errors would not help someone who passed bare SQL.
     const isMeantAsYaml = opened.diagnostics[0]?.code !== 'empty' && keys.some((key) => source.text.includes(key));
-    return isMeantAsYaml ? invalid(opened.diagnostics) : explainShape(source, challenge, lang);
+    return isMeantAsYaml ? toInvalidSolution(opened.diagnostics) : explainShape(source, challenge, lang);
   }
   const { root, reader } = opened;
   if (!pairsOf(root).some(({ key }) => keys.includes(String(key)))) return explainShape(source, challenge, lang);
@@ -80,7 +81,7 @@ function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): S
   const solution = parsed && reader.errorCount === 0 && linkSolution(parsed, challenge, scenario, reader);
   if (solution && reader.errorCount === 0) return locateSolution(solution, parsed, source);
   reportOddCharacters(source.text, reader);
-  return invalid(reader.diagnostics);
+  return toInvalidSolution(reader.diagnostics);
 }
 
 function explainShape(source: LineIndex, { kind, parts, faults }: Challenge, lang: Language): InvalidSolution {

@@ -1,5 +1,12 @@
 // Messages for `run --solution`, and for the solutions that `test` checks.
 
+const resultPhrases = {
+  won: { en: 'wins', ru: 'проходит проверку' },
+  lost: { en: 'loses', ru: 'не проходит проверку' },
+  mistake: { en: 'cannot run', ru: 'не запускается' },
+  undecided: { en: 'gets no verdict', ru: 'осталось без вердикта' },
+};
+
 export const solutionMessages = {
   notChallenge: (name: string) => ({
     en: `${name} is not a challenge, so --solution has nothing to grade`,
@@ -60,16 +67,16 @@ export const solutionMessages = {
     ru: `YAML склеивает эти строки в одну; напишите над ними «${name}: |»`,
   }),
   cannotRun: { en: 'The solution cannot run.', ru: 'Решение не удалось запустить.' },
-  noOperation: (step: number, operation: string, known: string) => ({
-    en: `step ${step} has no ${operation} that can take a fault; available: ${known || '-'}`,
-    ru: `на шаге ${step} нет операции ${operation}, в которую можно внести сбой; доступны: ${known || '-'}`,
+  noOperation: (step: number, operation: string, available: string) => ({
+    en: `step ${step} has no ${operation} that can take a fault; available: ${available || '-'}`,
+    ru: `на шаге ${step} нет операции ${operation}, в которую можно внести сбой; доступны: ${available || '-'}`,
   }),
-  impossibleFault: (fault: string, operation: string, known: string) => ({
-    en: `${fault} cannot be injected into ${operation}; available: ${known || '-'}`,
-    ru: `сбой ${fault} нельзя внести в ${operation}; доступны: ${known || '-'}`,
+  impossibleFault: (fault: string, operation: string, available: string) => ({
+    en: `${fault} cannot be injected into ${operation}; available: ${available || '-'}`,
+    ru: `сбой ${fault} нельзя внести в ${operation}; доступны: ${available || '-'}`,
   }),
-  unexpectedResult: (path: string, result: 'won' | 'lost' | 'mistake' | 'undecided') => ({
-    en: `${path} ${{ won: 'wins', lost: 'loses', mistake: 'cannot run', undecided: 'gets no verdict' }[result]}.`,
-    ru: `${path}: решение ${{ won: 'проходит проверку', lost: 'не проходит проверку', mistake: 'не запускается', undecided: 'осталось без вердикта' }[result]}.`,
+  unexpectedResult: (path: string, result: keyof typeof resultPhrases) => ({
+    en: `${path} ${resultPhrases[result].en}.`,
+    ru: `${path}: решение ${resultPhrases[result].ru}.`,
   }),
 };

@@ -21,12 +21,12 @@ export function solutionTexts({ parts }: Challenge): PartTexts {
 export async function validateChallenge(loaded: LoadedScenario, server: DatabaseServer): Promise<LocalText[]> {
   const challenge = present(loaded.scenario.challenge, 'challenge');
   if (challenge.kind === 'break') return validateBreakChallenge(loaded, challenge, server);
-  const start = await attack(loaded, {}, server);
-  const solved = await attack(loaded, solutionTexts(challenge), server);
-  const startProblem = start.kind === 'won' ? challengeTexts.startWins : challengeTexts.startCannotRun;
+  const starterResult = await attack(loaded, {}, server);
+  const solutionResult = await attack(loaded, solutionTexts(challenge), server);
+  const startProblem = starterResult.kind === 'won' ? challengeTexts.startWins : challengeTexts.startCannotRun;
   return [
-    ...(start.kind === 'lost' ? [] : [withReason(startProblem, start)]),
-    ...(solved.kind === 'won' ? [] : [withReason(challengeTexts.solutionLoses, solved)]),
+    ...(starterResult.kind === 'lost' ? [] : [withReason(startProblem, starterResult)]),
+    ...(solutionResult.kind === 'won' ? [] : [withReason(challengeTexts.solutionLoses, solutionResult)]),
     ...(await checkTestSolutions(challenge, ({ texts }) => attack(loaded, texts, server))),
   ];
 }
@@ -54,19 +54,19 @@ function withReason(text: LocalText, result: AttackResult | MovesResult): LocalT
       en: `${text.en}\n${result.what.en} ${result.why.en}`,
       ru: `${text.ru}\n${result.what.ru} ${result.why.ru}`,
     };
-  let place = '';
+  let locationPrefix = '';
   if ('part' in result && result.part)
-    place = result.line === null ? `${result.part}: ` : `${result.part}:${result.line}: `;
-  return { en: `${text.en}\n${place}${result.why.en}`, ru: `${text.ru}\n${place}${result.why.ru}` };
+    locationPrefix = result.line === null ? `${result.part}: ` : `${result.part}:${result.line}: `;
+  return { en: `${text.en}\n${locationPrefix}${result.why.en}`, ru: `${text.ru}\n${locationPrefix}${result.why.ru}` };
 }
 
 async function validateBreakChallenge(loaded: LoadedScenario, challenge: BreakChallenge, server: DatabaseServer) {
   const start = await runWithoutMoves(loaded, server);
   if (violatesGoal(start.run, challenge)) return [challengeTexts.startWins];
-  const solved = await gradeMoves(start, challenge.solution, challenge, server);
-  if (solved.kind !== 'won') return [withReason(challengeTexts.solutionLoses, solved)];
-  const shorter = await winningMoves(start, challenge, challenge.solution.length - 1, server);
-  const shorterMoveTexts = shorter?.map(
+  const solutionResult = await gradeMoves(start, challenge.solution, challenge, server);
+  if (solutionResult.kind !== 'won') return [withReason(challengeTexts.solutionLoses, solutionResult)];
+  const shorterSolution = await winningMoves(start, challenge, challenge.solution.length - 1, server);
+  const shorterMoveTexts = shorterSolution?.map(
     ({ at, fault }) => `{ step: ${at.step}, operation: ${at.operation}, occurrence: ${at.nth}, fault: ${fault} }`,
   );
   return [

@@ -22,22 +22,24 @@ export function toPageChallenge(
 ): PageChallenge | undefined {
   const { challenge, teaches, processes } = scenario;
   if (!challenge || !run || !picture) return undefined;
+  const programOf = (process: string) => processes.find(({ name }) => name === process)?.program || null;
   const parts = challenge.parts.map((part) => ({
     ...part,
     start: part.start.trimEnd(),
     solution: part.solution?.trimEnd() ?? null,
-    program: (part.kind === 'code' && processes.find(({ name }) => name === part.of)?.program) || null,
+    program: part.kind === 'code' ? programOf(part.of) : null,
     ...(part.kind === 'code' ? describeVocabulary(part.of, scenario) : { fields: [], commands: [] }),
   }));
-  const shared = { goal: challenge.goal, hints: challenge.hints, teaches, parts };
+  const commonFields = { goal: challenge.goal, hints: challenge.hints, teaches, parts };
+  // `mend` is the stored name of a fix challenge.
   if (challenge.kind === 'mend')
-    return { ...shared, kind: 'mend', concurrencyLesson: findConcurrencyLesson(currentCourse(), file.target) };
+    return { ...commonFields, kind: 'mend', concurrencyLesson: findConcurrencyLesson(currentCourse(), file.target) };
   const start = uneditedRun({ source: file.text, scenario, branch: run.branch.name, variant: null, processes: 1 }, run);
   const solution = challenge.solution.map((move) => ({
     at: toOperationPosition(moveToEdit(move).at),
     fault: move.fault,
   }));
-  return { ...shared, kind: 'break', operations: listFaultableOperations(start, challenge, picture), solution };
+  return { ...commonFields, kind: 'break', operations: listFaultableOperations(start, challenge, picture), solution };
 }
 
 /** Returns the operations that can take a fault or already have one. */
@@ -46,20 +48,21 @@ export function listFaultableOperations(
   challenge: BreakChallenge,
   picture: Picture,
 ): PageOperation[] {
-  const allowed = new Map(findMoveTargets(edited, challenge).map(({ at, faults }) => [pointKey(at), faults]));
+  const faultsByPoint = new Map(findMoveTargets(edited, challenge).map(({ at, faults }) => [pointKey(at), faults]));
   const moments = indexMoments(picture);
-  const records = new Map<string, string | null>();
+  const recordByUnit = new Map<string, string | null>();
   return edited.points.flatMap(({ at, operation }) => {
     const moment = moments.ofOperation(operation);
     if (at === 'end' || !operation || moment === null) return [];
     const { message } = present(picture.moments[moment - 1], 'moment');
     const unit = `${at.step} ${operation.actor} ${operation.unit}`;
-    if (operation.name === 'fetch') records.set(unit, formatValues(message?.record?.value));
-    const faults = allowed.get(pointKey(at)) ?? [];
+    if (operation.name === 'fetch') recordByUnit.set(unit, formatValues(message?.record?.value));
+    const faults = faultsByPoint.get(pointKey(at)) ?? [];
     const fault = operation.fault?.kind ?? null;
     if (faults.length === 0 && !fault) return [];
-    const sql = (message?.to.startsWith('db:') && message.request) || null;
-    return { at: toOperationPosition(at), moment, unit, record: records.get(unit) ?? null, sql, fault, faults };
+    const isToDatabase = message?.to.startsWith('db:');
+    const sql = isToDatabase && message?.request ? message.request : null;
+    return { at: toOperationPosition(at), moment, unit, record: recordByUnit.get(unit) ?? null, sql, fault, faults };
   });
 }
 

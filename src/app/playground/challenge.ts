@@ -83,9 +83,14 @@ export async function attackCode(
   return { end, picture: await runAndDraw(loaded, scenario, end.branch, engine) };
 }
 
-async function runAndDraw(loaded: LoadedScenario, scenario: Scenario, name: string | null, { server }: PostgresEngine) {
+async function runAndDraw(
+  loaded: LoadedScenario,
+  scenario: Scenario,
+  branchName: string | null,
+  { server }: PostgresEngine,
+) {
   const branch = present(
-    scenario.branches.find((candidate) => candidate.name === name) ?? scenario.branches[0],
+    scenario.branches.find((candidate) => candidate.name === branchName) ?? scenario.branches[0],
     'branch',
   );
   // `violates` describes the starter code, so it does not apply here.

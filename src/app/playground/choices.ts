@@ -84,16 +84,16 @@ export function listEditChoices(executed: SpecResult, picture: Picture): Choices
 }
 
 export function indexMoments({ moments }: Picture) {
-  const operations = new Map<number | undefined, number>();
-  const steps = new Map<number, number>();
+  const momentByOperation = new Map<number | undefined, number>();
+  const momentByStep = new Map<number, number>();
   for (const [index, { step, message }] of moments.entries()) {
-    if (!steps.has(step)) steps.set(step, index + 1);
-    if (message && !message.late) operations.set(message.id, index + 1);
+    if (!momentByStep.has(step)) momentByStep.set(step, index + 1);
+    if (message && !message.late) momentByOperation.set(message.id, index + 1);
   }
   return {
     /** Null for an empty poll, which the picture may omit. */
-    ofOperation: (operation?: OperationDone | null) => operations.get(operation?.id) ?? null,
-    ofStep: (index: number) => steps.get(index + 1) ?? moments.length + 1,
+    ofOperation: (operation?: OperationDone | null) => momentByOperation.get(operation?.id) ?? null,
+    ofStep: (index: number) => momentByStep.get(index + 1) ?? moments.length + 1,
   };
 }
 
@@ -107,9 +107,11 @@ function changedOperation(
     return edited.points.find(({ at, operation }) => pointKey(at) === pointKey(edit.at) && !operation?.fault)
       ?.operation;
   for (const [index, step] of edited.steps.entries()) {
-    const planned = 'faults' in step && step.faults?.find((candidate) => candidate.fault === fault);
-    if (planned)
-      return operationsIn(edited, index).filter(({ name }) => name === planned.operation)[planned.occurrence - 1];
+    const plannedFault = 'faults' in step && step.faults?.find((candidate) => candidate.fault === fault);
+    if (plannedFault)
+      return operationsIn(edited, index).filter(({ name }) => name === plannedFault.operation)[
+        plannedFault.occurrence - 1
+      ];
   }
   return null;
 }

@@ -14,18 +14,18 @@ export async function diagnose({ source }: { readonly source: Source }): Promise
   const file = toScenarioFile(source);
   const parsed = parseFile(file);
   if (parsed.kind === 'scenario') return parsed.warnings.map((warning) => toProblem(warning, true));
-  const isPlayable = withoutStaleExpectations(file, parsed.diagnostics) !== null;
-  return parsed.diagnostics.map((diagnostic) => toProblem(diagnostic, isPlayable));
+  const canRun = withoutStaleExpectations(file, parsed.diagnostics) !== null;
+  return parsed.diagnostics.map((diagnostic) => toProblem(diagnostic, canRun));
 }
 
-function toProblem(diagnostic: Diagnostic, isPlayable: boolean): TextProblem {
+function toProblem(diagnostic: Diagnostic, canRun: boolean): TextProblem {
   const isError = !isWarning(diagnostic.code);
   const sentence = (lang: Language) =>
-    (isError && isPlayable ? `${editMessages[lang].expectationDropped} ` : '') +
+    (isError && canRun ? `${editMessages[lang].expectationDropped} ` : '') +
     includedPrefix(diagnostic) +
     diagnosticSentence(diagnostic, lang);
   return {
-    severity: isError && !isPlayable ? 'error' : 'warning',
+    severity: isError && !canRun ? 'error' : 'warning',
     message: { en: sentence('en'), ru: sentence('ru') },
     span: diagnostic.span,
   };

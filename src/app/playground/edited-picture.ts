@@ -32,15 +32,15 @@ export function toDisplayPicture(executed: SpecResult): Picture {
 }
 
 export function evaluateEdits({ original, edited: { run } }: SpecResult): EditVerdict {
-  const before = invariantNames(original, 'violated');
+  const violatedBefore = invariantNames(original, 'violated');
   const violated = invariantNames(run, 'violated');
   const held = invariantNames(run, 'holds');
   const originalKeys = violationKeys(original);
   if (violated.length > 0)
-    return violationKeys(run).every((harm) => originalKeys.includes(harm)) ? 'still-violated' : 'violated';
+    return violationKeys(run).every((key) => originalKeys.includes(key)) ? 'still-violated' : 'violated';
   if (isStopped(run)) return 'stopped';
   if (held.length === 0) return 'unchecked';
-  return before.length > 0 && before.every((name) => held.includes(name)) ? 'fixed' : 'holds';
+  return violatedBefore.length > 0 && violatedBefore.every((name) => held.includes(name)) ? 'fixed' : 'holds';
 }
 
 /**
@@ -77,25 +77,27 @@ function scriptedActors({ scenario, run, edits }: EditedRun): string[] {
   const editedActors = edits.map(({ edit }) =>
     edit.kind === 'fault' ? edit.at.actor : 'process' in edit && edit.process,
   );
-  const active = eventsOf(run.trace, 'operation').flatMap(({ name, actor }) => (name === 'produce' ? [] : actor));
-  return scenario.actors.map(({ name }) => name).filter((name) => editedActors.includes(name) || active.includes(name));
+  const activeActors = eventsOf(run.trace, 'operation').flatMap(({ name, actor }) => (name === 'produce' ? [] : actor));
+  return scenario.actors
+    .map(({ name }) => name)
+    .filter((name) => editedActors.includes(name) || activeActors.includes(name));
 }
 
 function describeRunProblems({ trace }: Run): LocalText[] {
-  const skipped = groupBySteps(trace).flatMap(({ began, events }) =>
-    eventsOf(events, 'step-skipped').map(({ of }) => (of ?? began).step),
+  const skippedSteps = groupBySteps(trace).flatMap(({ began, events }) =>
+    eventsOf(events, 'step-skipped').map(({ of: skippedStep }) => (skippedStep ?? began).step),
   );
-  const blocked = eventsOf(trace, 'run-ended')
+  const blockedNames = eventsOf(trace, 'run-ended')
     .flatMap((ended) => ended.blocked)
     .join(', ');
   return [
-    ...(skipped.length > 0 ? [editText((words) => words.skipped([...new Set(skipped)]))] : []),
+    ...(skippedSteps.length > 0 ? [editText((words) => words.skipped([...new Set(skippedSteps)]))] : []),
     ...eventsOf(trace, 'fault-unfired').map(({ fault, operation, step }) =>
       editText(({ stepping }) => stepping.unfired(fault, operation, step)),
     ),
     ...sentences(({ wording }) => [
       ...eventsOf(trace, 'run-stopped').map((event) => stopText(event, wording)),
-      blocked && wording.atEnd.stillBlocked(blocked),
+      blockedNames && wording.atEnd.stillBlocked(blockedNames),
     ]),
   ];
 }

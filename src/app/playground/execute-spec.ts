@@ -27,7 +27,11 @@ export interface SpecResult {
 }
 
 /** Caches the run after each edit of the latest spec, so that a new edit costs one run and an undo costs none. */
-let cache: { readonly key: string; readonly runs: readonly Run[]; readonly chain: readonly EditedRun[] } | null = null;
+let cache: {
+  readonly key: string;
+  readonly runs: readonly Run[];
+  readonly runsAfterEdits: readonly EditedRun[];
+} | null = null;
 
 /** @throws UsageError or SetupAborted */
 export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Promise<SpecResult> {
@@ -39,32 +43,33 @@ export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Pr
   const loaded = loadSource(source, lang);
   const { scenario, file } = loaded;
   checkVariant(scenario, variant ?? undefined);
-  const index = spec.branch === null ? 0 : scenario.branches.findIndex(({ name }) => name === spec.branch);
+  const branchIndex = spec.branch === null ? 0 : scenario.branches.findIndex(({ name }) => name === spec.branch);
   // Without edits the result has every branch anyway.
-  if (index < 0 && edits.length > 0) throw new UsageError(words.noBranch(escapeControlChars(String(spec.branch))));
+  if (branchIndex < 0 && edits.length > 0)
+    throw new UsageError(words.noBranch(escapeControlChars(String(spec.branch))));
   const { server, about } = await context.engine();
   const key = JSON.stringify([scenario.hash, variant]);
   const matchingCache = cache?.key === key ? cache : null;
   const runs =
     matchingCache?.runs ??
     (await runLoadedScenario(loaded, server, { variant: variant ?? undefined, withPicture: true }));
-  const original = present(runs[Math.max(0, index)], 'run');
+  const original = present(runs[Math.max(0, branchIndex)], 'run');
   const base = { source: file.text, scenario, branch: original.branch.name, variant, processes: 1 };
   let edited = uneditedRun(base, original);
-  const chain: EditedRun[] = [];
-  let isPrefixCached = matchingCache?.chain[0]?.base.branch === base.branch;
-  for (const [number, stored] of edits.entries()) {
-    const edit = renameInEdit(stored, (name) => toCurrentName(name, scenario));
+  const runsAfterEdits: EditedRun[] = [];
+  let isPrefixCached = matchingCache?.runsAfterEdits[0]?.base.branch === base.branch;
+  for (const [editIndex, storedEdit] of edits.entries()) {
+    const edit = renameInEdit(storedEdit, (name) => toCurrentName(name, scenario));
     if (signal.aborted) throw new UsageError(words.cancelled);
-    const cached = matchingCache?.chain[number];
-    isPrefixCached &&= JSON.stringify(cached?.edits[number]?.edit) === JSON.stringify(edit);
+    const cached = matchingCache?.runsAfterEdits[editIndex];
+    isPrefixCached &&= JSON.stringify(cached?.edits[editIndex]?.edit) === JSON.stringify(edit);
     if (isPrefixCached && cached) edited = cached;
     else edited = await withExplainedErrors(withEdit(edited, edit, server), loaded);
-    chain.push(edited);
+    runsAfterEdits.push(edited);
   }
   // Do not cache a run that hit a time or memory limit, because it may succeed next time.
-  const allRuns = [...runs, ...chain.map(({ run }) => run)];
-  if (!isPrefixCached && !allRuns.some(isStopped)) cache = { key, runs, chain };
+  const allRuns = [...runs, ...runsAfterEdits.map(({ run }) => run)];
+  if (!isPrefixCached && !allRuns.some(isStopped)) cache = { key, runs, runsAfterEdits };
   const report = { scenario, runs, options: { target: file.target, variant, lang, server: about } };
   return { loaded, report, original, edited, server };
 }

@@ -31,8 +31,8 @@ export async function keep(spec: RunSpec, context: PlaygroundContext): Promise<s
 
 /** Omits the drain phase, because a saved scenario has none if `drained` had nothing to check. */
 function summarizeRun(run: Run): string {
-  const drain = run.trace.findIndex(({ kind }) => kind === 'drain-began');
-  const operations = eventsOf(drain < 0 ? run.trace : run.trace.slice(0, drain), 'operation');
+  const drainIndex = run.trace.findIndex(({ kind }) => kind === 'drain-began');
+  const operations = eventsOf(drainIndex < 0 ? run.trace : run.trace.slice(0, drainIndex), 'operation');
   return JSON.stringify([
     invariantNames(run, 'violated'),
     operations.map(({ actor, name, client }) => [actor, name, client]),

@@ -38,11 +38,11 @@ export async function play(spec: RunSpec, context: PlaygroundContext): Promise<P
     const { correct, summary } = findScenarioVariant(scenario, name);
     return { name, correct, summary };
   });
-  const shown = spec.edits.length === 0 ? allBranchesResult(executed) : editedBranchResult(executed);
-  const publicText =
-    'text' in spec.source && scenario.challenge?.testSolutions.length ? withoutTestSolutions(spec.source.text) : null;
+  const traceAndChoices = spec.edits.length === 0 ? allBranchesResult(executed) : editedBranchResult(executed);
+  const hasTestSolutions = Boolean(scenario.challenge?.testSolutions.length);
+  const publicText = 'text' in spec.source && hasTestSolutions ? withoutTestSolutions(spec.source.text) : null;
   return {
-    ...shown,
+    ...traceAndChoices,
     ...(publicText !== null && { publicText }),
     variants,
     marks: runMarks(loaded, executed.report.runs),

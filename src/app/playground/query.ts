@@ -49,9 +49,9 @@ export async function query({ spec, at, database, sql }: Query, context: Playgro
   if (!loaded.scenario.databases.some(({ name }) => name === database))
     throw new UsageError(words.noDatabase(escapeControlChars(database)));
   const { trace } = edited.run;
-  const length = countShownEvents(trace, toDisplayPicture(executed), at);
-  if (trace.slice(0, length).some(({ kind }) => kind === 'run-stopped')) throw new UsageError(words.noQuery);
-  const answer = await withExplainedErrors(queryAt(edited, length, { database, sql }, server), loaded).catch(
+  const eventCount = countShownEvents(trace, toDisplayPicture(executed), at);
+  if (trace.slice(0, eventCount).some(({ kind }) => kind === 'run-stopped')) throw new UsageError(words.noQuery);
+  const answer = await withExplainedErrors(queryAt(edited, eventCount, { database, sql }, server), loaded).catch(
     (error) => {
       throw error instanceof EngineBroken ? new UsageError(limitText(null, wordings[lang])) : error;
     },
@@ -70,27 +70,27 @@ function truncateValue(value: SqlValue): SqlValue {
 }
 
 /**
- * Returns the length of the shortest trace prefix that covers the operations, rows and clock of the first `at` moments.
+ * Returns the length of the shortest trace prefix that covers the operations, rows and clock of the first moments.
  */
-function countShownEvents(trace: readonly TraceEvent[], { moments }: Picture, at: number): number {
-  const shown = moments.slice(0, Math.max(0, at));
-  const step = shown.at(-1)?.step ?? 1;
+function countShownEvents(trace: readonly TraceEvent[], { moments }: Picture, momentCount: number): number {
+  const shownMoments = moments.slice(0, Math.max(0, momentCount));
+  const step = shownMoments.at(-1)?.step ?? 1;
   const lengthThrough = (kind: 'step-began' | 'step-ended') => {
     const index = trace.findIndex((event) => event.kind === kind && event.step === step);
     return index < 0 ? trace.length : index + 1;
   };
-  if (shown.length > 0 && moments[at]?.step !== step) return lengthThrough('step-ended');
-  const inStep = shown.filter((moment) => moment.step === step);
-  const changes = inStep.flatMap((moment) => moment.changes);
-  const operationsLeft = inStep.flatMap(({ message }) => message?.id ?? []).reverse();
+  if (shownMoments.length > 0 && moments[momentCount]?.step !== step) return lengthThrough('step-ended');
+  const momentsInStep = shownMoments.filter((moment) => moment.step === step);
+  const changes = momentsInStep.flatMap((moment) => moment.changes);
+  const operationsLeft = momentsInStep.flatMap(({ message }) => message?.id ?? []).reverse();
   let rowsLeft = changes.filter(({ kind }) => kind === 'row').length;
-  let elapsed = changes.findLast((change) => change.kind === 'clock')?.elapsed ?? null;
+  let pendingClockTime = changes.findLast((change) => change.kind === 'clock')?.elapsed ?? null;
   let length = lengthThrough('step-began');
-  while (length < trace.length && (operationsLeft.length > 0 || rowsLeft > 0 || elapsed !== null)) {
+  while (length < trace.length && (operationsLeft.length > 0 || rowsLeft > 0 || pendingClockTime !== null)) {
     const event = trace[length++];
     if (event?.kind === 'operation' && event.id === operationsLeft.at(-1)) operationsLeft.pop();
     if (event?.kind === 'rows-committed') rowsLeft -= event.changes.length;
-    if (event?.kind === 'clock-advanced' && event.clock - scenarioStart === elapsed) elapsed = null;
+    if (event?.kind === 'clock-advanced' && event.clock - scenarioStart === pendingClockTime) pendingClockTime = null;
   }
   return length;
 }

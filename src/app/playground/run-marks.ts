@@ -37,15 +37,15 @@ export function runMarks({ file }: Pick<LoadedScenario, 'file'>, runs: readonly 
  */
 function collectFindings(runs: readonly Run[]): Finding[] {
   const keyOf = ({ line, message }: Finding) => `${line} ${message.en}`;
-  const byBranch = runs.map(
+  const findingsByBranch = runs.map(
     (run) => new Map([...sqlErrors(run), ...unexpectedResults(run)].map((finding) => [keyOf(finding), finding])),
   );
-  return byBranch.flatMap((findings, index) =>
+  return findingsByBranch.flatMap((findings, index) =>
     [...findings].flatMap(([key, finding]) => {
-      if (byBranch.every((other) => other.has(key))) return index === 0 ? [finding] : [];
-      const named = (lang: Language) =>
+      if (findingsByBranch.every((other) => other.has(key))) return index === 0 ? [finding] : [];
+      const withBranchName = (lang: Language) =>
         wordings[lang].atEnd.inBranch(runs[index]?.branch.name ?? '', finding.message[lang]);
-      return [{ ...finding, message: { en: named('en'), ru: named('ru') } }];
+      return [{ ...finding, message: { en: withBranchName('en'), ru: withBranchName('ru') } }];
     }),
   );
 }
@@ -63,8 +63,8 @@ function sqlErrors({ notes }: Run): Finding[] {
 }
 
 function unexpectedResults(run: Run): Finding[] {
-  const unnamed = { ...run, branch: { ...run.branch, name: null } };
-  const findings = inBothLanguages((wording) => runFindings([unnamed], wording, limits.report));
+  const runWithoutBranchName = { ...run, branch: { ...run.branch, name: null } };
+  const findings = inBothLanguages((wording) => runFindings([runWithoutBranchName], wording, limits.report));
   return findings.en.flatMap(({ code, line }, index) => {
     // PostgreSQL's message says more than "no error expected".
     if (code === 'expectation' && run.notes.some((note) => note.line === line)) return [];

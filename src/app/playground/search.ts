@@ -63,10 +63,10 @@ export async function search(
   const loaded = loadSource(source, context.lang);
   const base = baseToExplore(loaded, target);
   const { server } = await context.engine({ withoutScenarioTimeout: true });
-  let latest: Progress = { played: 0, states: 0, foundViolation: false };
+  let latestProgress: Progress = { played: 0, states: 0, foundViolation: false };
   let reportedAt = Number.NEGATIVE_INFINITY;
   const shouldStop = async (progress: Progress) => {
-    latest = progress;
+    latestProgress = progress;
     if (platform.host.milliseconds() - reportedAt >= progressMilliseconds) {
       context.onProgress(progress);
       await platform.host.nextTurn();
@@ -74,7 +74,7 @@ export async function search(
     }
     return signal.aborted || progress.played >= budget;
   };
-  const onShorten = () => context.onProgress({ ...latest, foundViolation: true, isShortening: true });
+  const onShorten = () => context.onProgress({ ...latestProgress, foundViolation: true, isShortening: true });
   const options = { bound: resolveBound({ faults, maxFaults }), shouldStop, signal, onShorten };
   const exploration = await withExplainedErrors(
     withOriginalLineNumbers(explore(base, server, options), base, server),
@@ -83,14 +83,15 @@ export async function search(
   const { complete, counterexample } = exploration;
   const name = exploredName(base);
   const verdict = searchVerdict(exploration);
-  const shown = 'lesson' in source ? withoutAuthorHints(exploration) : exploration;
+  const shownExploration = 'lesson' in source ? withoutAuthorHints(exploration) : exploration;
   let endedBy: 'stop' | 'budget' | null = null;
-  if (signal.aborted && (counterexample || verdict === 'breaks' || !complete)) endedBy = 'stop';
-  else if (!complete && latest.played >= budget) endedBy = 'budget';
+  const hasViolation = Boolean(counterexample) || verdict === 'breaks';
+  if (signal.aborted && (hasViolation || !complete)) endedBy = 'stop';
+  else if (!complete && latestProgress.played >= budget) endedBy = 'budget';
   return {
     verdict,
     endedBy,
-    report: { en: explorationView(name, shown, 'en'), ru: explorationView(name, shown, 'ru') },
+    report: { en: explorationView(name, shownExploration, 'en'), ru: explorationView(name, shownExploration, 'ru') },
     counterexample: counterexample?.text ?? null,
     buggyVariant: verdict === 'holds' ? findBuggyVariant(exploration) : null,
   };
@@ -116,7 +117,8 @@ function findBuggyVariant({ base: { scenario, variant }, branch }: Exploration):
     ...scenarioVariants(scenario),
     ...scenario.processes.flatMap((spec) => programOf(spec).variants),
   ].filter(({ name, correct }) => !correct && name !== variant);
-  const expected = buggyVariants.find(({ name }) => expectedViolationsFor(branch.end.violates, name).length > 0);
-  const found = expected && expected.name !== variantFailingWithoutFaults ? expected : buggyVariants[0];
-  return found ? { name: found.name, summary: found.summary } : null;
+  const expectedToFail = buggyVariants.find(({ name }) => expectedViolationsFor(branch.end.violates, name).length > 0);
+  const suggestion =
+    expectedToFail && expectedToFail.name !== variantFailingWithoutFaults ? expectedToFail : buggyVariants[0];
+  return suggestion ? { name: suggestion.name, summary: suggestion.summary } : null;
 }

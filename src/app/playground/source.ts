@@ -27,9 +27,11 @@ export function toScenarioFile(source: Source): ScenarioFile {
 
 /** Reads a bundled lesson. The id may come from a URL, so it must never be treated as a path. */
 function readLesson(id: string): ScenarioFile {
-  const known = catalog().map((entry) => entry.id);
-  if (known.includes(id)) return readScenario(id);
-  throw new UsageError(cliMessages().noScenario(escapeControlChars(id), findSimilarNames(id, known).join(', '), null));
+  const bundledIds = catalog().map((entry) => entry.id);
+  if (bundledIds.includes(id)) return readScenario(id);
+  throw new UsageError(
+    cliMessages().noScenario(escapeControlChars(id), findSimilarNames(id, bundledIds).join(', '), null),
+  );
 }
 
 /** @throws UsageError with all diagnostics, if the scenario has errors outside its expectations. */

@@ -32,10 +32,12 @@ export interface FailureLocation {
 export function findFailureSpan(text: string, { line, statement }: FailureLocation): Span | null {
   if (line === null) return null;
   const lines = text.split('\n', line);
-  const last = lines.at(-1) ?? '';
-  const start = lines.join('\n').length - last.length;
-  const word = statement && findWord(text, start, statement);
-  return word ?? { start: start + Math.max(0, last.search(/[^\s-]/)), end: start + last.trimEnd().length };
+  const lineText = lines.at(-1) ?? '';
+  const lineStart = lines.join('\n').length - lineText.length;
+  const word = statement && findWord(text, lineStart, statement);
+  return (
+    word ?? { start: lineStart + Math.max(0, lineText.search(/[^\s-]/)), end: lineStart + lineText.trimEnd().length }
+  );
 }
 
 /** YAML folds lines and escapes quotes, so the search skips these characters on both sides. */
@@ -45,10 +47,10 @@ const leadingWordOrSymbol = /^(?:[\p{L}\p{N}_]+|.)/u;
 function findWord(text: string, from: number, { text: sql, position }: FailedStatement): Span | null {
   if (position === null) return null;
   const compactSql = sql.replace(ignoredChars, '');
-  const found = text.slice(from).replace(ignoredChars, '').indexOf(compactSql);
-  if (found < 0) return null;
-  const before = sql.slice(0, textOffset(sql, position)).replace(ignoredChars, '').length;
-  let charsToSkip = found + Math.min(before, compactSql.length - 1);
+  const statementStart = text.slice(from).replace(ignoredChars, '').indexOf(compactSql);
+  if (statementStart < 0) return null;
+  const charsBeforeError = sql.slice(0, textOffset(sql, position)).replace(ignoredChars, '').length;
+  let charsToSkip = statementStart + Math.min(charsBeforeError, compactSql.length - 1);
   for (let start = from; start < text.length; start++) {
     const isIgnored = text.charAt(start).search(ignoredChars) === 0;
     if (isIgnored) continue;

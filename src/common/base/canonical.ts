@@ -4,7 +4,7 @@
  */
 export function canonicalJson(
   value: unknown,
-  replace: (key: string, value: unknown) => unknown = (_, same) => same,
+  replace: (key: string, value: unknown) => unknown = (_, member) => member,
 ): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
   if (Array.isArray(value))

@@ -32,7 +32,7 @@ export const limits = {
   recordsPerFetch: 10_000,
   /** Units of work per step, for a process that runs until idle. */
   unitsPerStep: 1_000_000,
-  /** Lines that the loops of written code run in one unit of work. No limit of PostgreSQL would stop nested loops. */
+  /** Lines run by loops in a process's `code`, per unit of work. PostgreSQL's limits would not stop nested loops. */
   loopLines: 30_000,
   /** Rounds over all processes in a drain. Processes that keep making work for each other stop there. */
   drainRounds: 100,

@@ -78,6 +78,7 @@ export interface ErrorArgs {
   readonly 'unquoted-text': { readonly rest: string };
   readonly 'look-alike-letter': LookAlike & { readonly name: string };
   readonly 'actor-runs': { readonly actor: string; readonly example: string };
+  /** Here and in other codes, `right` is the correct spelling of `found`. */
   readonly 'operation-as-sql': { readonly actor: string; readonly found: string; readonly right: string };
   readonly 'not-a-step': MistypedStep;
   readonly 'comment-cuts-text': NoArgs;

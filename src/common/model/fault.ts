@@ -26,11 +26,11 @@ const faultTraits = {
 
 export type FaultKind = keyof typeof faultTraits;
 
-type KindWhere<Client extends FaultTraits['client']> = {
+type KindWithClientEffect<Client extends FaultTraits['client']> = {
   [Kind in FaultKind]: (typeof faultTraits)[Kind]['client'] extends Client ? Kind : never;
 }[FaultKind];
 
-export type DelayKind = KindWhere<'waits'>;
+export type DelayKind = KindWithClientEffect<'waits'>;
 
 /** When a message in flight arrives: just before a labeled step, after a delay, or at the end of the run. */
 export type Arrival =
@@ -45,9 +45,9 @@ export type Arrival =
  * With `connection: kept`, the client only stops waiting for the reply to its COMMIT, and the session stays open.
  */
 export type Fault =
-  | { readonly kind: KindWhere<'crashes'> }
-  | { readonly kind: KindWhere<'gets-no-reply'>; readonly noticed?: Arrival; readonly connection?: 'kept' }
-  | { readonly kind: KindWhere<'gets-error'>; readonly code: string }
+  | { readonly kind: KindWithClientEffect<'crashes'> }
+  | { readonly kind: KindWithClientEffect<'gets-no-reply'>; readonly noticed?: Arrival; readonly connection?: 'kept' }
+  | { readonly kind: KindWithClientEffect<'gets-error'>; readonly code: string }
   /** Later operations may overtake the delayed request or reply. */
   | { readonly kind: DelayKind; readonly until: Arrival };
 
@@ -69,16 +69,16 @@ export function effectOnRequest(name: Name): FaultTraits['request'] | undefined 
   return traitsByName.get(name)?.request;
 }
 
-export function isCrash(name: Name): name is KindWhere<'crashes'> {
+export function isCrash(name: Name): name is KindWithClientEffect<'crashes'> {
   return traitsByName.get(name)?.client === 'crashes';
 }
 
 /** Whether the fault drops the request or its reply. */
-export function isLoss(name: Name): name is KindWhere<'gets-no-reply'> {
+export function isLoss(name: Name): name is KindWithClientEffect<'gets-no-reply'> {
   return traitsByName.get(name)?.client === 'gets-no-reply';
 }
 
-export function isError(name: Name): name is KindWhere<'gets-error'> {
+export function isError(name: Name): name is KindWithClientEffect<'gets-error'> {
   return traitsByName.get(name)?.client === 'gets-error';
 }
 
@@ -88,7 +88,7 @@ export function isDelay(name: Name): name is DelayKind {
 }
 
 /** Whether the fault is written with a value, as in `{delay: 5s}`, rather than as a plain word. */
-export function takesValue(name: Name): name is KindWhere<'gets-error' | 'waits'> {
+export function takesValue(name: Name): name is KindWithClientEffect<'gets-error' | 'waits'> {
   return isError(name) || isDelay(name);
 }
 

@@ -5,7 +5,8 @@ export interface FileLine {
 
 /** Joins the folder of `file` with a relative `path`. An absolute path is returned unchanged. */
 export function pathBeside(file: string, path: string): string {
-  if (/^(?:[/\\]|[a-z]:)/i.test(path)) return path;
+  const isAbsolute = /^(?:[/\\]|[a-z]:)/i.test(path);
+  if (isAbsolute) return path;
   const parts: string[] = [];
   for (const part of [...file.split(/[/\\]/).slice(0, -1), ...path.split('/')]) {
     if (part === '..' && parts.at(-1) && parts.at(-1) !== '..') parts.pop();

@@ -21,7 +21,7 @@ export interface MistypedStep {
   readonly right?: string;
 }
 
-const words: Readonly<Partial<Record<InvalidStepReason, readonly string[]>>> = {
+const wordsByReason: Readonly<Partial<Record<InvalidStepReason, readonly string[]>>> = {
   'share-groups': [
     'share',
     'share-group',
@@ -44,7 +44,7 @@ const words: Readonly<Partial<Record<InvalidStepReason, readonly string[]>>> = {
 };
 
 export function whyNotAStep(word: string): InvalidStepReason | undefined {
-  return (Object.keys(words) as InvalidStepReason[]).find((why) => words[why]?.includes(word));
+  return (Object.keys(wordsByReason) as InvalidStepReason[]).find((why) => wordsByReason[why]?.includes(word));
 }
 
 /** The transactional producer state that makes the client reject a step. */

@@ -9,7 +9,7 @@ export interface OperationDescription {
   readonly isFollowUp?: true;
 }
 
-const local: OperationDescription = { done: { en: 'received no request', ru: 'не получал запроса' } };
+const localCall: OperationDescription = { done: { en: 'received no request', ru: 'не получал запроса' } };
 
 export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescription>> = {
   begin: {
@@ -45,9 +45,9 @@ export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescr
   'init-transactions': {
     done: { en: 'gave the producer a new epoch', ru: 'выдал продюсеру новую эпоху' },
   },
-  'begin-transaction': local,
-  pause: local,
-  resume: local,
+  'begin-transaction': localCall,
+  pause: localCall,
+  resume: localCall,
   'send-offsets': {
     done: { en: 'added the offset to the transaction', ru: 'добавил offset в транзакцию' },
     isFollowUp: true,

@@ -48,12 +48,12 @@ function toRecord(
 }
 
 /** A fan-out element inherits its row's event id and key, unless it sets them itself. */
-function elementRow(row: OutboxRow, element: unknown, places: EventIdPaths | undefined): OutboxRow {
+function elementRow(row: OutboxRow, element: unknown, eventIdPaths: EventIdPaths | undefined): OutboxRow {
   const fields = fieldsOf(element);
   const overrides = ['event_id', 'ticket_id' in row ? 'ticket_id' : 'aggregate_id']
     .filter((column) => ['string', 'number'].includes(typeof fields[column]))
     .map((column) => [column, String(fields[column])]);
-  const id = extractEventId({ key: null, value: JSON.stringify(fields), headers: [] }, places);
+  const id = extractEventId({ key: null, value: JSON.stringify(fields), headers: [] }, eventIdPaths);
   return { ...row, ...Object.fromEntries(overrides), ...(id !== null && { event_id: id }) };
 }
 

@@ -16,8 +16,8 @@ export function responseText({ status, body }: Pick<Response, 'status' | 'body'>
 
 /** SQL values are text, so whole numbers are turned back into JSON numbers. */
 export function toJson(fields: Readonly<Record<string, SqlValue>>): string {
-  const isWhole = (value: unknown) => typeof value === 'string' && /^(?:0|-?[1-9]\d{0,14})$/.test(value);
+  const isSafeIntegerText = (value: unknown) => typeof value === 'string' && /^(?:0|-?[1-9]\d{0,14})$/.test(value);
   return JSON.stringify(fields, (key, value: unknown) =>
-    isWhole(value) && key !== 'event_id' ? Number(value) : value,
+    isSafeIntegerText(value) && key !== 'event_id' ? Number(value) : value,
   );
 }

@@ -21,8 +21,8 @@ export interface ReaperConfig {
 
 /** A job that runs in the reaper process, for a server that needs a clean shutdown. */
 export interface ReaperJob {
-  /** Starts the job. The result is sent to the parent as JSON. `ending` aborts the start. */
-  start(ending: AbortSignal): Promise<unknown>;
+  /** Starts the job. The result is sent to the parent as JSON. `signal` aborts the start. */
+  start(signal: AbortSignal): Promise<unknown>;
   /** Called after `start`, even if it failed. */
   stop(): Promise<void>;
 }
@@ -73,7 +73,7 @@ export class ProcessReaper {
       detached: true,
       windowsHide: true,
     });
-    this.#ended = new Promise((done) => this.#child.on('exit', done).on('error', done));
+    this.#ended = new Promise((resolve) => this.#child.on('exit', resolve).on('error', resolve));
     this.#child.stdin.on('error', () => {});
     if (!config.job) this.#unref();
     if (exitCleanups.size === 0) process.on('exit', runExitCleanups);
@@ -82,10 +82,10 @@ export class ProcessReaper {
 
   /** Waits for the job's start result. Call this once, right after the constructor. */
   async jobReport<Result>(): Promise<JobReport<Result>> {
-    const report = await new Promise<JobReport<Result>>((done) => {
-      createInterface(this.#child.stdout).once('line', (line) => done(JSON.parse(line)));
-      this.#child.on('error', ({ message }) => done({ failure: message }));
-      this.#child.on('close', (code, signal) => done({ failure: signal ?? `exit code ${code}` }));
+    const report = await new Promise<JobReport<Result>>((resolve) => {
+      createInterface(this.#child.stdout).once('line', (line) => resolve(JSON.parse(line)));
+      this.#child.on('error', ({ message }) => resolve({ failure: message }));
+      this.#child.on('close', (code, signal) => resolve({ failure: signal ?? `exit code ${code}` }));
     });
     if (this.#deadline === null) this.#unref();
     return report;

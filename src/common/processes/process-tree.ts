@@ -31,6 +31,7 @@ const tickMilliseconds = 10;
 const pollMilliseconds = 5;
 /** How long to wait after SIGKILL. Only a process stuck in the kernel takes longer. */
 export const killMilliseconds = 5000;
+const killRetryMilliseconds = 100;
 /** The timeout for a system tool, such as `taskkill`. */
 const toolMilliseconds = 5000;
 /** A process may fork between the search and the signal, so the search is repeated. */
@@ -115,8 +116,10 @@ export class ProcessTree {
   /** Sends SIGKILL immediately, and resolves when the processes have released their ports. */
   async kill(): Promise<void> {
     const deadline = performance.now() + killMilliseconds;
-    do this.signal('SIGKILL');
-    while (!(await this.waitForExit(100)) && performance.now() < deadline);
+    do {
+      this.signal('SIGKILL');
+      if (await this.waitForExit(killRetryMilliseconds)) return;
+    } while (performance.now() < deadline);
   }
 
   /** Waits for all processes to exit, and returns whether they did so in time. `isCancelled` ends the wait early. */
@@ -132,8 +135,8 @@ export class ProcessTree {
   #isAlive(): boolean {
     if (this.root.started === null) return sendSignal(-this.root.pid, 0);
     const isStillThere = ({ pid, started }: ProcessEntry) => {
-      const now = readProcessEntry(pid);
-      return now?.started === started && !now.hasEnded;
+      const current = readProcessEntry(pid);
+      return current?.started === started && !current.hasEnded;
     };
     return this.#members.some(isStillThere) || this.#search().length > 0;
   }
@@ -141,21 +144,24 @@ export class ProcessTree {
   #search(): readonly ProcessEntry[] {
     const { pid: leader, mark, started } = this.root;
     if (started === null) return [];
-    const younger = readdirSync('/proc')
+    const newerProcesses = readdirSync('/proc')
       .flatMap((name) => (/^\d+$/.test(name) ? (readProcessEntry(Number(name)) ?? []) : []))
       .filter((entry) => entry.started >= started && !entry.hasEnded);
-    const youngerIds = new Set(younger.map(({ pid }) => pid));
+    const newerPids = new Set(newerProcesses.map(({ pid }) => pid));
     const isKnown = (entry: ProcessEntry) =>
       this.#members.some(({ pid, started }) => pid === entry.pid && started === entry.started);
     // An orphan is reparented to an older process. If it also left the session, only `markVariable` identifies its
     // tree.
     const isMarked = ({ pid, parent }: ProcessEntry) =>
-      !youngerIds.has(parent) &&
+      !newerPids.has(parent) &&
       parent !== process.pid &&
       `\0${readProc(pid, 'environ')}`.includes(`\0${markVariable}=${mark}\0`);
-    const found = new Set(younger.filter((entry) => entry.session === leader || isKnown(entry) || isMarked(entry)));
-    for (const { pid } of found) for (const entry of younger) if (entry.parent === pid) found.add(entry);
-    this.#members = [...found];
+    const members = new Set(
+      newerProcesses.filter((entry) => entry.session === leader || isKnown(entry) || isMarked(entry)),
+    );
+    // The loop also visits the entries that it adds, so it finds all descendants.
+    for (const { pid } of members) for (const entry of newerProcesses) if (entry.parent === pid) members.add(entry);
+    this.#members = [...members];
     return this.#members;
   }
 }

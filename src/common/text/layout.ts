@@ -29,12 +29,13 @@ export function widthOf(text: string): number {
   return width;
 }
 
+const maxCachedWidths = 100_000;
 const widthCache = new Map<string, number>();
 
 /** Cached, because string-width takes microseconds per grapheme and a table measures its cells several times. */
 function graphemeWidth(grapheme: string): number {
   const width = widthCache.get(grapheme) ?? platform.stringWidth(grapheme);
-  if (widthCache.size < 100_000) widthCache.set(grapheme, width);
+  if (widthCache.size < maxCachedWidths) widthCache.set(grapheme, width);
   return width;
 }
 
@@ -47,8 +48,8 @@ function* splitIntoChunks(text: string): Generator<string> {
       // half of one would count as a separate grapheme.
       const isInPair = /[\udc00-\udfff]/.test(text.charAt(end));
       const chunk = text.slice(from, isInPair ? end + 1 : end);
-      const last = segmentText(chunk).containing(chunk.length - 1)?.index ?? 0;
-      end = from + (last || chunk.length);
+      const lastGraphemeStart = segmentText(chunk).containing(chunk.length - 1)?.index ?? 0;
+      end = from + (lastGraphemeStart || chunk.length);
     }
     yield text.slice(from, end);
     from = end;
@@ -86,8 +87,8 @@ export function wrapValue(text: string, columns: number): string[] {
   const indent = text.slice(0, text.length - value.length);
   if (widthOf(text) <= columns) return [text];
   // Drop an indent that would take more than half of the line.
-  const kept = indent.length <= columns / 2 ? indent : '';
-  return wrapWords(value.split(' '), columns - kept.length).map((line) => kept + line);
+  const keptIndent = indent.length <= columns / 2 ? indent : '';
+  return wrapWords(value.split(' '), columns - keptIndent.length).map((line) => keptIndent + line);
 }
 
 function wrapWords(words: readonly string[], columns: number): string[] {
@@ -138,8 +139,8 @@ export function wrapParagraph(text: string, indent: number, columns: number): st
 
 /** Like {@link wrapParagraph}, but indents continuation lines by two more spaces. */
 export function wrapHanging(text: string, indent: number, columns: number): string[] {
-  const whole = wrapParagraph(text, indent, columns);
-  if (whole.length === 1) return whole;
+  const plainLines = wrapParagraph(text, indent, columns);
+  if (plainLines.length === 1) return plainLines;
   const [first = '', ...rest] = wrapParagraph(text, indent + 2, columns);
   return [' '.repeat(indent) + first.trimStart(), ...rest];
 }
@@ -177,12 +178,12 @@ export function wrapDiffLine(line: string, indent: number, columns: number): str
 /** Cuts `text` to at most `columns`, and marks the cut with an ellipsis. */
 export function truncateToWidth(text: string, columns: number): string {
   if (widthOf(text) <= columns) return text;
-  let kept = '';
+  let prefix = '';
   for (const grapheme of splitGraphemes(text)) {
-    if (widthOf(kept + grapheme) >= columns) break;
-    kept += grapheme;
+    if (widthOf(prefix + grapheme) >= columns) break;
+    prefix += grapheme;
   }
-  return `${kept}…`;
+  return `${prefix}…`;
 }
 
 export function padEnd(text: string, width: number): string {

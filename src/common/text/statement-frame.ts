@@ -14,7 +14,7 @@ export function statementFrame(statement: string, position: number, columns: num
   const line = blankUnsafe(statement.slice(start, end < 0 ? statement.length : end));
   const width = Math.max(minWidth, columns - 2);
   const column = offset - start;
-  const from = column > width - contextColumns ? column - contextColumns : 0;
-  const trimmed = line.slice(from, from + width).trimEnd();
-  return [trimmed, `${' '.repeat(column - from)}^`];
+  const firstShownColumn = column > width - contextColumns ? column - contextColumns : 0;
+  const trimmed = line.slice(firstShownColumn, firstShownColumn + width).trimEnd();
+  return [trimmed, `${' '.repeat(column - firstShownColumn)}^`];
 }

@@ -61,8 +61,8 @@ function drawTable(rows: readonly GridRow[], widths: readonly number[], indent: 
   const lines = table.toString().split('\n');
   return rows.flatMap(({ sign = '', paint = (text) => text }, index) => {
     const height = Math.max(...(wrapped[index] ?? []).map(({ length }) => length));
-    return lines.splice(0, height).map((line, number) => {
-      const text = ((number === 0 ? sign : '').padEnd(signWidth) + line).trimEnd();
+    return lines.splice(0, height).map((line, lineIndex) => {
+      const text = ((lineIndex === 0 ? sign : '').padEnd(signWidth) + line).trimEnd();
       return text === '' ? '' : ' '.repeat(indent) + paint(text);
     });
   });
@@ -100,8 +100,8 @@ function longestWord(cell: string): number {
   return cell.split(/[ \n]|(?<=,)/).reduce((longest, word) => Math.max(longest, widthOf(word)), 0);
 }
 
-function availableWidth(cells: number, indent: number, columns: number): number {
-  return columns - indent - signWidth - gap * (cells - 1);
+function availableWidth(columnCount: number, indent: number, columns: number): number {
+  return columns - indent - signWidth - gap * (columnCount - 1);
 }
 
 /** Shrinks the widest columns until the table fits. Returns null if even `minWidths` do not fit. */

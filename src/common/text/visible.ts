@@ -11,9 +11,9 @@ export function blankUnsafe(text: string): string {
 
 /** Escapes control, text-direction and invisible characters as `\u{...}`, so that the text is safe to print. */
 export function escapeControlChars(text: string): string {
-  return text.replace(unsafeCharacters, (character, at: number) => {
+  return text.replace(unsafeCharacters, (character, offset: number) => {
     const isJoinerOrSelector = character === '\u200d' || character === '\ufe0f';
-    if (isJoinerOrSelector && endsInEmoji.test(text.slice(Math.max(0, at - 2), at))) return character;
+    if (isJoinerOrSelector && endsInEmoji.test(text.slice(Math.max(0, offset - 2), offset))) return character;
     return `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
   });
 }
@@ -34,7 +34,7 @@ export function escapeMultiline(text: string): string {
  * and `##[error]` anywhere (https://github.com/actions/runner, `ActionCommand.cs`).
  */
 export function escapeCiCommands(text: string): string {
-  return text
-    .replace(/^([^\S\n]*):(?=:[a-z][\w-]*(?: [^\n]*?)?::)/gim, '$1\\u{3a}')
-    .replace(/##\[(?=[a-z][^\n\]]*\])/gi, '##\\u{5b}');
+  const colonCommandStart = /^([^\S\n]*):(?=:[a-z][\w-]*(?: [^\n]*?)?::)/gim;
+  const bracketCommandStart = /##\[(?=[a-z][^\n\]]*\])/gi;
+  return text.replace(colonCommandStart, '$1\\u{3a}').replace(bracketCommandStart, '##\\u{5b}');
 }

@@ -39,7 +39,7 @@ export function expectOneSpelling(name: string, alias: string): Expected {
 
 /** Like `oneOf`, where some of `words` are aliases. Both spellings are read as the item of `words`. */
 export function oneOfWithAliases<T extends string>(
-  what: NameKind,
+  nameKind: NameKind,
   words: readonly T[],
   aliases: Aliases,
 ): Rule<Located<T>> {
@@ -51,7 +51,7 @@ export function oneOfWithAliases<T extends string>(
       const read = text.read(node, reader);
       if (!read) return undefined;
       const word = words.find((candidate) => candidate === read.value || aliases.get(candidate) === read.value);
-      return word === undefined ? reader.unknownName(what, read, preferred) : { value: word, span: read.span };
+      return word === undefined ? reader.unknownName(nameKind, read, preferred) : { value: word, span: read.span };
     },
   };
 }

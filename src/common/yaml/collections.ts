@@ -30,14 +30,14 @@ export function list<T>(item: Rule<T>): Rule<T[]> {
 
 /** A list, or a single item as shorthand for a list of one. */
 export function oneOrMore<T>(item: Rule<T>): Rule<T[]> {
-  const many = list(item);
+  const listRule = list(item);
   return {
     expects: { is: 'one-or-more', of: item.expects },
-    schema: { oneOf: [item.schema, many.schema] },
+    schema: { oneOf: [item.schema, listRule.schema] },
     read: (node, reader) => {
-      if (isSeq(node)) return many.read(node, reader);
-      const one = item.read(node, reader);
-      return one === undefined ? undefined : [one];
+      if (isSeq(node)) return listRule.read(node, reader);
+      const value = item.read(node, reader);
+      return value === undefined ? undefined : [value];
     },
   };
 }
@@ -163,11 +163,11 @@ export function mapping<F extends Fields>(
 }
 
 function buildMappingSchema(fields: Fields, aliases: Aliases): JsonSchema {
-  const all = Object.entries(fields);
-  const requiredKeys = all.filter(([, field]) => field.required).map(([name]) => name);
+  const fieldEntries = Object.entries(fields);
+  const requiredKeys = fieldEntries.filter(([, field]) => field.required).map(([name]) => name);
   const schema = {
     type: 'object',
-    properties: Object.fromEntries(all.map(([name, { rule }]) => [name, rule.schema])),
+    properties: Object.fromEntries(fieldEntries.map(([name, { rule }]) => [name, rule.schema])),
     ...(requiredKeys.length > 0 ? { required: requiredKeys } : {}),
     additionalProperties: false,
   };
@@ -208,14 +208,14 @@ export function scalarOr<A, B>(first: Rule<A>, second: Rule<B>): Rule<A | B> {
 /** A mapping with a short form: a scalar sets only the field `name`. */
 export function shorthand<F extends Fields, Name extends keyof F & string>(
   name: Name,
-  long: ReturnType<typeof mapping<F>>,
+  longForm: ReturnType<typeof mapping<F>>,
 ): Rule<FieldValues<F> & { readonly span: Span }> {
-  const rule = long.fields[name]?.rule as Rule<unknown>;
+  const rule = longForm.fields[name]?.rule as Rule<unknown>;
   return {
-    expects: { is: 'either', of: [rule.expects, long.expects] },
-    schema: { oneOf: [rule.schema, long.schema] },
+    expects: { is: 'either', of: [rule.expects, longForm.expects] },
+    schema: { oneOf: [rule.schema, longForm.schema] },
     read: (node, reader) => {
-      if (!isScalar(node)) return long.read(node, reader);
+      if (!isScalar(node)) return longForm.read(node, reader);
       const value = rule.read(node, reader);
       if (value === undefined) return undefined;
       // The other fields are undefined, as if the long form had omitted them.

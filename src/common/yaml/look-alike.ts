@@ -5,14 +5,14 @@ const cyrillic = 'АВЕЅІЈКМНОРСТХУЗаеѕіјорсхукмнтв
 const latin = 'ABESIJKMHOPCTXY3aesijopcxykmhtb';
 
 /** Finds a known name that differs from `name` only in Cyrillic and Latin letters that look alike. */
-export function findLookAlike(name: string, known: readonly string[]): LookAlike | null {
+export function findLookAlike(name: string, knownNames: readonly string[]): LookAlike | null {
   const latinName = toLatin(name);
-  const meant = known.find(
+  const meant = knownNames.find(
     (candidate) => candidate.length === name.length && candidate !== name && toLatin(candidate) === latinName,
   );
   if (meant === undefined) return null;
-  const at = meant.split('').findIndex((letter, index) => letter !== name[index]);
-  const letter = name.charAt(at);
+  const firstDifference = meant.split('').findIndex((letter, index) => letter !== name[index]);
+  const letter = name.charAt(firstDifference);
   return { meant, letter, alphabet: cyrillic.includes(letter) ? 'cyrillic' : 'latin' };
 }
 

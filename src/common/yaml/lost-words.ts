@@ -9,28 +9,27 @@ const scalarMarker = '\u001f';
  */
 export function findLostWords(text: string, lexemes: readonly string[]): Diagnostic<'lost-words'>[] {
   const aliases = new Set(lexemes.filter((lexeme) => lexeme.startsWith('*')).map((alias) => alias.slice(1)));
-  const found: Diagnostic<'lost-words'>[] = [];
-  let at = 0;
+  const warnings: Diagnostic<'lost-words'>[] = [];
+  let offset = 0;
   /** The previous lexeme on this line, or 'text' if that was an unquoted scalar. */
   let previous = '';
   for (const [index, lexeme] of lexemes.entries()) {
     if (isLexerMarker(lexeme)) continue;
     const isComment = /^#[\p{L}\p{N}]/u.test(lexeme);
-    const isLost = isComment
-      ? previous === 'text' || (previous === ':' && !hasValueBelow(text, at))
-      : isWordLikeAnchor(lexeme) && !aliases.has(lexeme.slice(1)) && isBeforeText(lexemes, index);
-    if (isLost) {
-      found.push({
+    const isLostComment = isComment && (previous === 'text' || (previous === ':' && !hasValueBelow(text, offset)));
+    const isLostAnchor = isWordLikeAnchor(lexeme) && !aliases.has(lexeme.slice(1)) && isBeforeText(lexemes, index);
+    if (isLostComment || isLostAnchor) {
+      warnings.push({
         code: 'lost-words',
         args: { sign: isComment ? '#' : '&', lost: lexeme },
-        span: { start: at, end: at + lexeme.length },
+        span: { start: offset, end: offset + lexeme.length },
       });
     }
-    at += lexeme.length;
+    offset += lexeme.length;
     if (lexeme.includes('\n')) previous = '';
     else if (lexeme.trim() !== '') previous = lexemes[index - 1] === scalarMarker ? 'text' : lexeme;
   }
-  return found;
+  return warnings;
 }
 
 /** Whether an anchor could be a word of prose. Short ones such as `&a` or `&a1` count as real anchors. */
@@ -48,11 +47,11 @@ export function isLexerMarker(lexeme: string): boolean {
   return ['\u0002', '\u0018', scalarMarker, '\ufeff'].includes(lexeme);
 }
 
-/** Whether the key before `at` has its value on the following lines. */
-function hasValueBelow(text: string, at: number): boolean {
-  const line = text.slice(text.lastIndexOf('\n', at - 1) + 1, at);
+/** Whether the key before `offset` has its value on the following lines. */
+function hasValueBelow(text: string, offset: number): boolean {
+  const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
   const nextContentLine = /\n(?:[ \t]*(?:#.*)?\n)*( *)(- )?(?=\S)/;
-  const [, nextIndent = '', dash] = nextContentLine.exec(text.slice(at)) ?? [];
+  const [, nextIndent = '', dash] = nextContentLine.exec(text.slice(offset)) ?? [];
   const keyIndent = /^ */.exec(line)?.[0].length ?? 0;
   return nextIndent.length > keyIndent || (dash !== undefined && nextIndent.length === keyIndent);
 }

@@ -5,13 +5,18 @@ const maxDistanceRatio = 0.34;
 
 /** Bounds the cost if there are very many names. */
 const maxCandidates = 1000;
+const maxSuggestions = 3;
+const minSubstringLength = 3;
 
 /** Up to three suggestions for a mistyped name, nearest first. */
-export function findSimilarNames(name: string, known: readonly string[]): string[] {
+export function findSimilarNames(name: string, knownNames: readonly string[]): string[] {
   const typed = name.toLowerCase();
-  return known
+  return knownNames
     .slice(0, maxCandidates)
-    .map((candidate) => ({ candidate, containsName: typed.length >= 3 && candidate.toLowerCase().includes(typed) }))
+    .map((candidate) => ({
+      candidate,
+      containsName: typed.length >= minSubstringLength && candidate.toLowerCase().includes(typed),
+    }))
     .filter(({ candidate, containsName }) => {
       // The length difference is a cheap lower bound on the edit distance.
       return containsName || Math.abs(typed.length - candidate.length) <= maxDistance(typed, candidate);
@@ -26,7 +31,7 @@ export function findSimilarNames(name: string, known: readonly string[]): string
       return containsName || (edits < length && edits <= maxDistance(typed, candidate));
     })
     .sort((first, second) => first.edits - second.edits || first.candidate.localeCompare(second.candidate, 'en'))
-    .slice(0, 3)
+    .slice(0, maxSuggestions)
     .map(({ candidate }) => candidate);
 }
 

@@ -21,24 +21,26 @@ const contextChars = 200;
  * fences. Call it only for an invalid scenario; in a valid one they are part of the prose.
  */
 export function findOddCharacters(text: string): Diagnostic<'odd-character'>[] {
-  const found: Diagnostic<'odd-character'>[] = [];
-  for (const { index, 0: characters } of text.matchAll(candidates)) {
+  const diagnostics: Diagnostic<'odd-character'>[] = [];
+  for (const match of text.matchAll(candidates)) {
+    const { index } = match;
+    const [characters] = match;
     const end = index + characters.length;
     const before = text.slice(Math.max(0, index - contextChars), index).replace(/^[\s\S]*\n/, '');
     const kind = classifyCharacters(characters, before, text.slice(end, end + contextChars));
     if (kind === null) continue;
-    found.push({
+    diagnostics.push({
       code: 'odd-character',
       args: { kind, character: characters.trimStart().charAt(0) || characters.charAt(0) },
       span: { start: index, end },
     });
-    if (found.length === limits.shownDiagnostics) break;
+    if (diagnostics.length === limits.shownDiagnostics) break;
   }
-  return found;
+  return diagnostics;
 }
 
 function classifyCharacters(characters: string, before: string, after: string): OddCharacter | null {
-  const startsWithAny = (set: string) => new RegExp(`^${set}`).test(characters);
+  const startsWithAny = (characterClass: string) => new RegExp(`^${characterClass}`).test(characters);
   if (/^ *[`~]/.test(characters)) return 'fence';
   if (startsWithAny(colon)) return afterKey.test(before) ? 'colon' : null;
   if (startsWithAny(dash)) return /^ *$/.test(before) && /^\s/.test(after) ? 'dash' : null;

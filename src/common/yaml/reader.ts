@@ -31,7 +31,7 @@ export class Reader {
   /** Columns that hold transaction ids: the system columns, plus those of the schemas linked so far. */
   readonly idColumns = new Set(['xmin', 'xmax']);
   /** Names whose definition has an error. References to them cause no further errors. */
-  readonly #broken = new Set<string>();
+  readonly #brokenNames = new Set<string>();
 
   /** The offset of the step that is being linked; null outside steps. */
   stepOffset: number | null = null;
@@ -98,22 +98,23 @@ export class Reader {
   }
 
   markBroken(name: string): undefined {
-    this.#broken.add(name);
+    this.#brokenNames.add(name);
     return undefined;
   }
 
   isBroken(name: string): boolean {
-    return this.#broken.has(name);
+    return this.#brokenNames.has(name);
   }
 
   /** Reports that an actor lacks something that a step needs, unless its definition is broken. */
   actorLacks(span: Span, args: DiagnosticArgs['actor-lacks']): undefined {
-    return this.#broken.has(args.actor) ? undefined : this.report('actor-lacks', span, args);
+    return this.#brokenNames.has(args.actor) ? undefined : this.report('actor-lacks', span, args);
   }
 
   /** Reports an unknown name, with suggestions. */
   unknownName(what: NameKind, name: Located<string>, known: readonly string[]): undefined {
-    if (this.#broken.has(what === 'session' || what === 'table' ? ownerOf(name.value) : name.value)) return undefined;
+    const isQualified = what === 'session' || what === 'table';
+    if (this.#brokenNames.has(isQualified ? ownerOf(name.value) : name.value)) return undefined;
     if (this.#reportLookAlike(name, name.value, known)) return undefined;
     const why = what === 'operation' || what === 'broker-change' ? whyNotAStep(name.value) : undefined;
     if (why) return this.report('not-a-step', name.span, { word: name.value, why });
@@ -125,16 +126,17 @@ export class Reader {
     });
   }
 
-  /** Reports an unknown key. Set `step` for a key inside a step, where it may also be an actor name. */
-  unknownKey(key: Located<string>, known: readonly string[], step = false): undefined {
-    if (step && this.#broken.has(ownerOf(key.value))) return undefined;
-    if (this.#reportLookAlike(key, step ? ownerOf(key.value) : key.value, known)) return undefined;
+  /** Reports an unknown key. Set `isInStep` for a key inside a step, where it may also be an actor name. */
+  unknownKey(key: Located<string>, known: readonly string[], isInStep = false): undefined {
+    if (isInStep && this.#brokenNames.has(ownerOf(key.value))) return undefined;
+    if (this.#reportLookAlike(key, isInStep ? ownerOf(key.value) : key.value, known)) return undefined;
     // Outside a step, a word such as `release` could mean anything.
-    const why = step || /^(?:share|elect|reassign)/.test(key.value) ? whyNotAStep(key.value) : undefined;
+    const isUnambiguousWord = /^(?:share|elect|reassign)/.test(key.value);
+    const why = isInStep || isUnambiguousWord ? whyNotAStep(key.value) : undefined;
     if (why) return this.report('not-a-step', key.span, { word: key.value, why });
     return this.report('unknown-key', key.span, {
       key: key.value,
-      step,
+      step: isInStep,
       nearest: this.isAtLimit('unknown-key') ? [] : findSimilarNames(key.value, known),
       known: truncateNames(known),
     });
@@ -144,9 +146,9 @@ export class Reader {
    * Reports a name that mixes up Cyrillic and Latin letters. Such a typo is invisible, so it has a separate message.
    */
   #reportLookAlike({ span }: Located<string>, name: string, known: readonly string[]): boolean {
-    const alike = findLookAlike(name, known);
-    if (alike) this.report('look-alike-letter', span, { name, ...alike });
-    return alike !== null;
+    const lookAlike = findLookAlike(name, known);
+    if (lookAlike) this.report('look-alike-letter', span, { name, ...lookAlike });
+    return lookAlike !== null;
   }
 
   wrongType(node: Node, expected: Expected): undefined {
@@ -168,10 +170,12 @@ export class Reader {
     const wanted = value.slice(piece.start, piece.end);
     const source = this.text.slice(span.start, span.end);
     const earlierOccurrences = countOccurrences(value.slice(0, piece.start), wanted);
-    let at = source.indexOf(wanted);
-    for (let skipped = 0; skipped < earlierOccurrences && at >= 0; skipped++)
-      at = source.indexOf(wanted, at + wanted.length);
-    return wanted === '' || at < 0 ? span : { start: span.start + at, end: span.start + at + wanted.length };
+    let offset = source.indexOf(wanted);
+    for (let skipped = 0; skipped < earlierOccurrences && offset >= 0; skipped++)
+      offset = source.indexOf(wanted, offset + wanted.length);
+    return wanted === '' || offset < 0
+      ? span
+      : { start: span.start + offset, end: span.start + offset + wanted.length };
   }
 
   lineOf({ span }: { readonly span: Span }): number {

@@ -10,8 +10,8 @@ type Path = readonly string[];
 export function withBlocks(source: string, blocks: readonly (readonly [Path, string])[]): string {
   const document = parseDocument(normalizeSource(source));
   for (const [path, text] of blocks) {
-    for (const length of path.keys()) {
-      const parent = document.getIn(path.slice(0, length));
+    for (const depth of path.keys()) {
+      const parent = document.getIn(path.slice(0, depth));
       if (isMap(parent)) parent.flow = false;
     }
     document.setIn(path, Object.assign(new Scalar(text), { type: 'BLOCK_LITERAL' }));
@@ -37,8 +37,10 @@ export function withoutEntry(source: string, path: Path, name: string): string {
   const pair = pairsOf(parent).find(({ key }) => String(key) === name);
   if (!pair) return source;
   const before = text.slice(0, spanOf(pair.key).start);
-  const after = text.slice(text.slice(0, spanOf(valueNode(pair)).end).trimEnd().length);
-  if (parent.flow) return before + after.replace(/^(?:\s|#.*)*,?/, '');
+  const valueEnd = text.slice(0, spanOf(valueNode(pair)).end).trimEnd().length;
+  const after = text.slice(valueEnd);
+  const commentsAndComma = /^(?:\s|#.*)*,?/;
+  if (parent.flow) return before + after.replace(commentsAndComma, '');
   const lines = before.split('\n');
   const indent = lines.pop()?.length ?? 0;
   // A line with deeper indentation belongs to the previous entry.

@@ -63,7 +63,7 @@ export function integer(min: number, max: number): Rule<Located<number>> {
   };
 }
 
-export function oneOf<T extends string>(what: NameKind, words: readonly T[]): Rule<Located<T>> {
+export function oneOf<T extends string>(nameKind: NameKind, words: readonly T[]): Rule<Located<T>> {
   return {
     expects: { is: 'words', words },
     schema: { enum: words },
@@ -71,7 +71,7 @@ export function oneOf<T extends string>(what: NameKind, words: readonly T[]): Ru
       const read = text.read(node, reader);
       if (!read) return undefined;
       const word = words.find((candidate) => candidate === read.value);
-      return word === undefined ? reader.unknownName(what, read, words) : { value: word, span: read.span };
+      return word === undefined ? reader.unknownName(nameKind, read, words) : { value: word, span: read.span };
     },
   };
 }
@@ -113,9 +113,10 @@ export const instant: Rule<Located<string>> = {
     const read = text.read(node, reader);
     if (!read) return undefined;
     const isIsoFormat = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,3})?Z$/.test(read.value);
-    const at = isIsoFormat ? Date.parse(read.value) : Number.NaN;
+    const milliseconds = isIsoFormat ? Date.parse(read.value) : Number.NaN;
+    const wholeSeconds = read.value.slice(0, 'YYYY-MM-DDTHH:MM:SS'.length);
     // 30 February would silently become a day in March.
-    const isRealDate = !Number.isNaN(at) && new Date(at).toISOString().slice(0, 19) === read.value.slice(0, 19);
+    const isRealDate = !Number.isNaN(milliseconds) && new Date(milliseconds).toISOString().startsWith(wholeSeconds);
     return isRealDate ? read : reader.wrongValue(read.span, instant.expects, read.value);
   },
 };

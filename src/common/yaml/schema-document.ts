@@ -35,19 +35,18 @@ function withRefs(value: unknown, definitions: Definitions): unknown {
   const name = Object.keys(definitions).findLast((key) => definitions[key] === schema);
   if (name !== undefined) return { $ref: `#/definitions/${name}` };
   const { description, ...rest } = schema;
-  const described = typeof description === 'string' ? findDefinition(rest, definitions) : undefined;
+  const definitionName = typeof description === 'string' ? findDefinition(rest, definitions) : undefined;
   // Draft-07 ignores the siblings of `$ref`.
-  if (described !== undefined) return { description, allOf: [{ $ref: `#/definitions/${described}` }] };
+  if (definitionName !== undefined) return { description, allOf: [{ $ref: `#/definitions/${definitionName}` }] };
   return membersWithRefs(schema, definitions);
 }
 
 /** Finds the definition with the same members as `schema`. `described()` makes a copy, so identity does not match. */
 function findDefinition(schema: JsonSchema, definitions: Definitions): string | undefined {
   const members = Object.entries(schema);
-  const found = Object.entries(definitions).find(
-    ([, { description: _, ...definition }]) =>
-      Object.keys(definition).length === members.length &&
-      members.every(([member, value]) => definition[member] === value),
-  );
-  return found?.[0];
+  for (const [name, { description: _, ...definition }] of Object.entries(definitions)) {
+    const hasSameSize = Object.keys(definition).length === members.length;
+    if (hasSameSize && members.every(([member, value]) => definition[member] === value)) return name;
+  }
+  return undefined;
 }

@@ -32,7 +32,8 @@ export function parseYaml(text: string): ParsedYaml {
   const lexemes: string[] = [];
   const tooDeepAt = lexWithDepthLimit(text, lexemes);
   if (tooDeepAt !== null) {
-    for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) lines.addNewLine(at + 1);
+    for (let position = text.indexOf('\n'); position >= 0; position = text.indexOf('\n', position + 1))
+      lines.addNewLine(position + 1);
     const args = { limit: limits.scenarioDepthLevels };
     return {
       document: null,
@@ -43,19 +44,18 @@ export function parseYaml(text: string): ParsedYaml {
   }
   const document = composeDocument(text, lexemes, lines);
   // Report only the first error: the later ones usually follow from it.
-  const [first] = [...document.errors, ...document.warnings]
+  const [firstError] = [...document.errors, ...document.warnings]
     .filter(({ code }) => code !== 'TAG_RESOLVE_FAILED')
     .toSorted((one, other) => one.pos[0] - other.pos[0]);
-  const diagnostics = first ? [toDiagnostic(first, text, lexemes)] : findUnsupported(document);
+  const diagnostics = firstError ? [toDiagnostic(firstError, text, lexemes)] : findUnsupported(document);
   const lost = findLostWords(text, lexemes);
   if (diagnostics.length === 0) return { document, lines, diagnostics, lost };
   // A tab in the indentation causes misleading errors, so report the tabs instead.
-  const tabs = [...text.matchAll(/^ *\t+/gm)]
-    .slice(0, limits.diagnostics)
-    .map(({ index, 0: indentation }): Diagnostic => {
-      const start = index + indentation.indexOf('\t');
-      return syntaxError('tab', { start, end: index + indentation.length });
-    });
+  const tabs = [...text.matchAll(/^ *\t+/gm)].slice(0, limits.diagnostics).map((match): Diagnostic => {
+    const [indentation] = match;
+    const start = match.index + indentation.indexOf('\t');
+    return syntaxError('tab', { start, end: match.index + indentation.length });
+  });
   return { document: null, lines, diagnostics: tabs.length > 0 ? tabs : diagnostics, lost };
 }
 
@@ -80,8 +80,8 @@ function toDiagnostic(
   const problem = classifyParserError(code, message);
   const span = clampSpan(text, { start, end: Math.max(end, start) });
   if (problem === 'unclosed-quote') {
-    const opened = findOpeningQuote(lexemes, start);
-    return syntaxError(problem, { start: opened, end: opened + 1 });
+    const quoteOffset = findOpeningQuote(lexemes, start);
+    return syntaxError(problem, { start: quoteOffset, end: quoteOffset + 1 });
   }
   const line = text.slice(span.start).split('\n', 1)[0] ?? '';
   const colon = problem === 'key-does-not-fit' ? line.search(/: /) : -1;
@@ -90,25 +90,24 @@ function toDiagnostic(
   if (problem === 'key-over-lines' && keyWithoutColon.test(line)) {
     return syntaxError('no-colon', { start: span.start, end: span.start + line.search(/ |$/) });
   }
-  const blanks = problem === 'indentation' || problem === 'item-without-dash' ? line.search(/[^ ]/) : 0;
-  return syntaxError(
-    problem,
-    blanks > 0 ? { start: span.start + blanks, end: Math.max(span.end, span.start + blanks) } : span,
-    message,
-  );
+  const isAboutIndentation = problem === 'indentation' || problem === 'item-without-dash';
+  const indentLength = isAboutIndentation ? line.search(/[^ ]/) : 0;
+  if (indentLength <= 0) return syntaxError(problem, span, message);
+  const textStart = span.start + indentLength;
+  return syntaxError(problem, { start: textStart, end: Math.max(span.end, textStart) }, message);
 }
 
 /** The offset of the quote that opens the string containing, or ending at, `offset`. */
 function findOpeningQuote(lexemes: readonly string[], offset: number): number {
-  let at = 0;
-  let opened = offset;
+  let position = 0;
+  let quoteOffset = offset;
   for (const lexeme of lexemes) {
-    if (at >= offset) break;
+    if (position >= offset) break;
     if (isLexerMarker(lexeme)) continue;
-    if (/^["']/.test(lexeme)) opened = at;
-    at += lexeme.length;
+    if (/^["']/.test(lexeme)) quoteOffset = position;
+    position += lexeme.length;
   }
-  return opened;
+  return quoteOffset;
 }
 
 function syntaxError(problem: YamlProblem, span: Span, message = ''): Diagnostic {
@@ -122,9 +121,9 @@ function clampSpan(text: string, { start, end }: Span): Span {
 
 /** Finds what the parser accepts but scenarios do not: duplicate and merge keys, tags, NUL and lone surrogates. */
 function findUnsupported(document: Document.Parsed): Diagnostic[] {
-  const found: Diagnostic[] = [];
+  const diagnostics: Diagnostic[] = [];
   const report = (problem: YamlProblem, node: Node) => {
-    if (found.length < limits.diagnostics) found.push(syntaxError(problem, spanOf(node)));
+    if (diagnostics.length < limits.diagnostics) diagnostics.push(syntaxError(problem, spanOf(node)));
   };
   visit(document, {
     Node: (_, node) => {
@@ -135,7 +134,7 @@ function findUnsupported(document: Document.Parsed): Diagnostic[] {
       if (!isWellFormedText(text)) report('surrogate', node);
     },
   });
-  return found;
+  return diagnostics;
 }
 
 function findUnsupportedKeys(pairs: readonly NodePair[]): [problem: YamlProblem, key: Node][] {
@@ -185,16 +184,17 @@ function composeDocument(text: string, lexemes: readonly string[], lines: LineCo
     yield* parser.end();
   }
   lines.addNewLine(0);
-  let first: Document.Parsed | null = null;
-  for (const document of composer.compose(tokens(), true, text.length)) {
-    if (first) {
+  let firstDocument: Document.Parsed | null = null;
+  const forceDocument = true;
+  for (const document of composer.compose(tokens(), forceDocument, text.length)) {
+    if (firstDocument) {
       const [start, end] = document.range;
-      first.errors.push(new YAMLParseError([start, end], 'MULTIPLE_DOCS', 'there are several documents'));
+      firstDocument.errors.push(new YAMLParseError([start, end], 'MULTIPLE_DOCS', 'there are several documents'));
       break;
     }
-    first = document as Document.Parsed;
+    firstDocument = document as Document.Parsed;
   }
-  return present(first, 'document');
+  return present(firstDocument, 'document');
 }
 
 /**

@@ -26,29 +26,29 @@ export type ParsedTemplate =
 export function parseTemplate(text: string): ParsedTemplate {
   const parts: (string | Reference)[] = [];
   let rest = text;
-  let plain = '';
-  for (let at = rest.indexOf('${'); at >= 0; at = rest.indexOf('${')) {
-    if (rest[at - 1] === '$') {
-      plain += `${rest.slice(0, at - 1)}\${`;
-      rest = rest.slice(at + 2);
+  let literal = '';
+  for (let start = rest.indexOf('${'); start >= 0; start = rest.indexOf('${')) {
+    if (rest[start - 1] === '$') {
+      literal += `${rest.slice(0, start - 1)}\${`;
+      rest = rest.slice(start + 2);
       continue;
     }
-    plain += rest.slice(0, at);
-    const end = rest.indexOf('}', at);
-    const inside = end < 0 ? rest.slice(at + 2) : rest.slice(at + 2, end);
-    if (end < 0 || !referencePattern.test(inside)) return { kind: 'wrong', text: `\${${inside}` };
-    if (plain !== '') parts.push(plain);
-    plain = '';
-    parts.push(parseReference(inside));
+    literal += rest.slice(0, start);
+    const end = rest.indexOf('}', start);
+    const expression = end < 0 ? rest.slice(start + 2) : rest.slice(start + 2, end);
+    if (end < 0 || !referencePattern.test(expression)) return { kind: 'wrong', text: `\${${expression}` };
+    if (literal !== '') parts.push(literal);
+    literal = '';
+    parts.push(parseReference(expression));
     rest = rest.slice(end + 1);
   }
-  plain += rest;
-  if (plain !== '' || parts.length === 0) parts.push(plain);
+  literal += rest;
+  if (literal !== '' || parts.length === 0) parts.push(literal);
   return { kind: 'template', template: parts };
 }
 
-function parseReference(inside: string): Reference {
-  const [name = '', ...path] = inside.split('.');
+function parseReference(expression: string): Reference {
+  const [name = '', ...path] = expression.split('.');
   return { name, path };
 }
 

@@ -10,12 +10,15 @@ import { findFailure, findGuard, flatten, listWrites } from './writes.js';
 /** Returns sentences without a capital letter or a period; none if no known pattern fits. */
 export function explainCause(narrator: Narrator): string[] {
   const { harm, process, run } = narrator;
-  const ownTables = (name = '') =>
-    name.startsWith(`${process.database}.`) ? [name.slice(process.database.length + 1)] : [];
+  const databasePrefix = `${process.database}.`;
+  /** Returns the unqualified name in a list, which is empty if the table is in another database. */
+  const inOwnDatabase = (qualifiedTable = '') =>
+    qualifiedTable.startsWith(databasePrefix) ? [qualifiedTable.slice(databasePrefix.length)] : [];
   const effectTables = run.world.tablesOf('effect', process.database).map(({ table }) => table.info.name);
-  const tables = ownTables(harm.table);
+  const tables = inOwnDatabase(harm.table);
   if (harm.evidence?.code === 'row-pending') return explainPending(narrator, tables[0] ?? '');
-  if (!harm.evidence && process.role === 'endpoint' && harm.table === '') return explainResponse(narrator);
+  const isWrongResponse = !harm.evidence && process.role === 'endpoint' && harm.table === '';
+  if (isWrongResponse) return explainResponse(narrator);
   switch (harm.kind) {
     case 'duplicated':
       return explainRepeatedWork(narrator, tables);
@@ -28,7 +31,7 @@ export function explainCause(narrator: Narrator): string[] {
       return explainMissing(narrator, { tables: outboxes, maySend: true });
     }
     case 'unexpected': {
-      const sources = process.role === 'endpoint' ? ownTables(harm.evidence?.args.source) : [];
+      const sources = process.role === 'endpoint' ? inOwnDatabase(harm.evidence?.args.source) : [];
       return sources.length > 0
         ? explainMissing(narrator, { tables: sources, maySend: false })
         : explainValues(narrator, tables);
@@ -72,7 +75,7 @@ function listSends(narrator: Narrator) {
 }
 
 /** Shows the values that the code wrote last or, if another process writes the table, the values that it passed on. */
-function explainValues(narrator: Narrator, tables: readonly string[]): string[] {
+function explainValues(narrator: Narrator, tables: readonly string[] = []): string[] {
   const writes = listWrites(narrator.passes).filter((write) => write.change.after && narrator.isAffected(write));
   const tableWrites = writes.filter(({ change }) => tables.includes(change.table));
   const first = tableWrites[0];
@@ -93,21 +96,21 @@ function explainValues(narrator: Narrator, tables: readonly string[]): string[] 
 function explainOtherHarm(narrator: Narrator, tables: readonly string[]): string[] {
   const passes = narrator.attempts.length > 0 ? narrator.attempts : narrator.passes;
   const writes = listWrites(passes).filter(({ change }) => change.after && tables.includes(change.table));
-  for (const [at, second] of writes.entries()) {
+  for (const [index, second] of writes.entries()) {
     const event = second.pass.record?.event;
-    const first = writes.slice(0, at).find(({ pass }) => pass !== second.pass && pass.record?.event === event);
+    const first = writes.slice(0, index).find(({ pass }) => pass !== second.pass && pass.record?.event === event);
     if (event && first) return explainDuplicate(narrator.focusOn(event), first, second);
   }
-  for (const [at, second] of writes.entries()) {
-    const first = writes[at - 1];
+  for (const [index, second] of writes.entries()) {
+    const first = writes[index - 1];
     const race = first && explainRace(narrator, first, second);
     if (race) return race;
   }
   if (tables.length === 0) return [];
-  const unapplied = passes.filter(
+  const passesWithoutWrite = passes.filter(
     ({ record }) => record?.event && writes.every(({ pass }) => pass.record?.event !== record.event),
   );
-  const event = (unapplied.find(findFailure) ?? unapplied[0])?.record?.event;
+  const event = (passesWithoutWrite.find(findFailure) ?? passesWithoutWrite[0])?.record?.event;
   const last = writes.at(-1);
   if (last && !event) return [...describeFaults(narrator), describeWrite(narrator, last)];
   return explainMissing(event ? narrator.focusOn(event) : narrator, { tables, maySend: false });
@@ -119,23 +122,24 @@ export function describeFaults(narrator: Narrator): string[] {
 }
 
 /** Explains how a process got to the attempt that it now repeats forever, and marks the line that fails. */
-export function explainWayToStuck(narrator: Narrator): string[] {
+export function explainHowItGotStuck(narrator: Narrator): string[] {
   const first = narrator.attempts[0];
   const last = narrator.attempts.at(-1);
   if (!first || !last) return [];
   // The consumer is stuck on what the student's producer sent.
-  if (narrator.process.role !== 'handler' && !findFailure(last)) return explainValues(narrator, []);
-  const pathOf = (pass: Pass) =>
+  if (narrator.process.role !== 'handler' && !findFailure(last)) return explainValues(narrator);
+  const codePathOf = (pass: Pass) =>
     String(pass.lines.map(({ instruction, operation }) => [instruction.line, operation.client]));
   const triedToCommit =
     findFailure(first) || first.lines.some(({ instruction }) => instruction.kind === 'commit-offset');
-  const tookAnotherPath = pathOf(first) !== pathOf(last);
+  const tookAnotherPath = codePathOf(first) !== codePathOf(last);
   const sentences = first.record && triedToCommit && tookAnotherPath ? [explainRedelivery(narrator, first, last)] : [];
-  const end = last.lines.at(-1);
-  if (end?.operation.error) narrator.mention(end);
-  const instruction = flatten(last.process.code.main).findLast(({ kind }) => kind === 'commit-offset');
-  const guard = instruction && !findFailure(last) && findGuard(last, instruction);
-  return guard
-    ? [...sentences, narrator.texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction }))]
-    : sentences;
+  const lastLine = last.lines.at(-1);
+  if (lastLine?.operation.error) narrator.mention(lastLine);
+  const offsetCommit = flatten(last.process.code.main).findLast(({ kind }) => kind === 'commit-offset');
+  if (!offsetCommit || findFailure(last)) return sentences;
+  const guard = findGuard(last, offsetCommit);
+  if (!guard) return sentences;
+  const guardResult = describeResult(narrator, guard);
+  return [...sentences, narrator.texts.skipped(guardResult, narrator.mention({ instruction: offsetCommit }))];
 }

@@ -19,13 +19,12 @@ const readsRows = (line: ExecutedLine) =>
 
 /** Finds the statement that read the data on which a write depends. */
 function findCheck({ pass, line }: Write): ExecutedLine | undefined {
-  const usesResult = ({ operation: { result }, sentAt }: ExecutedLine) =>
+  const suppliesParameter = ({ operation: { result }, sentAt }: ExecutedLine) =>
     sentAt < line.sentAt &&
     result?.kind === 'sql' &&
     result.columns.some((column) => line.instruction.kind === 'sql' && line.instruction.text.includes(`:${column}`));
-  return [findGuard(pass, line.instruction), pass.lines.findLast(usesResult), line].find(
-    (candidate) => candidate && readsRows(candidate),
-  );
+  const candidates = [findGuard(pass, line.instruction), pass.lines.findLast(suppliesParameter), line];
+  return candidates.find((candidate) => candidate && readsRows(candidate));
 }
 
 /** The commands that can precede the snapshot of a transaction. */
@@ -34,47 +33,50 @@ const setupCommands = ['set', 'lock', 'savepoint'];
 /** The statement that took the snapshot of `check`; undefined unless its transaction is REPEATABLE READ. */
 function findSnapshot({ lines }: Pass, check: ExecutedLine): ExecutedLine | undefined {
   const earlier = lines.slice(0, lines.indexOf(check) + 1);
-  const start = earlier.findLastIndex(({ instruction }) => ['begin', 'commit', 'rollback'].includes(instruction.kind));
-  const transaction = earlier.slice(Math.max(start, 0));
-  const first = transaction.findIndex(
+  const transactionStart = earlier.findLastIndex(({ instruction }) =>
+    ['begin', 'commit', 'rollback'].includes(instruction.kind),
+  );
+  const transaction = earlier.slice(Math.max(transactionStart, 0));
+  const firstQueryIndex = transaction.findIndex(
     ({ instruction }) => instruction.kind === 'sql' && !setupCommands.includes(sqlWords(instruction)[0] ?? ''),
   );
-  const isRepeatable = transaction
-    .slice(0, first)
+  const isRepeatableRead = transaction
+    .slice(0, firstQueryIndex)
     .some(({ instruction }) =>
       /repeatable/i.test(instruction.kind === 'begin' ? `${instruction.modes}` : sqlWords(instruction).join()),
     );
-  return isRepeatable ? transaction[first] : undefined;
+  return isRepeatableRead ? transaction[firstQueryIndex] : undefined;
 }
 
 /** Returns null unless one instance read the data, or took its snapshot, before the other one committed its change. */
 export function explainRace(narrator: Narrator, first: Write, second: Write): string[] | null {
   const { race } = narrator.texts;
-  const ownCheck = findCheck(first);
-  const check = findCheck(second);
-  if (first.pass.actor === second.pass.actor || !check) return null;
+  const firstCheck = findCheck(first);
+  const secondCheck = findCheck(second);
+  if (first.pass.actor === second.pass.actor || !secondCheck) return null;
   const findCommit = (write: Write) => {
     const checkedWrite = listWrites([write.pass]).find(({ change }) =>
-      sqlWords(check.instruction).includes(change.table),
+      sqlWords(secondCheck.instruction).includes(change.table),
     );
     return (checkedWrite ?? write).commit;
   };
-  const commit = findCommit(first);
-  const otherCommit = findCommit(second);
-  const snapshot = findSnapshot(second.pass, check);
-  if ((snapshot ?? check).sentAt >= commit.endedAt) return null;
+  const firstCommit = findCommit(first);
+  const secondCommit = findCommit(second);
+  const snapshot = findSnapshot(second.pass, secondCheck);
+  if ((snapshot ?? secondCheck).sentAt >= firstCommit.endedAt) return null;
   const reader = second.pass.actor;
   const writer = first.pass.actor;
-  const checkLine = narrator.mention(check);
-  const commitLine = narrator.mention(commit);
-  if (snapshot && check.sentAt >= commit.endedAt)
+  const checkLine = narrator.mention(secondCheck);
+  const commitLine = narrator.mention(firstCommit);
+  if (snapshot && secondCheck.sentAt >= firstCommit.endedAt)
     return [race.oldSnapshot(reader, narrator.mention(snapshot), writer, commitLine, checkLine), race.snapshot];
   const remarks = [...(snapshot ? [race.snapshot] : []), ...explainEmptyLock(narrator, second)];
-  if (ownCheck?.instruction !== check.instruction || ownCheck.sentAt >= otherCommit.endedAt)
-    return [race.oneSided(reader, checkLine, writer, commitLine), ...remarks];
-  if (commit.instruction === check.instruction) return [race.inStatement(checkLine)];
-  const isBeforeBoth = Math.max(check.sentAt, ownCheck.sentAt) < Math.min(commit.sentAt, otherCommit.sentAt);
-  const describeRace = isBeforeBoth ? race.beforeLine : race.beforeCommit;
+  const isOneSided = firstCheck?.instruction !== secondCheck.instruction || firstCheck.sentAt >= secondCommit.endedAt;
+  if (isOneSided) return [race.oneSided(reader, checkLine, writer, commitLine), ...remarks];
+  if (firstCommit.instruction === secondCheck.instruction) return [race.inStatement(checkLine)];
+  const areChecksBeforeCommits =
+    Math.max(secondCheck.sentAt, firstCheck.sentAt) < Math.min(firstCommit.sentAt, secondCommit.sentAt);
+  const describeRace = areChecksBeforeCommits ? race.beforeLine : race.beforeCommit;
   return [describeRace(checkLine, commitLine), ...remarks];
 }
 
@@ -109,7 +111,7 @@ function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, chan
   const { secondWrite } = narrator.texts;
   const guard = findGuard(pass, line.instruction);
   const check = guard ?? line;
-  const number = narrator.mention(line);
+  const lineNumber = narrator.mention(line);
   const deletesCheckedRow = (write: Write) =>
     write.change.after === null &&
     (write.change.kind === 'truncate' || narrator.isAffected(write)) &&
@@ -117,17 +119,18 @@ function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, chan
   const isBetweenAttempts = (write: Write) =>
     write.commit.endedAt >= first.commit.endedAt && write.line.sentAt <= check.sentAt;
   const cleanup = listWrites(narrator.passes).find((write) => deletesCheckedRow(write) && isBetweenAttempts(write));
-  if (cleanup) return secondWrite.afterCleanup(narrator.mention(cleanup.line), cleanup.change.table, number, table);
-  if (guard && insertedWithoutConflict(guard)) return secondWrite.noConflict(narrator.mention(guard), number, table);
-  if (guard) return secondWrite.afterCheck(describeResult(narrator, guard), number, table);
+  if (cleanup) return secondWrite.afterCleanup(narrator.mention(cleanup.line), cleanup.change.table, lineNumber, table);
+  if (guard && insertedWithoutConflict(guard))
+    return secondWrite.noConflict(narrator.mention(guard), lineNumber, table);
+  if (guard) return secondWrite.afterCheck(describeResult(narrator, guard), lineNumber, table);
   const ignoredConflict = pass.lines.find(
     (candidate) =>
       candidate.sentAt < line.sentAt &&
       rowCount(candidate) === 0 &&
       sqlWords(candidate.instruction).includes('conflict'),
   );
-  if (ignoredConflict) return secondWrite.despiteCheck(narrator.mention(ignoredConflict), number, table);
-  return secondWrite.unchecked(number, table);
+  if (ignoredConflict) return secondWrite.despiteCheck(narrator.mention(ignoredConflict), lineNumber, table);
+  return secondWrite.unchecked(lineNumber, table);
 }
 
 /** Whether an `INSERT ... ON CONFLICT DO NOTHING` inserted its row. */

@@ -23,18 +23,19 @@ export function findEndlessWait(passes: readonly Pass[]): EndlessWork | null {
   const waiter = passes.findLast(({ lines }) => lines.at(-1)?.operation.client === 'waiting');
   const [holder] = waiter?.lines.at(-1)?.operation.blockedBy ?? [];
   const holderPasses = passes.filter(({ actor }) => actor === holder);
-  const leak = holderPasses.find(keepsLock) ?? holderPasses.at(-1);
-  if (!waiter || !leak) return null;
+  const leakingPass = holderPasses.find(keepsLock) ?? holderPasses.at(-1);
+  if (!waiter || !leakingPass) return null;
   return {
-    process: leak.process,
-    describe: (texts) => texts.endlessWait(waiter.actor, leak.actor),
-    explain: (narrator) => explainLeak(narrator, leak),
+    process: leakingPass.process,
+    describe: (texts) => texts.endlessWait(waiter.actor, leakingPass.actor),
+    explain: (narrator) => explainLeak(narrator, leakingPass),
   };
 }
 
 function keepsLock({ lines }: Pass): boolean {
-  const count = (test: typeof locksSession) => lines.filter((line) => isApplied(line) && test(line.instruction)).length;
-  return count(locksSession) > count(unlocksSession);
+  const countApplied = (matches: typeof locksSession) =>
+    lines.filter((line) => isApplied(line) && matches(line.instruction)).length;
+  return countApplied(locksSession) > countApplied(unlocksSession);
 }
 
 function explainLeak(narrator: Narrator, pass: Pass): string[] {
@@ -50,32 +51,32 @@ function explainLeak(narrator: Narrator, pass: Pass): string[] {
 
 function explainMissedUnlock(narrator: Narrator, pass: Pass): string {
   const { texts } = narrator;
-  const error = pass.lines.find((line) => line.operation.error && line.instruction.kind !== 'commit-offset');
+  const failedLine = pass.lines.find((line) => line.operation.error && line.instruction.kind !== 'commit-offset');
   const instruction = flatten(pass.process.code.main).findLast(unlocksSession);
-  if (!error || !instruction || instruction.line < error.instruction.line) return texts.lock.neverReleased;
-  const clause = narrator.describeFailure(error);
-  return instruction === error.instruction ? clause : texts.soNeverRan(clause, narrator.mention({ instruction }));
+  if (!failedLine || !instruction || instruction.line < failedLine.instruction.line) return texts.lock.neverReleased;
+  const clause = narrator.describeFailure(failedLine);
+  return instruction === failedLine.instruction ? clause : texts.soNeverRan(clause, narrator.mention({ instruction }));
 }
 
 /** A correct poller ends the drain with a poll that finds nothing to send. */
 export function findEndlessSend({ trace }: Run, passes: readonly Pass[]): EndlessWork | null {
-  const drainAt = trace.findIndex(({ kind }) => kind === 'drain-began');
-  if (drainAt < 0) return null;
-  const polls = passes.filter(({ process, startedAt }) => process.role === 'poller' && startedAt > drainAt);
+  const drainIndex = trace.findIndex(({ kind }) => kind === 'drain-began');
+  if (drainIndex < 0) return null;
+  const polls = passes.filter(({ process, startedAt }) => process.role === 'poller' && startedAt > drainIndex);
   const listSends = (pass: Pass | undefined) =>
     pass?.lines.filter((line) => line.instruction.kind === 'send' && isApplied(line)) ?? [];
   const eventOf = ({ operation, endedAt }: ExecutedLine) =>
     operation.values?.[0] ??
     trace.slice(0, endedAt).findLast((event) => event.kind === 'record-appended')?.record.value;
-  for (const name of new Set(polls.map(({ actor }) => actor))) {
-    const [last, previous] = polls.filter(({ actor }) => actor === name).reverse();
-    const send = listSends(last).find((line) => listSends(previous).map(eventOf).includes(eventOf(line)));
-    if (!last || !send) continue;
+  for (const actorName of new Set(polls.map(({ actor }) => actor))) {
+    const [lastPoll, previousPoll] = polls.filter(({ actor }) => actor === actorName).reverse();
+    const send = listSends(lastPoll).find((line) => listSends(previousPoll).map(eventOf).includes(eventOf(line)));
+    if (!lastPoll || !send) continue;
     const event = eventOf(send) ?? '';
     return {
-      process: last.process,
-      describe: (texts) => texts.endlessSend(name, event),
-      explain: (narrator) => explainResend(narrator, last, send, event),
+      process: lastPoll.process,
+      describe: (texts) => texts.endlessSend(actorName, event),
+      explain: (narrator) => explainResend(narrator, lastPoll, send, event),
     };
   }
   return null;

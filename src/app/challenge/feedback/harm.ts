@@ -24,7 +24,7 @@ export interface Harm {
   readonly fields: FieldReader;
 }
 
-const kinds: Partial<Record<EvidenceCode, LossKind>> = {
+const lossKindByEvidence: Partial<Record<EvidenceCode, LossKind>> = {
   'rows-of-one-fact': 'duplicated',
   'rows-of-one-event': 'duplicated',
   'copy-repeats-row': 'duplicated',
@@ -47,12 +47,13 @@ export function findHarm(run: Run, losses: readonly LossMessage[]): Harm {
   );
   const [worst] = harms.sort((one, other) => rankHarm(one, losses) - rankHarm(other, losses));
   if (worst) return worst;
-  const unmet = eventsOf(run.trace, 'expectation').find(({ met }) => !met);
-  const table = unmet && findTable(run, unmet.subject) ? unmet.subject : '';
-  const missingRowWords = unmet?.expected.find((row) => !unmet.found.includes(row))?.split(/[^\w-]+/);
-  const events = listInputs(run)
-    .flatMap(({ id }) => (id && missingRowWords?.includes(id) ? id : []))
-    .slice(0, 1);
+  const unmetExpectation = eventsOf(run.trace, 'expectation').find(({ met }) => !met);
+  const table = unmetExpectation && findTable(run, unmetExpectation.subject) ? unmetExpectation.subject : '';
+  const missingRowWords = unmetExpectation?.expected
+    .find((row) => !unmetExpectation.found.includes(row))
+    ?.split(/[^\w-]+/);
+  const missingInput = listInputs(run).find(({ id }) => id && missingRowWords?.includes(id));
+  const events = missingInput?.id ? [missingInput.id] : [];
   return { invariant: '', evidence: undefined, kind: undefined, table, events, key: '', fields: () => undefined };
 }
 
@@ -79,7 +80,8 @@ export function isAffectedRow({ events, key }: Harm, run: Run, table: string, ro
   const fields: FieldReader = (name) => row[info.columns.indexOf(name)];
   const id = fields(info.binding?.eventColumn ?? 'event_id');
   // A number in an unrelated column may equal a numeric id by chance.
-  const hasId = (event: string) => (id === undefined ? /\D/.test(event) && row.includes(event) : id === event);
+  const isInAnyColumn = (event: string) => /\D/.test(event) && row.includes(event);
+  const hasId = (event: string) => (id === undefined ? isInAnyColumn(event) : id === event);
   return hasKey(fields, key) || events.some(hasId);
 }
 
@@ -89,7 +91,8 @@ export function affectedRows(harm: Harm, run: Run): Row[] {
 }
 
 function hasKey(fields: FieldReader, key: string): boolean {
-  const names = [...key.matchAll(/(?:^|, )([\w.]+)=/g)].map(([, name = '']) => name);
+  const fieldNameInKey = /(?:^|, )([\w.]+)=/g;
+  const names = [...key.matchAll(fieldNameInKey)].map(([, name = '']) => name);
   return key !== '' && valuesText(fields, names) === key;
 }
 
@@ -110,25 +113,27 @@ function readEvidence(invariant: string, evidence: Evidence<EvidenceCode>, run: 
   const harm: Harm = {
     invariant,
     evidence,
-    kind: laggingEvent?.outcome === 'unknown' ? 'stuck' : kinds[evidence.code],
+    kind: laggingEvent?.outcome === 'unknown' ? 'stuck' : lossKindByEvidence[evidence.code],
     table: args.table ?? args.copy ?? counterTable ?? findQueriedTable(invariant, run),
     events: [...new Set([...namedEvents, ...inputs.flatMap(({ id }) => id ?? [])])],
     key,
     fields: input?.fields ?? (() => undefined),
   };
-  const unsent = evidence.code === 'query-found-rows' && findUnsentRequest(run);
-  if (unsent) return { ...harm, kind: 'missing', table: '', events: [unsent], key: '' };
+  const unsentRequestId = evidence.code === 'query-found-rows' && findUnsentRequest(run);
+  if (unsentRequestId) return { ...harm, kind: 'missing', table: '', events: [unsentRequestId], key: '' };
   // `once-per-fact` reports a row with a wrong value as a missing fact.
   return evidence.code === 'fact-without-row' && affectedRows(harm, run).length > 0 ? { ...harm, kind: 'wrong' } : harm;
 }
 
 /** A custom invariant names no event. The likely cause is a request that was stored, but never reached Kafka. */
 function findUnsentRequest({ branch, trace, world }: Run): string | undefined {
-  const ids = branch.steps.flatMap((step) => (step.action === 'run' && step.request?.event_id) || []);
+  const ids = branch.steps.flatMap((step) =>
+    step.action === 'run' && step.request?.event_id ? [step.request.event_id] : [],
+  );
   const changes = eventsOf(trace, 'rows-committed').flatMap((commit) => commit.changes);
-  const sent = eventsOf(trace, 'record-appended').map(({ record }) => JSON.stringify(record));
+  const sentRecords = eventsOf(trace, 'record-appended').map(({ record }) => JSON.stringify(record));
   const isStored = (id: string) => changes.some(({ after }) => after?.includes(id));
-  const isSent = (id: string) => sent.some((record) => record.includes(id));
+  const isSent = (id: string) => sentRecords.some((record) => record.includes(id));
   return world.partitions.size > 0 ? ids.find((id) => isStored(id) && !isSent(id)) : undefined;
 }
 
@@ -147,9 +152,7 @@ function listInputs({ branch, trace }: Run): { id: string | null | undefined; fi
 /** Returns the table that a custom invariant reads, if it reads only one. */
 function findQueriedTable(invariant: string, run: Run): string {
   const custom = run.branch.customInvariants.find(({ name }) => name === invariant);
-  const names = new Set(custom?.sql.toLowerCase().match(/\w+/g));
-  const [only, another] = [...names]
-    .map((name) => `${custom?.database}.${name}`)
-    .filter((name) => findTable(run, name));
-  return only && !another ? only : '';
+  const sqlWords = new Set(custom?.sql.toLowerCase().match(/\w+/g));
+  const tables = [...sqlWords].map((name) => `${custom?.database}.${name}`).filter((name) => findTable(run, name));
+  return tables.length === 1 ? (tables[0] ?? '') : '';
 }

@@ -10,7 +10,7 @@ import type { Instruction } from '../../../simulator/programs/written/code.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
-import { describeFaults, explainCause, explainWayToStuck } from './cause.js';
+import { describeFaults, explainCause, explainHowItGotStuck } from './cause.js';
 import { findEndlessSend, findEndlessWait } from './endless-work.js';
 import { affectedRows, findHarm, type Harm } from './harm.js';
 import { Narrator } from './narrator.js';
@@ -40,32 +40,35 @@ export async function explainLoss(
   const harm = findHarm(run, challenge.losses);
   const processes = listCodeProcesses(scenario);
   const passes = await tracePasses(run.trace, processes);
-  const editable = listEditable(processes, challenge);
+  const editableProcesses = listEditable(processes, challenge);
   const hasHarm = harm.evidence
     ? harm.evidence.code !== 'unfinished'
     : eventsOf(run.trace, 'expectation').some(({ met }) => !met);
   const endlessWork = hasHarm ? null : (findEndlessWait(passes) ?? findEndlessSend(run, passes));
   const process =
-    endlessWork?.process ?? findResponsible(editable.length > 0 ? editable : processes, harm, run, passes);
-  const mentioned = new Set<Instruction>();
+    endlessWork?.process ??
+    findResponsible(editableProcesses.length > 0 ? editableProcesses : processes, harm, run, passes);
+  const mentionedInstructions = new Set<Instruction>();
   const why = localText(({ language }) => {
     const texts = feedbackWordings[language].why;
     if (!process) return texts.unknown;
-    const narrator = new Narrator(run, harm, process, passes, language, mentioned);
+    const narrator = new Narrator(run, harm, process, passes, language, mentionedInstructions);
     const stuckReason = !endlessWork && harm.invariant === 'drained' ? whyStuck?.[language] : undefined;
-    const explain = stuckReason ? explainWayToStuck : (endlessWork?.explain ?? explainCause);
+    const explain = stuckReason ? explainHowItGotStuck : (endlessWork?.explain ?? explainCause);
     const cause = explain(narrator);
-    const isKnown = Boolean(stuckReason) || cause.length > 0;
+    const isCauseKnown = Boolean(stuckReason) || cause.length > 0;
     const names = [...run.world.processes.keys(), narrator.event];
-    const clauses = isKnown ? cause : describeFaults(narrator);
+    const clauses = isCauseKnown ? cause : describeFaults(narrator);
     const sentences = clauses.map((clause) => toSentence(clause, names));
     if (stuckReason) sentences.push(stuckReason);
-    if (!isKnown) sentences.push(texts.unknown);
-    const isProcessAmbiguous = editable.length !== 1 && processes.length > 1;
-    if (isProcessAmbiguous && mentioned.size > 0) sentences.push(texts.linesOf(process.name));
+    if (!isCauseKnown) sentences.push(texts.unknown);
+    const isProcessAmbiguous = editableProcesses.length !== 1 && processes.length > 1;
+    if (isProcessAmbiguous && mentionedInstructions.size > 0) sentences.push(texts.linesOf(process.name));
     return sentences.join(' ');
   });
-  const numbers = [...new Set([...mentioned].flatMap(listLineNumbers))].sort((one, other) => one - other);
+  const lineNumbers = [...new Set([...mentionedInstructions].flatMap(listLineNumbers))].sort(
+    (one, other) => one - other,
+  );
   return {
     what: localText(
       (format) =>
@@ -73,7 +76,7 @@ export async function explainLoss(
     ),
     why,
     faults: countFaults(run, passes),
-    lines: numbers.map((line) => ({ part: `code:${process?.name}`, line })),
+    lines: lineNumbers.map((line) => ({ part: `code:${process?.name}`, line })),
     violations: listViolations(run, harm),
   };
 }
@@ -89,9 +92,11 @@ function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge
 }
 
 function countFaults({ trace }: Run, passes: readonly Pass[]): number {
-  const injected = new Set(trace.flatMap((event) => (event.kind === 'operation' && event.fault ? event.id : [])));
+  const faultedOperationIds = new Set(
+    trace.flatMap((event) => (event.kind === 'operation' && event.fault ? event.id : [])),
+  );
   const restartedPasses = passes.filter(({ lines }) => lines.some(({ sentAt }) => trace[sentAt]?.kind === 'process'));
-  return injected.size + restartedPasses.length;
+  return faultedOperationIds.size + restartedPasses.length;
 }
 
 /** A name at the start of a sentence keeps its case. */
@@ -101,7 +106,8 @@ function toSentence(clause: string, names: readonly string[]): string {
 }
 
 function listLineNumbers(instruction: Instruction): number[] {
-  return (instruction.kind === 'sql' ? instruction.text : '').split('\n').map((_, at) => instruction.line + at);
+  if (instruction.kind !== 'sql') return [instruction.line];
+  return instruction.text.split('\n').map((_, index) => instruction.line + index);
 }
 
 /** Picks the last process that the event reached on its way from a request to a consumer. */
@@ -120,11 +126,11 @@ function findResponsible(candidates: readonly CodeProcess[], harm: Harm, run: Ru
   );
   // The poller reads no table that the endpoint writes.
   const idlePoller = candidates.find((process) => process.role === 'poller' && outboxesOf(process).length === 0);
-  const isResponse =
+  const isWrongResponse =
     !harm.evidence && eventsOf(run.trace, 'expectation').find(({ met }) => !met)?.subject === 'response';
   const ownsTable = ({ database }: CodeProcess) => table === '' || table.startsWith(`${database}.`);
   const handler = candidates.find(
-    (candidate) => candidate.role === 'handler' && !isResponse && ownsTable(candidate) && isConsumed(candidate),
+    (candidate) => candidate.role === 'handler' && !isWrongResponse && ownsTable(candidate) && isConsumed(candidate),
   );
   if (handler) return handler;
   const poller = candidates.find(({ role }) => role === 'poller');
@@ -146,8 +152,8 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   const templateLanguage = /\p{Script=Cyrillic}/u.test(template ?? '') ? 'ru' : 'en';
   const { times, value } = feedbackWordings[templateLanguage].what;
   const lookUp = (name: string) => {
-    const found = name === 'times' && kind === 'duplicated' ? times(count) : fields(name);
-    return found && value(found);
+    const fieldValue = name === 'times' && kind === 'duplicated' ? times(count) : fields(name);
+    return fieldValue && value(fieldValue);
   };
   const authorsSentence = template && fillIn(template, lookUp);
   if (authorsSentence) return toOneLine(authorsSentence);
@@ -162,7 +168,7 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
 /** Returns null if a placeholder has no value. */
 function fillIn(template: string, lookUp: (name: string) => string | null | undefined): string | null {
   // Splitting at a capture group puts the placeholder names at the odd indexes.
-  const pieces = template.split(/\$\{\s*(.*?)\s*\}/).map((piece, at) => (at % 2 === 0 ? piece : lookUp(piece)));
+  const pieces = template.split(/\$\{\s*(.*?)\s*\}/).map((piece, index) => (index % 2 === 0 ? piece : lookUp(piece)));
   return pieces.some((piece) => piece == null) ? null : pieces.join('');
 }
 

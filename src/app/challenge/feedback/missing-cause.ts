@@ -17,11 +17,11 @@ const onlySend: MissingWork = { tables: [], maySend: true };
 
 export function explainMissing(narrator: Narrator, work: MissingWork): string[] {
   const { texts, event, attempts, process } = narrator;
-  const removal = listWrites(narrator.passes).findLast(
+  const lastWrite = listWrites(narrator.passes).findLast(
     (write) => work.tables.includes(write.change.table) && narrator.isAffected(write),
   );
-  if (removal?.change.kind === 'delete')
-    return [texts.deleted(narrator.mention(removal.line), event, removal.change.table)];
+  if (lastWrite?.change.kind === 'delete')
+    return [texts.deleted(narrator.mention(lastWrite.line), event, lastWrite.change.table)];
   const failedPass = attempts.find((pass) => findFailure(pass)?.operation.fault) ?? attempts.findLast(findFailure);
   const failure = failedPass && findFailure(failedPass);
   if (!failedPass || !failure) {
@@ -39,13 +39,13 @@ export function explainMissing(narrator: Narrator, work: MissingWork): string[] 
 /** Returns null unless an `on` section did the work after an expected error, and then failed to commit it. */
 function explainLostRecovery(narrator: Narrator, pass: Pass, failure: ExecutedLine, work: MissingWork) {
   const { texts, event, process } = narrator;
-  const later = pass.lines.filter(({ sentAt }) => sentAt > failure.sentAt);
-  if (failure.operation.fault || later.some(({ operation }) => operation.error)) return null;
-  const recovery = later.findLast((line) => isWork(line.instruction, work) && rowCount(line));
+  const laterLines = pass.lines.filter(({ sentAt }) => sentAt > failure.sentAt);
+  if (failure.operation.fault || laterLines.some(({ operation }) => operation.error)) return null;
+  const recovery = laterLines.findLast((line) => isWork(line.instruction, work) && rowCount(line));
   const isStored = listWrites([pass]).some(({ line }) => line === recovery);
   const [rollback] = recovery && !isStored ? explainRollback(narrator, pass, recovery) : [];
   if (!rollback) return null;
-  const effects = later.flatMap((line) => describeEffect(narrator, pass, line) ?? []);
+  const effects = laterLines.flatMap((line) => describeEffect(narrator, pass, line) ?? []);
   const isRetried = narrator.attempts.length > 1;
   return [
     texts.forEvent(event, rollback),
@@ -56,26 +56,28 @@ function explainLostRecovery(narrator: Narrator, pass: Pass, failure: ExecutedLi
 
 function explainInterruption(narrator: Narrator, failedPass: Pass, failure: ExecutedLine, work: MissingWork): string[] {
   const { texts, event, attempts, process } = narrator;
-  const effects = (pass: Pass, isWanted: (line: ExecutedLine) => boolean = () => true) =>
+  const describeEffects = (pass: Pass, isWanted: (line: ExecutedLine) => boolean = () => true) =>
     pass.lines.filter(isWanted).flatMap((line) => describeEffect(narrator, pass, line) ?? []);
-  const continuation = (clauses: string[]) => (clauses.length > 0 ? [texts.continued(clauses)] : []);
-  const before = effects(failedPass, ({ sentAt }) => sentAt <= failure.sentAt);
-  const after = continuation(effects(failedPass, ({ sentAt }) => sentAt > failure.sentAt));
+  const describeContinuation = (clauses: string[]) => (clauses.length > 0 ? [texts.continued(clauses)] : []);
+  const effectsBefore = describeEffects(failedPass, ({ sentAt }) => sentAt <= failure.sentAt);
+  const continuationClauses = describeContinuation(
+    describeEffects(failedPass, ({ sentAt }) => sentAt > failure.sentAt),
+  );
   const interruption = describeEffect(narrator, failedPass, failure)
-    ? texts.unacknowledged(before, failure.operation.client === 'crashed' ? failedPass.actor : null)
-    : texts.interrupted(before, narrator.describeFailure(failure));
+    ? texts.unacknowledged(effectsBefore, failure.operation.client === 'crashed' ? failedPass.actor : null)
+    : texts.interrupted(effectsBefore, narrator.describeFailure(failure));
   const retry = attempts.find(
     (pass) => pass !== failedPass && (pass.lines.find(isStatement)?.endedAt ?? 0) > failure.endedAt,
   );
-  if (retry) return [interruption, ...after, ...explainSkippedWork(narrator, retry, work, texts.onRetry)];
-  const sentences = [addConsequence(narrator, interruption, failedPass, failure, work), ...after];
+  if (retry) return [interruption, ...continuationClauses, ...explainSkippedWork(narrator, retry, work, texts.onRetry)];
+  const sentences = [addConsequence(narrator, interruption, failedPass, failure, work), ...continuationClauses];
   const peer = attempts.find(({ actor }) => actor !== failedPass.actor);
   if (!peer) return [...sentences, texts.noRetry[process.role](event)];
   const skipped = explainSkippedWork(narrator, peer, work, (clause) => texts.meanwhile(peer.actor, clause));
   return [
     ...sentences,
     ...skipped,
-    ...continuation(effects(peer, ({ instruction }) => instruction.kind === 'commit-offset')),
+    ...describeContinuation(describeEffects(peer, ({ instruction }) => instruction.kind === 'commit-offset')),
   ];
 }
 
@@ -138,20 +140,20 @@ function explainSkippedWork(
   const { texts, event } = narrator;
   const { tables, maySend } = work;
   const doesWork = (instruction: Instruction) => isWork(instruction, work);
-  const say = (clause: string) => [introduce(clause)];
+  const toClauses = (clause: string) => [introduce(clause)];
   const write = listWrites([pass]).find(({ change }) => change.after && tables.includes(change.table));
-  if (write) return say(describeWrite(narrator, write));
+  if (write) return toClauses(describeWrite(narrator, write));
   const failure = findFailure(pass);
-  if (failure) return say(narrator.describeFailure(failure));
+  if (failure) return toClauses(narrator.describeFailure(failure));
   const workLine = pass.lines.findLast(({ instruction }) => doesWork(instruction));
   if (workLine?.instruction.kind === 'send') return describeSend(narrator, workLine);
-  if (workLine && rowCount(workLine) === 0) return say(describeResult(narrator, workLine));
-  if (workLine) return explainRollback(narrator, pass, workLine).flatMap(say);
+  if (workLine && rowCount(workLine) === 0) return toClauses(describeResult(narrator, workLine));
+  if (workLine) return explainRollback(narrator, pass, workLine).flatMap(toClauses);
   const instruction = flatten(pass.process.code.main).find(doesWork);
   const guard = instruction && findGuard(pass, instruction);
   if (!guard) return [texts.noWork(event, tables, maySend)];
   return [
-    ...say(texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction }))),
+    ...toClauses(texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction }))),
     ...explainSharedKey(narrator, pass, guard),
   ];
 }
@@ -166,23 +168,32 @@ function explainSharedKey(narrator: Narrator, { record }: Pass, check: ExecutedL
     line.sentAt < check.sentAt &&
     valuesOf(line) === values &&
     Boolean(rowCount(line)) !== Boolean(rowCount(check));
-  const other = narrator.passes.find((pass) => pass.record?.event !== record?.event && pass.lines.some(isSameCheck));
-  if (!values || !other?.record?.event) return [];
-  const usesKafkaKey = check.instruction.kind === 'sql' && /(?<!:):key\b/i.test(check.instruction.text);
+  const earlierPass = narrator.passes.find(
+    (pass) => pass.record?.event !== record?.event && pass.lines.some(isSameCheck),
+  );
+  if (!values || !earlierPass?.record?.event) return [];
+  const keyParameter = /(?<!:):key\b/i;
+  const usesKafkaKey = check.instruction.kind === 'sql' && keyParameter.test(check.instruction.text);
   return [
-    sharedKey.sameValue(narrator.mention(check), values, other.record.event),
+    sharedKey.sameValue(narrator.mention(check), values, earlierPass.record.event),
     ...(usesKafkaKey ? [sharedKey.kafkaKey] : []),
   ];
 }
 
 /** Returns a clause if the line's transaction was rolled back. */
 function explainRollback(narrator: Narrator, { lines }: Pass, line: ExecutedLine): string[] {
-  const control = lines.filter(({ instruction }) => ['begin', 'commit', 'rollback'].includes(instruction.kind));
-  const end = control.find(({ sentAt }) => sentAt > line.sentAt);
-  const isInTransaction = control.findLast(({ sentAt }) => sentAt < line.sentAt)?.instruction.kind === 'begin';
-  if (!isInTransaction || end?.instruction.kind === 'commit') return [];
+  const transactionLines = lines.filter(({ instruction }) =>
+    ['begin', 'commit', 'rollback'].includes(instruction.kind),
+  );
+  const transactionEnd = transactionLines.find(({ sentAt }) => sentAt > line.sentAt);
+  const isInTransaction = transactionLines.findLast(({ sentAt }) => sentAt < line.sentAt)?.instruction.kind === 'begin';
+  if (!isInTransaction || transactionEnd?.instruction.kind === 'commit') return [];
   const { rolledBack, notCommitted } = narrator.texts;
-  return [end ? rolledBack(narrator.mention(end), narrator.mention(line)) : notCommitted(narrator.mention(line))];
+  return [
+    transactionEnd
+      ? rolledBack(narrator.mention(transactionEnd), narrator.mention(line))
+      : notCommitted(narrator.mention(line)),
+  ];
 }
 
 export function describeSend(narrator: Narrator, line: ExecutedLine): string[] {
@@ -191,11 +202,14 @@ export function describeSend(narrator: Narrator, line: ExecutedLine): string[] {
   return appended ? [narrator.texts.sent(narrator.mention(line), appended.record.value ?? '')] : [];
 }
 
+/** The first value of a `send` is the event id. */
+const sentEventId = ({ operation }: ExecutedLine) => operation.values?.[0];
+
 /** Explains why a poller never sent a row, although nothing failed. */
 function explainUnsent(narrator: Narrator, work: MissingWork): string[] {
   const { texts, event, attempts, passes, process, allPasses } = narrator;
   const sends = attempts.flatMap(({ lines }) => lines).filter(({ instruction }) => instruction.kind === 'send');
-  const sendWithoutId = sends.find(({ operation }) => !operation.values?.[0]);
+  const sendWithoutId = sends.find((line) => !sentEventId(line));
   if (sendWithoutId) return describeSend(narrator, sendWithoutId);
   const outboxWrite = listWrites(allPasses).find(
     (write) => write.pass.process !== process && narrator.isAffected(write),
@@ -212,10 +226,10 @@ function explainUnsent(narrator: Narrator, work: MissingWork): string[] {
   if (attempts[0]) return explainSkippedWork(narrator, attempts[0], work);
   const query = passes.at(-1)?.decisions.at(-1)?.tested ?? passes.at(-1)?.lines.find(isQuery);
   if (!query) return [texts.noWork(event, onlySend.tables, onlySend.maySend)];
-  const sentIds = passes.flatMap(({ lines }) =>
-    lines.flatMap(({ instruction, operation }) => (instruction.kind === 'send' && operation.values?.[0]) || []),
-  );
-  const laterSentId = sentIds.find((id) => id.localeCompare(event, 'en', { numeric: true }) > 0);
+  const allSends = passes.flatMap(({ lines }) => lines).filter(({ instruction }) => instruction.kind === 'send');
+  const laterSentId = allSends
+    .map(sentEventId)
+    .find((id) => id && id.localeCompare(event, 'en', { numeric: true }) > 0);
   return [texts.neverSelected(narrator.mention(query), event, laterSentId ?? null)];
 }
 
@@ -226,9 +240,9 @@ export function explainPending(narrator: Narrator, table: string): string[] {
     (line) => line.instruction.kind === 'send' && isApplied(line) && narrator.carriesEvent(line),
   );
   if (!pass || !send) return explainMissing(narrator, onlySend);
-  const hasMark = flatten(pass.process.code.main).some((instruction) => writesTo(instruction, table));
+  const canMarkAsSent = flatten(pass.process.code.main).some((instruction) => writesTo(instruction, table));
   return [
     narrator.texts.sentUnmarked(narrator.mention(send), narrator.event),
-    ...(hasMark ? explainSkippedWork(narrator, pass, { tables: [table], maySend: false }) : []),
+    ...(canMarkAsSent ? explainSkippedWork(narrator, pass, { tables: [table], maySend: false }) : []),
   ];
 }

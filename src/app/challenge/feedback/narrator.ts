@@ -50,22 +50,22 @@ export class Narrator {
 
   /** Whether the line sent or received the affected event's id. */
   carriesEvent({ operation: { sql, values = [], result } }: ExecutedLine): boolean {
-    const all = [...values, ...(sql?.values ?? []), ...(result?.kind === 'sql' ? result.rows.flat() : [])];
-    if (result?.kind === 'response') all.push(...Object.values(result.request));
-    return this.harm.events.some((event) => all.includes(event));
+    const carriedValues = [...values, ...(sql?.values ?? []), ...(result?.kind === 'sql' ? result.rows.flat() : [])];
+    if (result?.kind === 'response') carriedValues.push(...Object.values(result.request));
+    return this.harm.events.some((event) => carriedValues.includes(event));
   }
 
   /** Returns a clause that says how a line failed. */
   describeFailure(line: ExecutedLine): string {
     const { actor, fault, error, server } = line.operation;
     const { failure } = this.texts;
-    const number = this.mention(line);
+    const lineNumber = this.mention(line);
     const wasExecuted = effectOnRequest(fault?.kind) === 'executed';
     if (isCrash(fault?.kind))
-      return wasExecuted ? failure.crashAfter(actor, number) : failure.crashBefore(actor, number);
-    if (isLoss(fault?.kind) && !wasExecuted) return failure.lostRequest(number);
-    if (isLoss(fault?.kind)) return server === 'done' ? failure.lostSuccess(number) : failure.lostReply(number);
-    return fault ? failure.transient(number) : failure.error(number, error?.code ?? '');
+      return wasExecuted ? failure.crashAfter(actor, lineNumber) : failure.crashBefore(actor, lineNumber);
+    if (isLoss(fault?.kind) && !wasExecuted) return failure.lostRequest(lineNumber);
+    if (isLoss(fault?.kind)) return server === 'done' ? failure.lostSuccess(lineNumber) : failure.lostReply(lineNumber);
+    return fault ? failure.transient(lineNumber) : failure.error(lineNumber, error?.code ?? '');
   }
 
   #handlesEvent(pass: Pass): boolean {

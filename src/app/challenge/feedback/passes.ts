@@ -70,6 +70,7 @@ export async function tracePasses(trace: readonly TraceEvent[], processes: reado
   const passes: Pass[] = [];
   for (const operations of groupByUnit(trace)) {
     const [first] = operations;
+    // Unit 0 holds the operations outside any unit of work.
     if (!first || first.operation.unit === 0) continue;
     const { actor } = first.operation;
     const process = findInstanceSpec(actor, processes);
@@ -87,7 +88,7 @@ function groupByUnit(trace: readonly TraceEvent[]): TracedOperation[][] {
   const units = new Map<string, TracedOperation[]>();
   let changes: RowChange[] = [];
   let clock = 0;
-  for (const [at, event] of trace.entries()) {
+  for (const [position, event] of trace.entries()) {
     if (event.kind === 'world-began' || event.kind === 'clock-advanced') clock = event.clock;
     if (event.kind === 'step-began') changes = [];
     // A commit is recorded just before the operation that caused it.
@@ -103,9 +104,9 @@ function groupByUnit(trace: readonly TraceEvent[]): TracedOperation[][] {
       // An implicit commit is part of its statement, so only its failure changes the statement's outcome.
       if (!isImplicit) earlierEntry.operation = { ...event, fault: event.fault ?? fault };
       else if (event.client !== 'ok') earlierEntry.operation = { ...event, name, result };
-      earlierEntry.endedAt = at;
+      earlierEntry.endedAt = position;
       earlierEntry.changes.push(...changes);
-    } else unit.push({ operation: event, sentAt: at, endedAt: at, clock, changes });
+    } else unit.push({ operation: event, sentAt: position, endedAt: position, clock, changes });
     changes = [];
   }
   return [...units.values()];
@@ -116,7 +117,7 @@ function findRestart(
   trace: readonly TraceEvent[],
   { operation, endedAt, clock }: TracedOperation,
 ): TracedOperation | null {
-  const at = trace.findIndex(
+  const restartPosition = trace.findIndex(
     (event, index) => index > endedAt && event.kind === 'process' && event.name === operation.actor,
   );
   const crash = {
@@ -126,7 +127,9 @@ function findRestart(
     result: null,
     error: null,
   } as const;
-  return at < 0 ? null : { operation: { ...operation, ...crash }, sentAt: at, endedAt: at, clock, changes: [] };
+  return restartPosition < 0
+    ? null
+    : { operation: { ...operation, ...crash }, sentAt: restartPosition, endedAt: restartPosition, clock, changes: [] };
 }
 
 class EndOfRecording extends Error {}
@@ -142,7 +145,7 @@ async function replay(
   let unreadFrom = 0;
   /** Takes the next recorded operation with this name. If none is left, returns the restart, if there was one. */
   const takeOperation = (name: OperationDone['name']) => {
-    const index = operations.findIndex(({ operation }, at) => at >= unreadFrom && operation.name === name);
+    const index = operations.findIndex(({ operation }, position) => position >= unreadFrom && operation.name === name);
     unreadFrom = index < 0 ? operations.length : index + 1;
     return operations[index] ?? restart;
   };

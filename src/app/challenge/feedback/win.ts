@@ -53,8 +53,8 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
       instances === 1 && texts.secondInstance(concurrencyLesson),
     ];
     return texts.sentence(
-      tried.filter((outcome) => outcome !== false),
-      untried.filter((outcome) => outcome !== false),
+      tried.filter((phrase) => phrase !== false),
+      untried.filter((phrase) => phrase !== false),
     );
   });
 }
@@ -76,11 +76,12 @@ function nameFaults(kinds: readonly FaultKind[], { faultNames }: FeedbackWording
 /** Lists the ids of the requests or, if there are none, of the records. What the student's code sends is not input. */
 function listInputs({ trace, branch: { steps } }: Run) {
   const requests = steps.map((step) => (step.action === 'run' ? step.request : null));
+  const hasRequests = requests.some(Boolean);
   const inputs: { id: string; clock: number; isNew: boolean }[] = [];
   let clock = 0;
   for (const event of trace) {
     if (event.kind === 'world-began' || event.kind === 'clock-advanced') clock = event.clock;
-    const id = requests.some(Boolean)
+    const id = hasRequests
       ? event.kind === 'step-began' && requests[event.step - 1]?.event_id
       : event.kind === 'record-appended' && event.event;
     if (id) inputs.push({ id, clock, isNew: inputs.every((input) => input.id !== id) });

@@ -49,11 +49,12 @@ export function targetsTable(instruction: Instruction, table: string, kind: RowC
 /** Lists the committed changes in commit order. A change that cannot be traced to one statement gets its COMMIT's line. */
 export function listWrites(passes: readonly Pass[]): Write[] {
   const writes = passes.flatMap((pass) =>
-    pass.lines.flatMap((commit, at) => {
+    pass.lines.flatMap((commit, index) => {
       if (commit.changes.length === 0) return [];
-      const before = pass.lines.slice(0, at);
-      const begin = before.findLastIndex(({ instruction }) => instruction.kind === 'begin');
-      const statements = commit.instruction.kind === 'commit' ? before.slice(begin + 1).filter(isApplied) : [commit];
+      const earlierLines = pass.lines.slice(0, index);
+      const beginIndex = earlierLines.findLastIndex(({ instruction }) => instruction.kind === 'begin');
+      const statements =
+        commit.instruction.kind === 'commit' ? earlierLines.slice(beginIndex + 1).filter(isApplied) : [commit];
       return commit.changes.map((change) => ({ pass, commit, change, line: findWriter(change, commit, statements) }));
     }),
   );
@@ -67,8 +68,8 @@ function findWriter(change: RowChange, commit: ExecutedLine, statements: readonl
   const similarChanges = commit.changes.filter((rowChange) => rowChange.table === table && rowChange.kind === kind);
   if (directWriters.length === similarChanges.length) return directWriters[similarChanges.indexOf(change)] ?? commit;
   // A function or a trigger writes a table that the statement does not name.
-  const [only, another] = directWriters.length > 0 ? directWriters : candidates;
-  return only && !another ? only : commit;
+  const writers = directWriters.length > 0 ? directWriters : candidates;
+  return writers.length === 1 ? (writers[0] ?? commit) : commit;
 }
 
 /** Finds the statement that the innermost reached `if` or loop around `instruction` tested. */

@@ -8,7 +8,7 @@ const termsByLanguage: Partial<Record<Language, ReadonlyMap<string, readonly Ter
 export function describeWord(word: string, keys: readonly string[], lang: Language): string {
   termsByLanguage[lang] ??= termsByName(lang);
   const path = [...keys, word];
-  const score = ({ places = [] }: Term) => Math.max(0, ...places.map((place) => pathSimilarity(place, path)));
+  const score = ({ places = [] }: Term) => Math.max(0, ...places.map((pattern) => pathSimilarity(pattern, path)));
   const [best] = [...(termsByLanguage[lang].get(word) ?? [])].sort((a, b) => score(b) - score(a));
   // A setting's later paragraphs give its default. For other terms, they only list what completion will offer next.
   return best?.kind === 'setting' ? best.paragraphs.join(' ') : (best?.paragraphs[0] ?? '');
@@ -21,16 +21,16 @@ function termsByName(lang: Language): Map<string, Term[]> {
   return terms;
 }
 
-const points = { sameKey: 2, placeholder: 1, sameLength: 2 };
+const scores = { sameKey: 2, placeholder: 1, sameLength: 2 };
 
 /** Scores how well a pattern such as `steps.<actor>.produce` matches a path, comparing from the end. */
-function pathSimilarity(place: string, path: readonly string[]): number {
-  const parts = place.split(/\.|: /).reverse();
+function pathSimilarity(pattern: string, path: readonly string[]): number {
+  const parts = pattern.split(/\.|: /).reverse();
   let score = 0;
   for (const [index, part] of parts.entries()) {
-    if (part === path.at(-1 - index)) score += points.sameKey;
-    else if (part.startsWith('<')) score += points.placeholder;
+    if (part === path.at(-1 - index)) score += scores.sameKey;
+    else if (part.startsWith('<')) score += scores.placeholder;
     else return score;
   }
-  return score + (parts.length === path.length ? points.sameLength : 0);
+  return score + (parts.length === path.length ? scores.sameLength : 0);
 }

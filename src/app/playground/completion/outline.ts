@@ -56,19 +56,19 @@ export class Outline {
     let rest = line.trimStart();
     if (rest === '' || rest.startsWith('#')) return;
     const column = () => line.length - rest.length;
-    const dash = () => /^-(?: +|$)/.exec(rest)?.[0];
-    const enter = (key: string, prefix: string) => {
+    const matchDash = () => /^-(?: +|$)/.exec(rest)?.[0];
+    const openChild = (key: string, prefix: string) => {
       this.#openNodes.push({ column: column(), node: addChild(this.#current, key) });
       rest = rest.slice(prefix.length);
     };
     // List dashes may have the same indentation as their parent key.
-    const isListOfKey = () => this.#column === column() && dash() && this.#current.key !== ITEM;
+    const isListOfKey = () => this.#column === column() && matchDash() && this.#current.key !== ITEM;
     while (this.#column >= column() && !isListOfKey()) this.#openNodes.pop();
-    for (let prefix = dash(); prefix; prefix = dash()) enter(ITEM, prefix);
+    for (let prefix = matchDash(); prefix; prefix = matchDash()) openChild(ITEM, prefix);
     const [prefix, key] = blockKey.exec(rest) ?? [];
     if (prefix && key) {
       this.#findCursor(key, { node: this.#current, slot: 'key', isInFlow: false, hasColon: true });
-      enter(unquote(key), prefix);
+      openChild(unquote(key), prefix);
     }
     if (rest === '' || rest.startsWith('#')) return;
     if (/^[[{]/.test(rest)) this.#readFlow(`${rest}\n${this.#takeIndentedLines()}`);
@@ -89,21 +89,22 @@ export class Outline {
 
   #readFlow(text: string): void {
     const tokens = (text.match(flowToken) ?? []).filter((token) => !token.startsWith('#'));
-    const open: { readonly node: OutlineNode; readonly isList: boolean }[] = [];
+    const openCollections: { readonly node: OutlineNode; readonly isList: boolean }[] = [];
     /** The key whose value comes next. */
     let pendingKey: OutlineNode | null = this.#current;
     for (const [index, token] of tokens.entries()) {
       if (token === ':') continue;
-      const inner: (typeof open)[number] | undefined = open.at(-1);
+      const innermost: (typeof openCollections)[number] | undefined = openCollections.at(-1);
       const owner: OutlineNode | null = pendingKey;
       pendingKey = null;
-      if (token === '}' || token === ']') open.pop();
+      if (token === '}' || token === ']') openCollections.pop();
       if (/^[\]},]/.test(token)) continue;
-      const node: OutlineNode | undefined = owner ?? (inner?.isList ? addChild(inner.node, ITEM) : inner?.node);
+      const node: OutlineNode | undefined =
+        owner ?? (innermost?.isList ? addChild(innermost.node, ITEM) : innermost?.node);
       if (!node) return;
       const hasColon = tokens[index + 1] === ':';
-      if (token === '{' || token === '[') open.push({ node, isList: token === '[' });
-      else if (owner || (inner?.isList && !hasColon)) this.#readScalar(token, node, 'value', true);
+      if (token === '{' || token === '[') openCollections.push({ node, isList: token === '[' });
+      else if (owner || (innermost?.isList && !hasColon)) this.#readScalar(token, node, 'value', true);
       else {
         this.#findCursor(token, { node, slot: 'key', isInFlow: true, hasColon });
         pendingKey = addChild(node, unquote(token));
@@ -117,8 +118,8 @@ export class Outline {
   }
 
   #findCursor(text: string, place: Omit<Cursor, 'before' | 'after'>): void {
-    const [found, before = '', after = ''] = wordAtCursor.exec(text) ?? [];
-    if (found) this.cursor = { ...place, before, after };
+    const [match, before = '', after = ''] = wordAtCursor.exec(text) ?? [];
+    if (match) this.cursor = { ...place, before, after };
   }
 }
 

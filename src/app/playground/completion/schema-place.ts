@@ -21,11 +21,13 @@ export function childSchema(place: SchemaNode, key: string): SchemaNode {
   const { forms, keys, shape } = place;
   if (forms.length === 0) return place;
   if (key === ITEM) return { ...place, forms: forms.flatMap((form) => flattenAlternatives(form.items)) };
-  const isListed = allowedKeys(place).includes(key);
-  const childShape = `${shape}/${isListed ? key : '*'}`;
+  const isKnownKey = allowedKeys(place).includes(key);
+  const childShape = `${shape}/${isKnownKey ? key : '*'}`;
   const isSteps = ['/branches/*/steps', '/define/*', '/variants/*/*'].includes(childShape);
   return {
-    forms: forms.flatMap((form) => flattenAlternatives(isListed ? propertiesOf(form)[key] : form.additionalProperties)),
+    forms: forms.flatMap((form) =>
+      flattenAlternatives(isKnownKey ? propertiesOf(form)[key] : form.additionalProperties),
+    ),
     keys: isSteps ? ['steps'] : [...keys, key],
     shape: isSteps ? '/steps' : childShape,
   };

@@ -38,7 +38,7 @@ function namesDeclaredIn(...sections: string[]): FindWords {
 function declaredInSteps(declaredIn: string): FindWords {
   return ({ root }) =>
     [['steps'], ['branches', '*', 'steps'], ['define'], ['define', '*']]
-      .flatMap((list) => nodesAt(root, ...list, '*', declaredIn))
+      .flatMap((stepsPath) => nodesAt(root, ...stepsPath, '*', declaredIn))
       .map(({ value }) => ({ label: value, declaredIn }));
 }
 
@@ -51,10 +51,13 @@ const sessions: FindWords = ({ root }) =>
 
 /** Suggests producer names. An actor that only produces records needs no declaration. */
 const senders: FindWords = ({ root }) => {
-  const used = [['steps'], ['branches', '*', 'steps']]
-    .flatMap((list) => nodesAt(root, ...list, '*', '*'))
+  const producerEntries = [['steps'], ['branches', '*', 'steps']]
+    .flatMap((stepsPath) => nodesAt(root, ...stepsPath, '*', '*'))
     .filter((entry) => entry.key !== 'fault' && nodesAt(entry, 'produce').length > 0);
-  return [...new Set(['publisher', ...used.map(({ key }) => key)])].map((label) => ({ label, declaredIn: 'actors' }));
+  return [...new Set(['publisher', ...producerEntries.map(({ key }) => key)])].map((label) => ({
+    label,
+    declaredIn: 'actors',
+  }));
 };
 
 /** Only a group with several topics names them in its offsets and assignments. */
@@ -79,13 +82,14 @@ const tables: FindWords = ({ root }) =>
     .flatMap((database) => {
       const primary = nodesAt(database, 'replica-of')[0]?.value ?? database.key;
       const schema = nodesAt(root, 'databases', primary, 'schema')[0]?.value ?? '';
-      const builtIn = Object.entries(builtInSchemas).find(([name]) => name === schema)?.[1].tables;
-      const created = [...schema.matchAll(/create table (?:if not exists )?(\w+)/gi)].map(([, name]) => name);
-      const added = nodesAt(root, 'processes', '*')
+      const [, builtInSchema] = Object.entries(builtInSchemas).find(([name]) => name === schema) ?? [];
+      const builtInTables = builtInSchema?.tables;
+      const createdTables = [...schema.matchAll(/create table (?:if not exists )?(\w+)/gi)].map(([, name]) => name);
+      const addedTables = nodesAt(root, 'processes', '*')
         .filter((process) => nodesAt(process, 'database')[0]?.value === primary)
         .flatMap((process) => programOf(process)?.variants ?? [])
         .flatMap(({ addition }) => addition?.tables ?? []);
-      return [...(builtIn ?? created), ...added].map((name) => ({
+      return [...(builtInTables ?? createdTables), ...addedTables].map((name) => ({
         label: `${database.key}.${name}`,
         declaredIn: 'databases',
       }));
@@ -106,8 +110,8 @@ function programOf(process: OutlineNode) {
 
 const variants: FindWords = (context) => {
   const program = enclosingProgram(context);
-  const used = nodesAt(context.root, 'processes', '*', 'program').map(({ value }) => value);
-  const candidatePrograms = program ? [program] : programs.filter(({ name }) => used.includes(name));
+  const usedPrograms = nodesAt(context.root, 'processes', '*', 'program').map(({ value }) => value);
+  const candidatePrograms = program ? [program] : programs.filter(({ name }) => usedPrograms.includes(name));
   return candidatePrograms.flatMap((candidate) => candidate.variants.map(({ name }) => name));
 };
 
@@ -201,8 +205,8 @@ function schemaKeysAt(context: CompletionContext): string[] {
 }
 
 function wordsAt(context: CompletionContext, rules: readonly WordRule[], schemaWords: readonly string[]): Word[] {
-  const found = rules.flatMap(([shape, ...sources]) => (shape.test(context.place.shape) ? sources : []));
-  return [...found.flatMap((find) => find(context)), ...schemaWords]
+  const wordSources = rules.flatMap(([shape, ...sources]) => (shape.test(context.place.shape) ? sources : []));
+  return [...wordSources.flatMap((find) => find(context)), ...schemaWords]
     .map((word) => (typeof word === 'string' ? { label: word } : word))
     .filter(({ label }) => label !== '');
 }

@@ -3,13 +3,13 @@
 
 import { createRequire } from 'node:module';
 
-let loaded: ((text: string) => number) | undefined;
+let measureWidth: ((text: string) => number) | undefined;
 
 export function stringWidth(text: string): number {
-  loaded ??= createRequire(import.meta.url)('string-width').default as (text: string) => number;
-  return loaded(text);
+  measureWidth ??= createRequire(import.meta.url)('string-width').default as (text: string) => number;
+  return measureWidth(text);
 }
 
 export async function preloadStringWidth(): Promise<void> {
-  loaded ??= (await import('string-width')).default;
+  measureWidth ??= (await import('string-width')).default;
 }
