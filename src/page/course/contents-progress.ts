@@ -7,8 +7,8 @@ import { type PageProgress, StoredProgress } from './stored-progress.js';
 
 const en = {
   read: '✓ read',
-  answers: (answered: number, all: number, right: number) => `${answered} of ${all} answered, ${right} correct`,
-  lessons: (read: number, all: number) => `${read} of ${all} lessons read`,
+  answers: (answered: number, total: number, right: number) => `${answered} of ${total} answered, ${right} correct`,
+  lessons: (read: number, total: number) => `${read} of ${total} lessons read`,
   next: 'Continue:',
   needsName: 'Type your name.',
   saved: (file: string) => `Your browser is downloading ${file}. Send this file to your teacher.`,
@@ -17,8 +17,8 @@ const en = {
 
 const ru: typeof en = {
   read: '✓ прочитан',
-  answers: (answered, all, right) => `ответов:\u00a0${answered}\u00a0из\u00a0${all}, верных:\u00a0${right}`,
-  lessons: (read, all) => `Прочитано уроков: ${read} из ${all}`,
+  answers: (answered, total, right) => `ответов:\u00a0${answered}\u00a0из\u00a0${total}, верных:\u00a0${right}`,
+  lessons: (read, total) => `Прочитано уроков: ${read} из ${total}`,
   next: 'Продолжить:',
   needsName: 'Введите имя.',
   saved: (file) => `Браузер сохраняет файл ${file}. Отправьте его преподавателю.`,
@@ -27,12 +27,12 @@ const ru: typeof en = {
 
 const course = document.querySelector('main')?.dataset.course ?? '';
 const store = new StoredProgress(course);
-const find = <Found extends HTMLElement>(selector: string) => document.querySelector(selector) as Found;
-const form = find<HTMLFormElement>('.results form');
-const nameField = find<HTMLInputElement>('.results input');
-const status = find('.results [role=status]');
-const start = find<HTMLAnchorElement>('.start');
-const initialStartLink = { href: start.getAttribute('href') ?? '', label: [...start.childNodes] };
+const findElement = <Found extends HTMLElement>(selector: string) => document.querySelector(selector) as Found;
+const form = findElement<HTMLFormElement>('.results form');
+const nameField = findElement<HTMLInputElement>('.results input');
+const status = findElement('.results [role=status]');
+const startLink = findElement<HTMLAnchorElement>('.start');
+const initialStartLink = { href: startLink.getAttribute('href') ?? '', label: [...startLink.childNodes] };
 const lessons = [...document.querySelectorAll<HTMLElement>('[data-id]')].map((card) => ({
   card,
   id: card.dataset.id ?? '',
@@ -50,25 +50,27 @@ export function showProgress(): void {
     const state = [isRead(lesson) && words().read, answersText(progress, lesson.keys)];
     lesson.card.querySelector('.state')?.replaceChildren(state.filter(Boolean).join(' · '));
   }
-  for (const count of document.querySelectorAll<HTMLElement>('nav [data-chapter]')) {
-    const chapterLessons = lessons.filter(({ card }) => card.closest('section')?.id === count.dataset.chapter);
-    count.textContent = chapterLessons.some(isRead)
+  for (const counter of document.querySelectorAll<HTMLElement>('nav [data-chapter]')) {
+    const chapterLessons = lessons.filter(({ card }) => card.closest('section')?.id === counter.dataset.chapter);
+    counter.textContent = chapterLessons.some(isRead)
       ? `${chapterLessons.filter(isRead).length}/${chapterLessons.length}`
       : '';
   }
-  const counted = findCountedLessons(progress);
+  const countedLessons = findCountedLessons(progress);
   const answers = answersText(
     progress,
-    counted.flatMap(({ keys }) => keys),
+    countedLessons.flatMap(({ keys }) => keys),
   );
   const path = showPath(progress);
   const hasBegun = lessons.some(isRead) || answers !== '' || path?.hasBegun === true;
-  const totals = [words().lessons(lessons.filter(isRead).length, counted.length), answers].filter(Boolean).join(' · ');
+  const totals = [words().lessons(lessons.filter(isRead).length, countedLessons.length), answers]
+    .filter(Boolean)
+    .join(' · ');
   for (const element of document.querySelectorAll('.totals')) element.textContent = hasBegun ? totals : '';
-  if (path && hasBegun) find('.intro .totals').textContent = path.summary;
+  if (path && hasBegun) findElement('.intro .totals').textContent = path.summary;
   const canStore = store.canStore();
   for (const note of document.querySelectorAll<HTMLElement>('.no-storage')) note.hidden = canStore;
-  find('.nothing-yet').hidden = hasBegun || !canStore;
+  findElement('.nothing-yet').hidden = hasBegun || !canStore;
   form.hidden = !hasBegun;
   status.textContent = '';
   nameField.value ||= progress.name;
@@ -93,8 +95,10 @@ function answersText({ answers = {}, right }: PageProgress, keys: readonly strin
 }
 
 function showStart(next: HTMLAnchorElement | null | undefined): void {
-  start.setAttribute('href', next?.getAttribute('href') ?? initialStartLink.href);
-  start.replaceChildren(...(next ? [`${words().next} `, ...next.cloneNode(true).childNodes] : initialStartLink.label));
+  startLink.setAttribute('href', next?.getAttribute('href') ?? initialStartLink.href);
+  startLink.replaceChildren(
+    ...(next ? [`${words().next} `, ...next.cloneNode(true).childNodes] : initialStartLink.label),
+  );
 }
 
 /** Calls `refresh` to redraw the table of contents after a change in this tab or another. */
@@ -110,7 +114,7 @@ export function watchProgress(refresh: () => void): void {
     download(file, renderResultsFile({ ...store.read(), course, name }));
     status.textContent = words().saved(file);
   });
-  find('.forget').addEventListener('click', () => {
+  findElement('.forget').addEventListener('click', () => {
     if (!confirm(words().forget)) return;
     store.clear();
     form.reset();

@@ -6,8 +6,8 @@ const KEY = 'inbox-sim:language';
 
 /** Returns the reader's last choice, or else the first of the browser's languages that the site has. */
 export function readerLanguage(): Language | undefined {
-  const wanted = [rememberedLanguage(), ...navigator.languages.map((tag) => tag.toLowerCase().split('-')[0])];
-  return wanted.flatMap((code) => LANGUAGES.filter((lang) => lang === code))[0];
+  const preferredCodes = [rememberedLanguage(), ...navigator.languages.map((tag) => tag.toLowerCase().split('-')[0])];
+  return preferredCodes.find((code): code is Language => LANGUAGES.some((lang) => lang === code));
 }
 
 export function rememberLanguage(lang: string): void {

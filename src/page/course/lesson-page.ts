@@ -48,14 +48,14 @@ export function saveAnswer(
   choice: number,
   store = new StoredProgress(course.id),
 ): void {
+  // The page counts answers from 0, but signatures and stored progress count from 1.
   const signature = quiz && questionSignature({ ...quiz, text, right: quiz.right + 1 });
   const key = course.questions.find((question) => question.signature === signature)?.key;
   if (key === undefined) return;
   store.change((progress) => {
     const answered = withAnswer(progress, key, choice + 1);
-    return answered !== progress && choice === quiz?.right
-      ? { ...answered, right: [...progress.right, key] }
-      : answered;
+    const isFirstAnswer = answered !== progress;
+    return isFirstAnswer && choice === quiz?.right ? { ...answered, right: [...progress.right, key] } : answered;
   });
 }
 

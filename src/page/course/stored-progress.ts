@@ -11,6 +11,8 @@ export interface PageProgress extends CourseProgress {
   readonly solutions?: readonly string[];
 }
 
+const probeChars = 200;
+
 type Store = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
 /** The user's progress in one course. All tabs share it, so it is reread before each change. */
@@ -37,8 +39,8 @@ export class StoredProgress {
     };
   }
 
-  change(change: (progress: PageProgress) => PageProgress): void {
-    const text = JSON.stringify(change(this.read()));
+  change(update: (progress: PageProgress) => PageProgress): void {
+    const text = JSON.stringify(update(this.read()));
     this.attempt((storage) => storage.setItem(this.key, text));
   }
 
@@ -50,7 +52,7 @@ export class StoredProgress {
   canStore(): boolean {
     const probe = `${this.key}:probe`;
     const isStored = this.attempt((storage) => {
-      storage.setItem(probe, ' '.repeat(200));
+      storage.setItem(probe, ' '.repeat(probeChars));
       storage.removeItem(probe);
       return true;
     });

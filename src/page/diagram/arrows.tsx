@@ -12,14 +12,16 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
   const { words, moment, picture, scene } = view;
   const { request, reply } = messageLegs(message);
   const isCurrent = moment?.message === message;
-  const earlier = picture.moments.slice(0, scene.at - 1).findLast((other) => other.message?.id === message.id)?.message;
-  const previousLegs = earlier && messageLegs(earlier);
+  const earlierMessage = picture.moments
+    .slice(0, scene.at - 1)
+    .findLast((other) => other.message?.id === message.id)?.message;
+  const previousLegs = earlierMessage && messageLegs(earlierMessage);
   const [start, next, turn] = route;
   const [startX, startY] = start ?? [0, 0];
   const [nextX] = next ?? [0, 0];
   const [middleX, middleY] = firstHalf(route).at(-1) ?? [0, 0];
   const [, turnY] = turn ?? [startX, startY];
-  const label = (top: number) => ({
+  const labelStyleAt = (top: number) => ({
     left: `${nextX > startX ? startX : startX - gap}px`,
     top: `${top}px`,
     width: `${gap}px`,
@@ -44,7 +46,7 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
         )}
       </svg>
       {isCurrent && !passesAboveColumns(route) && (
-        <span class="place-over" data-leg={request} style={label(Math.min(startY, turnY) - arrowOffset)}>
+        <span class="place-over" data-leg={request} style={labelStyleAt(Math.min(startY, turnY) - arrowOffset)}>
           {requestLabel(message, words)}
         </span>
       )}
@@ -52,7 +54,7 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
         <span
           class="place-under"
           data-leg={message.client === 'error' ? 'lost' : reply}
-          style={label(Math.max(startY, turnY) + arrowOffset)}
+          style={labelStyleAt(Math.max(startY, turnY) + arrowOffset)}
         >
           {replyLabel(message, words)}
         </span>
@@ -87,7 +89,8 @@ export function ReplicationArrow({ view, route }: { view: View; route: Point[] }
   );
 }
 
-const tips = { arrived: 'M-2 0l-9-5v10z', lost: 'M-6-6l12 12m0-12l-12 12', hanging: 'M0-6v12m6 0v-12' };
+const heldReplyPixels = 8;
+const tipPaths = { arrived: 'M-2 0l-9-5v10z', lost: 'M-6-6l12 12m0-12l-12 12', hanging: 'M0-6v12m6 0v-12' };
 
 interface ArrowProps {
   readonly kind: 'request' | 'reply';
@@ -100,7 +103,7 @@ interface ArrowProps {
 }
 
 function Arrow({ kind, leg, previousLeg, route, isHeld }: ArrowProps) {
-  const maxLength = isHeld ? 8 : Infinity;
+  const maxLength = isHeld ? heldReplyPixels : Infinity;
   const drawnRoute = leg === 'arrived' ? route : firstHalf(route, maxLength);
   const lastSegment = drawnRoute.slice(-2);
   const [fromX, fromY] = lastSegment[0] ?? [0, 0];
@@ -110,7 +113,9 @@ function Arrow({ kind, leg, previousLeg, route, isHeld }: ArrowProps) {
     <g data-arrow={kind} data-leg={leg} data-moves={leg !== previousLeg} data-was={previousLeg}>
       {leg !== 'arrived' && <polyline class="place-ahead" points={route.join(' ')} />}
       {leg !== 'none' && <polyline class="place-shaft" points={drawnRoute.join(' ')} pathLength={1} />}
-      {leg !== 'none' && <path class="place-tip" d={tips[leg]} transform={`translate(${x} ${y}) rotate(${angle})`} />}
+      {leg !== 'none' && (
+        <path class="place-tip" d={tipPaths[leg]} transform={`translate(${x} ${y}) rotate(${angle})`} />
+      )}
     </g>
   );
 }

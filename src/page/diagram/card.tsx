@@ -50,7 +50,9 @@ function describeRole(view: View, member: PictureNode): string {
     return titleOf(view, member) === member.name ? words.database : `${words.database}: ${member.name}`;
   if (member.id === clientId) return words.sendsRequests;
   if (member.kind !== 'participant') return member.kind === 'broker' ? words.broker : words.noRollback;
-  const groups = new Set(picture.cast.flatMap((other) => (other.kind === 'participant' && other.group) || []));
+  const groups = new Set(
+    picture.cast.flatMap((other) => (other.kind === 'participant' && other.group ? [other.group] : [])),
+  );
   const isGroupInformative = groups.size > 1 && member.group !== member.name;
   const group = isGroupInformative && member.group && words.group(member.group);
   return [words.roles[member.role], group, member.readsCommitted && 'read_committed'].filter(Boolean).join(', ');
@@ -69,16 +71,17 @@ export function Badge({ view, member }: CardProps) {
   );
 }
 
-function emphasisFor({ moment }: View, source: Moment | undefined) {
-  if (source !== moment) return 'past';
+function emphasisFor({ moment }: View, sourceMoment: Moment | undefined) {
+  if (sourceMoment !== moment) return 'past';
   return moment?.message?.differs ? 'loud' : 'now';
 }
 
 function Memory({ view, member: { id, group } }: { view: View; member: PictureNode & { kind: 'participant' } }) {
   const { picture, scene, moment, reservedSpace, words } = view;
-  const source = moment?.actor === id && moment.message ? moment : scene.memory.get(id);
+  const sourceMoment = moment?.actor === id && moment.message ? moment : scene.memory.get(id);
   const memoryLostStatus: SlotStatus = { tone: 'lost', text: words.memoryLost };
-  const status = clientStatus(view, source) ?? (scene.states.get(id) === 'crashed' ? memoryLostStatus : undefined);
+  const status =
+    clientStatus(view, sourceMoment) ?? (scene.states.get(id) === 'crashed' ? memoryLostStatus : undefined);
   const allStatuses = picture.moments
     .filter(({ actor }) => actor === id)
     .map((actorMoment) => clientStatus(view, actorMoment));
@@ -87,9 +90,9 @@ function Memory({ view, member: { id, group } }: { view: View; member: PictureNo
     (other) => other.kind === 'participant' && other.id !== id && other.group === group,
   );
   const topics = [...(reservedSpace.finalScene.assignments.get(id)?.keys() ?? [])];
-  const hasTopics = topics.length > 1;
+  const hasSeveralTopics = topics.length > 1;
   const describeAssignment = (topic: string, partitions: readonly number[] = []) =>
-    (hasTopics ? `${topic}: ` : '') + words.assigned(partitions.join(', '));
+    (hasSeveralTopics ? `${topic}: ` : '') + words.assigned(partitions.join(', '));
   const assigned = scene.evicted.has(id) ? undefined : scene.assignments.get(id);
   const paused = [...(scene.paused.get(id) ?? [])].flatMap(([topic, partitions]) =>
     partitions.length > 0 ? describeAssignment(topic, partitions) : [],
@@ -100,7 +103,7 @@ function Memory({ view, member: { id, group } }: { view: View; member: PictureNo
         label={words.clientKnows}
         status={status}
         allStatuses={allStatuses}
-        emphasis={source ? emphasisFor(view, source) : 'past'}
+        emphasis={sourceMoment ? emphasisFor(view, sourceMoment) : 'past'}
       />
       {sharesGroup && topics.map((topic) => <Note text={describeAssignment(topic, assigned?.get(topic))} />)}
       {reservedSpace.pausingConsumers.has(id) && (
@@ -130,15 +133,15 @@ function Result({ view, member: { id } }: CardProps) {
   // A request that the client never sent must not hide the server's last result.
   const isShown = (candidate: Moment) =>
     isAddressedHere(candidate) && (candidate === moment || candidate.message?.client !== 'not-sent');
-  const source = picture.moments.slice(0, scene.at).findLast(isShown);
-  const serverLabel = source && source !== moment ? words.earlierOnServer : words.onServer;
+  const sourceMoment = picture.moments.slice(0, scene.at).findLast(isShown);
+  const serverLabel = sourceMoment && sourceMoment !== moment ? words.earlierOnServer : words.onServer;
   const label = id === clientId ? words.clientKnows : serverLabel;
   return (
     <Slot
       label={label}
-      status={serverStatus(view, source)}
+      status={serverStatus(view, sourceMoment)}
       allStatuses={allStatuses}
-      emphasis={emphasisFor(view, source)}
+      emphasis={emphasisFor(view, sourceMoment)}
     />
   );
 }

@@ -17,24 +17,24 @@ interface LogProps {
 interface CellProps extends LogProps {
   readonly offset: number;
   /** The last offset of a gap. */
-  readonly last: number;
+  readonly lastOffset: number;
   readonly order: number;
   summarizeValue(record: SceneRecord): string;
 }
 
 /** Returns the violations that refer to any record in the log, or only to the record at `offset`. */
 export function violationsIn(
-  { breaches }: Scene,
+  { breaches: violations }: Scene,
   log: { topic: string; partition: number },
   offset?: number,
 ): PictureViolation[] {
-  return breaches.filter(({ subjects }) =>
+  return violations.filter(({ subjects }) =>
     subjects.some(
       (subject) =>
         subject.kind === 'record' &&
         subject.topic === log.topic &&
         subject.partition === log.partition &&
-        subject.offset === (offset ?? subject.offset),
+        (offset === undefined || subject.offset === offset),
     ),
   );
 }
@@ -49,7 +49,7 @@ function statusOf(log: ScenePartition, record: SceneRecord) {
 const nameOf = ({ event, key }: SceneRecord) => shortenIds(event ?? key ?? '');
 
 /** Draws one log offset or a gap. Clicking a record shows its details. */
-export function Cell({ view, log, offset, last, order, summarizeValue }: CellProps) {
+export function Cell({ view, log, offset, lastOffset, order, summarizeValue }: CellProps) {
   const { scene, words } = view;
   const openPopup = useOpenPopup();
   const record = log.at(offset);
@@ -62,7 +62,7 @@ export function Cell({ view, log, offset, last, order, summarizeValue }: CellPro
   );
   const head = (
     <div class="place-offset">
-      <b>{last > offset ? `${offset}–${last}` : offset}</b>
+      <b>{lastOffset > offset ? `${offset}–${lastOffset}` : offset}</b>
       {violation && (
         <b role="img" aria-label={words.signs['✗']}>
           ✗
@@ -71,7 +71,7 @@ export function Cell({ view, log, offset, last, order, summarizeValue }: CellPro
       {status && <em>{words.recordStates[status]}</em>}
     </div>
   );
-  const open = (anchor: Element, shown: SceneRecord) =>
+  const openDetails = (anchor: Element, shown: SceneRecord) =>
     openPopup({
       anchor,
       title: words.recordAt(offset),
@@ -91,7 +91,11 @@ export function Cell({ view, log, offset, last, order, summarizeValue }: CellPro
       data-breach={violation?.invariant}
     >
       {record ? (
-        <button type="button" aria-haspopup="dialog" onClick={({ currentTarget }) => open(currentTarget, record)}>
+        <button
+          type="button"
+          aria-haspopup="dialog"
+          onClick={({ currentTarget }) => openDetails(currentTarget, record)}
+        >
           {head}
           <span>{nameOf(record)}</span>
           <small>{summarizeValue(record)}</small>

@@ -19,7 +19,7 @@ export function arrangeColumns(picture: Picture): PictureNode[][] {
   const positionOf = (member: PictureNode) => {
     if (serversMovedLeft.includes(member)) return positions.producerServers;
     if (member.kind !== 'participant') return sideOf(member.id) * positions.consumerServers;
-    const messages = picture.moments.flatMap(({ actor, message }) => (actor === member.id && message) || []);
+    const messages = picture.moments.flatMap(({ actor, message }) => (actor === member.id && message ? [message] : []));
     const targetSides = messages.map(({ to }) => sideOf(to));
     const usesOnlyKafka = targetSides.every((side) => side === positions.kafka);
     // Place a consumer that only forwards records with the producers, where there is more space.

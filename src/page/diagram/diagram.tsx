@@ -11,13 +11,16 @@ import './card.css';
 import './diagram.css';
 import './narrow.css';
 
+/** Grid columns count from 1, and the even ones are the gaps between cards. */
+const gridColumnOf = (index: number) => 2 * index + 1;
+
 /** Draws the participants and servers at one moment. Cards listed in `hiddenIds` are hidden but still take up space. */
 export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly string[] }) {
   const { picture, columns, reservedSpace, lang } = view;
   const { at } = view.scene;
   // Animate only a step forward, not a jump or a step back.
-  const last = useRef({ at, isForward: false });
-  if (last.current.at !== at) last.current = { at, isForward: at === last.current.at + 1 };
+  const lastMove = useRef({ at, isForward: false });
+  if (lastMove.current.at !== at) lastMove.current = { at, isForward: at === lastMove.current.at + 1 };
   const ref = useFit([picture, lang]);
   const { tracks, minWidth, maxWidth } = useMemo(() => computeGrid(columns, reservedSpace), [columns, reservedSpace]);
   const hasLane = useMemo(() => needsLane(picture, columns), [picture, columns]);
@@ -28,7 +31,7 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
       ref={ref}
       data-at={at}
       data-differs={view.moment?.message?.differs ?? false}
-      data-moving={last.current.isForward}
+      data-moving={lastMove.current.isForward}
     >
       <div class="place-body">
         <Exchange view={view} />
@@ -38,7 +41,7 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
               key={members[0]?.id}
               class="place-column"
               data-kind={members[0]?.kind}
-              style={{ '--column': String(2 * index + 1) }}
+              style={{ '--column': String(gridColumnOf(index)) }}
             >
               {members.map((member) => (
                 <Card key={member.id} view={view} member={member} isLater={hiddenIds.includes(member.id)} />

@@ -11,6 +11,7 @@ import { nameOf, type View } from './view.js';
 const gap = 64;
 const replicationGap = 88;
 const arrowY = 58;
+const replicationArrowY = 36;
 const maxViolatingRows = 3;
 const horizontalRoute = (width: number, y: number): Point[] => [
   [0, y],
@@ -28,7 +29,7 @@ export function Exchange({ view }: { view: View }) {
           <div class="place-role">{words.database}</div>
         </Side>
         <div class="place-gap" style={{ width: `${replicationGap}px` }}>
-          <ReplicationArrow key={scene.at} view={view} route={horizontalRoute(replicationGap, 36)} />
+          <ReplicationArrow key={scene.at} view={view} route={horizontalRoute(replicationGap, replicationArrowY)} />
         </div>
         <Side view={view} id={replication.to}>
           <div class="place-role">{words.replica(nameOf(view, replication.from) ?? '')}</div>

@@ -12,6 +12,21 @@ interface Widths {
 const gap: Widths = { min: 58, preferred: 58, max: 100 };
 const padding = 24;
 const topicGap = 16;
+/** A card may grow to this multiple of its content's width. */
+const maxStretch = { broker: 1.9, database: 1.6 };
+const brokerWidths = {
+  min: 192,
+  lowestMax: 460,
+  oneTopic: { preferred: 192, highestMax: 540 },
+  severalTopics: { preferred: 404, highestMax: 1000 },
+};
+const databaseWidths = {
+  highestMin: 230,
+  lowestPreferred: 196,
+  highestPreferred: 420,
+  lowestMax: 460,
+  highestMax: 680,
+};
 
 const clamp = (min: number, value: number, max: number) => Math.max(min, Math.min(value, max));
 
@@ -25,8 +40,9 @@ function measureBroker(reservedSpace: ReservedSpace): Widths {
   const widths = topicsIn(reservedSpace).map((topic) => topicWidth(reservedSpace, topic));
   const contentWidth = widths.reduce((sum, width) => sum + width + topicGap, 0);
   // Topics side by side halve the height.
-  const { preferred, limit } = widths.length > 1 ? { preferred: 404, limit: 1000 } : { preferred: 192, limit: 540 };
-  return { min: 192, preferred, max: clamp(460, 1.9 * contentWidth, limit) };
+  const { preferred, highestMax } = widths.length > 1 ? brokerWidths.severalTopics : brokerWidths.oneTopic;
+  const max = clamp(brokerWidths.lowestMax, maxStretch.broker * contentWidth, highestMax);
+  return { min: brokerWidths.min, preferred, max };
 }
 
 function measureDatabase(member: PictureNode & { kind: 'database' }, reservedSpace: ReservedSpace): Widths {
@@ -35,13 +51,19 @@ function measureDatabase(member: PictureNode & { kind: 'database' }, reservedSpa
       (candidate) => candidate.database === member.name && candidate.name === name,
     );
     const table = reservedSpace.tables[index] ?? emptyTableSpace();
-    return { first: firstColumnWidth(table), columns: describeColumns(columns, [...table.rows], table.updatedColumns) };
+    return {
+      firstWidth: firstColumnWidth(table),
+      columns: describeColumns(columns, [...table.rows], table.updatedColumns),
+    };
   });
-  const widestInformative = Math.max(...tables.map(({ first, columns }) => first + informativeWidth(columns)));
+  const widestInformative = Math.max(
+    ...tables.map(({ firstWidth, columns }) => firstWidth + informativeWidth(columns)),
+  );
   const widestTable = Math.max(...tables.map(({ columns }) => columns.reduce((sum, { width }) => sum + width, 0)));
-  const preferred = clamp(196, widestInformative + padding, 420);
-  const max = clamp(tables.length > 2 ? 680 : 460, 1.6 * widestTable, 680);
-  return { min: Math.min(preferred, 230), preferred, max };
+  const { highestMin, lowestPreferred, highestPreferred, lowestMax, highestMax } = databaseWidths;
+  const preferred = clamp(lowestPreferred, widestInformative + padding, highestPreferred);
+  const max = clamp(tables.length > 2 ? highestMax : lowestMax, maxStretch.database * widestTable, highestMax);
+  return { min: Math.min(preferred, highestMin), preferred, max };
 }
 
 /**

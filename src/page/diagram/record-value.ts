@@ -19,9 +19,9 @@ function parseFields(value: string | null): Fields | null {
  * among `values` first, and omits timestamps and fields that repeat the event id or key.
  */
 export function createValueSummarizer(values: Iterable<string | null>): (record: PictureRecord) => string {
-  const all = [...values].map(parseFields).filter((fields) => fields !== null);
+  const parsedValues = [...values].map(parseFields).filter((fields) => fields !== null);
   const variesBetweenRecords = (name: string) =>
-    all.some((properties) => JSON.stringify(properties[name]) !== JSON.stringify(all[0]?.[name]));
+    parsedValues.some((properties) => JSON.stringify(properties[name]) !== JSON.stringify(parsedValues[0]?.[name]));
   return ({ value, event, key }) => {
     if (value === null) return 'tombstone';
     const fields = parseFields(value ?? '');

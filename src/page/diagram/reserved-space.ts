@@ -89,9 +89,9 @@ function growTable(scene: Scene, table: SceneTable, tableSpace = emptyTableSpace
   return tableSpace;
 }
 
-function growLog(log: ScenePartition, known: LogSpace | undefined): LogSpace {
+function growLog(log: ScenePartition, previousSpace: LogSpace | undefined): LogSpace {
   const { topic, partition, start, end, positions, committed } = log;
-  const logSpace = known ?? {
+  const logSpace = previousSpace ?? {
     topic,
     partition,
     cells: [],
@@ -121,20 +121,22 @@ function growLog(log: ScenePartition, known: LogSpace | undefined): LogSpace {
 
 /** The index of the cell that covers `offset`; -1 before the first cell, and the number of cells after the last. */
 export function cellIndex({ cells }: LogSpace, offset: number): number {
-  return offset > (cells.at(-1) ?? 0) ? cells.length : cells.findLastIndex((first) => first <= offset);
+  return offset > (cells.at(-1) ?? 0) ? cells.length : cells.findLastIndex((firstOffset) => firstOffset <= offset);
 }
+
+const pixels = { cell: 66, cellWithStatus: 92, cellPadding: 15, perCharacter: 4, minTopic: 180 };
 
 /** Returns the width in pixels needed to draw the log in one row, with two text lines per cell for the event. */
 export function logWidth(logSpace: LogSpace): number {
   const showsRecordStatus = logSpace.hasLastStable || logSpace.replicas > 0;
-  const minCellWidth = showsRecordStatus ? 92 : 66;
-  const textWidth = 15 + 4 * logSpace.maxTextLength;
+  const minCellWidth = showsRecordStatus ? pixels.cellWithStatus : pixels.cell;
+  const textWidth = pixels.cellPadding + pixels.perCharacter * logSpace.maxTextLength;
   return logSpace.cells.length * Math.max(minCellWidth, textWidth);
 }
 
 /** Returns the width in pixels needed for a topic's logs and pin labels. */
 export function topicWidth({ logs }: ReservedSpace, topic: string): number {
-  return Math.max(180, ...logs.filter((log) => log.topic === topic).map(logWidth));
+  return Math.max(pixels.minTopic, ...logs.filter((log) => log.topic === topic).map(logWidth));
 }
 
 /** The topics that are drawn. */
@@ -150,8 +152,8 @@ export function windowStart(log: ScenePartition, logSpace: LogSpace, size: numbe
     ...log.committed.values(),
     ...log.positions.values(),
   ];
-  const focus = marks.sort((one, other) => one.at - other.at).at(-1)?.offset ?? log.end;
-  const centeredStart = cellIndex(logSpace, focus) - Math.floor(size / 2);
+  const focusOffset = marks.sort((one, other) => one.at - other.at).at(-1)?.offset ?? log.end;
+  const centeredStart = cellIndex(logSpace, focusOffset) - Math.floor(size / 2);
   const lastStart = cellIndex(logSpace, log.end) + 1 - size;
   return Math.max(0, Math.min(centeredStart, lastStart));
 }

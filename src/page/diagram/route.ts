@@ -16,19 +16,23 @@ export const arrowOffset = 19;
 const margin = arrowOffset + 12;
 
 /** The route from a client to a server. With `lane`, it passes above the columns between them at that height. */
-export function computeRoute(client: Box, server: Box, gap: number, lane: number | null): Point[] {
+export function computeRoute(client: Box, server: Box, gap: number, laneY: number | null): Point[] {
   const goesRight = client.left < server.left;
   const start = goesRight ? client.right : client.left;
   const end = goesRight ? server.left : server.right;
-  const turn = goesRight ? gap / 2 : -gap / 2;
+  const toGapCenter = goesRight ? gap / 2 : -gap / 2;
   const pointsAt = (y: number, ...xs: number[]) => xs.map((x): Point => [x, y]);
-  const firstSegment = pointsAt(client.arrowY, start, start + turn);
-  if (lane !== null)
-    return [...firstSegment, ...pointsAt(lane, start + turn, end - turn), ...pointsAt(server.arrowY, end - turn, end)];
+  const firstSegment = pointsAt(client.arrowY, start, start + toGapCenter);
+  if (laneY !== null)
+    return [
+      ...firstSegment,
+      ...pointsAt(laneY, start + toGapCenter, end - toGapCenter),
+      ...pointsAt(server.arrowY, end - toGapCenter, end),
+    ];
   if (client.arrowY >= server.top + margin && client.arrowY <= server.bottom - margin)
     return pointsAt(client.arrowY, start, end);
   const height = client.arrowY < server.arrowY ? server.arrowY : Math.max(server.arrowY, server.bottom - 2 * margin);
-  return [...firstSegment, ...pointsAt(height, start + turn, end)];
+  return [...firstSegment, ...pointsAt(height, start + toGapCenter, end)];
 }
 
 /** A route between neighboring columns has at most four points. */
@@ -40,11 +44,11 @@ export function passesAboveColumns(route: readonly Point[]): boolean {
 export function computeLoop(from: Box, to: Box, gap: number): Point[] {
   const isFirstColumn = from.left < gap;
   const edge = isFirstColumn ? from.right : from.left;
-  const turn = isFirstColumn ? gap / 2 : -gap / 2;
+  const toGapCenter = isFirstColumn ? gap / 2 : -gap / 2;
   return [
     [edge, from.arrowY],
-    [edge + turn, from.arrowY],
-    [edge + turn, to.arrowY],
+    [edge + toGapCenter, from.arrowY],
+    [edge + toGapCenter, to.arrowY],
     [edge, to.arrowY],
   ];
 }
@@ -61,19 +65,25 @@ export function parallelRoute(route: readonly Point[], distance: number): Point[
   });
 }
 
+function distanceBetween([fromX, fromY]: Point, [toX, toY]: Point): number {
+  return Math.hypot(toX - fromX, toY - fromY);
+}
+
 /** Returns the first half of a route, up to a length of `limit`. */
 export function firstHalf(route: readonly Point[], limit = Infinity): Point[] {
   const segments = route.map((to, index) => {
     const from = route[index - 1] ?? to;
-    return { from, to, length: Math.hypot(to[0] - from[0], to[1] - from[1]) };
+    return { from, to, length: distanceBetween(from, to) };
   });
-  let rest = Math.min(limit, segments.reduce((sum, { length }) => sum + length, 0) / 2);
+  let remainingLength = Math.min(limit, segments.reduce((sum, { length }) => sum + length, 0) / 2);
   for (const [index, { from, to, length }] of segments.entries()) {
-    if (length > rest) {
-      const coordinateOn = (axis: 0 | 1) => from[axis] + ((to[axis] - from[axis]) * rest) / length;
-      return [...route.slice(0, index), [coordinateOn(0), coordinateOn(1)]];
+    if (length > remainingLength) {
+      const [fromX, fromY] = from;
+      const [toX, toY] = to;
+      const interpolate = (start: number, end: number) => start + ((end - start) * remainingLength) / length;
+      return [...route.slice(0, index), [interpolate(fromX, toX), interpolate(fromY, toY)]];
     }
-    rest -= length;
+    remainingLength -= length;
   }
   return [...route];
 }

@@ -40,7 +40,7 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
     changes.some((change) => change.kind === 'transaction' && change.database === member.name),
   );
   // A replica shows the same columns as its primary, so that the two can be compared.
-  const sourceOf = (table: string) =>
+  const primaryTableIndex = (table: string) =>
     scene.tables.findIndex(({ database, name }) => name === table && database === (member.replicaOf ?? member.name));
   const openTransactionsText = sessions.length > 0 ? words.open(sessions.join(', ')) : '';
   return (
@@ -55,7 +55,7 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
                 database={member.name}
                 columns={member.tables.find(({ name }) => name === table.name)?.columns ?? []}
                 lines={buildTableLines(scene, table)}
-                tableSpace={reservedSpace.tables[sourceOf(table.name)] ?? emptyTableSpace()}
+                tableSpace={reservedSpace.tables[primaryTableIndex(table.name)] ?? emptyTableSpace()}
                 notes={buildTableNotes(scene, table)}
                 view={view}
               />
@@ -73,16 +73,16 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
 
 export function ExternalCalls({ view }: { view: View }) {
   const { scene, reservedSpace, words } = view;
-  const all = externalCallLines(reservedSpace.finalScene);
+  const finalLines = externalCallLines(reservedSpace.finalScene);
   const lines = externalCallLines(scene);
   const notesOn = (calls: readonly Line[]) =>
     [...new Set(calls.flatMap(({ violation }) => violation ?? []))].map(
       (violation) => ({ kind: 'violation', violation }) as const,
     );
-  const reserved = {
+  const tableSpace = {
     ...emptyTableSpace(),
-    height: measureHeight(all) + notesOn(all).length,
-    rows: new Set(all.map(({ values }) => values)),
+    height: measureHeight(finalLines) + notesOn(finalLines).length,
+    rows: new Set(finalLines.map(({ values }) => values)),
   };
   return (
     <Table
@@ -90,7 +90,7 @@ export function ExternalCalls({ view }: { view: View }) {
       columns={words.callColumns}
       lines={lines}
       notes={notesOn(lines)}
-      tableSpace={reserved}
+      tableSpace={tableSpace}
       view={view}
     />
   );

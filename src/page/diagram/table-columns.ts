@@ -9,7 +9,7 @@ export interface Column {
   /** Columns with a higher rank are hidden first. */
   readonly rank: number;
   shorten(value: SqlValue): string;
-  isWhole(value: SqlValue): boolean;
+  isShownInFull(value: SqlValue): boolean;
 }
 
 const timestamp = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\+00|Z)?$/;
@@ -27,7 +27,7 @@ export function firstColumnWidth({ holderLength }: { readonly holderLength: numb
 }
 
 /** Sizes and ranks the columns using every row in the whole run, so that they do not move between steps. */
-export function describeColumns(names: readonly string[], rows: readonly Row[], updated: Set<number>): Column[] {
+export function describeColumns(names: readonly string[], rows: readonly Row[], updatedColumns: Set<number>): Column[] {
   return names.map((name, index) => {
     const values = [...new Set(rows.map((row) => row[index] ?? null))];
     const days = new Set(values.flatMap((value) => timestamp.exec(value ?? '')?.[1] ?? []));
@@ -37,16 +37,17 @@ export function describeColumns(names: readonly string[], rows: readonly Row[], 
       return shortenIds(value ?? 'NULL').replace(timestamp, days.size > 1 ? '$1 $2' : '$2');
     };
     const longest = values.reduce((max, value) => Math.max(max, shorten(value).length), 0);
-    const text = Math.max(Math.min(longest, maxCharacters) * pixels.value, name.length * pixels.heading);
+    const textWidth = Math.max(Math.min(longest, maxCharacters) * pixels.value, name.length * pixels.heading);
     const isMainId = index === Math.max(0, names.indexOf('event_id'));
     const isOtherId = index === 0 || name === 'id';
     const isReadable = !values.some(isFolded);
     const distinguishesRows = values.length > 1 && days.size === 0 && isReadable;
     // The first criterion that a column meets is its rank.
-    const criteria = [isMainId, updated.has(index), isOtherId, distinguishesRows, isReadable];
+    const criteria = [isMainId, updatedColumns.has(index), isOtherId, distinguishesRows, isReadable];
     const rank = criteria.includes(true) ? criteria.indexOf(true) : criteria.length;
-    const isWhole = (value: SqlValue) => value === null || (value.length <= maxCharacters && shorten(value) === value);
-    return { index, name, width: Math.ceil(text + pixels.padding), rank, shorten, isWhole };
+    const isShownInFull = (value: SqlValue) =>
+      value === null || (value.length <= maxCharacters && shorten(value) === value);
+    return { index, name, width: Math.ceil(textWidth + pixels.padding), rank, shorten, isShownInFull };
   });
 }
 
@@ -59,12 +60,12 @@ export function informativeWidth(columns: readonly Column[]): number {
 
 /** Picks the most informative columns that fit. The first two are always kept, because one column is rarely enough. */
 export function fitColumns(columns: readonly Column[], width: number): Column[] {
-  const kept = new Set<Column>();
-  let free = width;
+  const keptColumns = new Set<Column>();
+  let freeWidth = width;
   for (const column of columns.toSorted((one, other) => one.rank - other.rank)) {
-    if (column.width > free && kept.size >= 2) continue;
-    kept.add(column);
-    free -= column.width;
+    if (column.width > freeWidth && keptColumns.size >= 2) continue;
+    keptColumns.add(column);
+    freeWidth -= column.width;
   }
-  return columns.filter((column) => kept.has(column));
+  return columns.filter((column) => keptColumns.has(column));
 }

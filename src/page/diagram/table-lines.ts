@@ -72,14 +72,18 @@ export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
  */
 export function buildTableNotes(scene: Scene, { database, name, rows, breaches }: SceneTable): TableNote[] {
   const lockHolders = scene.transactions
-    .filter((open) => open.database === database && [...open.rows, ...open.locks].some(({ table }) => table === name))
+    .filter(
+      (transaction) =>
+        transaction.database === database &&
+        [...transaction.rows, ...transaction.locks].some(({ table }) => table === name),
+    )
     .map(({ session }) => session);
   const waits = [...scene.waits.values()].flatMap(
     ({ actor, message: { to, request, blockedBy = [] } }): TableNote[] => {
       const holders = blockedBy.filter((session) => lockHolders.includes(session));
       const requestWords = request.toLowerCase().split(/[^\p{L}\d_]+/u);
-      const isHere = to === databaseId(database) && requestWords.includes(name.toLowerCase());
-      return isHere && holders.length > 0 ? [{ kind: 'wait', waiter: actor, holders }] : [];
+      const isAboutThisTable = to === databaseId(database) && requestWords.includes(name.toLowerCase());
+      return isAboutThisTable && holders.length > 0 ? [{ kind: 'wait', waiter: actor, holders }] : [];
     },
   );
   const violations = new Set(rows.flatMap(({ id }) => breaches.get(id) ?? []));
@@ -88,10 +92,10 @@ export function buildTableNotes(scene: Scene, { database, name, rows, breaches }
 
 /** Picks the visible lines: the most recently changed ones and their nearest neighbors. */
 export function selectVisibleLines(lines: readonly Line[]): Line[] {
-  const latest = lines.reduce((max, { at }) => Math.max(max, at), 0);
-  const focus = lines.findLastIndex(({ at }) => at === latest);
+  const latestMoment = lines.reduce((max, { at }) => Math.max(max, at), 0);
+  const focusIndex = lines.findLastIndex(({ at }) => at === latestMoment);
   const distance = (line: Line, index: number) =>
-    Math.abs(index - focus) + (line.at === latest || line.violation ? 0 : lines.length);
+    Math.abs(index - focusIndex) + (line.at === latestMoment || line.violation ? 0 : lines.length);
   return lines
     .map((line, index) => ({ line, index, distance: distance(line, index) }))
     .sort((one, other) => one.distance - other.distance)

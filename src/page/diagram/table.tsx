@@ -32,20 +32,22 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
     [columns, tableSpace],
   );
   const visibleColumns = isOpen ? allColumns : fitColumns(allColumns, width - firstWidth);
-  const total = visibleColumns.reduce((sum, column) => sum + column.width, 0);
+  const totalWidth = visibleColumns.reduce((sum, column) => sum + column.width, 0);
   const visibleLines = isOpen ? lines : selectVisibleLines(lines);
   const isCallList = database === undefined;
   const isTruncated =
     visibleLines.length < lines.length ||
-    total > width - firstWidth ||
+    totalWidth > width - firstWidth ||
     visibleLines.some(({ values }) =>
-      allColumns.some((column) => !visibleColumns.includes(column) || !column.isWhole(values[column.index] ?? null)),
+      allColumns.some(
+        (column) => !visibleColumns.includes(column) || !column.isShownInFull(values[column.index] ?? null),
+      ),
     );
-  const basis = Math.max(
+  const flexBasis = Math.max(
     minWidth,
     allColumns.reduce((sum, column) => sum + column.width, firstWidth),
   );
-  const isWritten = (session: string | null) =>
+  const wasJustWrittenBy = (session: string | null) =>
     moment?.changes.some(
       (change) => change.kind === 'transaction' && change.session === session && change.rows?.at(-1)?.table === name,
     ) ?? false;
@@ -53,7 +55,7 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
   return (
     <div
       class="place-table"
-      style={{ flexBasis: `${basis}px` }}
+      style={{ flexBasis: `${flexBasis}px` }}
       ref={ref}
       data-table={isCallList ? undefined : name}
       data-database={database}
@@ -69,9 +71,15 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
         {...(isOpen && scrollableProps(name))}
       >
         <table aria-label={name}>
-          <Head visibleColumns={visibleColumns} total={total} firstWidth={firstWidth} isOpen={isOpen} words={words} />
+          <Head
+            visibleColumns={visibleColumns}
+            totalWidth={totalWidth}
+            firstWidth={firstWidth}
+            isOpen={isOpen}
+            words={words}
+          />
           {[...new Set(visibleLines.map(({ session }) => session))].map((session) => (
-            <tbody key={session} data-session={session} data-new={isWritten(session)}>
+            <tbody key={session} data-session={session} data-new={wasJustWrittenBy(session)}>
               {session !== null && (
                 <tr>
                   <th scope="rowgroup" colSpan={visibleColumns.length + 1}>
@@ -117,8 +125,14 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
   );
 }
 
-function Head(props: { visibleColumns: Column[]; total: number; firstWidth: number; isOpen: boolean; words: Labels }) {
-  const { visibleColumns, total, firstWidth, isOpen, words } = props;
+function Head(props: {
+  visibleColumns: Column[];
+  totalWidth: number;
+  firstWidth: number;
+  isOpen: boolean;
+  words: Labels;
+}) {
+  const { visibleColumns, totalWidth, firstWidth, isOpen, words } = props;
   return (
     <thead>
       <tr>
@@ -126,7 +140,11 @@ function Head(props: { visibleColumns: Column[]; total: number; firstWidth: numb
           <span class="place-spoken">{words.change}</span>
         </th>
         {visibleColumns.map((column) => (
-          <th key={column.index} scope="col" style={{ width: isOpen ? 'auto' : `${(100 * column.width) / total}%` }}>
+          <th
+            key={column.index}
+            scope="col"
+            style={{ width: isOpen ? 'auto' : `${(100 * column.width) / totalWidth}%` }}
+          >
             {column.name}
           </th>
         ))}
@@ -139,11 +157,17 @@ function TableRow(props: { line: Line; columns: Column[]; isOpen: boolean; isCal
   const { line, columns, isOpen, isCallList, words } = props;
   const { values, before, sign, holder, violation } = line;
   const shownSign = violation ? '✗' : sign;
-  const data = isCallList
-    ? { 'data-effect': values[0], 'data-event': values[1] }
+  const [effect, event] = values;
+  const dataAttributes = isCallList
+    ? { 'data-effect': effect, 'data-event': event }
     : { 'data-row': JSON.stringify(values) };
   return (
-    <tr data-sign={sign} data-holder={holder} data-breach={violation?.invariant} {...(isStored(line) && data)}>
+    <tr
+      data-sign={sign}
+      data-holder={holder}
+      data-breach={violation?.invariant}
+      {...(isStored(line) && dataAttributes)}
+    >
       <td>
         {shownSign && (
           <b role="img" aria-label={words.signs[shownSign]} title={words.signs[shownSign]}>
@@ -162,11 +186,11 @@ function TableRow(props: { line: Line; columns: Column[]; isOpen: boolean; isCal
       </td>
       {columns.map(({ index, shorten }) => {
         const value = values[index] === undefined ? '' : values[index];
-        const old = before?.[index] ?? null;
+        const oldValue = before?.[index] ?? null;
         const text = isOpen ? (value ?? 'NULL') : shorten(value);
         return (
           <td key={index} title={value ?? undefined} class={value === null ? 'place-null' : undefined}>
-            {sign === '~' && old !== value ? <mark title={words.was(old ?? 'NULL')}>{text}</mark> : text}
+            {sign === '~' && oldValue !== value ? <mark title={words.was(oldValue ?? 'NULL')}>{text}</mark> : text}
           </td>
         );
       })}

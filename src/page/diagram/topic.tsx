@@ -10,7 +10,12 @@ import { useWidth } from './use-width.js';
 import type { View } from './view.js';
 import './topic.css';
 
-const maxListed = 9;
+const maxListedCells = 9;
+const maxShortIdLength = 8;
+/** Only the width above this counts when topics share a row. */
+const unweightedPixels = 120;
+
+const staysEmpty = ({ cells }: LogSpace) => cells.at(-1) === 0;
 
 /**
  * Draws each log as a row of cells. If the row does not fit, uses a vertical list, whose width does not grow with the
@@ -23,7 +28,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const logs = reservedSpace.logs.flatMap((log, index) =>
     log.topic === name ? [{ logSpace: log, log: scene.partitions[index] }] : [],
   );
-  const visibleLogs = logs.filter((log) => isOpen || log.logSpace.cells.at(-1) !== 0 || logs.length === 1);
+  const visibleLogs = logs.filter(({ logSpace }) => isOpen || !staysEmpty(logSpace) || logs.length === 1);
   const hiddenEmptyLogs = logs.filter((log) => !visibleLogs.includes(log));
   const emptyPartitionList = hiddenEmptyLogs.flatMap(({ log }) => log?.partition ?? []).join(', ');
   // The consumers and groups of other branches appear only on request.
@@ -38,14 +43,14 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const longestLogCells = Math.max(2, ...visibleLogs.map((log) => log.logSpace.cells.length));
   const isList = logs.some((log) => logWidth(log.logSpace) > width);
   const [onlyLog] = logs.length === 1 ? logs : [];
-  const limit = isList && !isOpen ? maxListed : longestLogCells;
+  const maxCells = isList && !isOpen ? maxListedCells : longestLogCells;
   return (
     <div
       class="place-topic"
       ref={ref}
       data-list={isList}
       data-single={logs.length === 1}
-      style={{ '--weight': String(topicWidth(reservedSpace, name) - 120) }}
+      style={{ '--weight': String(topicWidth(reservedSpace, name) - unweightedPixels) }}
     >
       <div class="place-caption">
         <b title={name}>{name}</b>
@@ -55,30 +60,32 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
             <Term term="compaction">compact</Term>
           </span>
         )}
-        {(isOpen || limit < longestLogCells || hasMore) && (
+        {(isOpen || maxCells < longestLogCells || hasMore) && (
           <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />
         )}
       </div>
       <div class="place-logs" {...(isOpen && scrollableProps(name))}>
         {visibleLogs.map(({ logSpace, log }) => {
-          const owners = [...new Set([...groups, ...logSpace.groups])].filter((group) => isOpen || isActive(group));
+          const visibleGroups = [...new Set([...groups, ...logSpace.groups])].filter(
+            (group) => isOpen || isActive(group),
+          );
           const consumers = [...logSpace.consumers].filter((consumer) => isOpen || isInDiagram(consumer));
-          const size = isList ? Math.min(limit, logSpace.cells.length) : longestLogCells;
+          const size = isList ? Math.min(maxCells, logSpace.cells.length) : longestLogCells;
           // One line for each replica, and one for the in-sync set.
           const replicaLines = logSpace.replicas > 0 ? logSpace.replicas + 1 : 0;
           const style = {
             '--cells': String(size),
             '--positions': String(consumers.length + Number(logSpace.hasLastStable)),
-            '--groups': String(owners.length + logSpace.pendingGroups.size),
+            '--groups': String(visibleGroups.length + logSpace.pendingGroups.size),
             '--notes': String(violationsIn(view.reservedSpace.finalScene, logSpace).length + replicaLines),
-            '--group-lines': owners.length > 1 ? '2' : '1',
+            '--group-lines': visibleGroups.length > 1 ? '2' : '1',
           };
           return (
             <div
               key={logSpace.partition}
               class="place-log"
               style={style}
-              data-short-ids={logSpace.maxTextLength <= 8}
+              data-short-ids={logSpace.maxTextLength <= maxShortIdLength}
               data-topic={log?.topic}
               data-partition={log?.partition}
             >
@@ -87,7 +94,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
                   view={view}
                   log={log}
                   logSpace={logSpace}
-                  groups={owners}
+                  groups={visibleGroups}
                   consumers={consumers}
                   from={windowStart(log, logSpace, size)}
                   size={size}
@@ -116,11 +123,11 @@ function Log({
   log,
   groups,
   consumers,
-  ...cells
+  ...logWindow
 }: LogWindow & { log: ScenePartition; consumers: string[]; groups: readonly string[] }) {
-  const { view, logSpace, from, size } = cells;
+  const { view, logSpace, from, size } = logWindow;
   const { words, scene } = view;
-  const count = log.records.length;
+  const recordCount = log.records.length;
   const isPaused = (consumer: string) => scene.paused.get(consumer)?.get(log.topic)?.includes(log.partition) ?? false;
   const summarizeValue = useMemo(() => createValueSummarizer(logSpace.values), [logSpace]);
   const offsets = logSpace.cells.slice(from, from + size).filter((offset) => offset <= log.end || log.lost.has(offset));
@@ -129,7 +136,9 @@ function Log({
     <>
       <div class="place-note place-partition">
         <Prose text={words.partition(log.partition)} /> ·{' '}
-        {visibleRecordCount < count ? words.someRecords(visibleRecordCount, count) : words.records(count)}
+        {visibleRecordCount < recordCount
+          ? words.someRecords(visibleRecordCount, recordCount)
+          : words.records(recordCount)}
       </div>
       <div class="place-positions">
         {[...log.positions]
@@ -137,7 +146,7 @@ function Log({
           .map(([owner, pin]) => (
             <PinMark
               key={owner}
-              {...cells}
+              {...logWindow}
               kind="position"
               owner={owner}
               pin={pin}
@@ -147,7 +156,7 @@ function Log({
           ))}
         {log.lastStable && (
           <PinMark
-            {...cells}
+            {...logWindow}
             kind="last-stable"
             pin={log.lastStable}
             text={`last stable offset: ${log.lastStable.offset}`}
@@ -162,7 +171,7 @@ function Log({
             log={log}
             offset={offset}
             summarizeValue={summarizeValue}
-            last={Math.min(logSpace.cells[from + index + 1] ?? log.end, log.end) - 1}
+            lastOffset={Math.min(logSpace.cells[from + index + 1] ?? log.end, log.end) - 1}
             order={2 * index + 1}
           />
         ))}
@@ -173,7 +182,7 @@ function Log({
           (pin ? words.committed(pin.offset) : words.noCommitted) +
           (groups.length > 1 ? `\n${words.group(owner)}` : '');
         return pin ? (
-          <PinMark key={owner} {...cells} kind="committed" owner={owner} pin={pin} text={text} />
+          <PinMark key={owner} {...logWindow} kind="committed" owner={owner} pin={pin} text={text} />
         ) : (
           <div key={owner} class="place-pin" data-new={hasExpired(view, log, owner)}>
             <div>
@@ -183,7 +192,14 @@ function Log({
         );
       })}
       {[...log.pending].map(([owner, pin]) => (
-        <PinMark key={owner} {...cells} kind="pending" owner={owner} pin={pin} text={words.pendingOffset(pin.offset)} />
+        <PinMark
+          key={owner}
+          {...logWindow}
+          kind="pending"
+          owner={owner}
+          pin={pin}
+          text={words.pendingOffset(pin.offset)}
+        />
       ))}
       {log.replicas && (
         <Replicas view={view} state={log.replicas} minInSync={settingsOf(view, log.topic)?.minInSync ?? 1} />
@@ -226,19 +242,19 @@ interface PinProps extends LogWindow {
  */
 function PinMark({ view, logSpace, from, size, kind, owner, pin, text, isPaused }: PinProps) {
   const index = cellIndex(logSpace, pin.offset) - from;
-  const share = (index + 0.5) / size;
+  const relativeX = (index + 0.5) / size;
   return (
     <div
       class="place-pin"
       style={{
-        '--x': `${100 * Math.max(0, Math.min(1, share))}%`,
+        '--x': `${100 * Math.max(0, Math.min(1, relativeX))}%`,
         '--order': String(2 * Math.max(0, Math.min(size, index))),
       }}
       data-pin={kind}
       data-owner={owner}
       data-offset={pin.offset}
       data-paused={isPaused}
-      data-outside={outsideSide(share)}
+      data-outside={outsideSide(relativeX)}
       data-new={pin.at > 0 && pin.at === view.scene.at}
     >
       <div title={text}>
@@ -248,7 +264,7 @@ function PinMark({ view, logSpace, from, size, kind, owner, pin, text, isPaused 
   );
 }
 
-function outsideSide(share: number): 'before' | 'after' | undefined {
-  if (share < 0) return 'before';
-  return share > 1 ? 'after' : undefined;
+function outsideSide(relativeX: number): 'before' | 'after' | undefined {
+  if (relativeX < 0) return 'before';
+  return relativeX > 1 ? 'after' : undefined;
 }

@@ -7,6 +7,7 @@ const ZOOM_STEP = 0.02;
 /** The minimum height of the narration and timeline row, enough for a question with its answers. */
 const TEXT_HEIGHT = 250;
 const MARGIN = 9;
+const TIMELINE_PADDING = 16;
 
 /**
  * Fits the diagram into the window where the style sheet sets `--fits`: passes the side's top position to CSS, and
@@ -18,8 +19,8 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
     const diagram = ref.current;
     const side = diagram?.closest<HTMLElement>('.side');
     const timeline = side?.querySelector('.time');
-    const text = side?.querySelector('.narration');
-    if (!diagram || !side || !timeline || !text) return undefined;
+    const narration = side?.querySelector('.narration');
+    if (!diagram || !side || !timeline || !narration) return undefined;
     let lastLayoutKey = '';
     let zoom = 1;
     let frame = 0;
@@ -35,9 +36,9 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
       // A table that the user expanded is allowed to overflow the window.
       if (!getComputedStyle(side).getPropertyValue('--fits') || diagram.querySelector('[aria-expanded="true"]')) return;
       // The end-of-run text scrolls independently.
-      const textHeight = text.querySelector('[data-end]') ? 0 : text.clientHeight;
+      const textHeight = narration.querySelector('[data-end]') ? 0 : narration.clientHeight;
       const availableHeight =
-        innerHeight - top - Math.max(TEXT_HEIGHT, textHeight, timeline.clientHeight + 16) - MARGIN;
+        innerHeight - top - Math.max(TEXT_HEIGHT, textHeight, timeline.clientHeight + TIMELINE_PADDING) - MARGIN;
       // Zoom out in small steps, because a zoomed-out diagram has more inner width and wraps less.
       while (zoom > MIN_ZOOM && (diagram.parentElement?.clientHeight ?? 0) > availableHeight) {
         zoom = Math.max(MIN_ZOOM, zoom - ZOOM_STEP);
@@ -50,7 +51,7 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
       frame = requestAnimationFrame(fit);
     };
     const observer = new ResizeObserver(schedule);
-    for (const element of [diagram, text, document.body]) observer.observe(element);
+    for (const element of [diagram, narration, document.body]) observer.observe(element);
     addEventListener('resize', schedule);
     // The tables choose their columns once they know their width, which is after this effect.
     side.style.setProperty('--top', `${Math.round(side.getBoundingClientRect().top + scrollY)}px`);

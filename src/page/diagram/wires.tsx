@@ -8,6 +8,7 @@ import type { View } from './view.js';
 
 /** The height at which a route passes above the columns between its ends. */
 const laneY = arrowOffset + 4;
+const arrowYInSlot = 24;
 
 /** An overlay that connects the cards: a thin line for each pair that communicates, and arrows for the messages. */
 export function Wires({ view, hiddenIds }: { view: View; hiddenIds: readonly string[] }) {
@@ -76,5 +77,5 @@ function gapCenters({ route }: { route: Point[] }): number[] {
 function measureBox(card: HTMLElement): Box {
   const { offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight } = card;
   const slot = card.querySelector<HTMLElement>('.place-slot') ?? card;
-  return { left, top, right: left + offsetWidth, bottom: top + offsetHeight, arrowY: slot.offsetTop + 24 };
+  return { left, top, right: left + offsetWidth, bottom: top + offsetHeight, arrowY: slot.offsetTop + arrowYInSlot };
 }

@@ -3,10 +3,11 @@ import type { Moment } from '../../output/picture/picture.js';
 
 /** Longer runs are paired by position, because computing the score table would freeze the page. */
 const MAX_SCORES = 1_000_000;
+const scores = { sameKind: 2, sameKindAndStep: 3 };
 
 /** The number of moments before the first difference. The author's remarks and questions do not count. */
 export function sharedLength(one: readonly Moment[], other: readonly Moment[]): number {
-  const index = one.findIndex((moment, at) => momentKey(moment) !== momentKey(other[at]));
+  const index = one.findIndex((moment, position) => momentKey(moment) !== momentKey(other[position]));
   return index < 0 ? one.length : index;
 }
 
@@ -16,16 +17,16 @@ export function sharedLength(one: readonly Moment[], other: readonly Moment[]): 
  */
 export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs: [number, number][] = [];
-  let a = 0;
-  let b = 0;
+  let oneIndex = 0;
+  let otherIndex = 0;
   for (;;) {
-    if (one[a] && momentKey(one[a]) === momentKey(other[b])) {
-      a++;
-      b++;
-    } else if (isExtraComment(one, a, other[b])) a++;
-    else if (isExtraComment(other, b, one[a])) b++;
+    if (one[oneIndex] && momentKey(one[oneIndex]) === momentKey(other[otherIndex])) {
+      oneIndex++;
+      otherIndex++;
+    } else if (isExtraComment(one, oneIndex, other[otherIndex])) oneIndex++;
+    else if (isExtraComment(other, otherIndex, one[oneIndex])) otherIndex++;
     else return pairs;
-    pairs.push([a, b]);
+    pairs.push([oneIndex, otherIndex]);
   }
 }
 
@@ -35,23 +36,23 @@ export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [
  */
 export function alignRuns(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs = sharedPairs(one, other);
-  let [a, b] = pairs.at(-1) ?? [0, 0];
-  if (differInFault(one[a], other[b])) {
-    a++;
-    b++;
-    pairs.push([a, b]);
+  let [oneIndex, otherIndex] = pairs.at(-1) ?? [0, 0];
+  if (differInFault(one[oneIndex], other[otherIndex])) {
+    oneIndex++;
+    otherIndex++;
+    pairs.push([oneIndex, otherIndex]);
   }
-  for (const { left, right } of align(one.slice(a), other.slice(b), similarity, MAX_SCORES)) {
-    if (left) a++;
-    if (right) b++;
-    pairs.push([a, b]);
+  for (const { left, right } of align(one.slice(oneIndex), other.slice(otherIndex), similarity, MAX_SCORES)) {
+    if (left) oneIndex++;
+    if (right) otherIndex++;
+    pairs.push([oneIndex, otherIndex]);
   }
   return pairs;
 }
 
-/** Whether there are only remarks between `at` and the operation that the other run plays next. */
-function isExtraComment(moments: readonly Moment[], at: number, next?: Moment): boolean {
-  let after = at;
+/** Whether there are only remarks between `position` and the operation that the other run plays next. */
+function isExtraComment(moments: readonly Moment[], position: number, next?: Moment): boolean {
+  let after = position;
   while (moments[after]?.actor === null && moments[after]?.changes.length === 0) {
     after++;
     if (momentKey(moments[after]) === momentKey(next) || differInFault(moments[after], next)) return true;
@@ -71,5 +72,6 @@ function differInFault(one?: Moment, other?: Moment): boolean {
 function similarity(one?: Moment, other?: Moment): number {
   if (!one || !other || one.actor !== other.actor) return 0;
   const isSameKind = one.label.en === other.label.en || (one.outcome && other.outcome);
-  return isSameKind ? 2 + Number(one.step === other.step) : 0;
+  if (!isSameKind) return 0;
+  return one.step === other.step ? scores.sameKindAndStep : scores.sameKind;
 }

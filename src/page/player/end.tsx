@@ -6,7 +6,7 @@ import type { Playback } from './use-playback.js';
 import './end.css';
 
 const signs = { violated: '✗', 'not-exercised': '?', holds: '✓' };
-const order = Object.keys(signs);
+const verdictOrder = Object.keys(signs);
 /** As in the terminal, if more than this many invariants hold, only their number is shown. */
 const MAX_LISTED = 2;
 
@@ -58,7 +58,7 @@ function Invariants({ playback, run }: { playback: Playback; run: Run }) {
   const collapsed = holding.length > MAX_LISTED ? holding : [];
   const listed = invariants
     .filter((invariant) => !unchecked.includes(invariant) && !collapsed.includes(invariant))
-    .sort((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
+    .sort((one, other) => verdictOrder.indexOf(one.verdict) - verdictOrder.indexOf(other.verdict));
   return (
     <>
       {listed.length > 0 && (
@@ -118,14 +118,16 @@ function Verdicts({
 function Suggestions({ playback }: { playback: Playback }) {
   const { lang, words, runs, run, other, course, offers, show, go } = playback;
   const branches = siblingBranches(runs, run);
-  const branch = branches
+  const laterBranch = branches
     .slice(branches.findIndex((candidate) => candidate.branch === run.branch) + 1)
     .find((candidate) => candidate !== other);
-  const branchOffer = branch && (
+  const branchOffer = laterBranch && (
     <li>
-      <button type="button" class="link" onClick={() => show(branch)}>
-        {branch.picture.alwaysShown ? words.fork(branches.indexOf(branch) + 1, branches.length) : words.nextBranch}{' '}
-        {branchName(branch, lang)}
+      <button type="button" class="link" onClick={() => show(laterBranch)}>
+        {laterBranch.picture.alwaysShown
+          ? words.fork(branches.indexOf(laterBranch) + 1, branches.length)
+          : words.nextBranch}{' '}
+        {branchName(laterBranch, lang)}
       </button>
     </li>
   );

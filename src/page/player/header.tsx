@@ -45,20 +45,20 @@ function nextLesson({ course, run, other }: Playback) {
 /** The playback buttons. They use `aria-disabled`, because a disabled button loses focus. */
 function Controls({ playback }: { playback: Playback }) {
   const { lang, words, screen, screens, index, go, continuation } = playback;
-  const next = useRef<HTMLButtonElement>(null);
+  const nextButton = useRef<HTMLButtonElement>(null);
   const focused = document.activeElement;
   // The answer buttons disappear with their question, so move the keyboard focus to Next.
   useLayoutEffect(() => {
-    if (focused && !focused.isConnected) next.current?.focus({ preventScroll: true });
+    if (focused && !focused.isConnected) nextButton.current?.focus({ preventScroll: true });
   });
-  const last = screens.length - 1;
-  const isFinished = index === last && !continuation;
+  const lastIndex = screens.length - 1;
+  const isFinished = index === lastIndex && !continuation;
   const lesson = isFinished && nextLesson(playback);
-  const afterCourse = isFinished && !playback.other ? nextLink(playback.wonCourse ?? playback.course, lang) : null;
-  const address = afterCourse?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
-  const continuesToBranch = index === last && !isFinished;
+  const courseLink = isFinished && !playback.other ? nextLink(playback.wonCourse ?? playback.course, lang) : null;
+  const address = courseLink?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
+  const continuesToBranch = index === lastIndex && !isFinished;
   let nextLabel: string = words.next[screen.kind];
-  if (afterCourse) nextLabel = afterCourse.label;
+  if (courseLink) nextLabel = courseLink.label;
   else if (lesson) nextLabel = words.continueTo.lesson;
   else if (continuesToBranch) nextLabel = words.continueTo.branch;
   return (
@@ -69,14 +69,14 @@ function Controls({ playback }: { playback: Playback }) {
       <input
         type="range"
         aria-label={words.progress}
-        aria-valuetext={`${index} / ${last}`}
-        max={last}
+        aria-valuetext={`${index} / ${lastIndex}`}
+        max={lastIndex}
         value={index}
         onInput={(event) => go(event.currentTarget.valueAsNumber)}
       />
       <button
         type="button"
-        ref={next}
+        ref={nextButton}
         data-action="next"
         data-minor={Boolean(playback.question?.quiz)}
         aria-disabled={isFinished && !address}

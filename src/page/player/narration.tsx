@@ -39,8 +39,8 @@ function Content({ playback, run, side, moment, children }: Props) {
   if (!moment || !screen.isActing[side])
     return <p class="narration-note">{at === moments.length ? words.finished : words.waiting}</p>;
   // The heading summarizes the whole step, so it could give away the answer to a later question.
-  const asksLater = moments.slice(at).some((later) => later.step === moment.step && later.question);
-  const heading = !asksLater && steps.find(({ index }) => index === moment.step)?.heading[lang];
+  const hasLaterQuestion = moments.slice(at).some((later) => later.step === moment.step && later.question);
+  const heading = !hasLaterQuestion && steps.find(({ index }) => index === moment.step)?.heading[lang];
   const stepMoments = moments.filter(({ step }) => step === moment.step);
   const addsToText = heading && !moment.text[lang].toLowerCase().includes(heading.toLowerCase());
   return (

@@ -24,6 +24,7 @@ export function Player(data: PageData) {
   const [address, update] = useAddress();
   const runs = useMemo(() => extractRuns(data.traces), [data.traces]);
   const playback = usePlayback(data, { runs, address, update });
+  // `own` holds a modified run, which only the playground can execute.
   if (!address.own) return <PlayerView playback={playback} />;
   return (
     <main class="player-refusal" lang={playback.lang}>

@@ -16,10 +16,10 @@ interface Choice {
 export function RunChoice({ playback }: { playback: Playback }) {
   const { lang, words, runs, run, other, variants, show } = playback;
   const originals = runs.filter(({ id }) => id === run.original?.id);
-  const partner = [...originals, ...siblingVariants(runs, run), ...runs].find((candidate) => candidate !== run);
+  const runToCompare = [...originals, ...siblingVariants(runs, run), ...runs].find((candidate) => candidate !== run);
   const choiceWithoutRun = variantChoices(playback).find((choice) => !choice.run);
   const compare = async () => {
-    const second = partner ?? (choiceWithoutRun && (await variants?.load(choiceWithoutRun.value)));
+    const second = runToCompare ?? (choiceWithoutRun && (await variants?.load(choiceWithoutRun.value)));
     if (second) show(run, second);
   };
   const branches = siblingBranches(runs, run).map((sibling) => ({
@@ -37,7 +37,7 @@ export function RunChoice({ playback }: { playback: Playback }) {
           <Choices playback={playback} kind="variant" choices={variantChoices(playback)} />
         </>
       )}
-      {(partner || choiceWithoutRun) && (
+      {(runToCompare || choiceWithoutRun) && (
         <button
           type="button"
           class="link"
@@ -97,8 +97,8 @@ function divergenceState(index: number, firstDifference: number): 'identical' | 
 export function SideChoice({ playback, side, name }: { playback: Playback; side: number; name: string }) {
   const { lang, runs, sides, show } = playback;
   const onChoose = (chosen: Run) => {
-    const [first, second] = sides.map((sideRun, at) => {
-      if (at === side) return chosen;
+    const [first, second] = sides.map((sideRun, index) => {
+      if (index === side) return chosen;
       return sideRun === chosen ? sides[side] : sideRun;
     });
     if (first) show(first, second);

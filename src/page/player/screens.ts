@@ -24,29 +24,30 @@ export function questionKey(question: PictureQuestion, at: number): string {
 
 export function buildScreens(sides: readonly (readonly Moment[])[]): Screen[] {
   const [one = [], other] = sides;
-  const rows = other ? alignRuns(one, other) : one.map((_, index) => [index + 1]);
+  const positionsByScreen = other ? alignRuns(one, other) : one.map((_, index) => [index + 1]);
   const isActing = sides.map(() => true);
-  let before = sides.map(() => 0);
-  const screens: Screen[] = [{ id: '0', kind: 'start', at: before, isActing }];
-  for (const [index, at] of rows.entries()) {
-    const sideAdvances = at.map((count, side) => count !== before[side]);
-    const keys = at.map((count, side) => {
+  let previousPositions = sides.map(() => 0);
+  const screens: Screen[] = [{ id: '0', kind: 'start', at: previousPositions, isActing }];
+  for (const [index, at] of positionsByScreen.entries()) {
+    const sideAdvances = at.map((count, side) => count !== previousPositions[side]);
+    const questionKeys = at.map((count, side) => {
       const question = sideAdvances[side] && sides[side]?.[count - 1]?.question;
       return question ? questionKey(question, count) : null;
     });
-    for (const [side, key] of keys.entries()) {
-      if (key === null || keys.indexOf(key) < side) continue;
+    for (const [side, key] of questionKeys.entries()) {
+      const isAskedByEarlierSide = questionKeys.indexOf(key) < side;
+      if (key === null || isAskedByEarlierSide) continue;
       screens.push({
         id: `${index + 1}${'ab'[side]}`,
         kind: 'question',
-        at: before,
-        isActing: keys.map((otherKey) => otherKey === key),
+        at: previousPositions,
+        isActing: questionKeys.map((otherKey) => otherKey === key),
       });
     }
     screens.push({ id: String(index + 1), kind: 'moment', at, isActing: sideAdvances });
-    before = at;
+    previousPositions = at;
   }
-  return [...screens, { id: 'end', kind: 'end', at: before, isActing }];
+  return [...screens, { id: 'end', kind: 'end', at: previousPositions, isActing }];
 }
 
 /** Replaces the screens of each routine with one. A routine stays expanded while `shownId` names one of its moments. */

@@ -26,17 +26,17 @@ export function useFollow({ run, other, screen }: Playback): boolean {
   const affectsDiagram = moment && (moment.actor !== null || moment.breaches || moment.changes.length > 0);
   const isPinned = Boolean(affectsDiagram) && !other;
   useLayoutEffect(() => {
-    const text = document.querySelector('.side-text');
+    const narration = document.querySelector('.side-text');
     // The timeline must stay under the user's finger.
-    if (!text?.clientWidth || (moment && document.activeElement?.closest('.time'))) return undefined;
-    if (getComputedStyle(text).position === 'sticky') {
-      text.scrollTop = 0;
+    if (!narration?.clientWidth || (moment && document.activeElement?.closest('.time'))) return undefined;
+    if (getComputedStyle(narration).position === 'sticky') {
+      narration.scrollTop = 0;
       revealChanges();
       // A new diagram gets its final height only when its tables and logs know their widths.
       const frame = requestAnimationFrame(revealChanges);
       return () => cancelAnimationFrame(frame);
     }
-    const hiddenHeight = Math.max(0, boxOf('.header')?.bottom ?? 0) - text.getBoundingClientRect().top;
+    const hiddenHeight = Math.max(0, boxOf('.header')?.bottom ?? 0) - narration.getBoundingClientRect().top;
     if (hiddenHeight > 0 && (!moment || matchMedia('(width < 760px)').matches)) scrollBy(0, -hiddenHeight);
     return undefined;
   }, [screen.id, run.id]);
@@ -53,8 +53,11 @@ function revealChanges(): void {
       .map((element) => element.getBoundingClientRect())
       .filter(({ height }) => height > 0);
     if (boxes.length === 0) continue;
-    const above = (boxOf('.side-text')?.height ?? 0) + MARGIN - Math.min(...boxes.map(({ top }) => top));
-    const below = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - (boxOf('.controls')?.top ?? innerHeight);
-    scrollBy(0, below > 0 ? below : Math.max(below, Math.min(0, -above)));
+    const hiddenAbove = (boxOf('.side-text')?.height ?? 0) + MARGIN - Math.min(...boxes.map(({ top }) => top));
+    const hiddenBelow =
+      Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - (boxOf('.controls')?.top ?? innerHeight);
+    // Scroll up only as far as the bottom of the changes stays visible.
+    const upwardScroll = Math.max(hiddenBelow, Math.min(0, -hiddenAbove));
+    scrollBy(0, hiddenBelow > 0 ? hiddenBelow : upwardScroll);
   }
 }

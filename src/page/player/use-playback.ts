@@ -76,9 +76,12 @@ export function usePlayback(page: PageData, source: RunSource) {
   const previousBranch = other ? undefined : branchAfter(runs, run, -1);
   const nextBranch = other ? undefined : branchAfter(runs, run, 1);
   const continuation = !page.course || nextBranch?.picture.alwaysShown ? nextBranch : undefined;
-  const fork = useMemo(() => previousBranch && String(sharedMoments(previousBranch, run)), [previousBranch, run]);
+  const forkScreenId = useMemo(
+    () => previousBranch && String(sharedMoments(previousBranch, run)),
+    [previousBranch, run],
+  );
   const shownAnswers = useShownAnswers(sides, screen);
-  const forward = () => {
+  const stepForward = () => {
     // Only stepping to the end marks the lesson as read; jumping there does not. Other branches are optional.
     if (screens[index + 1]?.kind === 'end' && page.course) markLessonRead(page.course);
     go(index + 1);
@@ -104,10 +107,10 @@ export function usePlayback(page: PageData, source: RunSource) {
     show,
     nextBranch,
     /** Whether this is the last screen that the branch shares with the one before it. */
-    isAtFork: screen.id === fork,
+    isAtFork: screen.id === forkScreenId,
     /** The branch that Next leads into from the end of this one. A course skips the optional branches. */
     continuation,
-    next: () => (screen.kind === 'end' && continuation ? show(continuation) : forward()),
+    next: () => (screen.kind === 'end' && continuation ? show(continuation) : stepForward()),
     startPrompt: startPrompt ?? labels[lang].startPrompt,
     /** The screen of the first difference between the sides; -1 if there is none. */
     firstDifference: screens.findIndex(({ id }) => id === firstDifference),
@@ -133,11 +136,14 @@ export function usePlayback(page: PageData, source: RunSource) {
 
 /** Routines are not collapsed while the user compares or edits runs, because each operation matters there. */
 function useScreens(sides: readonly Run[], { at, panel }: UrlState): readonly Screen[] {
-  const all = useMemo(() => buildScreens(sides.map(({ picture }) => picture.moments)), [sides]);
+  const allScreens = useMemo(() => buildScreens(sides.map(({ picture }) => picture.moments)), [sides]);
   const [run, other] = sides;
   const isEditing = run?.original || panel === 'break' || panel === 'write';
   const routines = other || isEditing ? undefined : run?.picture.routines;
-  return useMemo(() => (routines ? collapseRoutines(all, routines, at) : all), [all, routines, at]);
+  return useMemo(
+    () => (routines ? collapseRoutines(allScreens, routines, at) : allScreens),
+    [allScreens, routines, at],
+  );
 }
 
 function sharedMoments(one: Run, other = one): number {
@@ -156,12 +162,12 @@ function useFurthestMoments(sides: readonly Run[], screen: Screen): number[] {
 
 /** The keys of the questions whose correct answers the user has seen. */
 function useShownAnswers(sides: readonly Run[], screen: Screen): ReadonlySet<string> {
-  const [shown] = useState(() => new Set<string>());
+  const [seenKeys] = useState(() => new Set<string>());
   for (const [side, at] of screen.at.entries()) {
     const question = screen.kind === 'moment' && sides[side]?.picture.moments[at - 1]?.question;
-    if (question) shown.add(questionKey(question, at));
+    if (question) seenKeys.add(questionKey(question, at));
   }
-  return shown;
+  return seenKeys;
 }
 
 function questionOf(sides: readonly Run[], screen: Screen) {

@@ -7,9 +7,9 @@ import type { Playground } from './use-playground.js';
 export function Notices({ playground }: { playground: Playground }) {
   const { store, words, panel } = playground;
   const { address, set } = store.state;
-  const isUnknown = [address.run, address.vs].some((id) => id && !set.runs.some((run) => run.id === id));
+  const isRunUnknown = [address.run, address.vs].some((id) => id && !set.runs.some((run) => run.id === id));
   const notices = playground.runResult?.notices.map((notice) => notice[playground.lang]) ?? [];
-  const warnings = [...notices, isUnknown && words.unknownRun, !store.drafts.isStored && words.notStored].filter(
+  const warnings = [...notices, isRunUnknown && words.unknownRun, !store.drafts.isStored && words.notStored].filter(
     Boolean,
   );
   return (
@@ -31,11 +31,11 @@ function ChangeMark({
   playground: Playground;
 }) {
   const { set, isOutdated } = store.state;
-  const changed = set.runs.find(({ original }) => original);
-  const original = set.runs.find(({ id }) => id === changed?.original?.id);
+  const editedRun = set.runs.find(({ original }) => original);
+  const original = set.runs.find(({ id }) => id === editedRun?.original?.id);
   const marks = [
     words.origins[origin],
-    changed && words.changed(changed.spec.edits.length),
+    editedRun && words.changed(editedRun.spec.edits.length),
     isOutdated && words.outdated,
   ].filter(Boolean);
   if (marks.length === 0) return null;
@@ -57,8 +57,8 @@ function ChangeMark({
       data-kind={origin === 'link' || isOutdated ? 'warning' : undefined}
     >
       <b role="status">{marks.join(' · ')}</b>
-      {changed && original && !playback.other && (
-        <button type="button" class="link" data-action="original" onClick={() => compare(changed, original)}>
+      {editedRun && original && !playback.other && (
+        <button type="button" class="link" data-action="original" onClick={() => compare(editedRun, original)}>
           {words.compare}
         </button>
       )}

@@ -19,10 +19,10 @@ export function usePlayground(data: PlaygroundData) {
   const words = labels[resolveLanguage(address, data)];
   const openPanel = (name: PanelName | null) => store.update({ panel: name ?? '' });
   const [isPanelLarge, setPanelLarge] = useState(false);
-  const offered = (['break', 'search'] as const).filter((name) => name !== address.panel);
+  const offeredPanels = (['break', 'search'] as const).filter((name) => name !== address.panel);
   const playback = usePlayback(data, {
     startPrompt: address.panel === 'break' ? words.chooseFault : undefined,
-    offers: offered.map((name) => ({
+    offers: offeredPanels.map((name) => ({
       label: words.panels[name],
       text: `${words.purposes[name]}.`,
       open: () => openPanel(name),

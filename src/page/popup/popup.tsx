@@ -26,12 +26,12 @@ export function PopupHost({ closeLabel, children }: { closeLabel: string; childr
     const dialog = ref.current;
     if (!popup || !dialog) return undefined;
     dialog.showModal();
-    const place = () => placeNear(dialog, popup.anchor);
-    place();
+    const reposition = () => placeNear(dialog, popup.anchor);
+    reposition();
     const listeners = new AbortController();
     const options = { signal: listeners.signal };
-    addEventListener('resize', place, options);
-    addEventListener('scroll', place, options);
+    addEventListener('resize', reposition, options);
+    addEventListener('scroll', reposition, options);
     // A click outside the content lands on the backdrop, which belongs to the dialog itself.
     dialog.addEventListener('click', ({ target }) => target === dialog && close(), options);
     return () => listeners.abort();
@@ -61,11 +61,11 @@ export function PopupHost({ closeLabel, children }: { closeLabel: string; childr
 function placeNear({ style, offsetWidth, offsetHeight }: HTMLElement, anchor: Element): void {
   const { left, top, bottom } = anchor.getBoundingClientRect();
   const { clientWidth, clientHeight } = document.documentElement;
-  const above = top - 2 * MARGIN;
-  const below = clientHeight - bottom - 2 * MARGIN;
-  const isBelow = offsetHeight <= below || below >= above;
+  const spaceAbove = top - 2 * MARGIN;
+  const spaceBelow = clientHeight - bottom - 2 * MARGIN;
+  const isBelow = offsetHeight <= spaceBelow || spaceBelow >= spaceAbove;
   style.left = `${Math.max(MARGIN, Math.min(left, clientWidth - offsetWidth - MARGIN))}px`;
   style.top = isBelow ? `${bottom + MARGIN / 2}px` : 'auto';
   style.bottom = isBelow ? 'auto' : `${clientHeight - top + MARGIN / 2}px`;
-  style.maxHeight = `${isBelow ? below : above}px`;
+  style.maxHeight = `${isBelow ? spaceBelow : spaceAbove}px`;
 }

@@ -58,7 +58,7 @@ self.onfetch = (event) => {
   if (assets.includes(request.url)) {
     // The HTTP cache merges this request with a download that is already running.
     const cache = downloads.has(request.url) ? 'force-cache' : 'default';
-    event.respondWith(readCache(request.url).then((found) => found ?? download(request.url, cache)));
+    event.respondWith(readCache(request.url).then((cached) => cached ?? download(request.url, cache)));
   } else if (request.mode === 'navigate') {
     const page = pageAt(request.url);
     if (page) event.respondWith(networkFirst(page, download(page, 'no-cache')));
@@ -76,11 +76,11 @@ function readCache(address: string): Promise<Response | undefined> {
   return caches.match(address, { cacheName }).catch(() => undefined);
 }
 
-async function networkFirst(page: string, fresh: Promise<Response>): Promise<Response> {
+async function networkFirst(page: string, networkResponse: Promise<Response>): Promise<Response> {
   const timeout = new Promise<undefined>((resolve) => self.setTimeout(resolve, networkTimeoutMilliseconds));
-  const response = await Promise.race([fresh.catch(() => undefined), timeout]);
+  const response = await Promise.race([networkResponse.catch(() => undefined), timeout]);
   if (response && !busyStatuses.includes(response.status)) return response;
-  return (await readCache(page)) ?? fresh.catch(() => Response.error());
+  return (await readCache(page)) ?? networkResponse.catch(() => Response.error());
 }
 
 /**

@@ -38,11 +38,11 @@ interface TimelineProps {
   readonly onSelect: (at: number) => void;
 }
 
-export function Timeline({ picture, at: wanted, reached, hiddenIds, lang, onSelect }: TimelineProps) {
+export function Timeline({ picture, at: requestedMoment, reached, hiddenIds, lang, onSelect }: TimelineProps) {
   const fullLayout = useMemo(() => layOut(picture, lang, LANES_HEIGHT), [picture, lang]);
   const layout = withoutLanes(fullLayout, hiddenIds);
   const { width, height, columns } = layout;
-  const at = Math.min(wanted, picture.moments.length);
+  const at = Math.min(requestedMoment, picture.moments.length);
   const lastDrawn = Math.max(at, reached);
   const { scroller, left, right, onScroll, holdStill } = useScroller(columns[at]);
   const describe = (index: number) => {
@@ -108,8 +108,8 @@ export function Timeline({ picture, at: wanted, reached, hiddenIds, lang, onSele
 
 function withoutLanes(layout: Layout, ids: readonly string[]): Layout {
   if (ids.length === 0) return layout;
-  const heights = layout.lanes.flatMap(({ id, y }) => (ids.includes(id) ? y : []));
-  const isShown = ({ y }: { readonly y: number }) => !heights.includes(y);
+  const hiddenLaneYs = layout.lanes.flatMap(({ id, y }) => (ids.includes(id) ? y : []));
+  const isShown = ({ y }: { readonly y: number }) => !hiddenLaneYs.includes(y);
   return { ...layout, lanes: layout.lanes.filter(isShown), spans: layout.spans.filter(isShown) };
 }
 

@@ -7,8 +7,8 @@ export class Report {
   #returnPosition: { readonly top: number; readonly control: HTMLElement } | null = null;
 
   constructor(readonly root: HTMLElement) {
-    const holders = [root, ...[...document.querySelectorAll('template')].map(({ content }) => content)];
-    this.#versions = holders.flatMap((holder) => holder.querySelector('main') ?? []);
+    const containers = [root, ...[...document.querySelectorAll('template')].map(({ content }) => content)];
+    this.#versions = containers.flatMap((container) => container.querySelector('main') ?? []);
     root.dataset.scripted = '';
     root.addEventListener('click', ({ target }) => {
       const link = (target as Element).closest('a');

@@ -13,9 +13,9 @@ const backLabels = { en: 'All results', ru: 'Все результаты' };
 export function Verification({ data, report }: { data: VerificationData; report: Report }) {
   const [address, update] = useAddress();
   // Remember the language, because the report's links do not include it.
-  const chosen = useRef(data.lang);
-  const lang = resolveLanguage(address, { traces: [], lang: chosen.current });
-  chosen.current = lang;
+  const lastLanguage = useRef(data.lang);
+  const lang = resolveLanguage(address, { traces: [], lang: lastLanguage.current });
+  lastLanguage.current = lang;
   const timeline = data.timelines.find(({ id }) => id === address.run);
   useLayoutEffect(() => (timeline ? report.hide() : report.show(lang)), [timeline, lang]);
   return timeline ? (

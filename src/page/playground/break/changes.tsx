@@ -43,8 +43,8 @@ export function Verdict({
 
 export function Changes({ playground, lang, words, choices, goTo, undoLast, undoAll }: EditContext) {
   const { isBusy, error, start } = useRequest(playground.spec);
-  const exportScenario = (use: (text: string) => unknown) =>
-    start(() => playground.client.call('keep', playground.spec, { lang }).then(use));
+  const exportScenario = (onExported: (text: string) => unknown) =>
+    start(() => playground.client.call('keep', playground.spec, { lang }).then(onExported));
   return (
     <div class="playground-stack break-changes">
       <h3 class="playground-heading">{words.changes}</h3>

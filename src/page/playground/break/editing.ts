@@ -20,10 +20,10 @@ export function createEditContext(playground: Playground, choices: Choices) {
     if (playground.isPlaying || !edit || edits.length > maxEdits) return;
     void playground.show({ edits }, (runResult) => {
       const { changes, targets, gaps } = findChoices(runResult, playground) ?? choices;
-      const isHere = ({ at }: Pick<Edit, 'at'>) => pointKey(at) === pointKey(edit.at);
-      const gap = gaps.find(isHere);
-      const place = edit.kind === 'fault' ? targets.find(isHere)?.moment : gap && gap.moment - 1;
-      return (changes[edits.indexOf(edit)]?.moment ?? place)?.toString();
+      const isAtEditPoint = ({ at }: Pick<Edit, 'at'>) => pointKey(at) === pointKey(edit.at);
+      const gap = gaps.find(isAtEditPoint);
+      const editMoment = edit.kind === 'fault' ? targets.find(isAtEditPoint)?.moment : gap && gap.moment - 1;
+      return (changes[edits.indexOf(edit)]?.moment ?? editMoment)?.toString();
     });
   };
   return {

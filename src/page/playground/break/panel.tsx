@@ -12,10 +12,10 @@ export function BreakPanel({ playground }: { playground: Playground }) {
   const words = labels[playground.lang];
   const choices = findChoices(playground.runResult, playground);
   const editing = choices && createEditContext(playground, choices);
-  const { length } = playground.spec.edits;
+  const editCount = playground.spec.edits.length;
   return (
     <div class="break" data-playing={playground.isPlaying}>
-      {length >= maxEdits && (
+      {editCount >= maxEdits && (
         <p class="playground-notice" data-kind="warning">
           {words.full(maxEdits)}
         </p>
@@ -27,10 +27,10 @@ export function BreakPanel({ playground }: { playground: Playground }) {
       {choices?.notes.map((note) => (
         <p class="playground-hint">{note[playground.lang]}</p>
       ))}
-      {editing && length > 0 && <RestartPrompt {...editing} />}
+      {editing && editCount > 0 && <RestartPrompt {...editing} />}
       {editing && <Processes {...editing} />}
       <Sql playground={playground} />
-      {editing && length > 0 && <Changes {...editing} />}
+      {editing && editCount > 0 && <Changes {...editing} />}
     </div>
   );
 }

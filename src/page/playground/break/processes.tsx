@@ -4,10 +4,10 @@ import { gapAfter } from './selection.js';
 
 /** Groups the actions available between two operations by participant. A crashed participant can only restart. */
 function byProcess({ actions }: InsertionPoint) {
-  const named = actions.filter((action) => action.kind !== 'wait');
-  return [...new Set(named.map(({ process }) => process))].map((process) => ({
+  const processActions = actions.filter((action) => action.kind !== 'wait');
+  return [...new Set(processActions.map(({ process }) => process))].map((process) => ({
     process,
-    kinds: named.filter((action) => action.process === process).map(({ kind }) => kind),
+    kinds: processActions.filter((action) => action.process === process).map(({ kind }) => kind),
   }));
 }
 
@@ -15,10 +15,11 @@ export function Processes({ words, choices, picture, at, goTo, add }: EditContex
   const gap = gapAfter(at, choices);
   if (!gap) return null;
   const requests = new Map(choices.targets.map(({ moment, name }) => [moment, name]));
+  const stepOf = (moment: number) => picture.moments[moment - 1]?.step ?? 0;
   const nameOf = ({ at: point, moment }: InsertionPoint) => {
-    if (point === 'end') return words.atEnd(picture.moments[moment - 2]?.step ?? 0);
+    if (point === 'end') return words.atEnd(stepOf(moment - 1));
     const request = requests.get(moment);
-    const step = picture.moments[moment - 1]?.step ?? 0;
+    const step = stepOf(moment);
     return request ? `${words.before(request)} (${words.step(step)})` : words.beforeStep(step);
   };
   return (
@@ -66,10 +67,10 @@ export function Processes({ words, choices, picture, at, goTo, add }: EditContex
 export function RestartPrompt({ words, choices, at, add }: EditContext) {
   const gap = gapAfter(at, choices);
   if (!gap) return null;
-  const next = choices.gaps[choices.gaps.indexOf(gap) + 1] ?? gap;
+  const nextGap = choices.gaps[choices.gaps.indexOf(gap) + 1] ?? gap;
   const crashedAt = (point: InsertionPoint) =>
     byProcess(point).flatMap(({ process, kinds }) => (kinds.includes('crash') ? [] : process));
-  const crashed = gap.moment > at ? crashedAt(gap).filter((process) => crashedAt(next).includes(process)) : [];
+  const crashed = gap.moment > at ? crashedAt(gap).filter((process) => crashedAt(nextGap).includes(process)) : [];
   return (
     <>
       {crashed.map((process) => (

@@ -28,13 +28,11 @@ export function findTarget(
 ): FaultTarget | undefined {
   if (kind === 'start' || kind === 'end')
     return targets.find(({ moment }) => moment === changes.at(-1)?.moment) ?? suggestedTarget(targets, cast);
-  const shown = kind === 'question' ? at + 1 : at;
-  const id = moments[shown - 1]?.message?.id;
-  return (
-    targets.find(({ moment }) => moments[moment - 1]?.message?.id === id) ??
-    targets.find(({ moment }) => moment >= shown) ??
-    targets.at(-1)
-  );
+  const shownMoment = kind === 'question' ? at + 1 : at;
+  const id = moments[shownMoment - 1]?.message?.id;
+  const shownTarget = targets.find(({ moment }) => moments[moment - 1]?.message?.id === id);
+  if (shownTarget) return shownTarget;
+  return targets.find(({ moment }) => moment >= shownMoment) ?? targets.at(-1);
 }
 
 export function gapAfter(at: number, { gaps }: Choices): InsertionPoint | undefined {

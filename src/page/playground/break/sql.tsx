@@ -6,15 +6,15 @@ import { useRequest } from './use-request.js';
 
 export function Sql({ playground: { client, lang, spec, playback } }: { playground: Playground }) {
   const words = labels[lang];
-  const [chosen, setChosen] = useState('');
-  const [typed, setTyped] = useState<string>();
+  const [chosenDatabase, setChosenDatabase] = useState('');
+  const [typedSql, setTypedSql] = useState<string>();
   const databases = playback.run.picture.cast.filter((member) => member.kind === 'database');
-  const database = databases.find(({ name }) => name === chosen) ?? databases[0];
+  const database = databases.find(({ name }) => name === chosenDatabase) ?? databases[0];
   const at = playback.screen.at[0] ?? 0;
   const queryTarget = useMemo(() => ({ spec, at, database: database?.name ?? '' }), [spec, at, database]);
   const { isBusy, isOutdated, value, error, start } = useRequest<QueryResult>(queryTarget);
   if (!database) return null;
-  const sql = typed ?? firstQuery(database.tables[0]?.name);
+  const sql = typedSql ?? firstQuery(database.tables[0]?.name);
   const execute = () => start(() => client.call('query', { ...queryTarget, sql }, { lang }));
   return (
     <details data-part="sql">
@@ -26,7 +26,7 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
             <select
               class="playground-field"
               value={database.name}
-              onChange={(event) => setChosen(event.currentTarget.value)}
+              onChange={(event) => setChosenDatabase(event.currentTarget.value)}
             >
               {databases.map(({ name }) => (
                 <option key={name}>{name}</option>
@@ -41,7 +41,7 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
           spellcheck={false}
           autocapitalize="off"
           value={sql}
-          onInput={(event) => setTyped(event.currentTarget.value)}
+          onInput={(event) => setTypedSql(event.currentTarget.value)}
           onKeyDown={({ key, ctrlKey, metaKey }) => key === 'Enter' && (ctrlKey || metaKey) && execute()}
         />
         <div class="break-choice">

@@ -25,12 +25,12 @@ const unitName = ({ at, record }: Pick<PageOperation, 'at' | 'record'>, words: C
 export function BreakTask({ game, challenge }: Props) {
   const { words, client, lang } = game;
   const { turn, isPlaying, error, add, replace, undo } = useMoves(game);
-  const code = challenge.parts.filter(({ kind }) => kind === 'code');
+  const codeParts = challenge.parts.filter(({ kind }) => kind === 'code');
   const schemas = challenge.parts.filter(({ kind }) => kind === 'schema');
   const operations = turn?.attempt.operations ?? challenge.operations;
   return (
     <>
-      {code.map((part) => (
+      {codeParts.map((part) => (
         <FoldedPart key={part.id} game={game} part={part} isOpen />
       ))}
       <Operations key={turn?.moves.length} game={game} operations={operations} isPlaying={isPlaying} add={add} />
@@ -47,10 +47,10 @@ export function BreakTask({ game, challenge }: Props) {
       <Hints game={game}>
         {challenge.solution.map(({ at, fault }) => {
           const operation = challenge.operations.find((candidate) => keyOf(candidate.at) === keyOf(at));
-          const named = operation ?? { at, sql: null, record: null };
+          const shownOperation = operation ?? { at, sql: null, record: null };
           return (
             <p>
-              {unitName(named, words)}: <code>{nameOf(named, words)}</code>. {words.faults[fault]}.
+              {unitName(shownOperation, words)}: <code>{nameOf(shownOperation, words)}</code>. {words.faults[fault]}.
             </p>
           );
         })}
@@ -75,7 +75,7 @@ interface ListProps {
 }
 
 function Operations({ game: { words, goTo }, operations, isPlaying, add }: ListProps) {
-  const [chosen, setChosen] = useState('');
+  const [chosenKey, setChosenKey] = useState('');
   return (
     <div class="challenge-operations">
       <h3 class="playground-heading">{words.operations}</h3>
@@ -83,7 +83,7 @@ function Operations({ game: { words, goTo }, operations, isPlaying, add }: ListP
         const { at, fault, faults, unit, moment } = operation;
         const key = keyOf(at);
         const choose = () => {
-          setChosen(key === chosen ? '' : key);
+          setChosenKey(key === chosenKey ? '' : key);
           goTo(String(moment));
         };
         return (
@@ -93,13 +93,13 @@ function Operations({ game: { words, goTo }, operations, isPlaying, add }: ListP
               type="button"
               data-operation={key}
               data-hit={fault !== null}
-              aria-expanded={fault ? undefined : key === chosen}
+              aria-expanded={fault ? undefined : key === chosenKey}
               onClick={choose}
             >
               <code>{nameOf(operation, words)}</code>
               {fault && <b>✗ {words.faults[fault]}</b>}
             </button>
-            {key === chosen && !fault && (
+            {key === chosenKey && !fault && (
               <div class="challenge-faults" ref={reveal}>
                 {faults.map((kind) => (
                   <button
@@ -127,7 +127,7 @@ const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'ne
 function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; undo(): void }) {
   const { words, lang } = game;
   const { isWon, moves, picture, notices } = turn.attempt;
-  const harm = describeFirstViolation(picture);
+  const violationText = describeFirstViolation(picture);
   const undoButton = (
     <button
       type="button"
@@ -150,7 +150,7 @@ function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; 
             <Prose text={picture.moments[at - 1]?.text ?? ''} />
           </p>
         ))}
-      {!isWon && harm && <p>{`${words.otherHarm} ${harm[lang]}`}</p>}
+      {!isWon && violationText && <p>{`${words.otherHarm} ${violationText[lang]}`}</p>}
       <FinalRows game={game} picture={picture} />
       {isWon && <AfterWin game={game} />}
       <JumpButtons game={game} />

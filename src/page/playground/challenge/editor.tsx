@@ -19,7 +19,7 @@ interface Props {
 
 /** A transparent textarea over a copy of its text. The copy provides the height, line numbers and colors. */
 export function Editor({ part, text, words, codeError, markedLines, onChange }: Props) {
-  const { field, line, followCaret, choose, move } = useCurrentLine(text, onChange);
+  const { field, line, followCaret, chooseLine, move } = useCurrentLine(text, onChange);
   const id = `part-${part.id}`;
   const onKeyDown = (event: KeyboardEvent) => {
     if (!event.altKey || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
@@ -42,7 +42,7 @@ export function Editor({ part, text, words, codeError, markedLines, onChange }: 
               data-current={part.kind === 'code' && index === line}
               data-wrong={index + 1 === codeError?.line || markedLines.includes(index + 1)}
             >
-              <b onPointerDown={() => choose(index)}>{index + 1}</b>
+              <b onPointerDown={() => chooseLine(index)}>{index + 1}</b>
               <CodeLine spans={spans} />
             </div>
           ))}
@@ -78,11 +78,11 @@ const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'ne
 function useCurrentLine(text: string, onChange: Props['onChange']) {
   const field = useRef<HTMLTextAreaElement>(null);
   const caret = useRef<number | null>(null);
-  const [chosen, choose] = useState(0);
-  const line = Math.min(chosen, lineAt(text, text.length));
+  const [chosenLine, chooseLine] = useState(0);
+  const line = Math.min(chosenLine, lineAt(text, text.length));
   const followCaret = () => {
     const { current } = field;
-    if (current && document.activeElement === current) choose(lineAt(current.value, current.selectionStart));
+    if (current && document.activeElement === current) chooseLine(lineAt(current.value, current.selectionStart));
   };
   useLayoutEffect(() => {
     // Set the attribute, because Safari treats the property value "off" as true.
@@ -96,13 +96,13 @@ function useCurrentLine(text: string, onChange: Props['onChange']) {
     caret.current = null;
   });
   const move = (direction: -1 | 1) => {
-    const moved = withLineMoved(text, line, direction);
-    if (moved === null) return;
-    caret.current = endOfLine(moved, line + direction);
-    choose(line + direction);
-    onChange(moved);
+    const newText = withLineMoved(text, line, direction);
+    if (newText === null) return;
+    caret.current = endOfLine(newText, line + direction);
+    chooseLine(line + direction);
+    onChange(newText);
   };
-  return { field, line, followCaret, choose, move };
+  return { field, line, followCaret, chooseLine, move };
 }
 
 interface ButtonProps extends Pick<Props, 'words' | 'text'> {

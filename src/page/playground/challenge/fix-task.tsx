@@ -141,9 +141,9 @@ function Solution({ game, parts }: { game: Game; parts: readonly PagePart[] }) {
     <>
       {parts
         .filter(({ start, solution }) => solution !== start)
-        .map(({ kind, of, solution }) => (
+        .map(({ kind, of: owner, solution }) => (
           <div>
-            <p class="playground-hint">{words.part[kind](of)}</p>
+            <p class="playground-hint">{words.part[kind](owner)}</p>
             <Listing text={solution ?? ''} />
           </div>
         ))}

@@ -9,13 +9,13 @@ import type { Game } from './use-challenge.js';
 
 /** Reveals the hints one at a time, followed by the solution in `children`. */
 export function Hints({ game, children }: { game: Game; children: ComponentChildren }) {
-  const { challenge, course, words, lang, work, record, changeWork, openSolution } = game;
+  const { challenge, course, words, lang, work, winStatus, changeWork, openSolution } = game;
   const { hints } = challenge;
   const [isSolutionOpen, setSolutionOpen] = useState(false);
-  const hasMore = work.hints < hints.length;
+  const hasMoreHints = work.hints < hints.length;
   const [nextLink] = pathLinks(course, lang);
-  const next = () => {
-    if (hasMore) return changeWork({ hints: work.hints + 1 });
+  const revealNext = () => {
+    if (hasMoreHints) return changeWork({ hints: work.hints + 1 });
     openSolution();
     setSolutionOpen(true);
   };
@@ -34,22 +34,22 @@ export function Hints({ game, children }: { game: Game; children: ComponentChild
           </div>
         )}
       </div>
-      {!hasMore && record.canRecordWin && <p class="playground-hint">{words.costOfSolution}</p>}
+      {!hasMoreHints && winStatus.canRecordWin && <p class="playground-hint">{words.costOfSolution}</p>}
       <div class="playground-row">
         {!isSolutionOpen && (
           // A second click on the last hint must not open the solution.
           <button
             type="button"
             class="playground-button"
-            data-action={hasMore ? 'hint' : 'solution'}
-            onClick={({ detail: clickCount }) => (clickCount < 2 || hasMore ? next() : undefined)}
+            data-action={hasMoreHints ? 'hint' : 'solution'}
+            onClick={({ detail: clickCount }) => (clickCount < 2 || hasMoreHints ? revealNext() : undefined)}
           >
-            {hasMore ? words.hint(work.hints + 1, hints.length) : words.showSolution}
+            {hasMoreHints ? words.hint(work.hints + 1, hints.length) : words.showSolution}
           </button>
         )}
         {nextLink && (
           <a class="link" data-action="skip" href={nextLink.href}>
-            {record.isWon ? nextLink.label : words.skip}
+            {winStatus.isWon ? nextLink.label : words.skip}
           </a>
         )}
       </div>

@@ -13,7 +13,7 @@ import { type Game, useChallenge } from './use-challenge.js';
 /** Shows the task next to the player. A narrow window shows one at a time. */
 export function ChallengePage({ data, challenge }: { data: PlaygroundData; challenge: PageChallenge }) {
   const game = useChallenge(data, challenge);
-  const { words, lang, playback, view, setView, record } = game;
+  const { words, lang, playback, view, setView, winStatus } = game;
   useViewChange(view);
   return (
     <div class="challenge" data-view={view} data-kind={challenge.kind}>
@@ -21,7 +21,7 @@ export function ChallengePage({ data, challenge }: { data: PlaygroundData; chall
         <section class="challenge-task playground-stack" aria-label={words.task}>
           <div class="challenge-goal">
             <h2>
-              {words.kinds[challenge.kind]} {record.isWon && <small>✓ {words.isWon}</small>}
+              {words.kinds[challenge.kind]} {winStatus.isWon && <small>✓ {words.isWon}</small>}
             </h2>
             <p>
               <Prose text={challenge.goal} />

@@ -31,8 +31,8 @@ export function shownRun(picture: Picture, caption: Caption, start = picture): R
 /** Keeps only the violation that the verdict describes, so that the diagram marks its rows without restating it. */
 export function withOneViolation(picture: Picture, { what, violations }: LossFeedback): Picture {
   const moments = picture.moments.map(({ breaches, ...moment }) => {
-    const breach = breaches?.find(({ invariant }) => invariant === violations[0]?.invariant);
-    return breach ? { ...moment, breaches: [{ ...breach, text: what, evidence: [] }] } : moment;
+    const violation = breaches?.find(({ invariant }) => invariant === violations[0]?.invariant);
+    return violation ? { ...moment, breaches: [{ ...violation, text: what, evidence: [] }] } : moment;
   });
   return { ...picture, moments, end: { ...picture.end, invariants: [] } };
 }

@@ -10,7 +10,7 @@ export interface AttackResult extends FixAttemptResult {
   readonly texts: ChallengeWork['texts'];
 }
 
-export function useAttack({ challenge, client, source, lang, start: first, work: { texts }, show, win }: Game) {
+export function useAttack({ challenge, client, source, lang, start: startPicture, work: { texts }, show, win }: Game) {
   const running = useRef<AbortController | null>(null);
   /** The number of schedules run so far; null if no attack is running. */
   const [scheduleCount, setScheduleCount] = useState<number | null>(null);
@@ -45,7 +45,7 @@ export function useAttack({ challenge, client, source, lang, start: first, work:
     if (picture && end.kind === 'lost')
       show(withOneViolation(picture, end), 'attack', faultMoments(picture)[0] ?? 'end');
     else if (picture) show(picture, 'survived', 'end');
-    else show(first, 'startCode', 0);
+    else show(startPicture, 'startCode', 0);
   };
   const stop = () => {
     cancel();

@@ -15,6 +15,7 @@ import { type ChallengeWork, StoredWork } from './stored-work.js';
 export type Game = ReturnType<typeof useChallenge>;
 
 export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
+  // `lab` is the stored name of the playground's data.
   const { course, traces, lang, lab: playground } = data;
   const [client] = useState(() => new PlaygroundClient(new URL(playground.assets, location.href)));
   const isEmbedded = new URLSearchParams(location.search).has('embed');
@@ -28,9 +29,9 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
   const [view, setView] = useState<'task' | 'picture'>('task');
   // The URL stores only the language, so the displayed run cannot be linked to.
   const [address, update] = useAddress();
-  const [record, setRecord] = useState(() => challengeStatus(course));
+  const [winStatus, setWinStatus] = useState(() => challengeStatus(course));
   // A win is not recorded if the student has seen the solution, or if storage is blocked.
-  const [hasWon, setWon] = useState(record.isWon);
+  const [hasWon, setWon] = useState(winStatus.isWon);
   // Omit the course, so that the end of a run does not link away from an unsolved challenge.
   const playback = usePlayback(
     { traces, lang },
@@ -53,7 +54,7 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
     start,
     view,
     setView,
-    record,
+    winStatus,
     goTo: setAt,
     ...useWork(`inbox-sim:challenge:${course?.id ?? ''}:${traces[0]?.scenario.id}`),
     lang: playback.lang,
@@ -66,11 +67,11 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
     win() {
       recordWin(course);
       setWon(true);
-      setRecord(challengeStatus(course));
+      setWinStatus(challengeStatus(course));
     },
     openSolution() {
       markSolutionSeen(course);
-      setRecord(challengeStatus(course));
+      setWinStatus(challengeStatus(course));
     },
   };
 }

@@ -14,20 +14,20 @@ export function useMoves({ client, source, lang, start, show, win }: Game) {
   const [turns, setTurns] = useState<readonly Turn[]>([]);
   const [isPlaying, setPlaying] = useState(false);
   const [error, setError] = useState<string | null>(null);
-  const showTurns = (next: readonly Turn[]) => {
-    const attempt = next.at(-1)?.attempt;
-    setTurns(next);
+  const showTurns = (newTurns: readonly Turn[]) => {
+    const attempt = newTurns.at(-1)?.attempt;
+    setTurns(newTurns);
     setError(null);
     if (!attempt) show(start, 'start', 0);
     else show(attempt.picture, 'moves', attempt.isWon ? 'end' : (faultMoments(attempt.picture).at(-1) ?? 'end'));
   };
-  const play = async (before: readonly Turn[], moves: readonly PageMove[]) => {
+  const play = async (earlierTurns: readonly Turn[], moves: readonly PageMove[]) => {
     if (isPlaying) return;
     setPlaying(true);
     try {
       const attempt = await client.call('playMoves', { source, moves }, { lang });
       if (attempt.isWon) win();
-      showTurns([...before, { moves, attempt }]);
+      showTurns([...earlierTurns, { moves, attempt }]);
     } catch (thrown) {
       setError((thrown as Error).message);
     }

@@ -16,7 +16,7 @@ const verdictStyles = {
   missed: { kind: 'warning', sign: '✗' },
   undecided: { kind: 'warning', sign: '?' },
 };
-const shownRows = 5;
+const maxShownRows = 5;
 const nameOf = ({ label, title }: PathLink) => (title === label ? label : `${label}: ${title}`);
 
 interface VerdictProps {
@@ -44,7 +44,7 @@ export function Verdict({ end, title, result, children }: VerdictProps) {
 }
 
 /** Shows what the challenge teaches, and links to the next steps. */
-export function AfterWin({ game: { challenge, course, record, words, lang } }: { game: Game }) {
+export function AfterWin({ game: { challenge, course, winStatus, words, lang } }: { game: Game }) {
   const [main, ...others] = pathLinks(course, lang);
   return (
     <>
@@ -53,7 +53,7 @@ export function AfterWin({ game: { challenge, course, record, words, lang } }: {
           <Prose text={challenge.teaches} />
         </p>
       )}
-      {record.hasSeenSolution && !record.isWon && <p data-part="not-counted">{words.notCounted}</p>}
+      {winStatus.hasSeenSolution && !winStatus.isWon && <p data-part="not-counted">{words.notCounted}</p>}
       {main && (
         <a class="playground-button playground-primary" data-action="onward" href={main.href}>
           {nameOf(main)} <span aria-hidden="true">→</span>
@@ -79,10 +79,10 @@ export function FinalRows({ game: { words }, picture }: { game: Game; picture: P
           <dt>{name}</dt>,
           <dd>
             {rows.length === 0 && <i>{words.noRows}</i>}
-            {rows.slice(0, shownRows).map(({ values }) => (
+            {rows.slice(0, maxShownRows).map(({ values }) => (
               <div>{values.map((value) => value ?? 'NULL').join(', ')}</div>
             ))}
-            {rows.length > shownRows && <i>{words.moreRows(rows.length - shownRows)}</i>}
+            {rows.length > maxShownRows && <i>{words.moreRows(rows.length - maxShownRows)}</i>}
           </dd>,
         ])}
       </dl>
@@ -93,7 +93,9 @@ export function FinalRows({ game: { words }, picture }: { game: Game; picture: P
 /** Buttons that jump to the run's start, first fault and end in the diagram. */
 export function JumpButtons({ game: { words, playback, goTo, setView } }: { game: Game }) {
   const [fault] = faultMoments(playback.run.picture);
-  const places = [['start', '0'], ...(fault ? [['fault', String(fault)] as const] : []), ['end', 'end']] as const;
+  const jumps: { place: keyof typeof words.places; screen: string }[] = [{ place: 'start', screen: '0' }];
+  if (fault) jumps.push({ place: 'fault', screen: String(fault) });
+  jumps.push({ place: 'end', screen: 'end' });
   const watch = (screen: string) => {
     goTo(screen);
     if (matchMedia('(width < 1000px)').matches) setView('picture');
@@ -101,7 +103,7 @@ export function JumpButtons({ game: { words, playback, goTo, setView } }: { game
   return (
     <p class="playground-row">
       {words.watch}
-      {places.map(([place, screen]) => (
+      {jumps.map(({ place, screen }) => (
         <button key={place} type="button" class="link" data-watch={place} onClick={() => watch(screen)}>
           {words.places[place]}
         </button>

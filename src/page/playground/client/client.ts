@@ -37,11 +37,11 @@ const busySeconds = 3;
 export class PlaygroundClient {
   #status: PlaygroundStatus = { kind: 'idle' };
   #connection: Connection | null = null;
-  #lastCall = 0;
+  #lastCallId = 0;
   readonly #downloads: Downloads;
   readonly #pending = new Map<number, PendingCall>();
   readonly #subscribers = new Set<(status: PlaygroundStatus) => void>();
-  readonly #untilBusy = new Countdown(busySeconds, () => {
+  readonly #busyTimer = new Countdown(busySeconds, () => {
     if (this.#status.kind === 'ready') this.#setStatus({ kind: 'busy' });
   });
 
@@ -82,7 +82,7 @@ export class PlaygroundClient {
   ): Promise<ResultOf<Name>> {
     const { lang, signal } = options;
     if (signal?.aborted) throw playgroundError('cancelled', lang);
-    const id = ++this.#lastCall;
+    const id = ++this.#lastCallId;
     const connection = this.#connect();
     const abort = () => {
       connection.send({ kind: 'abort', id });
@@ -90,7 +90,7 @@ export class PlaygroundClient {
     };
     connection.send({ kind: 'call', id, name, args, lang });
     signal?.addEventListener('abort', abort);
-    if (this.#pending.size === 0) this.#untilBusy.restart();
+    if (this.#pending.size === 0) this.#busyTimer.restart();
     try {
       const value = await new Promise((resolve, reject) => this.#pending.set(id, { ...options, resolve, reject }));
       return value as ResultOf<Name>;
@@ -134,8 +134,8 @@ export class PlaygroundClient {
   }
 
   #resetBusy(): void {
-    if (this.#pending.size > 0) this.#untilBusy.restart();
-    else this.#untilBusy.stop();
+    if (this.#pending.size > 0) this.#busyTimer.restart();
+    else this.#busyTimer.stop();
     if (this.#status.kind === 'busy') this.#setStatus({ kind: 'ready' });
   }
 

@@ -19,7 +19,7 @@ const en = {
   found: 'Found a violation. Trying the other schedules…',
   shortening: 'Found a violation. Looking for the shortest example…',
   stopping: 'Stopping…',
-  counts: (played: string, states: string) => `Schedules run: ${played}; states: ${states}.`,
+  counts: (schedules: string, states: string) => `Schedules run: ${schedules}; states: ${states}.`,
   endedBy: {
     stop: 'The search was stopped. The result covers only what it had tried.',
     budget: 'The search reached its schedule limit. You can set the limit under Options.',
@@ -50,7 +50,7 @@ const ru: typeof en = {
   found: 'Нарушение найдено. Проверяем остальные прогоны…',
   shortening: 'Сокращаем найденный пример…',
   stopping: 'Останавливаем…',
-  counts: (played, states) => `Выполнено прогонов: ${played}; состояний: ${states}.`,
+  counts: (schedules, states) => `Выполнено прогонов: ${schedules}; состояний: ${states}.`,
   endedBy: {
     stop: 'Поиск остановлен. В результате только то, что он успел проверить.',
     budget: 'Поиск упёрся в лимит прогонов. Лимит задаётся в настройках.',

@@ -25,7 +25,7 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
   const isCurrent = latest !== null && isSameTarget(latest.target, target);
   const search = latest?.kind === 'failed' && !isCurrent ? null : latest;
   const isRunning = search?.kind === 'running';
-  const begin = (wanted: SearchTarget) => {
+  const startSearch = (wanted: SearchTarget) => {
     setOptionsOpen(false);
     void start(wanted, options);
   };
@@ -33,7 +33,7 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
     // Move the focus, because the pressed button disappears with the old result.
     startButton.current?.focus();
     const isShown = await example.leave({ variant });
-    if (isShown && playground.store.state.address.panel === 'search') begin({ ...target, variant });
+    if (isShown && playground.store.state.address.panel === 'search') startSearch({ ...target, variant });
   };
   const isPrimary = !isRunning && (!isCurrent || areOptionsOpen || search?.kind === 'failed');
   const startLabel = isCurrent ? labels.again : labels.start;
@@ -44,7 +44,7 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
           type="button"
           ref={startButton}
           class={`playground-button search-start${isPrimary ? ' playground-primary' : ''}`}
-          onClick={isRunning ? stop : () => begin(target)}
+          onClick={isRunning ? stop : () => startSearch(target)}
         >
           {isRunning ? labels.stop : startLabel}
         </button>

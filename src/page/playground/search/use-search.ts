@@ -19,7 +19,7 @@ type Stage =
 export type Search = Stage & { readonly target: SearchTarget };
 
 const useLatestSearch = createPageState<Search | null>(null);
-let latest: AbortController | null = null;
+let latestController: AbortController | null = null;
 
 /**
  * Manages the latest search. A search occupies PostgreSQL, so it stops when the user leaves the panel or runs something
@@ -28,32 +28,32 @@ let latest: AbortController | null = null;
 export function useSearch({ client, lang, panel, isPlaying }: Playground) {
   const [search, setSearch] = useLatestSearch();
   const stop = () => {
-    latest?.abort();
+    latestController?.abort();
     if (search?.kind === 'running') setSearch({ ...search, isStopping: true });
   };
   const start = async ({ source, variant, branch }: SearchTarget, options: SearchOptions) => {
-    latest?.abort();
-    latest = new AbortController();
-    const { signal } = latest;
+    latestController?.abort();
+    latestController = new AbortController();
+    const { signal } = latestController;
     const target = { source, variant, branch };
-    const enter = (stage: Stage) => {
-      if (latest?.signal === signal) setSearch({ ...stage, target });
+    const setStage = (stage: Stage) => {
+      if (latestController?.signal === signal) setSearch({ ...stage, target });
     };
     const onProgress = (progress: SearchProgress | null) =>
-      enter({ kind: 'running', progress, isStopping: signal.aborted });
+      setStage({ kind: 'running', progress, isStopping: signal.aborted });
     onProgress(null);
     try {
-      enter({
+      setStage({
         kind: 'done',
         result: await client.call('search', { ...target, ...options }, { lang, signal, onProgress }),
       });
     } catch (error) {
-      enter({ kind: 'failed', error: error as PlaygroundError });
+      setStage({ kind: 'failed', error: error as PlaygroundError });
     }
   };
   useLayoutEffect(() => {
     if (panel !== 'search' || isPlaying) stop();
   }, [panel, isPlaying]);
-  useLayoutEffect(() => () => latest?.abort(), []);
+  useLayoutEffect(() => () => latestController?.abort(), []);
   return { search, start, stop };
 }

@@ -11,14 +11,14 @@ export function SharePanel({ playground: { store, lang, playback } }: { playgrou
   const [isFromStart, setFromStart] = useState(false);
   const words = labels[lang];
   const { run, other, screen } = playback;
-  const { own = '' } = store.state.address;
-  if (own === TOO_LONG)
+  const { own: packedRun = '' } = store.state.address;
+  if (packedRun === TOO_LONG)
     return (
       <p class="playground-notice" data-kind="warning">
         {words.tooLong}
       </p>
     );
-  const link = buildUrl({ own, run: run.id, vs: other?.id ?? '', at: isFromStart ? '0' : screen.id, lang });
+  const link = buildUrl({ own: packedRun, run: run.id, vs: other?.id ?? '', at: isFromStart ? '0' : screen.id, lang });
   link.searchParams.delete('embed');
   const hostScope = classifyHost(link);
   return (
@@ -48,15 +48,15 @@ export function SharePanel({ playground: { store, lang, playback } }: { playgrou
 
 function CopyField({ kind, text, words }: { kind: 'link' | 'frame'; text: string; words: typeof labels.en }) {
   const field = useRef<HTMLInputElement>(null);
-  const [last, setLast] = useState({ text: '', isCopied: false });
+  const [lastCopy, setLastCopy] = useState({ text: '', isCopied: false });
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(text);
-      setLast({ text, isCopied: true });
+      setLastCopy({ text, isCopied: true });
     } catch {
       // Plain http and most frames have no clipboard API.
       field.current?.select();
-      setLast({ text, isCopied: document.execCommand('copy') });
+      setLastCopy({ text, isCopied: document.execCommand('copy') });
     }
   };
   return (
@@ -80,7 +80,9 @@ function CopyField({ kind, text, words }: { kind: 'link' | 'frame'; text: string
         >
           {kind === 'link' ? words.copyLink : words.copyFrame}
         </button>
-        <span role="status">{last.text === text && (last.isCopied ? `✓ ${words.copied}` : words.copyByHand)}</span>
+        <span role="status">
+          {lastCopy.text === text && (lastCopy.isCopied ? `✓ ${words.copied}` : words.copyByHand)}
+        </span>
       </div>
     </>
   );

@@ -4,6 +4,8 @@ export interface Draft {
 }
 
 const MAX_DRAFTS = 20;
+/** Removing up to this many lines never starts a new draft. */
+const minorEditLines = 3;
 
 /** The user's drafts for one lesson, most recently edited first. All tabs share the list. */
 export class Drafts {
@@ -36,13 +38,13 @@ export class Drafts {
    * its text.
    */
   save(text: string, previous: Draft | null): Draft {
-    const all = this.list();
+    const drafts = this.list();
     const isSameDraft = previous !== null && !removesMost(previous.text, text);
-    const replaced = all.find((candidate) =>
+    const replaced = drafts.find((candidate) =>
       isSameDraft ? candidate.id === previous.id && candidate.text === previous.text : candidate.text === text,
     );
-    const draft = { id: replaced?.id ?? nextId(all), text };
-    this.write([draft, ...all.filter((stored) => stored !== replaced)].slice(0, MAX_DRAFTS));
+    const draft = { id: replaced?.id ?? nextId(drafts), text };
+    this.write([draft, ...drafts.filter((stored) => stored !== replaced)].slice(0, MAX_DRAFTS));
     return draft;
   }
 
@@ -53,9 +55,9 @@ export class Drafts {
   /** Merges in drafts from other tabs, because the next successful write replaces the whole list. */
   private addFromOtherTabs(stored: readonly Draft[]): void {
     for (const { id, text } of stored) {
-      const before = this.lastRead.find((draft) => draft.id === id);
-      if (before?.text === text) continue;
-      const others = this.current.filter((draft) => draft.text !== before?.text);
+      const lastSeen = this.lastRead.find((draft) => draft.id === id);
+      if (lastSeen?.text === text) continue;
+      const others = this.current.filter((draft) => draft.text !== lastSeen?.text);
       this.current = [{ id: others.some((draft) => draft.id === id) ? nextId(others) : id, text }, ...others];
     }
   }
@@ -81,6 +83,6 @@ function nextId(drafts: readonly Draft[]): number {
  */
 function removesMost(before: string, after: string): boolean {
   const lines = before.split('\n');
-  const kept = new Set(after.split('\n'));
-  return lines.filter((line) => !kept.has(line)).length > Math.max(3, lines.length / 2);
+  const remainingLines = new Set(after.split('\n'));
+  return lines.filter((line) => !remainingLines.has(line)).length > Math.max(minorEditLines, lines.length / 2);
 }

@@ -48,7 +48,8 @@ function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   const sliceBytes = 256;
   const slices = new ReadableStream<BufferSource>({
     start(controller) {
-      for (let at = 0; at < bytes.length; at += sliceBytes) controller.enqueue(bytes.slice(at, at + sliceBytes));
+      for (let offset = 0; offset < bytes.length; offset += sliceBytes)
+        controller.enqueue(bytes.slice(offset, offset + sliceBytes));
       controller.close();
     },
   });
@@ -71,13 +72,13 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** Reads a linked run, copying only the known keys. The simulator validates the names later. */
 function readRun({ source, variant, branch, edits }: Fields): LinkedRun {
-  const checked = readEdits(edits);
-  if (!checked) throw new LinkError('damaged');
+  const validEdits = readEdits(edits);
+  if (!validEdits) throw new LinkError('damaged');
   return {
     ...(source !== undefined && { source: readSource(source as Fields) }),
     variant: variant === null ? null : readText(variant),
     branch: branch === null ? null : readText(branch),
-    edits: checked,
+    edits: validEdits,
   };
 }
 

@@ -19,30 +19,35 @@ export interface RunSet {
   readonly variants: readonly string[];
 }
 
-const CHANGED = '.changed';
+const CHANGED_SUFFIX = '.changed';
 
-export function storedRuns({ traces, lab: { source, variants, asWritten } }: PlaygroundData): RunSet {
+export function storedRuns({ traces, lab: playground }: PlaygroundData): RunSet {
+  const { source, variants, asWritten: startsWithoutVariant } = playground;
   const runs = traces.flatMap((trace, index) =>
-    toPlaygroundRuns(trace, { source, variant: index === 0 && asWritten ? null : trace.options.variant, edits: [] }),
+    toPlaygroundRuns(trace, {
+      source,
+      variant: index === 0 && startsWithoutVariant ? null : trace.options.variant,
+      edits: [],
+    }),
   );
   return { source, variants, runs: withoutRepeats(runs) };
 }
 
 /**
- * Runs `spec`, and adds the result to `known` if the source is the same. For an edited run, the original is added too.
+ * Runs `spec`, and adds the result to `loadedSet` if the source is the same. For an edited run, the original is added too.
  */
-export async function addRun(known: RunSet, spec: RunSpec, execute: ExecuteRun) {
+export async function addRun(loadedSet: RunSet, spec: RunSpec, execute: ExecuteRun) {
   const runResult = await execute(spec);
-  const added = toPlaygroundRuns(runResult.trace, spec);
-  const { id, original } = added.find(({ branch }) => branch === spec.branch) ?? (added[0] as PlaygroundRun);
-  let kept: typeof known.runs = [];
-  if (isSameSource(known.source, spec.source)) kept = original ? withoutChange(known).runs : known.runs;
+  const addedRuns = toPlaygroundRuns(runResult.trace, spec);
+  const { id, original } = addedRuns.find(({ branch }) => branch === spec.branch) ?? (addedRuns[0] as PlaygroundRun);
+  let keptRuns: typeof loadedSet.runs = [];
+  if (isSameSource(loadedSet.source, spec.source)) keptRuns = original ? withoutChange(loadedSet).runs : loadedSet.runs;
   const uneditedSpec = { ...spec, edits: [] };
-  const lacksOriginal = original && !kept.some((run) => run.id === original.id);
+  const lacksOriginal = original && !keptRuns.some((run) => run.id === original.id);
   const runs = withoutRepeats([
-    ...kept,
+    ...keptRuns,
     ...(lacksOriginal ? toPlaygroundRuns((await execute(uneditedSpec)).trace, uneditedSpec) : []),
-    ...added,
+    ...addedRuns,
   ]);
   const set: RunSet = { source: spec.source, runs, variants: runResult.variants.map(({ name }) => name) };
   return { set, runResult, run: findRun(set, id) };
@@ -76,7 +81,7 @@ export function missingVariants({ runs, variants }: RunSet, ids: readonly string
  * named `changed`.
  */
 export function lacksChangedRun(set: RunSet, ids: readonly string[]): boolean {
-  return ids.some((id) => id.endsWith(CHANGED) && !hasRun(set, id));
+  return ids.some((id) => id.endsWith(CHANGED_SUFFIX) && !hasRun(set, id));
 }
 
 export function changedRun({ runs }: RunSet): PlaygroundRun | undefined {
@@ -94,7 +99,7 @@ export function isSameSource(one: Source, other: Source): boolean {
 function toPlaygroundRuns(trace: TraceDocument, spec: Omit<RunSpec, 'branch'>): PlaygroundRun[] {
   return extractRuns([trace]).map((run) => ({
     ...run,
-    ...(spec.edits.length > 0 && { id: run.id + CHANGED, original: { id: run.id } }),
+    ...(spec.edits.length > 0 && { id: run.id + CHANGED_SUFFIX, original: { id: run.id } }),
     spec: { ...spec, branch: run.branch || null },
   }));
 }

@@ -52,7 +52,7 @@ export class PlaygroundStore {
   readonly runResults = new WeakMap<PlaygroundRun, PlaygroundRunResult>();
   onChange = () => {};
   private readonly embeddedRuns: RunSet;
-  private request = new AbortController();
+  private abortController = new AbortController();
   /** Recently typed texts. The editor may ask to run a text that the user has since changed again. */
   private recentTexts: readonly string[] = [];
   /** The text to put in a link, by scenario text, where the two differ. */
@@ -66,7 +66,7 @@ export class PlaygroundStore {
     const scenario = data.traces[0]?.scenario;
     this.embeddedRuns = storedRuns(data);
     this.drafts = new Drafts(`inbox-sim:texts:${scenario?.id}`, tab.storage);
-    this.state = this.lessonAt({});
+    this.state = this.initialStateAt({});
   }
 
   get run(): PlaygroundRun {
@@ -81,9 +81,14 @@ export class PlaygroundStore {
     const needsRun =
       'own' in address || lacksChangedRun(this.embeddedRuns, ids) || missingVariants(this.embeddedRuns, ids).length > 0;
     this.cancel();
-    this.setState({ ...this.lessonAt(address), draft, isOutdated: draft !== null, opening: needsRun ? {} : null });
+    this.setState({
+      ...this.initialStateAt(address),
+      draft,
+      isOutdated: draft !== null,
+      opening: needsRun ? {} : null,
+    });
     if (!needsRun) return;
-    await this.attempt(async (play, signal) => {
+    await this.runCancellable(async (play, signal) => {
       const spec = address.own === undefined ? null : (state.spec ?? (await this.unpack(address.own)));
       signal.throwIfAborted();
       if (spec) this.setState({ opening: { source: spec.source } });
@@ -93,8 +98,8 @@ export class PlaygroundStore {
       signal.throwIfAborted();
       if (lacksChangedRun(set, ids) && !spec?.edits.length) throw new LinkError('damaged');
       // A link truncated inside `run` still identifies its run through `own`.
-      const isNamed = address.at !== undefined && hasRun(set, address.run);
-      const resolvedAddress = { ...this.state.address, ...(run && !isNamed && { run: run.id }) };
+      const addressNamesRun = address.at !== undefined && hasRun(set, address.run);
+      const resolvedAddress = { ...this.state.address, ...(run && !addressNamesRun && { run: run.id }) };
       const origin = this.isLesson(set.source) ? 'page' : (state.origin ?? 'link');
       const isOutdated = draft !== null && draft.text !== textOf(set.source);
       this.setState({ address: resolvedAddress, set, origin, isOutdated, opening: null });
@@ -106,29 +111,29 @@ export class PlaygroundStore {
    * Without `textState`, a new text is treated as written by the user.
    */
   show(change: Partial<RunSpec>, target?: Target, textState?: TextState): Promise<boolean> {
-    const before = this.run;
-    const wanted = { ...before.spec, ...change };
-    const isNewSource = !isSameSource(wanted.source, before.spec.source);
-    const keepsEdits = !isNewSource && wanted.branch === before.spec.branch;
+    const previousRun = this.run;
+    const wanted = { ...previousRun.spec, ...change };
+    const isNewSource = !isSameSource(wanted.source, previousRun.spec.source);
+    const keepsEdits = !isNewSource && wanted.branch === previousRun.spec.branch;
     const spec = { ...wanted, edits: change.edits ?? (keepsEdits ? wanted.edits : []) };
     const isTyped =
       !textState && change.source !== undefined && this.recentTexts.some((text) => text === textOf(spec.source));
     const editedOrigin = isNewSource ? 'own' : this.state.origin;
     const origin = this.isLesson(spec.source) ? 'page' : editedOrigin;
-    return this.attempt(async (play, signal) => {
-      const known = withoutChange(isNewSource ? this.embeddedRuns : this.state.set);
-      const { set, run, runResult } = await this.add(known, spec, play).catch((error) => {
+    return this.runCancellable(async (play, signal) => {
+      const loadedSet = withoutChange(isNewSource ? this.embeddedRuns : this.state.set);
+      const { set, run, runResult } = await this.add(loadedSet, spec, play).catch((error) => {
         // The new text may no longer have the variant or branch.
         const namesVariantOrBranch = spec.variant !== null || spec.branch !== null;
         if (!isTyped || error.kind !== 'scenario' || !namesVariantOrBranch) throw error;
-        return this.add(known, { ...spec, variant: null, branch: null }, play).catch(() => Promise.reject(error));
+        return this.add(loadedSet, { ...spec, variant: null, branch: null }, play).catch(() => Promise.reject(error));
       });
-      const own = await this.pack(run.spec);
+      const packedRun = await this.pack(run.spec);
       signal.throwIfAborted();
       const at = (typeof target === 'function' ? target(runResult) : target) ?? this.lastSharedScreen(run);
       const leavesDraft = isNewSource && !isTyped;
       if (leavesDraft) this.recentTexts = [];
-      const address = { ...this.state.address, own, run: run.id, vs: '', at };
+      const address = { ...this.state.address, own: packedRun, run: run.id, vs: '', at };
       this.setState({
         address,
         set,
@@ -137,7 +142,7 @@ export class PlaygroundStore {
         ...(change.source && { isOutdated: false }),
         ...textState,
       });
-      const togglesEdits = Boolean(before.original) !== Boolean(run.original);
+      const togglesEdits = Boolean(previousRun.original) !== Boolean(run.original);
       // For a typed text, `setDraft` has added the history entry.
       this.saveToHistory({ isNewEntry: !isTyped && (isNewSource || togglesEdits) });
     });
@@ -146,9 +151,9 @@ export class PlaygroundStore {
   /** Handles navigation in the player. Leaving an edited run discards it, but the browser's Back button restores it. */
   update(change: UrlState): void {
     const address = { ...this.state.address, ...change };
-    const changed = changedRun(this.state.set);
+    const editedRun = changedRun(this.state.set);
     if (change.run !== undefined) this.cancel();
-    if (changed && address.run !== changed.id && address.vs !== changed.id) void this.dropChange(address);
+    if (editedRun && address.run !== editedRun.id && address.vs !== editedRun.id) void this.dropChange(address);
     else {
       this.setState({ address });
       this.saveToHistory({ isNewEntry: false });
@@ -158,7 +163,7 @@ export class PlaygroundStore {
   /** Runs the current branch with another variant, without displaying it. */
   async loadVariant(variant: string): Promise<PlaygroundRun | undefined> {
     let loaded: PlaygroundRun | undefined;
-    await this.attempt(async (play, signal) => {
+    await this.runCancellable(async (play, signal) => {
       const { set, run } = await this.add(this.state.set, { ...this.run.spec, variant, edits: [] }, play);
       signal.throwIfAborted();
       this.setState({ set });
@@ -170,7 +175,7 @@ export class PlaygroundStore {
   /** Reruns the current run, because a stored trace lacks data that the panels need, such as fault targets. */
   async replay(): Promise<void> {
     const { run } = this;
-    await this.attempt(async (play) => void this.runResults.set(run, await play(run.spec)));
+    await this.runCancellable(async (play) => void this.runResults.set(run, await play(run.spec)));
   }
 
   /** Returns to the page's original scenario. The user's text remains in `drafts`. */
@@ -181,7 +186,7 @@ export class PlaygroundStore {
     const at = state.opening ? '0' : this.lastSharedScreen(lesson);
     this.cancel();
     this.recentTexts = [];
-    this.setState({ ...this.lessonAt({ ...state.address, own: '', run: lesson.id, vs: '', at }), set });
+    this.setState({ ...this.initialStateAt({ ...state.address, own: '', run: lesson.id, vs: '', at }), set });
     this.saveToHistory({ isNewEntry: true });
   }
 
@@ -222,17 +227,17 @@ export class PlaygroundStore {
 
   private async dropChange(address: UrlState): Promise<void> {
     const set = withoutChange(this.state.set);
-    await this.attempt(async (_, signal) => {
-      const own = await this.pack(findRun(set, address.run).spec);
+    await this.runCancellable(async (_, signal) => {
+      const packedRun = await this.pack(findRun(set, address.run).spec);
       signal.throwIfAborted();
-      this.setState({ set, address: { ...address, own } });
+      this.setState({ set, address: { ...address, own: packedRun } });
       this.saveToHistory({ isNewEntry: true });
     });
   }
 
-  private async attempt(work: (play: ExecuteRun, signal: AbortSignal) => Promise<void>): Promise<boolean> {
+  private async runCancellable(work: (play: ExecuteRun, signal: AbortSignal) => Promise<void>): Promise<boolean> {
     this.cancel();
-    const { signal } = this.request;
+    const { signal } = this.abortController;
     this.setState({ isPlaying: true });
     try {
       await work((spec) => (signal.aborted ? Promise.reject(signal.reason) : this.play(spec, signal)), signal);
@@ -246,13 +251,13 @@ export class PlaygroundStore {
   }
 
   private cancel(): void {
-    if (this.state.isPlaying) this.request.abort();
-    this.request = new AbortController();
+    if (this.state.isPlaying) this.abortController.abort();
+    this.abortController = new AbortController();
     this.setState({ isPlaying: false, error: null });
   }
 
-  private async add(known: RunSet, spec: RunSpec, play: ExecuteRun) {
-    const added = await addRun(known, spec, play);
+  private async add(loadedSet: RunSet, spec: RunSpec, play: ExecuteRun) {
+    const added = await addRun(loadedSet, spec, play);
     this.runResults.set(added.run, added.runResult);
     if (added.runResult.publicText) this.publicTexts.set(textOf(spec.source), added.runResult.publicText);
     return added;
@@ -261,12 +266,12 @@ export class PlaygroundStore {
   /** Returns the last screen, up to the current one, that `run` shares with the current run. */
   private lastSharedScreen({ picture }: PlaygroundRun): string {
     const { at = '0' } = this.state.address;
-    const shared = sharedLength(this.run.picture.moments, picture.moments);
+    const sharedMoments = sharedLength(this.run.picture.moments, picture.moments);
     if (at === 'end') return at;
     // A question's screen, such as `6a`, comes before its moment.
     const isQuestion = /\D$/.test(at);
     const momentsShown = Number.parseInt(at, 10) - (isQuestion ? 1 : 0);
-    return String(Math.min(shared, momentsShown || 0));
+    return String(Math.min(sharedMoments, momentsShown || 0));
   }
 
   private async pack({ source, ...rest }: RunSpec): Promise<string> {
@@ -275,8 +280,8 @@ export class PlaygroundStore {
     return rest.edits.length > 0 ? packRun(rest) : '';
   }
 
-  private async unpack(own: string): Promise<RunSpec> {
-    return { source: this.embeddedRuns.source, ...(await unpackRun(own)) };
+  private async unpack(packedRun: string): Promise<RunSpec> {
+    return { source: this.embeddedRuns.source, ...(await unpackRun(packedRun)) };
   }
 
   private saveToHistory({ isNewEntry, draft = this.state.draft }: { isNewEntry: boolean; draft?: Draft | null }): void {
@@ -291,7 +296,7 @@ export class PlaygroundStore {
     return isSameSource(source, this.embeddedRuns.source);
   }
 
-  private lessonAt(address: UrlState): PlaygroundState {
+  private initialStateAt(address: UrlState): PlaygroundState {
     const idle = { opening: null, isPlaying: false, error: null };
     return { address, set: this.embeddedRuns, origin: 'page', draft: null, isOutdated: false, ...idle };
   }

@@ -27,8 +27,8 @@ export function inflate(deflated: string, maxBytes: number): string {
     if (size > maxBytes) throw new RangeError(`the text is larger than ${maxBytes} bytes`);
     text += decoder.decode(chunk, { stream: !isLast });
   });
-  for (let at = 0; at < bytes.length; at += sliceBytes) {
-    stream.push(bytes.subarray(at, at + sliceBytes), at + sliceBytes >= bytes.length);
+  for (let offset = 0; offset < bytes.length; offset += sliceBytes) {
+    stream.push(bytes.subarray(offset, offset + sliceBytes), offset + sliceBytes >= bytes.length);
   }
   return text;
 }

@@ -42,9 +42,9 @@ function sizeOf({ contents }: FileNode): number {
 export function limitHeap(): void {
   WebAssembly.Memory = class extends WebAssembly.Memory {
     override grow(pages: number): number {
-      const before = allocate(pages * pageBytes, () => super.grow(pages));
+      const previousPages = allocate(pages * pageBytes, () => super.grow(pages));
       heapBytes = this.buffer.byteLength;
-      return before;
+      return previousPages;
     }
   };
   WebAssembly.Memory = new Proxy(WebAssembly.Memory, {
@@ -62,9 +62,9 @@ export function limitFiles(files: EmscriptenFiles): void {
   for (const name of ['expandFileStorage', 'resizeFileStorage'] as const) {
     const resize = memoryFiles[name];
     memoryFiles[name] = (file, bytes) => {
-      const before = sizeOf(file);
-      allocate(bytes - before, () => resize(file, bytes));
-      fileBytes += sizeOf(file) - before;
+      const previousBytes = sizeOf(file);
+      allocate(bytes - previousBytes, () => resize(file, bytes));
+      fileBytes += sizeOf(file) - previousBytes;
     };
   }
 }

@@ -7,8 +7,10 @@ const grapheme = new RegExp(String.raw`\r\n|\p{Control}|(?:${emoji}|[^])[\p{Mark
 
 class GraphemeSegmenter {
   segment(text: string) {
-    const segments = Array.from(text.matchAll(grapheme), ({ 0: segment, index }) => ({ segment, index }));
-    return Object.assign(segments, { containing: (at: number) => segments.findLast(({ index }) => index <= at) });
+    const segments = Array.from(text.matchAll(grapheme), (match) => ({ segment: match[0], index: match.index }));
+    return Object.assign(segments, {
+      containing: (offset: number) => segments.findLast(({ index }) => index <= offset),
+    });
   }
 }
 

@@ -11,7 +11,7 @@ import { SharedPostgres } from './shared-postgres.js';
 
 const calls = new Map<number, RunningCall>();
 const downloads = new Map<number, (result: Assets | EndReason) => void>();
-let lastDownload = 0;
+let lastDownloadId = 0;
 
 const send = (message: FromSimulator) => scope.postMessage(message);
 const postgres = new SharedPostgres(download, (state) => send({ kind: 'postgres', state }));
@@ -19,7 +19,7 @@ const postgres = new SharedPostgres(download, (state) => send({ kind: 'postgres'
 async function download(wanted: readonly string[]): Promise<void> {
   const names = [...new Set(wanted)].filter((name) => !assets.has(name));
   if (names.length === 0) return;
-  const id = ++lastDownload;
+  const id = ++lastDownloadId;
   send({ kind: 'download', id, names });
   const result = await new Promise<Assets | EndReason>((resolve) => downloads.set(id, resolve));
   downloads.delete(id);

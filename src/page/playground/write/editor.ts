@@ -28,6 +28,8 @@ export interface EditorOptions {
 }
 
 const language = new Compartment();
+/** A line in this upper share of the viewport has enough lines visible after it. */
+const comfortableViewShare = 0.7;
 
 /** The CodeMirror scenario editor. Its text never contains a BOM or CR, so the loader's offsets apply directly. */
 export class Editor {
@@ -62,12 +64,12 @@ export class Editor {
   }
 
   /** Replaces the text as a single undoable change. */
-  replace(text: string, by: 'reader' | 'page'): void {
+  replace(text: string, author: 'reader' | 'page'): void {
     const changes = changedPart(this.text, normalizeSource(text));
     if (!changes) return;
-    const annotations = [isolateHistory.of('full'), Transaction.remote.of(by === 'page')];
+    const annotations = [isolateHistory.of('full'), Transaction.remote.of(author === 'page')];
     this.view.dispatch({ changes, annotations });
-    if (by === 'page') this.#foldTranslations();
+    if (author === 'page') this.#foldTranslations();
   }
 
   setLanguage(lang: Language): void {
@@ -95,7 +97,7 @@ export class Editor {
     const { view } = this;
     const { from } = view.state.doc.line(Math.min(line, view.state.doc.lines));
     const top = view.lineBlockAt(from).top - view.scrollDOM.scrollTop;
-    if (top >= 0 && top < view.scrollDOM.clientHeight * 0.7) return;
+    if (top >= 0 && top < view.scrollDOM.clientHeight * comfortableViewShare) return;
     view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 30 }) });
   }
 
@@ -139,14 +141,14 @@ function extensionsFor({ complete, onChange, onNotice, onFile }: EditorOptions):
     ),
     tabKey(),
     keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
-    EditorState.transactionFilter.of((change) => {
-      if (!change.docChanged) return change;
-      if (isTooLarge(change.newDoc)) {
+    EditorState.transactionFilter.of((transaction) => {
+      if (!transaction.docChanged) return transaction;
+      if (isTooLarge(transaction.newDoc)) {
         onNotice('tooLarge');
         return [];
       }
-      const hasBom = change.newDoc.sliceString(0, 1) === '\ufeff';
-      return hasBom ? [change, { changes: { from: 0, to: 1 }, sequential: true }] : change;
+      const hasBom = transaction.newDoc.sliceString(0, 1) === '\ufeff';
+      return hasBom ? [transaction, { changes: { from: 0, to: 1 }, sequential: true }] : transaction;
     }),
     EditorView.updateListener.of(({ transactions, state }) => {
       if (transactions.some((transaction) => transaction.docChanged && !transaction.annotation(Transaction.remote)))

@@ -13,13 +13,16 @@ export async function readScenarioFile(file: Blob): Promise<{ readonly text: str
   }
 }
 
+const revokeDelayMilliseconds = 60_000;
+const scenarioIdLine = /^id: *["']?([a-z0-9][a-z0-9-]{0,63})/m;
+
 /** Downloads the scenario as a YAML file named after its id. */
 export function downloadScenario(text: string): void {
   const link = document.createElement('a');
-  const [, id = 'scenario'] = /^id: *["']?([a-z0-9][a-z0-9-]{0,63})/m.exec(text) ?? [];
+  const [, id = 'scenario'] = scenarioIdLine.exec(text) ?? [];
   link.download = `${id}.yaml`;
   link.href = URL.createObjectURL(new Blob([text], { type: 'application/yaml' }));
   link.click();
   // Safari reads the URL only after the user confirms the download.
-  window.setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  window.setTimeout(() => URL.revokeObjectURL(link.href), revokeDelayMilliseconds);
 }

@@ -27,12 +27,12 @@ function Workspace({ playground, texts }: { playground: Playground; texts: Scena
   const { host, editor, notice, openFile } = useEditor(playground, texts.inEditor);
   // The steps of a manually edited run do not match the text.
   const lines = runResult && spec.edits.length === 0 ? findBranch(runResult, spec.branch).lines : [];
-  const shown = { moments: playback.run.picture.moments, lines };
-  const { status, problems, retry } = useLiveRun(playground, texts, (next) =>
-    matchingScreen(playback.screen, shown, findBranch(next, spec.branch), editor?.markedLine ?? null),
+  const shownRun = { moments: playback.run.picture.moments, lines };
+  const { status, problems, retry } = useLiveRun(playground, texts, (newResult) =>
+    matchingScreen(playback.screen, shownRun, findBranch(newResult, spec.branch), editor?.markedLine ?? null),
   );
-  useStepMark(editor, shownLine(shown, playback.screen), texts, playground.panel === 'write');
-  useFirstScroll(editor, shownLine(shown, playback.screen) ?? lines[0] ?? null);
+  useStepMark(editor, shownLine(shownRun, playback.screen), texts, playground.panel === 'write');
+  useFirstScroll(editor, shownLine(shownRun, playback.screen) ?? lines[0] ?? null);
   const variant = status === 'surprised' && playground.draft === null && spec.variant;
   return (
     <div class="write" data-status={status} data-checked={problems !== null}>
@@ -64,9 +64,9 @@ function useEditor(playground: Playground, text: string) {
   const latest = useRef({ playground, editor });
   latest.current = { playground, editor };
   const openFile = async (file: File) => {
-    const read = await readScenarioFile(file);
-    setNotice(typeof read === 'string' ? read : null);
-    if (typeof read !== 'string') latest.current.editor?.replace(read.text, 'reader');
+    const fileOrNotice = await readScenarioFile(file);
+    setNotice(typeof fileOrNotice === 'string' ? fileOrNotice : null);
+    if (typeof fileOrNotice !== 'string') latest.current.editor?.replace(fileOrNotice.text, 'reader');
   };
   useLayoutEffect(() => {
     const created = new Editor(host.current as HTMLElement, text, {
@@ -93,11 +93,11 @@ function useEditor(playground: Playground, text: string) {
  */
 function useStepMark(editor: Editor | null, line: number | null, texts: ScenarioTexts, isOpen: boolean): void {
   const isCurrent = texts.inEditor === texts.inPicture;
-  const last = useRef({ line, text: texts.inPicture });
+  const lastMark = useRef({ line, text: texts.inPicture });
   useLayoutEffect(() => {
     if (isCurrent) editor?.markStep(line);
-    else if (line !== last.current.line && texts.inPicture === last.current.text) editor?.markStep(null);
-    last.current = { line, text: texts.inPicture };
+    else if (line !== lastMark.current.line && texts.inPicture === lastMark.current.text) editor?.markStep(null);
+    lastMark.current = { line, text: texts.inPicture };
   }, [editor, line, isCurrent, texts.inPicture]);
   useLayoutEffect(() => {
     if (line !== null && isCurrent && isOpen && !editor?.view.hasFocus) editor?.reveal(line);

@@ -25,24 +25,25 @@ export function shownLine({ moments, lines }: RunWithLines, screen: ScreenPositi
  */
 export function matchingScreen(
   screen: ScreenPosition,
-  before: RunWithLines,
-  after: RunWithLines,
+  oldRun: RunWithLines,
+  newRun: RunWithLines,
   line: number | null,
 ): string {
   if (screen.kind === 'end') return 'end';
   const index = momentAt(screen);
-  const step = before.moments[index]?.step;
+  const step = oldRun.moments[index]?.step;
   if (step === undefined) return '0';
-  const find = ({ moments }: RunWithLines, fits: (step: number) => boolean) =>
-    moments.flatMap((moment, at) => (fits(moment.step) ? [at] : []));
-  const atLine = (run: RunWithLines, wanted?: number | null) => find(run, (number) => run.lines[number - 1] === wanted);
-  const moved = before.lines.length > 0 ? atLine(after, line) : [];
+  const momentsWhere = ({ moments }: RunWithLines, matchesStep: (step: number) => boolean) =>
+    moments.flatMap((moment, at) => (matchesStep(moment.step) ? [at] : []));
+  const momentsAtLine = (run: RunWithLines, wanted?: number | null) =>
+    momentsWhere(run, (stepNumber) => run.lines[stepNumber - 1] === wanted);
+  const movedMoments = oldRun.lines.length > 0 ? momentsAtLine(newRun, line) : [];
   // Match the step by its line if possible, and otherwise by its number.
-  const isMatchedByLine = moved.length > 0;
-  const isSameStep = (number: number) => number === step;
-  const oldMoments = isMatchedByLine ? atLine(before, before.lines[step - 1]) : find(before, isSameStep);
-  const newMoments = isMatchedByLine ? moved : find(after, isSameStep);
-  const target = newMoments[oldMoments.indexOf(index)] ?? newMoments.at(-1) ?? after.moments.length - 1;
-  const isQuestion = screen.kind === 'question' && after.moments[target]?.question;
+  const isMatchedByLine = movedMoments.length > 0;
+  const isSameStep = (stepNumber: number) => stepNumber === step;
+  const oldMoments = isMatchedByLine ? momentsAtLine(oldRun, oldRun.lines[step - 1]) : momentsWhere(oldRun, isSameStep);
+  const newMoments = isMatchedByLine ? movedMoments : momentsWhere(newRun, isSameStep);
+  const target = newMoments[oldMoments.indexOf(index)] ?? newMoments.at(-1) ?? newRun.moments.length - 1;
+  const isQuestion = screen.kind === 'question' && newRun.moments[target]?.question;
   return isQuestion ? `${target + 1}a` : `${target + 1}`;
 }

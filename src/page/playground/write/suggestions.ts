@@ -18,20 +18,20 @@ export function suggestions(complete: CompletionProvider, onNoSuggestions: () =>
     const { state, pos, explicit } = context;
     if (!explicit && !context.matchBefore(completionTrigger)) return null;
     // The engine's status tells the user why a call failed.
-    const found = await complete(state.doc.toString(), pos).catch(() => null);
-    if (!found) return null;
-    if (explicit && found.suggestions.length === 0) onNoSuggestions();
-    const typed = state.sliceDoc(found.from, found.to);
+    const completion = await complete(state.doc.toString(), pos).catch(() => null);
+    if (!completion) return null;
+    if (explicit && completion.suggestions.length === 0) onNoSuggestions();
+    const typed = state.sliceDoc(completion.from, completion.to);
     // Enter must still start a new line after a complete value, and after a key that opens a block.
-    const isWhole = found.suggestions.some(
+    const isWordComplete = completion.suggestions.some(
       ({ insert: [beforeCursor] }) => beforeCursor.toLowerCase() === typed.toLowerCase(),
     );
     const opensBlock =
-      context.matchBefore(/: $/) && found.suggestions.every(({ insert: [, afterCursor] }) => afterCursor !== '');
-    if (!explicit && (isWhole || opensBlock)) return null;
+      context.matchBefore(/: $/) && completion.suggestions.every(({ insert: [, afterCursor] }) => afterCursor !== '');
+    if (!explicit && (isWordComplete || opensBlock)) return null;
     return {
-      from: found.from,
-      options: found.suggestions.map((suggestion, index) => toOption(suggestion, index, found.to - pos)),
+      from: completion.from,
+      options: completion.suggestions.map((suggestion, index) => toOption(suggestion, index, completion.to - pos)),
     };
   };
   return autocompletion({

@@ -3,10 +3,10 @@ export function changedPart(before: string, after: string): { from: number; to: 
   if (before === after) return null;
   const shorter = Math.min(before.length, after.length);
   let from = 0;
-  let tail = 0;
+  let suffixLength = 0;
   while (from < shorter && before[from] === after[from]) from++;
-  while (tail < shorter - from && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
-  return { from, to: before.length - tail, insert: after.slice(from, after.length - tail) };
+  while (suffixLength < shorter - from && before.at(-1 - suffixLength) === after.at(-1 - suffixLength)) suffixLength++;
+  return { from, to: before.length - suffixLength, insert: after.slice(from, after.length - suffixLength) };
 }
 
 /** The indentation of a new line after this one. It does not depend on a parser, because the text is half-typed. */

@@ -9,7 +9,9 @@ export function findTranslations(text: string, lang: Language): { from: number; 
   // The groups are the indented key, its indentation, and the value with its continuation lines.
   const entry = new RegExp(`^(( +)(?:${keys}): )(.*(?:\\n\\2 +\\S.*)*)`, 'gm');
   const hasCurrentLanguage = new RegExp(`^[ -]+${lang}: `, 'm').test(text);
-  return [...text.matchAll(entry)].flatMap(({ index, 0: whole, 1: key = '', 3: value = '' }) =>
-    hasCurrentLanguage && value.length >= minLength ? { from: index + key.length, to: index + whole.length } : [],
-  );
+  if (!hasCurrentLanguage) return [];
+  return [...text.matchAll(entry)].flatMap((match) => {
+    const [wholeEntry, key = '', _indentation, value = ''] = match;
+    return value.length >= minLength ? { from: match.index + key.length, to: match.index + wholeEntry.length } : [];
+  });
 }

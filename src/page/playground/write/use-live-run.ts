@@ -18,7 +18,7 @@ interface Check {
 interface LatestProps {
   readonly playground: Playground;
   readonly texts: ScenarioTexts;
-  placeIn(runResult: PlaygroundRunResult): string;
+  findScreenIn(runResult: PlaygroundRunResult): string;
 }
 
 export interface LiveRun {
@@ -29,9 +29,13 @@ export interface LiveRun {
 }
 
 /** Validates and runs the editor's text whenever the user stops typing. */
-export function useLiveRun(playground: Playground, texts: ScenarioTexts, placeIn: LatestProps['placeIn']): LiveRun {
-  const latest = useRef({ playground, texts, placeIn });
-  latest.current = { playground, texts, placeIn };
+export function useLiveRun(
+  playground: Playground,
+  texts: ScenarioTexts,
+  findScreenIn: LatestProps['findScreenIn'],
+): LiveRun {
+  const latest = useRef({ playground, texts, findScreenIn });
+  latest.current = { playground, texts, findScreenIn };
   const [lastCheck, setCheck] = useState<Check | null>(null);
   const [attempt, setAttempt] = useState(0);
   const retry = () => {
@@ -94,7 +98,7 @@ async function checkAndRun(latest: { readonly current: LatestProps }, signal: Ab
     if (playground.draft === null || isAlreadyShown) return { text, problems, result: 'played' };
     // A draft from a link may contain CRLF, and the playground identifies a draft by its text.
     if (playground.draft !== text) playground.setDraft(text);
-    if (await playground.show({ source }, (runResult) => latest.current.placeIn(runResult)))
+    if (await playground.show({ source }, (runResult) => latest.current.findScreenIn(runResult)))
       return { text, problems, result: 'played' };
     const { error } = store.state;
     if (!error) return { text, problems, result: 'superseded' };
@@ -104,8 +108,8 @@ async function checkAndRun(latest: { readonly current: LatestProps }, signal: Ab
       .catch(() => []);
     return { text, problems: [...(causes.length > 0 ? causes : [toProblem(error)]), ...problems], result: 'invalid' };
   } catch (error) {
-    const isInStatus = client.status.kind === 'ended';
-    return { text, problems: isInStatus ? [] : [toProblem(error as Error)], result: 'engine-failed' };
+    const isShownInStatusLine = client.status.kind === 'ended';
+    return { text, problems: isShownInStatusLine ? [] : [toProblem(error as Error)], result: 'engine-failed' };
   }
 }
 
