@@ -39,11 +39,11 @@ export class Network implements ClientNetwork {
 
   /** Advances the time to `now` and fires each timer on the way when it is due. */
   tick(now: Instant): void {
-    for (let next = this.nextInstant(now); next !== null; next = this.nextInstant(now)) {
-      const at = Math.max(next, this.#now);
-      for (const client of [...this.#clients]) client.tick(at);
-      this.broker.tick(at);
-      this.#now = at;
+    for (let dueAt = this.nextInstant(now); dueAt !== null; dueAt = this.nextInstant(now)) {
+      const tickAt = Math.max(dueAt, this.#now);
+      for (const client of [...this.#clients]) client.tick(tickAt);
+      this.broker.tick(tickAt);
+      this.#now = tickAt;
     }
     if (now <= this.#now) return;
     // Nothing is due, but the periodic checks up to now must count as done.

@@ -32,9 +32,9 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
   #rules: ArmedRule<Rule>[] = [];
   #armedCount = 0;
   /** The rules that `take` has returned, unless they were disarmed since. */
-  #taken = new WeakMap<Rule, ArmedRule<Rule>>();
+  #takenRules = new WeakMap<Rule, ArmedRule<Rule>>();
   /** Maps the function that ends each hold to the rule that caused the hold. */
-  readonly #held = new Map<(isReleased: boolean) => void, Rule | undefined>();
+  readonly #activeHolds = new Map<(action: 'release' | 'drop') => void, Rule | undefined>();
   /** Called for each request that is checked against the armed rules. */
   onRequest: (request: Request) => void = () => {};
 
@@ -59,30 +59,30 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
 
   disarm(): void {
     this.#rules = [];
-    this.#taken = new WeakMap();
+    this.#takenRules = new WeakMap();
   }
 
   disarmRule(rule: Rule): void {
     this.#rules = this.#rules.filter((armed) => armed.rule !== rule);
-    this.#taken.delete(rule);
+    this.#takenRules.delete(rule);
   }
 
   heldCount(): number {
-    return this.#held.size;
+    return this.#activeHolds.size;
   }
 
   /** Releases all held messages in arrival order. */
   release(): void {
-    for (const endHold of [...this.#held.keys()]) endHold(true);
+    for (const endHold of [...this.#activeHolds.keys()]) endHold('release');
   }
 
   releaseRule(rule: Rule): void {
-    for (const [endHold, holdingRule] of [...this.#held]) if (holdingRule === rule) endHold(true);
+    for (const [endHold, holdingRule] of [...this.#activeHolds]) if (holdingRule === rule) endHold('release');
   }
 
   /** Discards all held messages. */
   drop(): void {
-    for (const endHold of [...this.#held.keys()]) endHold(false);
+    for (const endHold of [...this.#activeHolds.keys()]) endHold('drop');
   }
 
   /**
@@ -97,13 +97,13 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
     if (!armed) return null;
     armed.remainingTimes--;
     if (armed.remainingTimes <= 0) this.#rules = this.#rules.filter((other) => other !== armed);
-    this.#taken.set(armed.rule, armed);
+    this.#takenRules.set(armed.rule, armed);
     return { rule: armed.rule, request };
   }
 
   /** Undoes a `take` whose fault could not take effect. A rule that was disarmed in the meantime stays disarmed. */
   putBack(rule: Rule): void {
-    const armed = this.#taken.get(rule);
+    const armed = this.#takenRules.get(rule);
     if (!armed) return;
     armed.remainingTimes++;
     const wasUsedUp = armed.remainingTimes === 1;
@@ -116,13 +116,13 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
       const timer =
         milliseconds === null
           ? undefined
-          : setTimeout(() => endHold(true), Math.min(milliseconds, maxTimerMilliseconds));
-      const endHold = (isReleased: boolean) => {
+          : setTimeout(() => endHold('release'), Math.min(milliseconds, maxTimerMilliseconds));
+      const endHold = (action: 'release' | 'drop') => {
         clearTimeout(timer);
-        this.#held.delete(endHold);
-        resolve(isReleased);
+        this.#activeHolds.delete(endHold);
+        resolve(action === 'release');
       };
-      this.#held.set(endHold, rule);
+      this.#activeHolds.set(endHold, rule);
     });
   }
 }

@@ -39,24 +39,24 @@ export class BatchLog extends OffsetLog<BatchEntry> {
     return buildEntry(stored, this.entries.at(-1));
   }
 
-  /** Replaces the batches below `offset` with `kept`. */
-  replaceBelow(offset: number, kept: readonly StoredBatch[]): void {
+  /** Replaces the batches below `offset` with `keptBatches`. */
+  replaceBelow(offset: number, keptBatches: readonly StoredBatch[]): void {
     const entries: BatchEntry[] = [];
-    for (const stored of [...kept, ...this.between(offset)]) entries.push(buildEntry(stored, entries.at(-1)));
+    for (const stored of [...keptBatches, ...this.between(offset)]) entries.push(buildEntry(stored, entries.at(-1)));
     this.replace(entries);
   }
 
   /** Returns the complete batches in [offset, limit) that fit in `maxBytes`. */
-  read(offset: number, limit: number, maxBytes: number, firstAlwaysFits: boolean) {
+  read(offset: number, limit: number, maxBytes: number, allowsOversizedFirst: boolean) {
     const batches: RecordBatch[] = [];
     let bytes = 0;
-    let entry = this.#firstEntry(offset, limit);
+    let entry = this.#findFirstEntry(offset, limit);
     while (entry) {
-      const fits = bytes + entry.bytes <= maxBytes || (firstAlwaysFits && bytes === 0);
+      const fits = bytes + entry.bytes <= maxBytes || (allowsOversizedFirst && bytes === 0);
       if (!fits) break;
       batches.push(entry.batch);
       bytes += entry.bytes;
-      entry = this.#firstEntry(lastOffsetIn(entry) + 1, limit);
+      entry = this.#findFirstEntry(lastOffsetIn(entry) + 1, limit);
     }
     return { batches, bytes };
   }
@@ -66,7 +66,7 @@ export class BatchLog extends OffsetLog<BatchEntry> {
    * larger.
    */
   readableBytes(offset: number, limit: number, maxBytes: number): number {
-    const first = this.#firstEntry(offset, limit);
+    const first = this.#findFirstEntry(offset, limit);
     if (!first) return 0;
     const end = this.firstFrom(limit)?.position ?? endPositionOf(this.entries.at(-1));
     return Math.min(end - first.position, Math.max(maxBytes, first.bytes));
@@ -75,11 +75,8 @@ export class BatchLog extends OffsetLog<BatchEntry> {
   /** The first readable record with this timestamp or a later one. A marker counts as a record. */
   firstRecordSince(timestamp: Instant): RecordPosition | null {
     const { entries } = this;
-    for (
-      let index = this.countBelow(timestamp, ({ maxTimestampSoFar }) => maxTimestampSoFar);
-      index < entries.length;
-      index++
-    ) {
+    const firstIndex = this.countBelow(timestamp, ({ maxTimestampSoFar }) => maxTimestampSoFar);
+    for (let index = firstIndex; index < entries.length; index++) {
       const entry = entries[index] as BatchEntry;
       if (entry.timestamp < timestamp) continue;
       const record = this.#readableRecords(entry).find((record) => record.timestamp >= timestamp);
@@ -91,9 +88,10 @@ export class BatchLog extends OffsetLog<BatchEntry> {
   /** The first of the readable records with the largest timestamp. */
   newestRecord(): RecordPosition | null {
     const { entries } = this;
-    const indexedNewest = this.firstRecordSince(Math.max(0, entries.at(-1)?.maxTimestampSoFar ?? 0));
+    const largestTimestamp = Math.max(0, entries.at(-1)?.maxTimestampSoFar ?? 0);
+    const indexedNewest = this.firstRecordSince(largestTimestamp);
     if (indexedNewest) return indexedNewest;
-    // That record is deleted or not replicated.
+    // The record with the largest timestamp is deleted or not replicated, so scan the readable ones.
     let newest = -1;
     for (const entry of entries) {
       const isFullyReadable = entry.offset >= this.start && lastOffsetIn(entry) < this.highWatermark;
@@ -105,7 +103,7 @@ export class BatchLog extends OffsetLog<BatchEntry> {
   }
 
   /** The entry that spans `offset`, or else the next one; undefined if it is not below `limit`. */
-  #firstEntry(offset: number, limit: number): BatchEntry | undefined {
+  #findFirstEntry(offset: number, limit: number): BatchEntry | undefined {
     const entry = this.firstFrom(offset);
     return entry && lastOffsetIn(entry) < limit ? entry : undefined;
   }
@@ -118,8 +116,11 @@ export class BatchLog extends OffsetLog<BatchEntry> {
   }
 }
 
-function buildEntry({ batch: given, transaction }: StoredBatch, previous: BatchEntry | undefined): BatchEntry {
-  const batch = given.encoded && !(given instanceof LazyBatch) ? new LazyBatch(given, given.encoded) : given;
+function buildEntry({ batch: inputBatch, transaction }: StoredBatch, previous: BatchEntry | undefined): BatchEntry {
+  const batch =
+    inputBatch.encoded && !(inputBatch instanceof LazyBatch)
+      ? new LazyBatch(inputBatch, inputBatch.encoded)
+      : inputBatch;
   const timestamp = maxTimestampOf(batch);
   const maxTimestampSoFar = Math.max(previous?.maxTimestampSoFar ?? timestamp, timestamp);
   const position = endPositionOf(previous);

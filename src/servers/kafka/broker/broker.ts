@@ -9,7 +9,7 @@ import type { RecordBatch } from '../protocol/record-batch.js';
 import type { BrokerEvent, EmitEvent, GroupView, ReplicationView } from './broker-event.js';
 import type { BrokerState } from './broker-state.js';
 import type { CommittedOffset } from './committed-offset.js';
-import { cleanerCheck } from './compaction/cleaner.js';
+import { createCleanerCheck } from './compaction/cleaner.js';
 import { type FingerprintScope, fingerprintBroker } from './fingerprint.js';
 import { GroupCoordinator } from './group-coordinator.js';
 import { MemoryBudget, memoryOfState, memoryOfTransactions } from './memory.js';
@@ -19,12 +19,12 @@ import type { PartitionLog } from './partition-log.js';
 import type { PeriodicCheck } from './periodic-check.js';
 import { syncErrorReply } from './rebalancer.js';
 import type { NodeState } from './replicas/replica-set.js';
-import { changeReplicas, lagCheck } from './replicas/replication.js';
+import { changeReplicas, createLagCheck } from './replicas/replication.js';
 import { ReplyQueue } from './replies.js';
 import { handlers } from './requests/handlers.js';
-import { retentionChecks } from './retention.js';
+import { createRetentionChecks } from './retention.js';
 import { Topics } from './topics.js';
-import { transactionChecks } from './transactions/timeouts.js';
+import { createTransactionChecks } from './transactions/timeouts.js';
 import { TransactionCoordinator } from './transactions/transaction-coordinator.js';
 
 /**
@@ -61,10 +61,10 @@ export class Broker implements Endpoint {
     this.#state = state;
     this.#startedAt = startedAt;
     this.#checks = [
-      lagCheck(state, startedAt),
-      ...transactionChecks(state, startedAt),
-      ...retentionChecks(state, startedAt),
-      cleanerCheck(state, startedAt),
+      createLagCheck(state, startedAt),
+      ...createTransactionChecks(state, startedAt),
+      ...createRetentionChecks(state, startedAt),
+      createCleanerCheck(state, startedAt),
     ];
   }
 

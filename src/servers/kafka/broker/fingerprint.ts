@@ -20,7 +20,8 @@ export interface FingerprintScope {
 
 /**
  * Returns the broker's state as plain data. Excludes delayed Fetch and Produce requests, and producer ids, whose values
- * are arbitrary.
+ * are arbitrary. The result is only compared, never read back, so its parts are unnamed arrays, and a part that is out
+ * of scope is `false`.
  */
 export function fingerprintBroker(state: BrokerState, scope: FingerprintScope): unknown {
   const { topics, coordinator, offsets, outages } = state;
@@ -33,7 +34,8 @@ export function fingerprintBroker(state: BrokerState, scope: FingerprintScope): 
         `${topic}-${partition}`,
         [offset, metadata, expiresFromCommitTime && committedAt],
       ]);
-    return [group.id, [Object.fromEntries(committed), group.protocolType !== null && fingerprintMembers(group, scope)]];
+    const members = group.protocolType !== null && fingerprintMembers(group, scope);
+    return [group.id, [Object.fromEntries(committed), members]];
   });
   const logs = topics.logs().map((log) => fingerprintLog(log, scope));
   const transactions = state.transactions
@@ -58,7 +60,7 @@ function fingerprintTransaction(
   return [
     [clientId, state, epoch, lastEpoch, timeoutMs, Object.fromEntries(logs), [...producer.groups].sort()],
     Object.fromEntries(
-      [...producer.firstTries].map(([{ topic, partition }, firstTry]) => [`${topic}-${partition}`, firstTry]),
+      [...producer.firstAttempts].map(([{ topic, partition }, firstTry]) => [`${topic}-${partition}`, firstTry]),
     ),
     offsets.pending.fingerprint(transactionalId),
     timers && [startedAt, updatedAt],
@@ -68,13 +70,13 @@ function fingerprintTransaction(
 function fingerprintLog(log: PartitionLog, scope: FingerprintScope): unknown {
   const { retryingProducers } = scope;
   const isCompacted = log.config['cleanup.policy'] !== 'delete';
-  const timestamps = scope.timestamps || isCompacted;
+  const includesTimestamps = scope.timestamps || isCompacted;
   const batches = log.batches();
   return [
     [log.start, log.end, log.followerEnd],
     batches.map(serializeBatch),
-    timestamps && batches.map(({ records }) => records.map(({ timestamp }) => timestamp).join()),
-    timestamps &&
+    includesTimestamps && batches.map(({ records }) => records.map(({ timestamp }) => timestamp).join()),
+    includesTimestamps &&
       log.segments().map((segment) => [segment.base, segment.bytes, segment.firstTimestamp, segment.largestTimestamp]),
     retryingProducers.map((clientId) => log.producers.fingerprint(clientId)),
     isCompacted && [log.cleanedUntil, batches.map(({ deleteHorizon }) => deleteHorizon ?? null)],
@@ -88,8 +90,8 @@ function fingerprintLog(log: PartitionLog, scope: FingerprintScope): unknown {
 }
 
 function fingerprintReplicas(replicas: ReplicaSet, { timers }: FingerprintScope): unknown {
-  const stateOutsideView = replicas.all.map(({ diverged, caughtUpAt }) => [
-    diverged.map(({ batch }) => serializeBatch(batch)),
+  const stateOutsideView = replicas.all.map(({ divergedBatches, caughtUpAt }) => [
+    divergedBatches.map(({ batch }) => serializeBatch(batch)),
     timers && caughtUpAt,
   ]);
   return [replicas.view(), stateOutsideView];

@@ -54,12 +54,13 @@ export class GroupCoordinator {
   /** When the next timer of any group fires; null if none is running. */
   nextInstant(): Instant | null {
     return earliest(
-      this.groups().flatMap((group) => [
-        group.joinPhase?.deadline ?? null,
-        group.syncDeadline,
-        ...group.pendingMembers.values(),
-        ...(this.rebalancer.expiresSessions ? [...group.members.values()].map(sessionDeadline) : []),
-      ]),
+      this.groups().flatMap((group) => {
+        const sessionDeadlines = this.rebalancer.expiresSessions
+          ? [...group.members.values()].map(sessionDeadline)
+          : [];
+        const joinDeadline = group.joinPhase?.deadline ?? null;
+        return [joinDeadline, group.syncDeadline, ...group.pendingMembers.values(), ...sessionDeadlines];
+      }),
     );
   }
 

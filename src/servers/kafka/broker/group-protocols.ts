@@ -32,10 +32,10 @@ export function metadataOf(group: Group, { protocols }: Member): Uint8Array {
 }
 
 export function areEqualProtocols(one: readonly GroupProtocol[], other: readonly GroupProtocol[]): boolean {
-  const isEqual = ({ name, metadata }: GroupProtocol, second: GroupProtocol | undefined) =>
-    name === second?.name &&
-    metadata.length === second.metadata.length &&
-    metadata.every((byte, index) => byte === second.metadata[index]);
+  const isEqual = ({ name, metadata }: GroupProtocol, otherProtocol: GroupProtocol | undefined) =>
+    name === otherProtocol?.name &&
+    metadata.length === otherProtocol.metadata.length &&
+    metadata.every((byte, index) => byte === otherProtocol.metadata[index]);
   return one.length === other.length && one.every((protocol, index) => isEqual(protocol, other[index]));
 }
 
@@ -46,8 +46,8 @@ export function areEqualProtocols(one: readonly GroupProtocol[], other: readonly
  */
 export function computeSubscribedTopics(group: Group): ReadonlySet<string> | null {
   if (group.protocolType !== consumerProtocolType) return null;
-  const topics = [...group.members.values()].map((member) => decodeSubscribedTopics(metadataOf(group, member)));
-  return topics.every((topic) => topic !== null) ? new Set(topics.flat()) : null;
+  const subscriptions = [...group.members.values()].map((member) => decodeSubscribedTopics(metadataOf(group, member)));
+  return subscriptions.every((topics) => topics !== null) ? new Set(subscriptions.flat()) : null;
 }
 
 /** Returns a predicate that checks whether all members support a protocol. */

@@ -108,7 +108,9 @@ export class Group {
 
   /** Like `validateMember`, for a member of the current generation. */
   validateGeneration(sender: MemberIdentity): BrokerErrorName | null {
-    return this.validateMember(sender) ?? (sender.generationId === this.generation ? null : 'ILLEGAL_GENERATION');
+    const memberError = this.validateMember(sender);
+    if (memberError) return memberError;
+    return sender.generationId === this.generation ? null : 'ILLEGAL_GENERATION';
   }
 
   get rebalanceTimeout(): number {
@@ -154,8 +156,10 @@ export function sessionDeadline(member: Member): Instant | null {
 }
 
 /** The error that a heartbeat gets, or null (rule G3). */
-export function heartbeatError(group: Group | undefined, sender: HeartbeatRequest): BrokerErrorName | null {
+export function findHeartbeatError(group: Group | undefined, sender: HeartbeatRequest): BrokerErrorName | null {
   if (sender.groupId === '') return 'INVALID_GROUP_ID';
   if (!group) return 'UNKNOWN_MEMBER_ID';
-  return group.validateGeneration(sender) ?? (group.state === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : null);
+  const memberError = group.validateGeneration(sender);
+  if (memberError) return memberError;
+  return group.state === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : null;
 }

@@ -5,45 +5,45 @@ export const unknownEpoch: EpochEnd = { leaderEpoch: -1, endOffset: -1 };
 
 /** The start offset of each leader epoch in a partition (rule L12, `LeaderEpochFileCache`). */
 export class LeaderEpochs {
-  #starts = [{ epoch: 0, offset: 0 }];
-  #current = 0;
+  #epochStarts = [{ epoch: 0, offset: 0 }];
+  #currentEpoch = 0;
 
   /** The current epoch, which is the number of leader changes. */
   get current(): number {
-    return this.#current;
+    return this.#currentEpoch;
   }
 
   /** Starts a new epoch at `offset`. Epochs left without records are dropped. */
   begin(offset: number): void {
     this.truncate(offset);
-    this.#starts.push({ epoch: ++this.#current, offset });
+    this.#epochStarts.push({ epoch: ++this.#currentEpoch, offset });
   }
 
   truncate(end: number): void {
-    this.#starts = this.#starts.filter(({ offset }) => offset < end);
+    this.#epochStarts = this.#epochStarts.filter(({ offset }) => offset < end);
   }
 
   /** Records the epoch of a batch that an earlier leader wrote. */
   restore(epoch: number, offset: number): void {
-    if (this.#starts.at(-1)?.epoch !== epoch) this.#starts.push({ epoch, offset });
+    if (this.#epochStarts.at(-1)?.epoch !== epoch) this.#epochStarts.push({ epoch, offset });
   }
 
   epochAt(offset: number): number {
-    return this.#starts.findLast((start) => start.offset <= offset)?.epoch ?? -1;
+    return this.#epochStarts.findLast((start) => start.offset <= offset)?.epoch ?? -1;
   }
 
   /** The end of `epoch`, or of the latest known epoch before it. */
   endOffsetFor(epoch: number, log: { readonly start: number; readonly end: number }): EpochEnd {
-    if (epoch === this.#current) return { leaderEpoch: epoch, endOffset: log.end };
-    const next = this.#starts.find((start) => start.epoch > epoch);
-    if (epoch === -1 || !next) return unknownEpoch;
-    const leaderEpoch = this.#starts.findLast((start) => start.epoch <= epoch)?.epoch ?? epoch;
-    return { leaderEpoch, endOffset: Math.max(next.offset, log.start) };
+    if (epoch === this.#currentEpoch) return { leaderEpoch: epoch, endOffset: log.end };
+    const nextStart = this.#epochStarts.find((start) => start.epoch > epoch);
+    if (epoch === -1 || !nextStart) return unknownEpoch;
+    const leaderEpoch = this.#epochStarts.findLast((start) => start.epoch <= epoch)?.epoch ?? epoch;
+    return { leaderEpoch, endOffset: Math.max(nextStart.offset, log.start) };
   }
 
   /** Validates the leader epoch that a client sent. The value -1 skips the check. */
   validateClientEpoch(clientEpoch = -1): BrokerErrorName | null {
-    if (clientEpoch === -1 || clientEpoch === this.#current) return null;
-    return clientEpoch < this.#current ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
+    if (clientEpoch === -1 || clientEpoch === this.#currentEpoch) return null;
+    return clientEpoch < this.#currentEpoch ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
   }
 }

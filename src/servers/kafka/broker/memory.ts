@@ -20,7 +20,7 @@ export const overhead = {
   pendingMember: 200,
   protocol: 500,
   /** A subscription is also stored as a set of topics, in which a two-byte name uses a hundred bytes. */
-  byteOfMetadata: 32,
+  perMetadataByte: 32,
   offset: 400,
   pendingOffset: 500,
   replica: 300,
@@ -44,7 +44,7 @@ const shareOfLogs = 15 / 16;
 export class MemoryBudget {
   #limit: { readonly bytes: number; readonly onRefusal: () => void } | null = null;
   /** An upper bound for the current memory usage. */
-  #reserved = Number.POSITIVE_INFINITY;
+  #reservedBytes = Number.POSITIVE_INFINITY;
   #isMeasured = false;
 
   constructor(readonly measure: () => number) {}
@@ -61,21 +61,23 @@ export class MemoryBudget {
   /** Reserves memory, or returns false if the limit would be exceeded. */
   reserve(bytes: number, purpose: 'logs' | 'groups'): boolean {
     if (!this.#limit || bytes <= 0) return true;
-    const maxReserved = this.#limit.bytes * (purpose === 'logs' ? shareOfLogs : 1) - bytes;
-    if (this.#reserved > maxReserved && !this.#isMeasured) {
-      this.#reserved = this.measure();
+    const usableShare = purpose === 'logs' ? shareOfLogs : 1;
+    const maxReserved = this.#limit.bytes * usableShare - bytes;
+    if (this.#reservedBytes > maxReserved && !this.#isMeasured) {
+      this.#reservedBytes = this.measure();
       this.#isMeasured = true;
     }
-    const fits = this.#reserved <= maxReserved;
-    if (fits) this.#reserved += bytes;
+    const fits = this.#reservedBytes <= maxReserved;
+    if (fits) this.#reservedBytes += bytes;
     else this.#limit.onRefusal();
     return fits;
   }
 }
 
-/** A character may take two bytes. */
+const maxBytesPerCharacter = 2;
+
 export function memoryOfText(...texts: readonly (string | null)[]): number {
-  return sum(texts, (text) => 2 * (text?.length ?? 0));
+  return sum(texts, (text) => maxBytesPerCharacter * (text?.length ?? 0));
 }
 
 export function memoryOfTopic(name: string, setup: TopicSetup, partitions: number, replicas: number | null): number {
@@ -83,8 +85,8 @@ export function memoryOfTopic(name: string, setup: TopicSetup, partitions: numbe
   return memoryOfEmptyTopic(name, setup) + partitions * partitionBytes;
 }
 
-function memoryOfEmptyTopic(name: string, { given }: TopicSetup): number {
-  const settingBytes = sum(given, (setting) => overhead.setting + memoryOfText(...setting));
+function memoryOfEmptyTopic(name: string, { explicitSettings }: TopicSetup): number {
+  const settingBytes = sum(explicitSettings, (setting) => overhead.setting + memoryOfText(...setting));
   return overhead.topic + memoryOfText(name) + settingBytes;
 }
 
@@ -95,7 +97,7 @@ export function memoryOfMember(names: readonly (string | null)[], protocols: rea
 export function memoryOfProtocols(protocols: readonly GroupProtocol[]): number {
   return sum(
     protocols,
-    ({ name, metadata }) => overhead.protocol + memoryOfText(name) + metadata.length * overhead.byteOfMetadata,
+    ({ name, metadata }) => overhead.protocol + memoryOfText(name) + metadata.length * overhead.perMetadataByte,
   );
 }
 
@@ -118,8 +120,8 @@ export function memoryOfPendingOffset(group: string, topic: string, metadata: st
   return overhead.pendingOffset + memoryOfText(group, group) + memoryOfOffset(topic, metadata);
 }
 
-export function memoryOfTransactions(all: Iterable<TransactionMetadata>, { pending }: OffsetStore): number {
-  return sum(all, ({ transactionalId, clientId, logs, groups, firstTries }) => {
+export function memoryOfTransactions(producers: Iterable<TransactionMetadata>, { pending }: OffsetStore): number {
+  return sum(producers, ({ transactionalId, clientId, logs, groups, firstAttempts }) => {
     const groupBytes = sum(groups, (group) => overhead.setting + memoryOfText(group));
     const offsetBytes = sum(pending.forTransaction(transactionalId), ({ group, topic, metadata }) =>
       memoryOfPendingOffset(group, topic, metadata),
@@ -128,7 +130,7 @@ export function memoryOfTransactions(all: Iterable<TransactionMetadata>, { pendi
       overhead.transactionalId +
       memoryOfText(transactionalId, clientId) +
       logs.size * overhead.marker +
-      firstTries.size * overhead.setting +
+      firstAttempts.size * overhead.setting +
       groupBytes +
       offsetBytes
     );
@@ -137,10 +139,11 @@ export function memoryOfTransactions(all: Iterable<TransactionMetadata>, { pendi
 
 function memoryOfLog(log: PartitionLog): number {
   const { batches, bytes } = log.size;
-  const producerBytes = log.producers.count * overhead.producer + 2 * log.producers.nameLengths;
+  const producerBytes =
+    log.producers.count * overhead.producer + maxBytesPerCharacter * log.producers.totalClientIdLength;
   const replicaBytes = sum(
     log.replicas?.all ?? [],
-    ({ diverged }) => overhead.replica + sum(diverged, ({ batch }) => overhead.batch + batchBytes(batch)),
+    ({ divergedBatches }) => overhead.replica + sum(divergedBatches, ({ batch }) => overhead.batch + batchBytes(batch)),
   );
   return (
     overhead.partition +

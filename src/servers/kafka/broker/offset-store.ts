@@ -51,5 +51,6 @@ function keyOf(topic: string, partition: number): string {
 export function unusedSince(group: Group, { topic, committedAt }: CommittedOffset): Instant | null {
   if (group.protocolType === null) return committedAt;
   if (group.state === 'Empty') return group.stateSince;
-  return group.state === 'Stable' && group.subscribedTopics?.has(topic) === false ? committedAt : null;
+  const isKnownToBeUnsubscribed = group.state === 'Stable' && group.subscribedTopics?.has(topic) === false;
+  return isKnownToBeUnsubscribed ? committedAt : null;
 }

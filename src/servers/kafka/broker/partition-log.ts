@@ -66,7 +66,7 @@ export class PartitionLog {
 
   /** The first offset of the oldest transaction that is open or has an unreplicated marker; null if there is none. */
   get firstUnstable(): number | null {
-    const first = this.transactions.firstUnstable(this.highWatermark);
+    const first = this.transactions.firstUnstableOffset(this.highWatermark);
     return first === null ? null : Math.max(first, this.#log.at(this.start)?.offset ?? this.start);
   }
 
@@ -131,8 +131,8 @@ export class PartitionLog {
   }
 
   /** Returns the complete batches in [offset, limit) that fit in `maxBytes`. */
-  read(offset: number, maxBytes: number, firstAlwaysFits: boolean, limit = this.highWatermark) {
-    return this.#log.read(offset, limit, maxBytes, firstAlwaysFits);
+  read(offset: number, maxBytes: number, allowsOversizedFirst: boolean, limit = this.highWatermark) {
+    return this.#log.read(offset, limit, maxBytes, allowsOversizedFirst);
   }
 
   /** See `BatchLog.readableBytes`. */
@@ -173,8 +173,8 @@ export class PartitionLog {
   }
 
   /** Replaces the segments below `offset` with the batches that survived compaction. */
-  replaceBelow(offset: number, kept: readonly StoredBatch[]): void {
-    this.#log.replaceBelow(offset, kept);
+  replaceBelow(offset: number, keptBatches: readonly StoredBatch[]): void {
+    this.#log.replaceBelow(offset, keptBatches);
     this.#segments.mergeBelow(offset, (from, to) => this.#log.between(from, to));
     this.cleanedUntil = offset;
   }
@@ -209,7 +209,8 @@ export class PartitionLog {
     this.cleanedUntil = Math.min(this.cleanedUntil, end);
     this.epochs.truncate(end);
     const batches = this.batches();
-    this.producers.truncate(end, this.replicas ? batches : batches.filter((batch) => batch.isTransactional));
+    const batchesToReplay = this.replicas ? batches : batches.filter((batch) => batch.isTransactional);
+    this.producers.truncate(end, batchesToReplay);
     if (lost.some(({ batch }) => batch.isTransactional)) this.transactions.truncate(end, batches);
     return lost;
   }
@@ -217,7 +218,8 @@ export class PartitionLog {
   /** Appends a batch that a new leader retained from an earlier epoch, at its original offsets. */
   restore(stored: StoredBatch, now: Instant): void {
     this.epochs.restore(stored.batch.leaderEpoch ?? 0, stored.batch.baseOffset);
-    this.#write(this.#log.nextEntry(stored), '', now);
+    const unknownClientId = '';
+    this.#write(this.#log.nextEntry(stored), unknownClientId, now);
   }
 
   close(): void {
@@ -231,7 +233,8 @@ export class PartitionLog {
 
   #write(entry: BatchEntry, clientId: string, now: Instant): void {
     // Records without a timestamp use their append time for retention (`LogSegment.largestTimestamp`).
-    this.#segments.write(entry.timestamp === -1 ? { ...entry, timestamp: now } : entry, now);
+    const hasNoTimestamp = entry.timestamp === -1;
+    this.#segments.write(hasNoTimestamp ? { ...entry, timestamp: now } : entry, now);
     this.#log.append(entry);
     this.producers.addBatch(entry.batch, clientId);
     this.transactions.add(entry.batch);

@@ -24,7 +24,8 @@ export class PeriodicCheck {
   }
 
   tick(now: Instant): void {
-    if ((this.nextInstant() ?? Number.POSITIVE_INFINITY) <= now) this.run(now);
+    const nextRunAt = this.nextInstant();
+    if (nextRunAt !== null && nextRunAt <= now) this.run(now);
     this.#checkedUntil = Math.max(this.#checkedUntil, now);
   }
 }

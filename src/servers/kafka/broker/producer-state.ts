@@ -18,20 +18,20 @@ interface KnownProducer {
 }
 
 /** The broker recognizes a retry among this many of a producer's latest batches (`ProducerStateEntry`). */
-const batchesKept = 5;
+const maxRememberedBatches = 5;
 
 /** A partition's state for deduplicating and ordering the batches of idempotent producers (rules P5, P6). */
 export class ProducerState {
   readonly #producers = new Map<number, KnownProducer>();
-  #nameLengths = 0;
+  #totalClientIdLength = 0;
 
   get count(): number {
     return this.#producers.size;
   }
 
   /** The total length of the stored client ids. */
-  get nameLengths(): number {
-    return this.#nameLengths;
+  get totalClientIdLength(): number {
+    return this.#totalClientIdLength;
   }
 
   /**
@@ -67,7 +67,7 @@ export class ProducerState {
   }
 
   /** Whether the batch holds the producer's last sequence number or, if it has none, its epoch. */
-  isLast(batch: RecordBatch): boolean {
+  isLatestOfProducer(batch: RecordBatch): boolean {
     const producer = this.#producers.get(batch.producerId);
     const last = producer?.batches.at(-1);
     if (last) return last.lastOffset === lastOffsetOf(batch);
@@ -88,12 +88,12 @@ export class ProducerState {
     const batches = isControl(batch)
       ? earlierBatches
       : [...earlierBatches, { ...metadata, baseSequence, nextSequence: nextSequenceOf(batch) }];
-    this.#nameLengths += clientId.length - (producer?.clientId.length ?? 0);
+    this.#totalClientIdLength += clientId.length - (producer?.clientId.length ?? 0);
     this.#producers.set(producerId, {
       clientId,
       epoch,
       lastOffset: metadata.lastOffset,
-      batches: batches.slice(-batchesKept),
+      batches: batches.slice(-maxRememberedBatches),
     });
   }
 

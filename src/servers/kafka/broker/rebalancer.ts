@@ -35,7 +35,8 @@ export class Rebalancer {
 
   addMember(group: Group, member: Member, now: Instant): void {
     group.add(member);
-    if (group.state === 'PreparingRebalance' && group.previousState === 'Empty') group.newMemberAdded = true;
+    const isFirstRebalance = group.state === 'PreparingRebalance' && group.previousState === 'Empty';
+    if (isFirstRebalance) group.newMemberAdded = true;
     this.emit({ kind: 'member-joined', ...toMemberName(group, member) }, now);
     this.#rebalanceOrCompleteJoin(group, now);
   }
@@ -113,7 +114,8 @@ export class Rebalancer {
   #completeJoin(group: Group, now: Instant): void {
     group.joinPhase = null;
     for (const member of [...group.members.values()]) {
-      if (member.awaitingJoin || member.instanceId !== null) continue;
+      const isStatic = member.instanceId !== null;
+      if (member.awaitingJoin || isStatic) continue;
       group.remove(member.memberId);
       this.#emitRemoval(group, member, 'rebalance-timeout', now);
     }
@@ -161,6 +163,7 @@ export class Rebalancer {
     const isLeader = group.leader === member.memberId;
     member.lastSeen = now;
     if (member.heartbeats) member.heartbeats = { ...member.heartbeats, since: now };
+    const listedMembers = isLeader ? [...group.members.values()] : [];
     const reply: JoinGroupReply = {
       errorCode: null,
       generationId: group.generation,
@@ -169,7 +172,7 @@ export class Rebalancer {
       leader: group.leader ?? '',
       skipAssignment: isLeader && skipAssignment,
       memberId: member.memberId,
-      members: (isLeader ? [...group.members.values()] : []).map((groupMember) => ({
+      members: listedMembers.map((groupMember) => ({
         memberId: groupMember.memberId,
         groupInstanceId: groupMember.instanceId,
         metadata: metadataOf(group, groupMember),

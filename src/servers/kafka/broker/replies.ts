@@ -16,8 +16,8 @@ interface DelayedOperation {
 export class ReplyQueue {
   readonly #queue: (() => void)[] = [];
   /** Maps each delayed operation to the watcher registered on its logs. */
-  readonly #delayed = new Map<DelayedOperation, () => void>();
-  readonly #changed = new Set<DelayedOperation>();
+  readonly #delayedOperations = new Map<DelayedOperation, () => void>();
+  readonly #operationsToRecheck = new Set<DelayedOperation>();
   #isFlushing = false;
 
   queue(respond: () => void): void {
@@ -30,17 +30,18 @@ export class ReplyQueue {
       operation.respond(now);
       return;
     }
-    const watcher = () => void this.#changed.add(operation);
+    const watcher = () => void this.#operationsToRecheck.add(operation);
     for (const log of operation.logs) log.watchers.add(watcher);
-    this.#delayed.set(operation, watcher);
+    this.#delayedOperations.set(operation, watcher);
   }
 
   abandon(sender: object): void {
-    for (const [operation, watcher] of this.#delayed) if (operation.sender === sender) this.#end(operation, watcher);
+    for (const [operation, watcher] of this.#delayedOperations)
+      if (operation.sender === sender) this.#removeDelayed(operation, watcher);
   }
 
   nextInstant(): Instant | null {
-    return earliest([...this.#delayed.keys()].map(({ deadline }) => deadline));
+    return earliest([...this.#delayedOperations.keys()].map(({ deadline }) => deadline));
   }
 
   /**
@@ -48,11 +49,11 @@ export class ReplyQueue {
    * queue.
    */
   flush(now: Instant): void {
-    for (const [operation, watcher] of this.#delayed) {
-      const hasLogChanged = this.#changed.delete(operation);
+    for (const [operation, watcher] of this.#delayedOperations) {
+      const hasLogChanged = this.#operationsToRecheck.delete(operation);
       const isComplete = operation.deadline <= now || (hasLogChanged && operation.isReady());
       if (!isComplete) continue;
-      this.#end(operation, watcher);
+      this.#removeDelayed(operation, watcher);
       this.queue(() => operation.respond(now));
     }
     if (this.#isFlushing) return;
@@ -64,9 +65,9 @@ export class ReplyQueue {
     }
   }
 
-  #end(operation: DelayedOperation, watcher: () => void): void {
-    this.#delayed.delete(operation);
-    this.#changed.delete(operation);
+  #removeDelayed(operation: DelayedOperation, watcher: () => void): void {
+    this.#delayedOperations.delete(operation);
+    this.#operationsToRecheck.delete(operation);
     for (const log of operation.logs) log.watchers.delete(watcher);
   }
 }

@@ -7,7 +7,7 @@ import type { Group } from './group.js';
 import { unusedSince } from './offset-store.js';
 import { PeriodicCheck } from './periodic-check.js';
 
-export function retentionChecks(state: BrokerState, startedAt: Instant): PeriodicCheck[] {
+export function createRetentionChecks(state: BrokerState, startedAt: Instant): PeriodicCheck[] {
   const { config, topics } = state;
   return [
     new PeriodicCheck(

@@ -126,11 +126,12 @@ export class Segments {
     const [first, second] = this.#segments;
     if (!first) return null;
     // Compaction can leave a closed segment without batches. An empty active segment is never deleted.
-    const oldest = first.largestTimestamp ?? (second ? first.created : null);
+    const closedSegmentCreatedAt = second ? first.created : null;
+    const ageStartsAt = first.largestTimestamp ?? closedSegmentCreatedAt;
     const retention = this.config['retention.ms'];
     const isReplicated = log.highWatermark >= (second?.base ?? log.end);
-    if (oldest === null || retention < 0 || !isReplicated) return null;
-    return oldest + retention + 1;
+    if (ageStartsAt === null || retention < 0 || !isReplicated) return null;
+    return ageStartsAt + retention + 1;
   }
 
   get #hasDeletePolicy(): boolean {
@@ -179,7 +180,9 @@ export class Segments {
       'cleanup.policy': policy,
     } = this.config;
     const maxAge = policy === 'delete' ? segmentMs : Math.min(segmentMs, maxCompactionLag);
-    return size > this.config['segment.bytes'] - bytes || (size > 0 && age > maxAge);
+    const isFull = size > this.config['segment.bytes'] - bytes;
+    const isTooOld = size > 0 && age > maxAge;
+    return isFull || isTooOld;
   }
 
   /** Starts a new segment, unless the active one already starts at `base` and so is empty. */

@@ -83,7 +83,7 @@ const clientReactions: ClientReactions = {
 
 /** The exception for a broker error, or null. Retries throw nothing: a poll that times out just returns no records. */
 export function pollException(call: 'fetch' | 'join' | 'leave', code: string): string | null {
-  const reaction = reactionOf(call, code, 'KafkaException');
+  const reaction = findReaction(call, code, 'KafkaException');
   return reaction === 'retried' ? null : reaction;
 }
 
@@ -91,7 +91,7 @@ export function pollException(call: 'fetch' | 'join' | 'leave', code: string): s
  * The exception of `commitSync`, or the one passed to the callback of `commitAsync`, which never retries (rule C10).
  */
 export function commitException(code: string, commit: 'sync' | 'async'): string {
-  const reaction = reactionOf('commit-offset', code, 'KafkaException') ?? code;
+  const reaction = findReaction('commit-offset', code, 'KafkaException') ?? code;
   if (reaction !== 'retried') return reaction;
   return commit === 'async' ? 'RetriableCommitFailedException' : 'TimeoutException';
 }
@@ -101,17 +101,17 @@ const retriesBeforeTimeout = 122;
 
 /** The exception passed to a send's callback. If `retries` run out before the timeout, it is the broker's error. */
 export function produceException(code: string, retries: number): string {
-  const reaction = reactionOf('produce', code, exceptionOf(code)) ?? code;
+  const reaction = findReaction('produce', code, exceptionOf(code)) ?? code;
   if (reaction !== 'retried') return reaction;
   return retries < retriesBeforeTimeout ? exceptionOf(code) : 'TimeoutException';
 }
 
 /** Whether the producer keeps the record after this error, to send it again. */
 export function isRetriedSend(code: string): boolean {
-  return code === 'OUT_OF_ORDER_SEQUENCE_NUMBER' || reactionOf('produce', code, code) === 'retried';
+  return code === 'OUT_OF_ORDER_SEQUENCE_NUMBER' || findReaction('produce', code, code) === 'retried';
 }
 
-function reactionOf(call: keyof ClientReactions, code: string, fallback: string): string | null {
+function findReaction(call: keyof ClientReactions, code: string, fallback: string): string | null {
   const reactions: Readonly<Record<string, string | null | undefined>> = clientReactions[call];
   const reaction = reactions[code];
   return reaction === undefined ? fallback : reaction;

@@ -3,13 +3,13 @@ import { KafkaRefusal } from '../errors.js';
 import { type BrokerLink, singleEntry } from './broker-link.js';
 
 /** Fetches the topic's partition count from the broker. Returns 0 if the topic does not exist. */
-function partitionCount(link: BrokerLink, name: string): number {
+function fetchPartitionCount(link: BrokerLink, name: string): number {
   return singleEntry(link.request('Metadata', { topics: [{ name }] }).topics).partitions.length;
 }
 
 /** @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION */
 export function requireTopic(link: BrokerLink, topic: string): number {
-  const count = partitionCount(link, topic);
+  const count = fetchPartitionCount(link, topic);
   if (count === 0) throw new KafkaRefusal('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${topic}`);
   return count;
 }
@@ -32,7 +32,7 @@ export class TopicMetadata {
 
   /** Whether the cached count differs from the real one. */
   isOutdated(): boolean {
-    return this.#cached?.partitions !== partitionCount(this.link, this.topic);
+    return this.#cached?.partitions !== fetchPartitionCount(this.link, this.topic);
   }
 
   /** Refreshes an expired partition count, and returns whether it changed. */
@@ -75,7 +75,7 @@ export class SubscribedTopics {
 
   /** Returns a topic's partition count: from the cache if the topic is subscribed, and otherwise from the broker. */
   partitionsOf(name: string): number {
-    return this.#topics.find(({ topic }) => topic === name)?.partitions ?? partitionCount(this.link, name);
+    return this.#topics.find(({ topic }) => topic === name)?.partitions ?? fetchPartitionCount(this.link, name);
   }
 
   isOutdated(): boolean {

@@ -6,6 +6,7 @@ import { PARTITIONERS } from '../producer/partitioner.js';
 import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './settings.js';
 
 const maxInt32 = 2 ** 31 - 1;
+const maxIdempotentInFlight = 5;
 
 const consumerTable = {
   /** Makes the member static: it keeps its partitions across a restart (rule G7). */
@@ -124,7 +125,7 @@ export function findIdempotenceConflict(overrides: ProducerOverrides): SettingCo
   const isExplicit = isTransactional || overrides['enable.idempotence'] !== undefined;
   if (isExplicit && config.retries === 0) return 'idempotence-retries';
   if (isExplicit && !awaitsAllReplicas(config)) return 'idempotence-acks';
-  return config['max.in.flight.requests.per.connection'] > 5 ? 'idempotence-in-flight' : null;
+  return config['max.in.flight.requests.per.connection'] > maxIdempotentInFlight ? 'idempotence-in-flight' : null;
 }
 
 /** @throws KafkaRefusal ConfigException for invalid or conflicting settings. */

@@ -23,7 +23,7 @@ export type Setting =
 
 export type SettingTable = Readonly<Record<string, Setting>>;
 
-/** The settings of one component: the simulated ones (`known`), and the others with the reason for omitting them. */
+/** The settings of one component: the simulated ones, and the others with the reason for omitting them. */
 export interface Settings<T extends SettingTable = SettingTable> {
   /** The component: `topic`, `broker`, `consumer` or `producer`. */
   readonly of: string;
@@ -65,6 +65,8 @@ export function validateSetting(settings: Settings, name: string, value: unknown
   return { kind: 'wrong-value', expected: setting };
 }
 
+const listSeparator = / *, */;
+
 function isValidValue(setting: Setting, value: unknown): boolean {
   switch (setting.type) {
     case 'bool':
@@ -73,7 +75,9 @@ function isValidValue(setting: Setting, value: unknown): boolean {
       return value === null || typeof value === 'string';
     case 'enum':
       if (typeof value !== 'string') return false;
-      return (setting.isList ? value.split(/ *, */) : [value]).every((item) => setting.values.includes(item));
+      return setting.isList
+        ? value.split(listSeparator).every((item) => setting.values.includes(item))
+        : setting.values.includes(value);
     case 'ratio':
       return typeof value === 'number' && value >= setting.min && value <= setting.max;
     case 'int':

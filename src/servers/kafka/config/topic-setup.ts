@@ -8,7 +8,7 @@ import { configure } from './settings.js';
 
 export interface TopicSetup {
   /** The settings that were set explicitly. */
-  readonly given: ReadonlyMap<string, string>;
+  readonly explicitSettings: ReadonlyMap<string, string>;
   readonly config: TopicConfig;
   /** `max.message.bytes`. */
   readonly maxBatchBytes: number;
@@ -27,7 +27,13 @@ interface KafkaSetting {
 }
 
 const maxLong = '9223372036854775807';
+/** The length of the largest Java array. */
 const maxArraySize = 2 ** 31 - 9;
+/** How much of a client's input an error message quotes. */
+const maxQuotedLength = 200;
+const integerPattern = /^[+-]?\d{1,30}$/;
+/** `partition:broker`, or nothing. */
+const throttledReplicaPattern = /^(?:\d+:\d+)?$/;
 /** The broker's `message.max.bytes`. */
 export const defaultBatchBytes = 1_048_588;
 const { known: simulatedSettings } = topicSettings;
@@ -41,7 +47,7 @@ function integerSetting(
   }: { readonly default: number | string; readonly min: number; readonly max?: number },
 ): KafkaSetting {
   const largest = BigInt(max ?? (type === 'int' ? 2 ** 31 - 1 : maxLong));
-  const accepts = (value: string) => /^[+-]?\d{1,30}$/.test(value) && Number(value) >= min && BigInt(value) <= largest;
+  const accepts = (value: string) => integerPattern.test(value) && Number(value) >= min && BigInt(value) <= largest;
   return { type, default: String(defaultValue), accepts };
 }
 
@@ -58,7 +64,7 @@ const booleanSetting: KafkaSetting = {
 const throttledReplicasSetting: KafkaSetting = {
   type: 'list',
   default: '',
-  accepts: (value) => value === '*' || splitList(value).every((item) => /^(?:\d+:\d+)?$/.test(item)),
+  accepts: (value) => value === '*' || splitList(value).every((item) => throttledReplicaPattern.test(item)),
 };
 
 /** Mirrors Kafka's `LogConfig`. */
@@ -122,12 +128,13 @@ const kafkaSettings = new Map<string, KafkaSetting>(
 );
 
 /** Kafka's own tests use this setting for segments below 1 MiB. DescribeConfigs omits it unless it is set. */
-const smallSegments = {
+const internalSegmentBytes = {
   name: 'internal.segment.bytes',
   setting: integerSetting('int', { default: 0, min: simulatedSettings['segment.bytes'].min }),
 };
 
-const findSetting = (name: string) => (name === smallSegments.name ? smallSegments.setting : kafkaSettings.get(name));
+const findSetting = (name: string) =>
+  name === internalSegmentBytes.name ? internalSegmentBytes.setting : kafkaSettings.get(name);
 
 /** The settings that a client can give a topic, but a scenario cannot. */
 export const clientOnlySettings: readonly string[] = [...kafkaSettings.keys()].filter(
@@ -141,9 +148,9 @@ export const clientOnlySettings: readonly string[] = [...kafkaSettings.keys()].f
  */
 export function declaredSetup(overrides: TopicOverrides): TopicSetup {
   const entries = Object.entries(overrides);
-  const given = new Map(entries.map(([name, value]) => [name, String(value)]));
+  const explicitSettings = new Map(entries.map(([name, value]) => [name, String(value)]));
   const simulated = Object.fromEntries(entries.filter(([name]) => !clientOnlySettings.includes(name)));
-  return { ...buildSetup(given), config: configure(topicSettings, simulated) };
+  return { ...buildSetup(explicitSettings), config: configure(topicSettings, simulated) };
 }
 
 /**
@@ -151,32 +158,34 @@ export function declaredSetup(overrides: TopicOverrides): TopicSetup {
  * @throws KafkaRefusal INVALID_CONFIG
  */
 export function requestedSetup(configs: readonly { name: string; value: string | null }[]): TopicSetup {
-  const given = new Map<string, string>();
+  const explicitSettings = new Map<string, string>();
   for (const { name, value } of configs) {
     const setting = findSetting(name);
-    if (!setting) throw new KafkaRefusal('INVALID_CONFIG', `a topic has no setting ${name.slice(0, 200)}`);
+    if (!setting) throw new KafkaRefusal('INVALID_CONFIG', `a topic has no setting ${name.slice(0, maxQuotedLength)}`);
     if (value === null || !setting.accepts(value.trim()))
-      throw new KafkaRefusal('INVALID_CONFIG', `${name} cannot be ${value?.slice(0, 200) ?? null}`);
-    given.set(name, value.trim());
+      throw new KafkaRefusal('INVALID_CONFIG', `${name} cannot be ${value?.slice(0, maxQuotedLength) ?? null}`);
+    explicitSettings.set(name, value.trim());
   }
-  if (getNumber(given, 'min.compaction.lag.ms') > getNumber(given, 'max.compaction.lag.ms'))
+  if (getNumber(explicitSettings, 'min.compaction.lag.ms') > getNumber(explicitSettings, 'max.compaction.lag.ms'))
     throw new KafkaRefusal('INVALID_CONFIG', 'min.compaction.lag.ms cannot exceed max.compaction.lag.ms');
-  return buildSetup(given);
+  return buildSetup(explicitSettings);
 }
 
 /** Returns the name of a setting that enables behavior that is not simulated, or null. */
-export function findUnsimulatedSetting({ given }: TopicSetup): string | null {
-  if (getString(given, 'remote.storage.enable').toLowerCase() === 'true') return 'remote.storage.enable';
-  return getNumber(given, 'max.decompressed.message.bytes') < maxArraySize ? 'max.decompressed.message.bytes' : null;
+export function findUnsimulatedSetting({ explicitSettings }: TopicSetup): string | null {
+  if (getString(explicitSettings, 'remote.storage.enable').toLowerCase() === 'true') return 'remote.storage.enable';
+  return getNumber(explicitSettings, 'max.decompressed.message.bytes') < maxArraySize
+    ? 'max.decompressed.message.bytes'
+    : null;
 }
 
 /** Describes every setting, sorted by name. */
-export function describeSetup({ given }: TopicSetup): DescribedSetting[] {
-  return [...new Set([...kafkaSettings.keys(), ...given.keys()])].sort().map((name) => {
-    const synonyms = listSynonyms(name, given.get(name));
+export function describeSetup({ explicitSettings }: TopicSetup): DescribedSetting[] {
+  return [...new Set([...kafkaSettings.keys(), ...explicitSettings.keys()])].sort().map((name) => {
+    const synonyms = listSynonyms(name, explicitSettings.get(name));
     return {
       name,
-      value: getString(given, name),
+      value: getString(explicitSettings, name),
       readOnly: false,
       configSource: synonyms[0]?.source ?? configSources.default,
       configType: configTypes[findSetting(name)?.type ?? 'string'],
@@ -185,51 +194,55 @@ export function describeSetup({ given }: TopicSetup): DescribedSetting[] {
   });
 }
 
-function listSynonyms(name: string, givenValue: string | undefined): ConfigSynonym[] {
+function listSynonyms(name: string, explicitValue: string | undefined): ConfigSynonym[] {
   const synonyms: ConfigSynonym[] = [];
   const value = findSetting(name)?.default ?? '';
   const brokerName = brokerNames[name];
-  if (givenValue !== undefined) synonyms.push({ name, value: givenValue, source: configSources.topic });
+  if (explicitValue !== undefined) synonyms.push({ name, value: explicitValue, source: configSources.topic });
   // A new cluster sets this for all its brokers (KIP-966).
   if (name === 'min.insync.replicas') synonyms.push({ name, value, source: configSources.allBrokers });
   if (brokerName !== undefined) synonyms.push({ name: brokerName, value, source: configSources.default });
   return synonyms;
 }
 
-function buildSetup(given: ReadonlyMap<string, string>): TopicSetup {
-  const policies = splitList(getString(given, 'cleanup.policy'));
+function buildSetup(explicitSettings: ReadonlyMap<string, string>): TopicSetup {
+  const policies = splitList(getString(explicitSettings, 'cleanup.policy'));
   const isCompacted = policies.includes('compact');
   const hasDeletePolicy = policies.includes('delete');
   const compactPolicy = hasDeletePolicy ? 'compact,delete' : 'compact';
   return {
-    given,
+    explicitSettings,
     config: {
       'cleanup.policy': isCompacted ? compactPolicy : 'delete',
-      'retention.ms': hasDeletePolicy ? getNumber(given, 'retention.ms') : -1,
-      'retention.bytes': hasDeletePolicy ? getNumber(given, 'retention.bytes') : -1,
-      'segment.bytes': getNumber(given, given.has(smallSegments.name) ? smallSegments.name : 'segment.bytes'),
-      'segment.ms': getNumber(given, 'segment.ms'),
+      'retention.ms': hasDeletePolicy ? getNumber(explicitSettings, 'retention.ms') : -1,
+      'retention.bytes': hasDeletePolicy ? getNumber(explicitSettings, 'retention.bytes') : -1,
+      'segment.bytes': getNumber(
+        explicitSettings,
+        explicitSettings.has(internalSegmentBytes.name) ? internalSegmentBytes.name : 'segment.bytes',
+      ),
+      'segment.ms': getNumber(explicitSettings, 'segment.ms'),
       'message.timestamp.type':
-        given.get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
-      'message.timestamp.after.max.ms': getNumber(given, 'message.timestamp.after.max.ms'),
-      'delete.retention.ms': getNumber(given, 'delete.retention.ms'),
-      'min.cleanable.dirty.ratio': getNumber(given, 'min.cleanable.dirty.ratio'),
-      'min.compaction.lag.ms': getNumber(given, 'min.compaction.lag.ms'),
-      'max.compaction.lag.ms': Math.min(getNumber(given, 'max.compaction.lag.ms'), Number.MAX_SAFE_INTEGER),
-      'min.insync.replicas': getNumber(given, 'min.insync.replicas'),
-      'unclean.leader.election.enable': getString(given, 'unclean.leader.election.enable').toLowerCase() === 'true',
+        explicitSettings.get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
+      'message.timestamp.after.max.ms': getNumber(explicitSettings, 'message.timestamp.after.max.ms'),
+      'delete.retention.ms': getNumber(explicitSettings, 'delete.retention.ms'),
+      'min.cleanable.dirty.ratio': getNumber(explicitSettings, 'min.cleanable.dirty.ratio'),
+      'min.compaction.lag.ms': getNumber(explicitSettings, 'min.compaction.lag.ms'),
+      'max.compaction.lag.ms': Math.min(getNumber(explicitSettings, 'max.compaction.lag.ms'), Number.MAX_SAFE_INTEGER),
+      'min.insync.replicas': getNumber(explicitSettings, 'min.insync.replicas'),
+      'unclean.leader.election.enable':
+        getString(explicitSettings, 'unclean.leader.election.enable').toLowerCase() === 'true',
     },
-    maxBatchBytes: getNumber(given, 'max.message.bytes'),
-    maxRecordAge: getNumber(given, 'message.timestamp.before.max.ms'),
+    maxBatchBytes: getNumber(explicitSettings, 'max.message.bytes'),
+    maxRecordAge: getNumber(explicitSettings, 'message.timestamp.before.max.ms'),
     isCompacted,
     hasDeletePolicy,
   };
 }
 
-function getString(given: ReadonlyMap<string, string>, name: string): string {
-  return given.get(name) ?? findSetting(name)?.default ?? '';
+function getString(explicitSettings: ReadonlyMap<string, string>, name: string): string {
+  return explicitSettings.get(name) ?? findSetting(name)?.default ?? '';
 }
 
-function getNumber(given: ReadonlyMap<string, string>, name: string): number {
-  return Number(getString(given, name));
+function getNumber(explicitSettings: ReadonlyMap<string, string>, name: string): number {
+  return Number(getString(explicitSettings, name));
 }

@@ -79,7 +79,7 @@ export class AssignedPartition implements TopicPartition {
     const isLookupDue = this.#lookupFailedAt !== null && now >= this.#lookupFailedAt + requestTimeout;
     if (isLookupDue || this.waitsFor === 'no-leader') this.#resetPosition(now);
     if (this.#lookupFailedAt !== null || this.waitsFor) return false;
-    if (!this.#position) this.#findCommitted();
+    if (!this.#position) this.#moveToCommitted();
     if (this.isPaused) return false;
     try {
       return this.#hasRecord();
@@ -137,8 +137,9 @@ export class AssignedPartition implements TopicPartition {
   nextLookup(now: Instant): Instant | null {
     const failedAt = this.#lookupFailedAt;
     if (failedAt === null && this.waitsFor !== 'no-leader') return null;
-    const at = failedAt === null ? now : nextRetryAt(failedAt, now);
-    return typeof this.#offsetForReset(at) === 'number' ? at : null;
+    const lookupAt = failedAt === null ? now : nextRetryAt(failedAt, now);
+    const findsOffset = typeof this.#offsetForReset(lookupAt) === 'number';
+    return findsOffset ? lookupAt : null;
   }
 
   /** Accounts for the lookups that the consumer made while it waited in poll until `now`. */
@@ -146,7 +147,8 @@ export class AssignedPartition implements TopicPartition {
     if (this.waitsFor === 'no-leader') this.#resetPosition(now);
     const failedAt = this.#lookupFailedAt;
     if (failedAt === null) return;
-    const lastRetryAt = failedAt + Math.floor((now - failedAt) / requestTimeout) * requestTimeout;
+    const retryCount = Math.floor((now - failedAt) / requestTimeout);
+    const lastRetryAt = failedAt + retryCount * requestTimeout;
     if (lastRetryAt === now && lastRetryAt > failedAt) this.#resetPosition(now);
     else this.#lookupFailedAt = lastRetryAt;
   }
@@ -171,7 +173,7 @@ export class AssignedPartition implements TopicPartition {
    * Looks up the committed offset. With the reset policy `none`, this is retried on every fetch until the partition has
    * a position.
    */
-  #findCommitted(): void {
+  #moveToCommitted(): void {
     const committed = this.fetcher.startingPoint(this.partition);
     if (committed === 'pending') this.waitForOffset();
     else if (committed) this.#move(committed, 'committed');

@@ -53,9 +53,12 @@ export class Assignment {
     this.#replace(partitions, now);
   }
 
-  /** Revokes all partitions except `kept`, and returns whether any were revoked. */
-  revoke(kept: readonly TopicPartition[], flags: { readonly lost: boolean; readonly cooperative: boolean }): boolean {
-    const keptNames = new Set(kept.map(partitionName));
+  /** Revokes all partitions except `retainedPartitions`, and returns whether any were revoked. */
+  revoke(
+    retainedPartitions: readonly TopicPartition[],
+    flags: { readonly lost: boolean; readonly cooperative: boolean },
+  ): boolean {
+    const keptNames = new Set(retainedPartitions.map(partitionName));
     const revoked = this.all.filter((partition) => !keptNames.has(partitionName(partition)));
     for (const partition of revoked) this.#partitions.delete(partitionName(partition));
     for (const topic of new Set(revoked.map((partition) => partition.topic))) {
@@ -136,12 +139,10 @@ export class Assignment {
     this.#partitions = new Map(
       partitions.map((partition) => [partitionName(partition), this.find(partition) ?? create(partition)]),
     );
-    this.#start(
-      this.all.filter(
-        (partition) => !previousPartitions.has(partitionName(partition)) || partition.waitsFor === 'pending-offset',
-      ),
-      now,
+    const unstarted = this.all.filter(
+      (partition) => !previousPartitions.has(partitionName(partition)) || partition.waitsFor === 'pending-offset',
     );
+    this.#start(unstarted, now);
   }
 
   /** The client fetches all missing offsets in one request, so one pending offset delays the others (rule X7). */
@@ -162,7 +163,8 @@ export class Assignment {
   #discover(now: Instant): void {
     for (const metadata of this.#metadata) {
       const { topic } = metadata;
-      if (!metadata.refreshIfExpired(now) || metadata.partitions === partitionNumbers(this.all, topic).length) continue;
+      const hasCountChanged = metadata.refreshIfExpired(now);
+      if (!hasCountChanged || metadata.partitions === partitionNumbers(this.all, topic).length) continue;
       const partitions = Array.from({ length: metadata.partitions }, (_, partition) => partition);
       this.emit({ kind: 'partitions-discovered', topic, partitions });
       const numbersOf = (name: string) => (name === topic ? partitions : partitionNumbers(this.all, name));

@@ -22,14 +22,14 @@ export class AsyncCommits {
   deliver(commit: SentCommit, now: Instant): boolean {
     const arriving = this.#pending.splice(0, this.#pending.indexOf(commit) + 1);
     const requestedCommit = arriving.pop();
-    for (const earlier of arriving) this.trySend(earlier.topic, () => earlier, now);
+    for (const earlierCommit of arriving) this.trySend(earlierCommit.topic, () => earlierCommit, now);
     if (requestedCommit) this.send(requestedCommit, now, { inBackground: false });
     return requestedCommit !== undefined;
   }
 
   /** Delivers all commits in flight. A synchronous commit must not overtake them. */
   flush(now: Instant): void {
-    for (const earlier of this.#pending.splice(0)) this.trySend(earlier.topic, () => earlier, now);
+    for (const earlierCommit of this.#pending.splice(0)) this.trySend(earlierCommit.topic, () => earlierCommit, now);
   }
 
   /**

@@ -51,7 +51,8 @@ export class AutoCommit {
   catchUp(now: Instant): void {
     if (now < this.#dueAt || this.#hasLastCommitFailed) return;
     const interval = Math.max(1, this.config['auto.commit.interval.ms']);
-    const lastDueAt = this.#dueAt + Math.floor((now - this.#dueAt) / interval) * interval;
+    const elapsedIntervals = Math.floor((now - this.#dueAt) / interval);
+    const lastDueAt = this.#dueAt + elapsedIntervals * interval;
     this.commit(lastDueAt);
   }
 

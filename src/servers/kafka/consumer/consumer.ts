@@ -38,8 +38,11 @@ export class Consumer extends RecordReader implements BackgroundClient {
           position && !isProvisional ? { topic, partition, ...position } : [],
         ),
       committed: ({ topic, partition }) => this.committed(partition, topic),
-      send: ({ topic, partition, offset, epoch }, now) =>
-        this.#asyncCommits.trySend(topic, () => ({ ...this.prepareCommit(partition, offset, '', topic), epoch }), now),
+      send: ({ topic, partition, offset, epoch }, now) => {
+        const noMetadata = '';
+        const prepare = () => ({ ...this.prepareCommit(partition, offset, noMetadata, topic), epoch });
+        return this.#asyncCommits.trySend(topic, prepare, now);
+      },
     });
     const { group, topics } = options;
     this.#membership = options.partitions

@@ -82,30 +82,32 @@ export class Fetcher {
    */
   fetch(partition: number, from: Position, maxRecords: number, leaderEpoch = -1): FetchResult {
     const records: LogRecord[] = [];
-    let next = from;
+    let position = from;
     while (records.length < maxRecords) {
       // Every batch is larger than its header, so this limit never returns more batches than the number of records
       // needed.
-      const reply = this.#fetch(partition, next.offset, (maxRecords - records.length) * batchHeaderBytes, leaderEpoch);
+      const maxBytes = (maxRecords - records.length) * batchHeaderBytes;
+      const reply = this.#fetch(partition, position.offset, maxBytes, leaderEpoch);
       if (reply.errorCode)
-        throw new KafkaRefusal(reply.errorCode, `cannot fetch offset ${next.offset} of ${this.topic}-${partition}`);
+        throw new KafkaRefusal(reply.errorCode, `cannot fetch offset ${position.offset} of ${this.topic}-${partition}`);
       if (reply.records.length === 0) {
         const readsCommitted = this.isolationLevel === isolationLevels.read_committed;
-        const isHeldBack = readsCommitted && Math.max(next.offset, reply.lastStableOffset) < reply.highWatermark;
-        return { records, next, isHeldBack };
+        const isHeldBack = readsCommitted && Math.max(position.offset, reply.lastStableOffset) < reply.highWatermark;
+        return { records, next: position, isHeldBack };
       }
       for (const batch of reply.records) {
         const epoch = batch.leaderEpoch ?? 0;
-        for (const record of isAborted(batch, reply) ? [] : batch.records) {
+        const visibleRecords = isAborted(batch, reply) ? [] : batch.records;
+        for (const record of visibleRecords) {
           const offset = batch.baseOffset + record.offsetDelta;
           if (offset < from.offset) continue;
           records.push(toLogRecord(this.topic, partition, batch, record));
           if (records.length === maxRecords) return { records, next: { offset: offset + 1, epoch }, isHeldBack: false };
         }
-        next = { offset: lastOffsetOf(batch) + 1, epoch };
+        position = { offset: lastOffsetOf(batch) + 1, epoch };
       }
     }
-    return { records, next, isHeldBack: false };
+    return { records, next: position, isHeldBack: false };
   }
 
   #fetchOffset(partition: number, { requireStable }: { readonly requireStable: boolean }) {

@@ -64,10 +64,10 @@ export class GroupRequests {
       protocolType: consumerProtocolType,
       protocols: this.assignors.map((name) => ({ name, metadata: metadataFor(name) })),
     };
-    this.link.send('JoinGroup', request, now, (reply, at) => {
-      if (reply.errorCode !== 'MEMBER_ID_REQUIRED') return respond(reply, at);
+    this.link.send('JoinGroup', request, now, (reply, repliedAt) => {
+      if (reply.errorCode !== 'MEMBER_ID_REQUIRED') return respond(reply, repliedAt);
       this.memberId = reply.memberId;
-      this.join(owned, at, respond);
+      this.join(owned, repliedAt, respond);
     });
   }
 

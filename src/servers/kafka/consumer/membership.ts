@@ -67,9 +67,9 @@ export class Membership {
   get fingerprint(): unknown[] {
     const { assignors, lastAssignment } = this.#requests;
     if (assignors.includes('sticky')) return [lastAssignment];
-    return isCooperative(assignors)
-      ? [this.#state, this.#leftPollDuringRebalance, this.#pendingAssignment && [...this.#pendingAssignment]]
-      : [];
+    if (!isCooperative(assignors)) return [];
+    const pendingAssignmentBytes = this.#pendingAssignment && [...this.#pendingAssignment];
+    return [this.#state, this.#leftPollDuringRebalance, pendingAssignmentBytes];
   }
 
   /** The identity to commit with. Throws like `checkCanCommit`. */
@@ -128,7 +128,7 @@ export class Membership {
     if (this.#heartbeats.isFrozen || this.#isClosed || this.#failure) return null;
     if (this.#isWaitingInPoll && this.#needsRejoin && !this.#reply.isPending) return this.link.network.now;
     if (this.#state !== 'stable') return null;
-    const instants = this.#isWaitingInPoll ? [] : [this.#lastPoll + this.options.config['max.poll.interval.ms']];
+    const instants = this.#isWaitingInPoll ? [] : [this.#pollDeadline];
     if (!this.#needsRejoin && this.#requests.heartbeatError() !== null) instants.push(this.#nextHeartbeat());
     if (this.#isWaitingInPoll && this.#isLeader && this.#metadata.isOutdated())
       instants.push(this.#metadata.nextRefresh(this.#heartbeats.ranUntil));
@@ -141,7 +141,7 @@ export class Membership {
       if (this.#isWaitingInPoll) this.#maintainMembership(now);
       return;
     }
-    if (!this.#isWaitingInPoll && now >= this.#lastPoll + this.options.config['max.poll.interval.ms']) {
+    if (!this.#isWaitingInPoll && now >= this.#pollDeadline) {
       // The application polled too late and is now a zombie (rule G5).
       this.#requests.leave(now);
       this.#resetMembership('max.poll.interval.ms');
@@ -178,6 +178,10 @@ export class Membership {
   /** The heartbeat thread is disabled during a JoinGroup, so only poll can read the reply. */
   get #cannotReadReply(): boolean {
     return this.#leftPollDuringRebalance && this.#state === 'joining';
+  }
+
+  get #pollDeadline(): Instant {
+    return this.#lastPoll + this.options.config['max.poll.interval.ms'];
   }
 
   #enterPoll(now: Instant): void {
@@ -217,12 +221,12 @@ export class Membership {
     this.#state = 'joining';
     this.#needsRejoin = false;
     const onReply = this.#reply.expect<JoinGroupReply>(
-      (reply, at) => (reply.errorCode ? this.#onError(reply.errorCode, at) : this.#onJoin(reply, at)),
+      (reply, readAt) => (reply.errorCode ? this.#onError(reply.errorCode, readAt) : this.#onJoin(reply, readAt)),
       ({ errorCode, memberId }, arrivedAt) => {
         // A static member learns its id only now, even if another instance has fenced it.
         this.#requests.memberId ||= memberId;
-        if (!errorCode && !this.#heartbeats.isFrozen && !this.#cannotReadReply)
-          this.#heartbeats.resume(arrivedAt, arrivedAt);
+        const isReading = !this.#heartbeats.isFrozen && !this.#cannotReadReply;
+        if (!errorCode && isReading) this.#heartbeats.resume(arrivedAt, arrivedAt);
       },
     );
     this.#requests.join(this.listener.owned, now, onReply);
@@ -233,8 +237,8 @@ export class Membership {
     this.#requests.generationId = reply.generationId;
     this.#isLeader = reply.leader === reply.memberId;
     this.#heartbeats.restart(now);
-    const onReply = this.#reply.expect<SyncGroupReply>((sync, at) =>
-      sync.errorCode ? this.#onError(sync.errorCode, at) : this.#onSync(sync, at),
+    const onReply = this.#reply.expect<SyncGroupReply>((syncReply, readAt) =>
+      syncReply.errorCode ? this.#onError(syncReply.errorCode, readAt) : this.#onSync(syncReply, readAt),
     );
     this.#requests.sync(reply, (topic) => this.#metadata.partitionsOf(topic), now, onReply);
   }

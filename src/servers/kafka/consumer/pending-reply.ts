@@ -22,15 +22,15 @@ export class PendingReply {
   expect<Reply>(onReply: ReplyHandler<Reply>, onArrival?: ReplyHandler<Reply>): ReplyHandler<Reply> {
     const requestNumber = ++this.#lastRequestNumber;
     this.#requestNumber = requestNumber;
-    return (reply, at) => {
-      if (requestNumber === this.#requestNumber) onArrival?.(reply, at);
+    return (reply, arrivedAt) => {
+      if (requestNumber === this.#requestNumber) onArrival?.(reply, arrivedAt);
       const deliver = (now: Instant) => {
         if (requestNumber !== this.#requestNumber) return;
         this.#requestNumber = null;
         onReply(reply, now);
       };
       if (this.isReadingPaused()) this.#deliverHeldReply = deliver;
-      else deliver(at);
+      else deliver(arrivedAt);
     };
   }
 

@@ -38,7 +38,7 @@ export class KeylessPartitioner {
   }
 
   /** Picks the partition for a record of size `bytes`. */
-  next(partitionCount: number, bytes: number, now: Instant): number {
+  nextPartition(partitionCount: number, bytes: number, now: Instant): number {
     const policy = switchPolicies[this.config['partitioner.class']];
     if (policy === 'random') return this.#random(partitionCount);
     this.#lastSwitchAt ??= now;
@@ -48,7 +48,8 @@ export class KeylessPartitioner {
     }
     const partition = this.#partition % partitionCount;
     this.#batchBytes += bytes;
-    if (policy === 'next' || (policy === 'batch' && this.#batchBytes >= this.config['batch.size'])) {
+    const isBatchFull = policy === 'batch' && this.#batchBytes >= this.config['batch.size'];
+    if (policy === 'next' || isBatchFull) {
       this.#partition = (partition + 1) % partitionCount;
       this.#batchBytes = 0;
     }

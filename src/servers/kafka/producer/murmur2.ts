@@ -29,5 +29,7 @@ export function murmur2(data: Uint8Array): number {
 
 /** Java's `toPositive(murmur2(keyBytes)) % partitions` (rule P1). An empty key is hashed like any other. */
 export function murmur2Partition(key: string | Uint8Array, partitions: number): number {
-  return (murmur2(typeof key === 'string' ? new TextEncoder().encode(key) : key) & 0x7fffffff) % partitions;
+  const keyBytes = typeof key === 'string' ? new TextEncoder().encode(key) : key;
+  const positiveHash = murmur2(keyBytes) & 0x7fffffff;
+  return positiveHash % partitions;
 }

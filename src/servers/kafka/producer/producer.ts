@@ -209,9 +209,8 @@ export class Producer {
 
   #dropUnsent(): void {
     const aborted = new KafkaRefusal('TransactionAbortedException', 'the transaction was aborted before it was sent');
-    for (const enqueued of this.#transactionRecords
-      .unanswered()
-      .filter(({ send }) => !this.#transactionRecords.isSent(send))) {
+    const unsent = this.#transactionRecords.unanswered().filter(({ send }) => !this.#transactionRecords.isSent(send));
+    for (const enqueued of unsent) {
       this.#transactionRecords.setOutcome(enqueued.send, aborted);
       this.#removeFromInFlight(enqueued);
     }
@@ -247,11 +246,8 @@ export class Producer {
   #produce(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
     const { record } = enqueued;
     const transactionalId = this.transactions.id;
-    const plainBatch = createBatch(
-      record,
-      timestamp,
-      this.#transactionRecords.identityOf(enqueued.send) ?? this.#resolveIdentity(enqueued),
-    );
+    const identity = this.#transactionRecords.identityOf(enqueued.send) ?? this.#resolveIdentity(enqueued);
+    const plainBatch = createBatch(record, timestamp, identity);
     const batch = transactionalId === null ? plainBatch : { ...plainBatch, isTransactional: true };
     const topicData = [{ name: record.topic, partitionData: [{ index: record.partition, records: [batch] }] }];
     const acks = this.config.acks === 'all' ? -1 : Number(this.config.acks);
@@ -261,10 +257,8 @@ export class Producer {
 
   #resolveIdentity(enqueued: EnqueuedRecord): BatchIdentity {
     if (!this.config['enable.idempotence']) return noProducer;
-    return this.#sequences.assignIdentity(
-      enqueued,
-      this.transactions.producer ?? { producerId: this.#producerId, producerEpoch: 0 },
-    );
+    const producer = this.transactions.producer ?? { producerId: this.#producerId, producerEpoch: 0 };
+    return this.#sequences.assignIdentity(enqueued, producer);
   }
 
   #partitionFor(record: NewRecord): number {
@@ -304,6 +298,7 @@ export class Producer {
     const partitioner =
       this.#keylessPartitioners.get(record.topic) ?? new KeylessPartitioner(this.config, this.#producerId);
     this.#keylessPartitioners.set(record.topic, partitioner);
-    return partitioner.next(partitions, batchBytes(createBatch(record, 0)), this.#link.network.now);
+    const recordBytes = batchBytes(createBatch(record, 0));
+    return partitioner.nextPartition(partitions, recordBytes, this.#link.network.now);
   }
 }

@@ -29,44 +29,44 @@ export class Sequences {
     const { producerId, producerEpoch } = producer;
     const existing = this.#partitions.get(partitionName(record));
     const isCurrent = existing?.producer.producerId === producerId && existing.producer.producerEpoch === producerEpoch;
-    const numbering: PartitionSequence = isCurrent
+    const partitionSequence: PartitionSequence = isCurrent
       ? existing
       : { producer, epoch: producerEpoch, nextSequence: 0, sends: new Map() };
-    this.#partitions.set(partitionName(record), numbering);
-    const numbered = numbering.sends.get(send) ?? {
-      epoch: numbering.epoch,
-      sequence: numbering.nextSequence++,
+    this.#partitions.set(partitionName(record), partitionSequence);
+    const sendSequence = partitionSequence.sends.get(send) ?? {
+      epoch: partitionSequence.epoch,
+      sequence: partitionSequence.nextSequence++,
       isSettled: false,
     };
-    numbering.sends.set(send, numbered);
-    return { producerId, producerEpoch: numbered.epoch, baseSequence: numbered.sequence };
+    partitionSequence.sends.set(send, sendSequence);
+    return { producerId, producerEpoch: sendSequence.epoch, baseSequence: sendSequence.sequence };
   }
 
   settle({ record, send }: SendState): void {
-    const numbered = this.#partitions.get(partitionName(record))?.sends.get(send);
-    if (numbered) numbered.isSettled = true;
+    const sendSequence = this.#partitions.get(partitionName(record))?.sends.get(send);
+    if (sendSequence) sendSequence.isSettled = true;
   }
 
   /** Whether a later send to the same partition was already appended or abandoned. */
   isOvertaken({ record, send }: SendState): boolean {
     const sends = this.#partitions.get(partitionName(record))?.sends ?? [];
-    return [...sends].some(([number, { isSettled }]) => number > send && isSettled);
+    return [...sends].some(([otherSend, { isSettled }]) => otherSend > send && isSettled);
   }
 
   /**
    * Starts a new epoch for the partition and renumbers the remaining sends, including this one unless it is abandoned.
    */
   renumber({ record, send: sendNumber }: SendState, { isAbandoned }: { readonly isAbandoned: boolean }): void {
-    const numbering = this.#partitions.get(partitionName(record));
-    const failedSend = numbering?.sends.get(sendNumber);
-    if (!numbering || !failedSend) return;
+    const partitionSequence = this.#partitions.get(partitionName(record));
+    const failedSend = partitionSequence?.sends.get(sendNumber);
+    if (!partitionSequence || !failedSend) return;
     failedSend.isSettled = isAbandoned;
-    numbering.epoch++;
-    numbering.nextSequence = 0;
-    for (const send of numbering.sends.values()) {
+    partitionSequence.epoch++;
+    partitionSequence.nextSequence = 0;
+    for (const send of partitionSequence.sends.values()) {
       if (send.isSettled) continue;
-      send.epoch = numbering.epoch;
-      send.sequence = numbering.nextSequence++;
+      send.epoch = partitionSequence.epoch;
+      send.sequence = partitionSequence.nextSequence++;
     }
   }
 }

@@ -65,7 +65,7 @@ export function classifyCallError(call: TransactionCallName, code: string): Tran
   return knownFailure ?? fatal('KafkaException');
 }
 
-const fatalForRecords = [
+const fatalRecordErrors = [
   'CLUSTER_AUTHORIZATION_FAILED',
   'INVALID_PRODUCER_ID_MAPPING',
   'PRODUCER_FENCED',
@@ -74,7 +74,7 @@ const fatalForRecords = [
 
 /** Returns the effect of a permanently failed record on its transaction. */
 export function classifyRecordError(code: string): TransactionFailure {
-  if (fatalForRecords.includes(code)) return fatal(exceptionOf(code));
+  if (fatalRecordErrors.includes(code)) return fatal(exceptionOf(code));
   const isWrapped = isRetriedSend(code) || code === 'INVALID_TXN_STATE';
   return abortable(isWrapped ? 'TransactionAbortableException' : exceptionOf(code));
 }

@@ -18,8 +18,8 @@ export class TransactionRecords<Queued extends { readonly send: number }, Answer
   }
 
   /** A record keeps its transaction's epoch, so that the broker can detect a late arrival (rule X3). */
-  identityOf(send: number): BatchIdentity | undefined {
-    return this.#entries.get(send)?.identity;
+  identityOf(sendNumber: number): BatchIdentity | undefined {
+    return this.#entries.get(sendNumber)?.identity;
   }
 
   /** Returns the records that need a reply before the open transaction can end, oldest first. */
@@ -27,31 +27,31 @@ export class TransactionRecords<Queued extends { readonly send: number }, Answer
     return [...this.#unanswered.values()];
   }
 
-  isUnanswered(send: number): boolean {
-    return this.#unanswered.has(send);
+  isUnanswered(sendNumber: number): boolean {
+    return this.#unanswered.has(sendNumber);
   }
 
   /** Marks a record as answered or abandoned. */
-  settle(send: number): void {
-    this.#unanswered.delete(send);
+  settle(sendNumber: number): void {
+    this.#unanswered.delete(sendNumber);
   }
 
-  isSent(send: number): boolean {
-    return this.#entries.get(send)?.isSent ?? false;
+  isSent(sendNumber: number): boolean {
+    return this.#entries.get(sendNumber)?.isSent ?? false;
   }
 
-  markSent(send: number): void {
-    const entry = this.#entries.get(send);
+  markSent(sendNumber: number): void {
+    const entry = this.#entries.get(sendNumber);
     if (entry) entry.isSent = true;
   }
 
   /** A record that has an outcome is not sent again. */
-  outcomeOf(send: number): Answer | KafkaRefusal | undefined {
-    return this.#entries.get(send)?.outcome;
+  outcomeOf(sendNumber: number): Answer | KafkaRefusal | undefined {
+    return this.#entries.get(sendNumber)?.outcome;
   }
 
-  setOutcome(send: number, outcome: Answer | KafkaRefusal): void {
-    const entry = this.#entries.get(send);
+  setOutcome(sendNumber: number, outcome: Answer | KafkaRefusal): void {
+    const entry = this.#entries.get(sendNumber);
     if (entry) entry.outcome = outcome;
   }
 }

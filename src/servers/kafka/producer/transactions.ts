@@ -133,7 +133,8 @@ export class Transactions {
       return failure?.exception ?? 'TimeoutException';
     };
     const send = (now: Instant) => {
-      const isQueueFlushed = this.#sendLateOffsets(now) && (!isEnd || this.records.flush(now));
+      let isQueueFlushed = this.#sendLateOffsets(now);
+      if (isQueueFlushed && isEnd) isQueueFlushed = this.records.flush(now);
       this.#throwIfFailed();
       stateIfReplyLost = this.#clientState;
       const code = isQueueFlushed ? this.#sendRequest(call, isLocal, now) : 'REQUEST_TIMED_OUT';
@@ -216,7 +217,9 @@ export class Transactions {
       const failure = code && classifyCallError(call.name, code);
       if (code && !failure) return false;
       this.#update({ lateOffsets: this.#clientState.lateOffsets.slice(1) });
-      if (failure && (this.state !== 'aborting' || failure.state === 'fatal-error')) this.#fail(failure);
+      if (!failure) continue;
+      const isIgnoredDuringAbort = this.state === 'aborting' && failure.state !== 'fatal-error';
+      if (!isIgnoredDuringAbort) this.#fail(failure);
     }
   }
 

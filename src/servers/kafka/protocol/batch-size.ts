@@ -6,9 +6,9 @@ export const batchHeaderBytes = 61;
 
 /** The size of a signed varint: zigzag-encoded, seven bits per byte (`ByteUtils.sizeOfVarint`). */
 function varintBytes(value: number): number {
-  let rest = value >= 0 ? value * 2 : -value * 2 - 1;
+  const zigzag = value >= 0 ? value * 2 : -value * 2 - 1;
   let bytes = 1;
-  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes++;
+  for (let rest = zigzag; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes++;
   return bytes;
 }
 

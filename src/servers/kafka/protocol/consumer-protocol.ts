@@ -6,6 +6,9 @@ import { bytesToText, textToBytes } from './record-text.js';
 
 export const consumerProtocolType = 'consumer';
 
+const int16Bytes = 2;
+const int32Bytes = 4;
+
 /** Partitions by topic. */
 export type Assignment = ReadonlyMap<string, readonly number[]>;
 
@@ -40,18 +43,21 @@ export function decodeSubscribedTopics(bytes: Uint8Array): string[] | null {
 export function decodeSubscription(bytes: Uint8Array) {
   return decode(bytes, (reader) => {
     const topics = reader.array(() => reader.string());
-    const userData = reader.take(reader.integer(4));
-    reader.take(4); // The empty list of owned partitions.
-    const generationId = reader.integer(4) | 0; // `| 0` restores the sign.
+    const userData = reader.take(reader.integer(int32Bytes));
+    reader.take(int32Bytes); // The empty list of owned partitions.
+    const generationId = reader.integer(int32Bytes) | 0; // `| 0` restores the sign.
     return { topics, userData, generationId };
   });
 }
 
 /** Decodes a member's assignment. The result is empty if the bytes are not an assignment. */
 export function decodeAssignment(bytes: Uint8Array): Assignment {
-  return new Map(
-    decode(bytes, (reader) => reader.array(() => [reader.string(), reader.array(() => reader.integer(4))] as const)),
-  );
+  const readTopicEntry = (reader: Reader) => {
+    const topic = reader.string();
+    const partitions = reader.array(() => reader.integer(int32Bytes));
+    return [topic, partitions] as const;
+  };
+  return new Map(decode(bytes, (reader) => reader.array(() => readTopicEntry(reader))));
 }
 
 function int16(value: number): number[] {
@@ -84,7 +90,7 @@ function decode<Value>(bytes: Uint8Array, read: (reader: Reader) => Value): Valu
 /** Throws a RangeError at the end of the bytes. */
 class Reader {
   /** Starts after the version. */
-  #offset = 2;
+  #offset = int16Bytes;
 
   constructor(readonly bytes: Uint8Array) {}
 
@@ -94,12 +100,12 @@ class Reader {
   }
 
   string(): string {
-    return bytesToText(this.take(this.integer(2)));
+    return bytesToText(this.take(this.integer(int16Bytes)));
   }
 
   array<Item>(read: () => Item): Item[] {
     const items: Item[] = [];
-    for (let remaining = this.integer(4); remaining > 0; remaining--) items.push(read());
+    for (let remaining = this.integer(int32Bytes); remaining > 0; remaining--) items.push(read());
     return items;
   }
 

@@ -1,16 +1,16 @@
 /** Limits the total bytes of requests and replies buffered across all connections. */
 export class ByteBudget {
-  #used = 0;
+  #usedBytes = 0;
 
   constructor(readonly limit: number) {}
 
   /** Reserves bytes, and returns false if that exceeds the limit. The caller must release them in either case. */
   reserve(bytes: number): boolean {
-    this.#used += bytes;
-    return this.#used <= this.limit;
+    this.#usedBytes += bytes;
+    return this.#usedBytes <= this.limit;
   }
 
   release(bytes: number): void {
-    this.#used -= bytes;
+    this.#usedBytes -= bytes;
   }
 }

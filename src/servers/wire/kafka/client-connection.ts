@@ -8,7 +8,7 @@ import { findFirstError } from './faults/broker-side.js';
 import type { KafkaFaults } from './faults/fault-rule.js';
 import { expectsReply, sendWithFault } from './faults/send-with-fault.js';
 import type { Refusal } from './port-event.js';
-import { unsupportedFeature } from './unsupported-features.js';
+import { rejectUnsupportedFeature } from './unsupported-features.js';
 import { supportsRequest, versionsReply, versionsRetryReply } from './versions.js';
 
 /**
@@ -54,7 +54,7 @@ export class ClientConnection {
   /** Resolves when the connection closes. */
   async serve(): Promise<void> {
     try {
-      for (let frame = await this.#client.next(); frame; frame = await this.#client.next()) {
+      for (let frame = await this.#client.nextFrame(); frame; frame = await this.#client.nextFrame()) {
         const reply = await this.#handleFrame(frame);
         if (reply) await this.#client.write(reply);
       }
@@ -87,7 +87,7 @@ export class ClientConnection {
     }
     this.#clientId = request.clientId;
     if (request.api === 'ApiVersions') return encodeReply(request, versionsReply(cluster));
-    const unsupported = unsupportedFeature(request);
+    const unsupported = rejectUnsupportedFeature(request);
     if (unsupported) {
       this.#report(unsupported.refusal);
       return encodeReply(request, unsupported.reply);

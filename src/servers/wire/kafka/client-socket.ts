@@ -81,7 +81,7 @@ export class ClientSocket {
   /**
    * Returns the next request, or null if there are no more. Requests received before a disconnect are still returned.
    */
-  async next(): Promise<Buffer | null> {
+  async nextFrame(): Promise<Buffer | null> {
     this.#release(this.#currentBytes);
     while (this.#frames.length === 0 && this.#isOpen) await this.#waitForChange();
     const frame = this.#frames.shift() ?? null;

@@ -3,7 +3,7 @@ const sizeBytes = 4;
 /** Splits a byte stream into size-prefixed frames. */
 export class FrameSplitter<Problem> {
   readonly #sizePrefix = Buffer.alloc(sizeBytes);
-  /** The buffer being filled: `#size` while reading the size prefix, and then the frame. */
+  /** The buffer being filled: `#sizePrefix` while reading the size prefix, and then the frame. */
   #target: Buffer = this.#sizePrefix;
   #filledBytes = 0;
 
@@ -20,7 +20,8 @@ export class FrameSplitter<Problem> {
 
   /** Consumes a chunk. If it returns a problem, the stream is no longer usable. */
   push(chunk: Buffer): Problem | null {
-    for (let offset = 0; ; ) {
+    let offset = 0;
+    while (true) {
       const copied = chunk.copy(this.#target, this.#filledBytes, offset);
       offset += copied;
       this.#filledBytes += copied;

@@ -8,7 +8,7 @@ import type { Refusal } from './port-event.js';
  * Rejects a request for an unsupported feature with a non-retriable error. If we closed the connection instead, clients
  * would retry forever.
  */
-export function unsupportedFeature(
+export function rejectUnsupportedFeature(
   request: WireRequest,
 ): { readonly refusal: Refusal; readonly reply: AnyReply } | null {
   const refuse = (reason: 'sasl' | 'consumer-protocol' | 'share-groups', error: ErrorName, message: string) => ({

@@ -9,10 +9,13 @@ import { sqlState } from './sql-state.js';
 /** Version 3.0. The high 16 bits hold the major version, and the low 16 bits the minor version. */
 export const protocolVersion = 3 << 16;
 
+// These codes take the place of the protocol version in the first message.
 const cancelRequest = 80877102;
 const sslRequest = 80877103;
 const gssRequest = 80877104;
 const encryptionDeclined = Buffer.from('N');
+const versionFieldBytes = 4;
+const falseValue = /^(?:false|off|no|0)$/i;
 
 export type FirstRequest =
   /** `key` is the body of the session's BackendKeyData. */
@@ -32,11 +35,12 @@ export async function readFirstRequest(
   const encryptionRequests = new Set([sslRequest, gssRequest]);
   for (let body = await reader.startupBody(); body; body = await reader.startupBody()) {
     const version = body.readInt32BE();
-    if (version === cancelRequest) return { kind: 'cancel', key: body.subarray(4) };
+    if (version === cancelRequest) return { kind: 'cancel', key: body.subarray(versionFieldBytes) };
     const majorVersion = version >>> 16;
-    if (majorVersion === 3) return { kind: 'session', version, parameters: body.subarray(4) };
+    if (majorVersion === 3) return { kind: 'session', version, parameters: body.subarray(versionFieldBytes) };
     if (!encryptionRequests.delete(version)) {
-      const requested = `${majorVersion}.${version & 0xffff}`;
+      const minorVersion = version & 0xffff;
+      const requested = `${majorVersion}.${minorVersion}`;
       throw reader.source.notPostgres(
         sqlState.featureNotSupported,
         `unsupported frontend protocol ${requested}: server supports 3.0 to 3.0`,
@@ -67,5 +71,5 @@ export function negotiateVersion(
 }
 
 export function asksForReplication(parameters: ReadonlyMap<string, string>): boolean {
-  return !/^(?:false|off|no|0)$/i.test(parameters.get('replication') ?? 'off');
+  return !falseValue.test(parameters.get('replication') ?? 'off');
 }

@@ -33,7 +33,7 @@ interface OpenCommit {
   readonly error: InjectedError | null;
   rows: readonly RowChange[];
   /** Null while the commit is held. */
-  verdict: GateDecision | null;
+  decision: GateDecision | null;
 }
 
 /**
@@ -55,7 +55,7 @@ export class CommitInterceptor {
   }
 
   get isHeld(): boolean {
-    return this.#openCommit?.verdict === null;
+    return this.#openCommit?.decision === null;
   }
 
   /** The error to send to the client in place of the gate's rejection. */
@@ -72,7 +72,7 @@ export class CommitInterceptor {
    * Handles a transaction that reached the gate. `name` is set for a PREPARE TRANSACTION, which commits nothing and
    * gets no fault.
    */
-  async atGate({ transaction, isolation, position, rows }: GateMessage, name: string | null): Promise<void> {
+  async onGateReached({ transaction, isolation, position, rows }: GateMessage, name: string | null): Promise<void> {
     this.#walPosition = position;
     // Chained deferred triggers wrote more rows after the gate fired, which queued the gate again.
     if (this.#openCommit) {
@@ -80,12 +80,12 @@ export class CommitInterceptor {
       return;
     }
     if (name !== null) {
-      this.#openCommit = { form: { name }, transaction, rule: null, error: null, rows, verdict: 'pass' };
+      this.#openCommit = { form: { name }, transaction, rule: null, error: null, rows, decision: 'pass' };
       await this.host.gatekeeper.decide(transaction, 'pass');
       return;
     }
-    const verdict = await this.#begin('commit', transaction, { rows, isolation, place: this.session.commitPlace() });
-    if (verdict) await this.host.gatekeeper.decide(transaction, verdict);
+    const decision = await this.#begin('commit', transaction, { rows, isolation, place: this.session.commitPlace() });
+    if (decision) await this.host.gatekeeper.decide(transaction, decision);
   }
 
   /** Call this before forwarding a COMMIT PREPARED. Resolves to null if a fault closed the session. */
@@ -97,10 +97,11 @@ export class CommitInterceptor {
   async #begin(form: OpenCommit['form'], transaction: string, context: CommitContext): Promise<GateDecision | null> {
     const { faults, gatekeeper, report } = this.host;
     const { rows } = context;
-    const rule = faults.take(() => (this.session.isClientWaiting() ? { rows } : null))?.rule ?? null;
+    const match = faults.take(() => (this.session.isClientWaiting() ? { rows } : null));
+    const rule = match?.rule ?? null;
     const error = rule?.fault.kind === 'error' ? injectedError(rule.fault.code, context) : null;
-    const open: OpenCommit = { form, transaction, rule, error, rows, verdict: null };
-    this.#openCommit = open;
+    const openCommit: OpenCommit = { form, transaction, rule, error, rows, decision: null };
+    this.#openCommit = openCommit;
     if (rule && rule.fault.kind !== 'lost-reply' && rule.fault.kind !== 'late-reply') {
       const { fault } = rule;
       // Start the hold before reporting it, so that a listener can count or release it.
@@ -116,8 +117,8 @@ export class CommitInterceptor {
         return null;
       }
     }
-    open.verdict = error ? 'refuse' : 'pass';
-    return open.verdict;
+    openCommit.decision = error ? 'refuse' : 'pass';
+    return openCommit.decision;
   }
 
   /**
@@ -126,14 +127,15 @@ export class CommitInterceptor {
    */
   async end({ isSuccessCertain }: { readonly isSuccessCertain: boolean }): Promise<void> {
     const { faults, gatekeeper, prepared, slots, report } = this.host;
-    if (!this.#openCommit?.verdict) return;
-    const { form, transaction, rule, rows, verdict } = this.#openCommit;
-    const committed =
-      verdict === 'pass' && (isSuccessCertain || (await gatekeeper.queryStatus(transaction)) === 'committed');
+    if (!this.#openCommit?.decision) return;
+    const { form, transaction, rule, rows, decision } = this.#openCommit;
+    let committed = decision === 'pass';
+    if (committed && !isSuccessCertain) committed = (await gatekeeper.queryStatus(transaction)) === 'committed';
     this.#openCommit = null;
-    if (form !== 'commit-prepared') gatekeeper.releaseDecision(transaction, verdict).catch(() => {});
-    if (typeof form === 'object') prepared.add({ name: form.name, transaction, rows });
-    if (form !== 'commit') await prepared.settle();
+    if (form !== 'commit-prepared') gatekeeper.releaseDecision(transaction, decision).catch(() => {});
+    const isPrepareTransaction = typeof form === 'object';
+    if (isPrepareTransaction) prepared.add({ name: form.name, transaction, rows });
+    if (form !== 'commit') await prepared.reportEnded();
     else if (committed) {
       report({ kind: 'committed', rows });
       slots.recordCommit(rows, this.#walPosition);

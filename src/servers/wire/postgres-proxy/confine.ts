@@ -19,13 +19,17 @@ interface Replacement {
 }
 
 const noOpSql = "DO 'BEGIN END'";
-const skipped: Replacement = { kind: 'server', sql: noOpSql };
+const skippedStatement: Replacement = { kind: 'server', sql: noOpSql };
 
 /** A quick check that lets most statements skip the lexer. */
 const rewrittenKeywords = /\b(?:create|alter|drop|grant|revoke|reassign|comment\s+on)\b/i;
 const verbs = ['create', 'alter', 'drop', 'grant', 'revoke', 'reassign', 'comment', 'set', 'reset', 'execute'];
 
 const maxShownChars = 120;
+const plainOrDollarQuote = /^['$]/;
+const currentDatabaseCall = /\bcurrent_database\b/i;
+const alterDatabaseStart = /^\s*alter\s+database/i;
+const alterStart = /^\s*alter\b/i;
 /** A placeholder of PostgreSQL's `format` function, such as `%I` or `%1$L`. */
 const formatPlaceholder = /%(?:\d+\$)?[IsL]/g;
 
@@ -47,7 +51,8 @@ export function formatStatement(sql: string): string {
   let previousEnd = 0;
   for (const token of tokenize(sql)) {
     if (token.kind === 'comment') continue;
-    shown += (token.start > previousEnd ? ' ' : '') + (isString(token) ? "'...'" : token.text);
+    if (token.start > previousEnd) shown += ' ';
+    shown += isString(token) ? "'...'" : token.text;
     previousEnd = token.end;
     if (shown.length > maxShownChars) return `${shown.slice(0, maxShownChars).trim()}...`;
   }
@@ -85,13 +90,13 @@ function confineBlock(
 ): string | null {
   const token = tokens.find((candidate, index) => isString(candidate) && !isWord(tokens[index - 1], 'language'));
   // The lexer does not decode the escapes of E'...'.
-  if (!token?.closed || !/^['$]/.test(token.text)) return null;
+  if (!token?.closed || !plainOrDollarQuote.test(token.text)) return null;
   const body = token.value;
   const confined = replaceEach(body, splitStatements(body).flatMap(withoutControlWords), (statement) => {
     const statementText = body.slice(statement.start, statement.end);
     if (!isWord(statement.tokens[0], 'execute'))
       return reportRewrite(rewriteStatement(body, statement, targetDatabase), statementText, onRewrite);
-    const sql = executedText(statement.tokens);
+    const sql = approximateExecutedSql(statement.tokens);
     return reportRewrite(rewriteExecute(statementText, sql, targetDatabase), sql, onRewrite);
   });
   if (confined === body) return null;
@@ -102,15 +107,14 @@ function confineBlock(
 
 /** In PL/pgSQL, the text between two semicolons may begin with `IF ... THEN` or the like. */
 function withoutControlWords({ tokens, end }: StatementTokens): StatementTokens[] {
-  const index = tokens.findIndex(
-    (token, at) => isWord(token, ...verbs) && (at === 0 || isWord(tokens[at - 1], 'begin', 'then', 'else', 'loop')),
-  );
-  const first = tokens[index];
-  return first ? [{ tokens: tokens.slice(index), start: first.start, end }] : [];
+  const startsStatement = (index: number) => index === 0 || isWord(tokens[index - 1], 'begin', 'then', 'else', 'loop');
+  const verbIndex = tokens.findIndex((token, index) => isWord(token, ...verbs) && startsStatement(index));
+  const verb = tokens[verbIndex];
+  return verb ? [{ tokens: tokens.slice(verbIndex), start: verb.start, end }] : [];
 }
 
 /** Approximates the SQL that EXECUTE will run, with `_` for each computed part. */
-function executedText(tokens: readonly Token[]): string {
+function approximateExecutedSql(tokens: readonly Token[]): string {
   const strings = tokens.filter(isString).map(({ value }) => value);
   if (isWord(tokens[1], 'format')) return (strings[0] ?? '').replace(formatPlaceholder, '_');
   if (!isString(tokens[1])) return '';
@@ -127,10 +131,10 @@ function rewriteExecute(statementText: string, sql: string, targetDatabase: Targ
     return role ? { kind, sql: asSuperuserBlock(statementText, role.superuser) } : null;
   }
   if (kind === 'database') {
-    const altersCurrentDatabase = /\bcurrent_database\b/i.test(statementText) && /^\s*alter\s+database/i.test(sql);
-    return altersCurrentDatabase ? null : skipped;
+    const altersCurrentDatabase = currentDatabaseCall.test(statementText) && alterDatabaseStart.test(sql);
+    return altersCurrentDatabase ? null : skippedStatement;
   }
-  const isSkipped = kind === 'server' || (kind === 'owner' && /^\s*alter\b/i.test(sql));
+  const isSkipped = kind === 'server' || (kind === 'owner' && alterStart.test(sql));
   return isSkipped ? { kind, sql: noOpSql } : null;
 }
 
@@ -147,16 +151,16 @@ function rewriteStatement(
   if (isWord(verb, 'alter') && (isRole || isWord(object, 'database')))
     return redirectSetting(text, statement, targetDatabase);
   if (isWord(verb, 'create') && isRole) {
-    if (!targetDatabase.ownsServer) return skipped;
+    if (!targetDatabase.ownsServer) return skippedStatement;
     const sql = ignoreErrors('duplicate_object OR unique_violation OR undefined_object', statementText);
     return { kind: 'if-possible', sql };
   }
   if (isWord(verb, 'create', 'alter', 'drop', 'reassign')) {
-    if (isRole || isWord(object, 'database', 'tablespace', 'system', 'owned')) return skipped;
+    if (isRole || isWord(object, 'database', 'tablespace', 'system', 'owned')) return skippedStatement;
     if (changesOwner(tokens)) return { kind: 'owner', sql: noOpSql };
   }
   // COMMENT ON is followed by the object type.
-  if (isWord(verb, 'comment') && isWord(afterObject, 'database', 'role', 'tablespace')) return skipped;
+  if (isWord(verb, 'comment') && isWord(afterObject, 'database', 'role', 'tablespace')) return skippedStatement;
   if (isWord(verb, 'grant', 'revoke') || (isWord(verb, 'alter') && isWord(object, 'default')))
     return rewritePrivileges(statementText, tokens, targetDatabase);
   if (isWord(verb, 'create') && isWord(object, 'schema')) return removeSchemaOwner(text, statement);
@@ -168,8 +172,9 @@ function rewriteStatement(
 /** Applies the SET or RESET of an ALTER ROLE or ALTER DATABASE to the run's database. Other actions are skipped. */
 function redirectSetting(text: string, { tokens, end }: StatementTokens, targetDatabase: TargetDatabase): Replacement {
   // The action follows `ALTER ROLE name` or `ALTER ROLE name IN DATABASE name`.
-  const [action, setting] = tokens.slice(isWord(tokens[3], 'in') ? 6 : 3);
-  if (!action || !isWord(action, 'set', 'reset') || isWord(setting, 'tablespace', 'role')) return skipped;
+  const afterName = tokens.slice(3);
+  const [action, setting] = isWord(afterName[0], 'in') ? afterName.slice(3) : afterName;
+  if (!action || !isWord(action, 'set', 'reset') || isWord(setting, 'tablespace', 'role')) return skippedStatement;
   const redirected = `ALTER DATABASE ${identifier(targetDatabase.database)} ${text.slice(action.start, end)}`;
   return { kind: 'database', sql: asSuperuser(redirected, targetDatabase) };
 }
@@ -182,8 +187,8 @@ function rewritePrivileges(
 ): Replacement {
   const onIndex = tokens.findIndex((token) => isWord(token, 'on'));
   const isRoleMembership = onIndex < 0;
-  if (isRoleMembership && !targetDatabase.ownsServer) return skipped;
-  if (!isRoleMembership && isWord(tokens[onIndex + 1], 'database', 'tablespace', 'parameter')) return skipped;
+  if (isRoleMembership && !targetDatabase.ownsServer) return skippedStatement;
+  if (!isRoleMembership && isWord(tokens[onIndex + 1], 'database', 'tablespace', 'parameter')) return skippedStatement;
   const lenientSql = ignoreErrors('undefined_object OR unique_violation', statementText);
   // Without FOR ROLE, default privileges are those of the current role.
   const isForCurrentRole = isWord(tokens[0], 'alter') && !tokens.some((token) => isWord(token, 'for'));
@@ -209,7 +214,8 @@ function isString(token: Token | undefined): boolean {
 function changesOwner(tokens: readonly Token[]): boolean {
   if (!isWord(tokens.at(-3), 'owner') || !isWord(tokens.at(-2), 'to')) return false;
   if (tokens.some((token) => isWord(token, 'rename'))) return false;
-  return !isWord(tokens[1], 'table') || !tokens.some((token) => isOperator(token, ','));
+  const hasSeveralActions = isWord(tokens[1], 'table') && tokens.some((token) => isOperator(token, ','));
+  return !hasSeveralActions;
 }
 
 function ignoreErrors(conditions: string, statement: string): string {

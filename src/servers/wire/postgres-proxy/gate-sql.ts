@@ -20,6 +20,7 @@ export const gateCodes = { row: 'IS001', commit: 'IS002', refused: 'IS003', slot
  * while it is running. It locks (key, ticket) in shared mode to allow a commit, and in exclusive mode to reject it.
  */
 export function toLockTicket(transaction: string): number {
+  // A ticket must fit in an int4 and must not be 0. `await_verdict` below uses the same formula.
   return Number(BigInt(transaction) % 2_000_000_000n) + 1;
 }
 
@@ -79,7 +80,7 @@ END $$`;
  * A PL/pgSQL block that waits for the proxy's decision. It uses the variables `key` and `ticket`. The proxy has a few
  * seconds to reconnect, because a client may have terminated its session.
  */
-export const awaitTicket = `DECLARE
+export const awaitDecisionSql = `DECLARE
     pause float8 := 0.001;
     is_alive boolean;
     last_alive timestamptz := clock_timestamp();
@@ -124,7 +125,7 @@ BEGIN
     pg_current_xact_id(), current_setting('inbox_sim.rows'), current_setting('transaction_isolation'),
     pg_current_wal_insert_lsn(),
     CASE WHEN current_query() ~* 'prepare.*transaction' THEN encode(convert_to(current_query(), 'UTF8'), 'hex') END);
-  ${awaitTicket};
+  ${awaitDecisionSql};
   RETURN NULL;
 END $$`;
 

@@ -20,7 +20,7 @@ export class Gatekeeper {
   readonly key = randomInt(2 ** 30, 2 ** 31);
   #connection: Promise<ServerConnection> | null = null;
   /** The calls that took the current locks. A new session repeats them. */
-  readonly #locks = new Set([`pg_advisory_lock_shared(${this.key}, 0)`]);
+  readonly #lockCalls = new Set([`pg_advisory_lock_shared(${this.key}, 0)`]);
   #isClosed = false;
 
   constructor(private readonly address: ServerAddress) {}
@@ -34,12 +34,12 @@ export class Gatekeeper {
   async decide(transaction: string, decision: GateDecision): Promise<void> {
     const call = this.#lockCall('lock', transaction, decision);
     await this.#select(call);
-    this.#locks.add(call);
+    this.#lockCalls.add(call);
   }
 
   /** Releases the decision lock. Call it after the transaction ends. */
   async releaseDecision(transaction: string, decision: GateDecision): Promise<void> {
-    this.#locks.delete(this.#lockCall('lock', transaction, decision));
+    this.#lockCalls.delete(this.#lockCall('lock', transaction, decision));
     await this.#select(this.#lockCall('unlock', transaction, decision));
   }
 
@@ -72,7 +72,7 @@ export class Gatekeeper {
 
   async #open(): Promise<ServerConnection> {
     const connection = await ServerConnection.open(this.address, 'inbox_sim', commonSettings);
-    await connection.runInternal(`SELECT ${[...this.#locks].join(', ')}`);
+    await connection.runInternal(`SELECT ${[...this.#lockCalls].join(', ')}`);
     return connection;
   }
 

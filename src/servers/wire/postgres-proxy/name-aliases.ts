@@ -61,7 +61,8 @@ function classifyName(tokens: readonly Token[], index: number): NameKind | null 
   if (isWord(beforeKeyword, 'alter', 'on', 'in') && isWord(keyword, 'database')) return 'database';
 
   const isAfterRoleKeyword = isWord(keyword, 'role', 'user');
-  const isAlterRole = isWord(verb, 'alter') && listStart === 2 && isAfterRoleKeyword;
+  const isStatementTarget = listStart === 2;
+  const isAlterRole = isWord(verb, 'alter') && isStatementTarget && isAfterRoleKeyword;
   const isForRole = isWord(beforeKeyword, 'for') && isAfterRoleKeyword;
   const isSetRole = isWord(verb, 'set') && isWord(keyword, 'role');
   const isOwnerTo = isWord(beforeKeyword, 'owner') && isWord(keyword, 'to');

@@ -5,11 +5,12 @@ import { isWord } from '../../postgres/sql/split.js';
 export const superuserSetting = /\b(?:session_replication_role|lc_messages|deadlock_timeout|(?:log|track)_[a-z_]+)\b/i;
 
 /** Object types that belong to one database and are dropped with it. */
-const localObject =
+const localObjectStatement =
   /^(?:create(?: or replace)?|alter|comment on) (?:extension|publication|event trigger|cast|operator (?:class|family)|foreign data wrapper|(?:trusted )?(?:procedural )?language|access method|transform|text search (?:parser|template))\b/;
-const routine = /^create(?: or replace)? (?:function|procedure) /;
-const unsafeRoutine = / (?:language (?:c|internal|pl\w+u)|leakproof)(?: |$)/;
-const allTriggers = /^alter table .* (?:disable|enable) trigger all\b/;
+const plainWord = /^\w+$/;
+const createRoutineStatement = /^create(?: or replace)? (?:function|procedure) /;
+const superuserRoutineOption = / (?:language (?:c|internal|pl\w+u)|leakproof)(?: |$)/;
+const allTriggersStatement = /^alter table .* (?:disable|enable) trigger all\b/;
 
 /**
  * Whether a statement requires a superuser but affects only its own database. The list can safely be incomplete: an
@@ -21,6 +22,10 @@ export function needsSuperuser(tokens: readonly Token[]): boolean {
     const setting = isWord(first, 'local', 'session') ? second : first;
     return superuserSetting.test(setting?.value ?? '');
   }
-  const words = tokens.map(({ value }) => (/^\w+$/.test(value) ? value : '?')).join(' ');
-  return localObject.test(words) || allTriggers.test(words) || (routine.test(words) && unsafeRoutine.test(words));
+  const words = tokens.map(({ value }) => (plainWord.test(value) ? value : '?')).join(' ');
+  return (
+    localObjectStatement.test(words) ||
+    allTriggersStatement.test(words) ||
+    (createRoutineStatement.test(words) && superuserRoutineOption.test(words))
+  );
 }

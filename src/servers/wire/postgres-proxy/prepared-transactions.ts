@@ -14,7 +14,7 @@ export interface PreparedTransaction {
 
 /** Tracks a database's prepared transactions, which any session may commit or roll back. */
 export class PreparedTransactions {
-  readonly #waiting = new Set<PreparedTransaction>();
+  readonly #pendingTransactions = new Set<PreparedTransaction>();
 
   constructor(
     private readonly gatekeeper: Gatekeeper,
@@ -22,26 +22,26 @@ export class PreparedTransactions {
   ) {}
 
   add(prepared: PreparedTransaction): void {
-    this.#waiting.add(prepared);
+    this.#pendingTransactions.add(prepared);
   }
 
   /** The transaction that `text` commits, if that is a COMMIT PREPARED. */
-  committedBy(text: string): PreparedTransaction | null {
-    if (this.#waiting.size === 0) return null;
+  findCommittedBy(text: string): PreparedTransaction | null {
+    if (this.#pendingTransactions.size === 0) return null;
     const [statement, secondStatement] = splitStatements(text);
     const [verb, object, name] = statement?.tokens ?? [];
     if (secondStatement || !isWord(verb, 'commit') || !isWord(object, 'prepared')) return null;
-    return [...this.#waiting].find((transaction) => transaction.name === name?.value) ?? null;
+    return [...this.#pendingTransactions].find((transaction) => transaction.name === name?.value) ?? null;
   }
 
   /** Asks the server which prepared transactions ended, and reports each commit once. */
-  async settle(): Promise<void> {
-    for (const prepared of [...this.#waiting]) {
+  async reportEnded(): Promise<void> {
+    for (const prepared of [...this.#pendingTransactions]) {
       const status = await this.gatekeeper.queryStatus(prepared.transaction);
       if (status === 'in progress') continue;
       // Another session may have handled it during the query.
-      const wasWaiting = this.#waiting.delete(prepared);
-      if (wasWaiting && status === 'committed') this.report({ kind: 'committed', rows: prepared.rows });
+      const wasPending = this.#pendingTransactions.delete(prepared);
+      if (wasPending && status === 'committed') this.report({ kind: 'committed', rows: prepared.rows });
     }
   }
 }
@@ -50,7 +50,7 @@ export class PreparedTransactions {
  * Returns the transaction name if the statement at `statementIndex` in `query` is a PREPARE TRANSACTION, and null
  * otherwise.
  */
-export function preparedName(query: string, statementIndex: number): string | null {
+export function parsePreparedName(query: string, statementIndex: number): string | null {
   const statements = splitStatements(query);
   // An Execute always has one statement, regardless of how many command tags preceded it.
   const statement = statements.length === 1 ? statements[0] : statements[statementIndex];
@@ -61,7 +61,7 @@ export function preparedName(query: string, statementIndex: number): string | nu
 /**
  * Builds a replacement for a Query or Execute that is certain to fail: its text is neither valid SQL nor a portal name.
  */
-export function failingRequest(request: Buffer): Buffer {
+export function buildFailingRequest(request: Buffer): Buffer {
   const type = messageType(request);
   const rowLimitField = Buffer.alloc(type === requestType.execute ? 4 : 0);
   return encodeMessage(type, Buffer.from('refused by inbox-sim\0'), rowLimitField);

@@ -23,6 +23,7 @@ import { logIn, type Upstream } from './upstream.js';
 
 /** The proxy accepts any password, so it listens only on loopback. */
 const loopback = '127.0.0.1';
+const dropIntervalMilliseconds = 20;
 
 export interface ProxyOptions {
   /** Pass 0 to pick a free port. */
@@ -100,7 +101,8 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     if (refusal) return void client.end(errorMessage('FATAL', refusal.code, refusal.message));
     await gatekeeper.connect();
     const parameters = startup.parameters.set(keySetting, String(gatekeeper.key));
-    parameters.set(requestedDatabaseSetting, parameters.get('database') || (parameters.get('user') ?? ''));
+    const user = parameters.get('user') ?? '';
+    parameters.set(requestedDatabaseSetting, parameters.get('database') || user);
     const server = await logIn({ ...host.upstream, address: target.address }, parameters, limits.messageBytes);
     if (client.destroyed) return void server.socket.destroy();
     const session = new Session(client, reader, server, host, startup);
@@ -161,7 +163,7 @@ async function dropUntil(ended: Promise<unknown>, faults: readonly (CommitFaults
   };
   for (const fault of faults) fault.disarm();
   drop();
-  const dropTimer = setInterval(drop, 20);
+  const dropTimer = setInterval(drop, dropIntervalMilliseconds);
   await ended.finally(() => clearInterval(dropTimer));
 }
 

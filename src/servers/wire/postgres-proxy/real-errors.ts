@@ -47,7 +47,7 @@ const concurrentUpdate = {
   code: '40001',
   message: 'could not serialize access due to concurrent update',
 };
-const canceled = { ...statementError, code: '57014', message: 'canceling statement due to user request' };
+const canceledStatement = { ...statementError, code: '57014', message: 'canceling statement due to user request' };
 const diskFull = {
   ...statementError,
   code: '53100',
@@ -95,6 +95,7 @@ export function injectedError(code: string, { rows, isolation, place }: CommitCo
   if (isTransient && isolation === 'serializable') return serializationPivot;
   if (place !== 'statement') return { ...terminated, isStatementError: place === 'pipeline' };
   const lastWriteKind = rows.at(-1)?.kind;
-  if (isTransient) return isolation === 'repeatable read' && lastWriteKind === 'update' ? concurrentUpdate : canceled;
-  return lastWriteKind === 'insert' || lastWriteKind === 'update' ? diskFull : canceled;
+  if (isTransient)
+    return isolation === 'repeatable read' && lastWriteKind === 'update' ? concurrentUpdate : canceledStatement;
+  return lastWriteKind === 'insert' || lastWriteKind === 'update' ? diskFull : canceledStatement;
 }

@@ -52,8 +52,8 @@ export class ReplyBuffer {
   }
 
   /** Whether the client sent a Flush since its last Sync, and is therefore waiting for replies mid-transaction. */
-  set wantsFlush(wants: boolean) {
-    this.#wantsFlush = wants;
+  set wantsFlush(wantsFlush: boolean) {
+    this.#wantsFlush = wantsFlush;
   }
 
   /** Sends the queued replies unless they must be withheld. */
@@ -68,10 +68,9 @@ export class ReplyBuffer {
 
   /** Sends everything queued so far, but keeps withholding later replies. */
   send(): Promise<void> {
+    const types = this.typesSinceWrite();
     const isWriteAnswered =
-      this.typesSinceWrite()?.some(
-        (type) => type === replyType.commandComplete || type === replyType.portalSuspended,
-      ) ?? true;
+      types === null || types.includes(replyType.commandComplete) || types.includes(replyType.portalSuspended);
     this.#lastWriteIndex = isWriteAnswered ? null : 0;
     const messages = this.#queue;
     this.#queue = [];

@@ -23,11 +23,11 @@ export function createSessionHost(
   const host = { ...shared, upstream, prepared, slots };
   const { name: database } = upstream;
   if (database === undefined) return host;
-  const { watcher: inner } = shared;
-  const watcher: StatementWatcher | undefined = inner && {
-    statement: (statement, session) => inner.statement({ ...statement, database }, session),
-    login: () => inner.login(),
-    change: async () => inner.change?.(),
+  const { watcher: sharedWatcher } = shared;
+  const watcher: StatementWatcher | undefined = sharedWatcher && {
+    statement: (statement, session) => sharedWatcher.statement({ ...statement, database }, session),
+    login: () => sharedWatcher.login(),
+    change: async () => sharedWatcher.change?.(),
   };
   const report = (event: ProxyEvent) =>
     shared.report(event.kind === 'login' || event.kind === 'statement' ? { ...event, database } : event);

@@ -6,7 +6,7 @@ import { type CommitHost, CommitInterceptor } from './commits.js';
 import { gateCodes } from './gate-sql.js';
 import { errorMessage, parseErrorFields, send } from './messages.js';
 import { PreparedTexts } from './prepared-texts.js';
-import { failingRequest, preparedName } from './prepared-transactions.js';
+import { buildFailingRequest, parsePreparedName } from './prepared-transactions.js';
 import type { CommitContext, InjectedError } from './real-errors.js';
 import { chooseShownDatabase } from './replication/database-name.js';
 import { type SlotHost, SlotSession } from './replication/slot-session.js';
@@ -24,13 +24,15 @@ export interface SessionHost extends CommitHost, SlotHost {
 
 /** The grace period for an in-flight commit, or for the last requests of a client that sent Terminate. */
 const graceMilliseconds = 1000;
+/** How long a terminated backend may take to close its connection. */
+const terminateMilliseconds = 5000;
 
 /**
  * The command tags after which the upstream checks the catalog. CREATE TABLE AS returns the tag SELECT, so the
  * statement text is checked too.
  */
-const tableTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA|DATABASE|ROLE)|DO\0)/;
-const tableTexts = /\bcreate\s+(?:unlogged\s+)?table\b/i;
+const catalogChangeTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA|DATABASE|ROLE)|DO\0)/;
+const createTableSql = /\bcreate\s+(?:unlogged\s+)?table\b/i;
 
 /** The server flushes its buffer after these. */
 const flushingTypes: readonly string[] = [
@@ -58,7 +60,7 @@ export class Session {
   #isSilent = false;
   #mayHaveNewTables = false;
   /** A transaction block has begun since the session was last idle. */
-  #hasBegun = false;
+  #hasBegunBlock = false;
   /** The number of CommandComplete messages since the last ReadyForQuery. */
   #tagCount = 0;
   /** Whether the client sent a Query or Sync since the last ReadyForQuery. */
@@ -96,7 +98,7 @@ export class Session {
       await this.#forwardReplies();
       if (this.#isSilent) return;
       await this.#commits.end({ isSuccessCertain: false });
-      await this.host.prepared.settle();
+      await this.host.prepared.reportEnded();
       await this.#client.flush();
       socket.destroySoon();
     } catch (error) {
@@ -118,7 +120,8 @@ export class Session {
   }
 
   #signal(key: Buffer, action: 'cancel' | 'terminate'): Promise<void> {
-    return this.host.gatekeeper.signal(this.host.upstream.database, key.readInt32BE(), action);
+    const processId = key.readInt32BE();
+    return this.host.gatekeeper.signal(this.host.upstream.database, processId, action);
   }
 
   cut(): void {
@@ -156,7 +159,7 @@ export class Session {
   }
 
   #commitPlace(): CommitContext['place'] {
-    const types = this.#hasBegun ? null : this.#client.typesSinceWrite();
+    const types = this.#hasBegunBlock ? null : this.#client.typesSinceWrite();
     if (types === null) return 'commit';
     const tagCount = types.filter((type) => type === replyType.commandComplete).length;
     const ranLaterRequest = tagCount > 1 || types.includes(replyType.parseComplete);
@@ -185,7 +188,7 @@ export class Session {
     clearTimeout(this.#timer);
     if (!this.#backendKey) return void socket.destroy();
     this.#signal(this.#backendKey, 'terminate').catch(() => socket.destroy());
-    this.#timer = setTimeout(() => socket.destroy(), 5 * graceMilliseconds);
+    this.#timer = setTimeout(() => socket.destroy(), terminateMilliseconds);
   }
 
   async #forwardRequests(): Promise<void> {
@@ -204,12 +207,13 @@ export class Session {
         if (!message) return this.cut();
         const type = messageType(message);
         const runsStatement = type === requestType.query || type === requestType.execute;
-        const prepared = runsStatement && this.#isReady ? this.host.prepared.committedBy(this.#lastText) : null;
+        const preparedTransaction =
+          runsStatement && this.#hasNoPendingWork ? this.host.prepared.findCommittedBy(this.#lastText) : null;
         if (type === requestType.query || type === requestType.sync) this.#awaitsReady = true;
-        if (prepared) this.#client.withhold();
-        const verdict = prepared ? await this.#commits.beforeCommitPrepared(prepared) : 'pass';
-        if (verdict === null) return;
-        messages.push(verdict === 'pass' ? message : failingRequest(message));
+        if (preparedTransaction) this.#client.withhold();
+        const decision = preparedTransaction ? await this.#commits.beforeCommitPrepared(preparedTransaction) : 'pass';
+        if (decision === null) return;
+        messages.push(decision === 'pass' ? message : buildFailingRequest(message));
       }
       await send(this.server.socket, messages);
     }
@@ -225,8 +229,8 @@ export class Session {
   }
 
   /** Whether the next command tag or error will belong to the next request. */
-  get #isReady(): boolean {
-    return !this.#awaitsReady && !this.#hasBegun && this.#commits.transaction === null;
+  get #hasNoPendingWork(): boolean {
+    return !this.#awaitsReady && !this.#hasBegunBlock && this.#commits.transaction === null;
   }
 
   #onRequest(request: Buffer): Buffer {
@@ -235,7 +239,7 @@ export class Session {
     const type = messageType(message);
     this.#lastText = text ?? this.#lastText;
     if (text !== null) this.host.report({ kind: 'statement', text });
-    if (text !== null && tableTexts.test(text)) this.#mayHaveNewTables = true;
+    if (text !== null && createTableSql.test(text)) this.#mayHaveNewTables = true;
     if (type === requestType.sync || type === requestType.query) this.#client.wantsFlush = false;
     if (type === requestType.flush) {
       this.#client.wantsFlush = true;
@@ -250,12 +254,8 @@ export class Session {
       if (this.#isSilent) continue;
       for (const message of batch) {
         // Fast path: data rows need no processing, and there may be millions of them.
-        if (
-          messageType(message) === replyType.dataRow &&
-          this.#commits.transaction === null &&
-          !this.#slots.mayRewriteRows
-        )
-          this.#client.add(message);
+        const isDataRow = messageType(message) === replyType.dataRow;
+        if (isDataRow && this.#commits.transaction === null && !this.#slots.mayRewriteRows) this.#client.add(message);
         else await this.#onReply(await this.#slots.rewriteReply(message));
       }
       await this.#client.sendUnlessWithheld();
@@ -266,7 +266,8 @@ export class Session {
     const type = messageType(message);
     const isNotice = type === replyType.notice;
     const isError = type === replyType.error;
-    const { C: code = '', M: text = '' } = isNotice || isError ? parseErrorFields(message) : {};
+    const fields = isNotice || isError ? parseErrorFields(message) : {};
+    const { C: code = '', M: text = '' } = fields;
     if (isNotice && (code === gateCodes.row || code === gateCodes.commit)) return this.#onTrigger(code, text);
     if (isNotice && code === gateCodes.slot) return this.#isTerminating ? undefined : this.#slots.handleNotice(text);
     // The proxy handles authentication, so the client receives only AuthenticationOk.
@@ -275,14 +276,14 @@ export class Session {
 
     const { isCommitPrepared } = this.#commits;
     const isCommitRefused = code === gateCodes.refused || (isCommitPrepared && isError);
-    let injected = isCommitRefused ? this.#commits.injectedError : null;
-    if (isError) injected ??= this.#statements.injectedFor(code, text);
+    let injectedError = isCommitRefused ? this.#commits.injectedError : null;
+    if (isError) injectedError ??= this.#statements.findInjectedError(code, text);
     const isTag = type === replyType.commandComplete;
     const endsCommit = isCommitPrepared ? isTag || isError : !isNotice;
     // A commit inside a procedure may have succeeded even if an error follows.
     if (endsCommit) await this.#commits.end({ isSuccessCertain: !isError });
 
-    if (isError && !injected && !this.#isTerminating) this.host.report({ kind: 'error', code, message: text });
+    if (isError && !injectedError && !this.#isTerminating) this.host.report({ kind: 'error', code, message: text });
     if (isTag) await this.#onTag(message.toString('latin1', headerBytes));
     if (type === replyType.readyForQuery) {
       this.#tagCount = 0;
@@ -290,7 +291,7 @@ export class Session {
       const isIdle = message.toString('latin1', headerBytes) === 'I';
       if (isIdle) await this.#onIdle();
     }
-    if (injected) this.#addError(injected);
+    if (injectedError) this.#addError(injectedError);
     else this.#client.add(message);
     if (this.#commits.transaction !== null) return;
     // After a notice, the server keeps the rest of the reply in its buffer again.
@@ -300,9 +301,9 @@ export class Session {
 
   async #onTag(tag: string): Promise<void> {
     this.#tagCount++;
-    if (tableTags.test(tag)) this.#mayHaveNewTables = true;
-    if (beginTags.test(tag)) this.#hasBegun = true;
-    if (tag.endsWith(' PREPARED\0')) await this.host.prepared.settle();
+    if (catalogChangeTags.test(tag)) this.#mayHaveNewTables = true;
+    if (beginTags.test(tag)) this.#hasBegunBlock = true;
+    if (tag.endsWith(' PREPARED\0')) await this.host.prepared.reportEnded();
   }
 
   async #onTrigger(code: string, text: string): Promise<void> {
@@ -311,12 +312,13 @@ export class Session {
     const transaction = gate?.transaction ?? this.#writtenRows.add(text);
     if (transaction !== this.#commits.transaction) await this.#commits.end({ isSuccessCertain: true });
     if (!gate) this.#client.markWrite();
-    else if (!this.#isTerminating) await this.#commits.atGate(gate, preparedName(gate.query, this.#tagCount));
+    else if (!this.#isTerminating)
+      await this.#commits.onGateReached(gate, parsePreparedName(gate.query, this.#tagCount));
   }
 
   async #onIdle(): Promise<void> {
     this.#writtenRows.clear();
-    this.#hasBegun = false;
+    this.#hasBegunBlock = false;
     if (!this.#mayHaveNewTables) return;
     this.#mayHaveNewTables = false;
     await this.host.upstream.tablesChanged();

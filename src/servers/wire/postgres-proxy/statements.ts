@@ -3,7 +3,7 @@ import { isWord, splitStatements } from '../../postgres/sql/split.js';
 import { classifyTransactionControl } from '../../postgres/sql/statement.js';
 import { requestType } from '../postgres-framing/message-types.js';
 import { sqlState } from '../postgres-framing/sql-state.js';
-import { failingRequest } from './prepared-transactions.js';
+import { buildFailingRequest } from './prepared-transactions.js';
 import type { InjectedError } from './real-errors.js';
 
 /** A Query or Execute that is about to be forwarded to the server. */
@@ -33,6 +33,7 @@ export interface StatementWatcher {
   change?(): void | Promise<void>;
 }
 
+const leadingWord = /^\w*/;
 const leadingComments = /^(?:\s+|--.*|\/\*[\s\S]*?\*\/)+/;
 /** The verb of INSERT INTO, DELETE FROM or UPDATE ... SET, anywhere in a statement. */
 const writeVerb = /\b(?:insert(?=\s+into)|delete(?=\s+from)|update(?=\s+\S+\s+(?:\w+\s+){0,2}set\b))/i;
@@ -77,18 +78,18 @@ export class StatementTracker {
    */
   replaceWithFailure(request: Buffer, error: InjectedError): Buffer {
     this.#error = error;
-    return failingRequest(request);
+    return buildFailingRequest(request);
   }
 
   /** Returns the injected error to send instead of this server error, if {@link replaceWithFailure} caused it. */
-  injectedFor(code: string, message: string): InjectedError | null {
+  findInjectedError(code: string, message: string): InjectedError | null {
     const hasExpectedCode = code === sqlState.invalidCursorName || code === sqlState.syntaxError;
     return hasExpectedCode && message.includes('refused') ? this.#error : null;
   }
 }
 
 function classifyStatement(text: string): Pick<Statement, 'kind' | 'verb'> {
-  const firstWord = /^\w*/.exec(text)?.[0].toUpperCase() ?? '';
+  const firstWord = leadingWord.exec(text)?.[0].toUpperCase() ?? '';
   const verbInWith = firstWord === 'WITH' ? writeVerb.exec(text)?.[0].toUpperCase() : undefined;
   const verb = verbInWith ?? firstWord;
   if (verb === 'BEGIN' || verb === 'START') return { kind: 'begin', verb };

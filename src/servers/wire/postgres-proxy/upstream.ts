@@ -46,7 +46,7 @@ export interface ServerSide {
 }
 
 /** SQLSTATEs for a login denied by the server's access rules, or by URL options that require a superuser. */
-const refusedLogin = /^(?:28...|42501)$/;
+const refusedLoginCode = /^(?:28...|42501)$/;
 
 /**
  * Logs in as the run's role, or else as the URL's user. The user and database in `parameters` are ignored.
@@ -79,7 +79,7 @@ export async function logIn(
       try {
         return await open(asRole(address, role));
       } catch (error) {
-        if (!refusedLogin.test((error as { code?: string }).code ?? '')) throw error;
+        if (!refusedLoginCode.test((error as { code?: string }).code ?? '')) throw error;
         role.canLogIn = false;
       }
     }

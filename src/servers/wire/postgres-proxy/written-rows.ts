@@ -38,7 +38,8 @@ export class WrittenRows {
     const table = reportedName(this.upstream, localTableName);
     if (transaction !== this.#transaction) this.clear();
     this.#transaction = transaction;
-    this.#bytes += message.length / 2;
+    const hexDigitsPerByte = 2;
+    this.#bytes += message.length / hexDigitsPerByte;
     const parseRow = (text: string | null) =>
       text === null || this.#bytes > reportLimits.bytes ? null : parseRowText(text);
     // A row number is reused after a rollback to a savepoint undoes that row.

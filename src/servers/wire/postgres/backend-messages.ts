@@ -19,8 +19,9 @@ const typeSizes = new Map(oidsBySize.flatMap(({ size, oids }) => oids.map((oid) 
 
 const statusLetters = { none: 'I', open: 'T', aborted: 'E' } as const;
 
-export const passwordRequest = encodeMessage('R', int32(3));
-export const authenticationOk = encodeMessage('R', int32(0));
+const authenticationCodes = { ok: 0, cleartextPassword: 3 };
+export const passwordRequest = encodeMessage('R', int32(authenticationCodes.cleartextPassword));
+export const authenticationOk = encodeMessage('R', int32(authenticationCodes.ok));
 export const parseComplete = encodeMessage('1');
 export const bindComplete = encodeMessage('2');
 export const closeComplete = encodeMessage('3');

@@ -21,7 +21,7 @@ export class ClientSocket {
   private readonly input: Buffer[] = [];
   private inputBytes = 0;
   private hasInputEnded = false;
-  private readonly peeked: ClientMessage[] = [];
+  private readonly peekedMessages: ClientMessage[] = [];
   private output: Buffer[] = [];
   private outputBytes = 0;
   private wake = () => {};
@@ -62,14 +62,15 @@ export class ClientSocket {
     return request;
   }
 
-  async next(maxBytes: number = wireLimits.messageBytes): Promise<ClientMessage> {
-    return this.peeked.shift() ?? this.readMessage(maxBytes);
+  async nextMessage(maxBytes: number = wireLimits.messageBytes): Promise<ClientMessage> {
+    return this.peekedMessages.shift() ?? this.readMessage(maxBytes);
   }
 
   /** Waits for the upcoming message at the 0-based `index`, and returns its type without consuming it. */
   async peekType(index: number): Promise<string | undefined> {
-    while (this.peeked.length <= index) this.peeked.push(await this.readMessage(wireLimits.messageBytes));
-    return this.peeked[index]?.type;
+    while (this.peekedMessages.length <= index)
+      this.peekedMessages.push(await this.readMessage(wireLimits.messageBytes));
+    return this.peekedMessages[index]?.type;
   }
 
   send(message: Buffer): void {

@@ -45,9 +45,9 @@ export function withConnectionNames(text: string, names: ConnectionNames): strin
   const tokens = mayUseNames.test(text) ? (splitStatements(text)[0]?.tokens ?? []) : [];
   const [first] = tokens;
   let edits: Edit[] = [];
-  if (isWord(first, 'set')) edits = ownRoleEdits(tokens, names.user);
-  if (isWord(first, 'select', 'values')) edits = resultEdits(tokens, names);
-  if (isWord(first, 'select', 'with') && hasFromClause(tokens)) edits.push(...filterEdits(tokens, names));
+  if (isWord(first, 'set')) edits = findOwnRoleEdits(tokens, names.user);
+  if (isWord(first, 'select', 'values')) edits = findResultEdits(tokens, names);
+  if (isWord(first, 'select', 'with') && hasFromClause(tokens)) edits.push(...findFilterEdits(tokens, names));
   let edited = '';
   let copiedUpTo = 0;
   for (const edit of edits.toSorted((one, other) => one.start - other.start)) {
@@ -58,7 +58,7 @@ export function withConnectionNames(text: string, names: ConnectionNames): strin
 }
 
 /** Switching to the connection's own user changes nothing. */
-function ownRoleEdits(tokens: readonly Token[], user: string): Edit[] {
+function findOwnRoleEdits(tokens: readonly Token[], user: string): Edit[] {
   const [keyword, last] = tokens.slice(-2);
   if (last?.value !== user || !isWord(keyword, 'role', 'authorization')) return [];
   return [{ ...last, text: isWord(keyword, 'role') ? 'NONE' : 'DEFAULT' }];
@@ -68,19 +68,19 @@ function ownRoleEdits(tokens: readonly Token[], user: string): Edit[] {
  * Replaces names that are only returned to the client: every occurrence in a query without tables, and otherwise only
  * whole result columns.
  */
-function resultEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
+function findResultEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
   const readsTables = hasFromClause(tokens);
   const enclosingCalls: string[] = [];
   let isSelectList = true;
-  return tokens.flatMap((token, at) => {
-    if (isOperator(token, '(')) enclosingCalls.push(tokens[at - 1]?.value ?? '');
+  return tokens.flatMap((token, index) => {
+    if (isOperator(token, '(')) enclosingCalls.push(tokens[index - 1]?.value ?? '');
     if (isOperator(token, ')')) enclosingCalls.pop();
     if (enclosingCalls.length === 0 && isWord(token, 'from', 'union', 'intersect', 'except')) isSelectList = false;
-    const found = matchNameAt(tokens, at);
-    if (!found) return [];
-    const before = tokens[found.first - 1];
-    const after = tokens[found.last + 1];
-    const castType = tokens[found.last + 2];
+    const match = matchNameAt(tokens, index);
+    if (!match) return [];
+    const before = tokens[match.first - 1];
+    const after = tokens[match.last + 1];
+    const castType = tokens[match.last + 2];
     const startsItem =
       isSelectList && enclosingCalls.length === 0 && (isWord(before, 'select') || isOperator(before, ','));
     const endsItem = isOperator(after, ',') || isOperator(after, '::') || isWord(after, 'as', 'from');
@@ -88,51 +88,51 @@ function resultEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
     const isWholeColumn = startsItem && endsItem;
     if (isLookedUp || (readsTables && !isWholeColumn)) return [];
     // A subquery preserves its column name, even through a cast.
-    const text = `(SELECT ${nameLiteralSql(found.kind, names)} AS ${identifier(token.value)})`;
-    return [{ start: tokens[found.first]?.start ?? 0, end: tokens[found.last]?.end ?? 0, text }];
+    const text = `(SELECT ${nameLiteralSql(match.kind, names)} AS ${identifier(token.value)})`;
+    return [{ start: tokens[match.first]?.start ?? 0, end: tokens[match.last]?.end ?? 0, text }];
   });
 }
 
 /** Maps the connection's name to the real name in conditions such as `table_catalog = $1`. */
-function filterEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
+function findFilterEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
   const columns = catalogColumns.filter(({ relation }) => tokens.some(({ value }) => relation.test(value)));
-  return tokens.flatMap((token, at) => {
-    const found = matchNameAt(tokens, at);
-    const kind = found?.kind ?? columns.find(({ column }) => column.test(token.value))?.kind;
-    const last = found?.last ?? at;
-    const value = tokens[last + 2];
+  return tokens.flatMap((token, index) => {
+    const match = matchNameAt(tokens, index);
+    const kind = match?.kind ?? columns.find(({ column }) => column.test(token.value))?.kind;
+    const operatorIndex = (match?.last ?? index) + 1;
+    const value = tokens[operatorIndex + 1];
     const isValue = value?.kind === 'parameter' || value?.kind === 'string' || value?.kind === 'number';
-    if (!kind || !isValue || !isOperator(tokens[last + 1], '=')) return [];
+    if (!kind || !isValue || !isOperator(tokens[operatorIndex], '=')) return [];
     const castValue = `${value.text}::${typeOf(kind)}`;
     const text = `(CASE ${castValue} WHEN ${nameLiteralSql(kind, names)} THEN ${realSql[kind]} ELSE ${castValue} END)`;
     return [{ ...value, text }];
   });
 }
 
-/** Matches a keyword or function call at index `at` that returns one of the names, and returns its token range. */
-function matchNameAt(tokens: readonly Token[], at: number): { kind: NameKind; first: number; last: number } | null {
-  const token = tokens[at];
-  const before = tokens[at - 1];
+/** Matches a keyword or function call at `index` that returns one of the names, and returns its token range. */
+function matchNameAt(tokens: readonly Token[], index: number): { kind: NameKind; first: number; last: number } | null {
+  const token = tokens[index];
+  const before = tokens[index - 1];
   if (token?.kind !== 'word' || isWord(before, 'as')) return null;
   const isQualified = isOperator(before, '.');
   const keyword = keywords.get(token.value);
-  if (keyword) return isQualified ? null : { kind: keyword, first: at, last: at };
+  if (keyword) return isQualified ? null : { kind: keyword, first: index, last: index };
   const kind = functions.get(token.value);
-  if (!kind || !isOperator(tokens[at + 1], '(') || !isOperator(tokens[at + 2], ')')) return null;
-  if (isQualified && tokens[at - 2]?.value !== 'pg_catalog') return null;
-  return { kind, first: isQualified ? at - 2 : at, last: at + 2 };
+  if (!kind || !isOperator(tokens[index + 1], '(') || !isOperator(tokens[index + 2], ')')) return null;
+  if (isQualified && tokens[index - 2]?.value !== 'pg_catalog') return null;
+  return { kind, first: isQualified ? index - 2 : index, last: index + 2 };
 }
 
 /** FROM also occurs in IS DISTINCT FROM and in calls such as EXTRACT. */
 function hasFromClause(tokens: readonly Token[]): boolean {
   // One entry for each level of parentheses.
   const hasSelect = [false];
-  return tokens.some((token, at) => {
+  return tokens.some((token, index) => {
     if (isOperator(token, '(')) hasSelect.push(false);
     if (isOperator(token, ')')) hasSelect.pop();
     if (isWord(token, 'select')) hasSelect.splice(-1, 1, true);
     if (isWord(token, 'table')) return true;
-    return isWord(token, 'from') && hasSelect.at(-1) && !isWord(tokens[at - 1], 'distinct');
+    return isWord(token, 'from') && hasSelect.at(-1) && !isWord(tokens[index - 1], 'distinct');
   });
 }
 

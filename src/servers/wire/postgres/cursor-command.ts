@@ -13,6 +13,9 @@ export type CursorCommand =
   | { readonly kind: 'close'; readonly name: string }
   | { readonly kind: 'close-all'; readonly name?: undefined };
 
+const directionPattern =
+  /^(?:(?<word>forward|backward|absolute|relative) )?(?:(?<allKeyword>all)|(?:(?<sign>[+-]) )?(?<digits>\d\w*))$/;
+const int32Limit = 2 ** 31;
 const shorthands = new Map([
   ['', 'forward 1'],
   ['next', 'forward 1'],
@@ -53,12 +56,13 @@ function parseName(token: Token | undefined): string | null {
 
 function parseDirection(tokens: readonly Token[]): Direction | null {
   const words = tokens.map(({ text }) => text.toLowerCase()).join(' ');
-  const directionPattern = /^(?:(forward|backward|absolute|relative) )?(?:(all)|(?:([+-]) )?(\d\w*))$/;
-  const [found, word = 'forward', allKeyword, sign, digits = ''] =
-    directionPattern.exec(shorthands.get(words) ?? words) ?? [];
+
+  const match = directionPattern.exec(shorthands.get(words) ?? words);
+  if (!match?.groups) return null;
+  const { word = 'forward', allKeyword, sign, digits = '' } = match.groups;
   const kind = word as Direction['kind'];
   if (allKeyword) return kind === 'forward' || kind === 'backward' ? { kind, count: Number.POSITIVE_INFINITY } : null;
   const count = Number(digits.replaceAll('_', ''));
-  if (found && count < 2 ** 31) return { kind, count: sign === '-' ? -count : count };
+  if (count < int32Limit) return { kind, count: sign === '-' ? -count : count };
   return null;
 }

@@ -32,7 +32,10 @@ export class Cursors {
 
   async open(name: string, statement: BoundStatement): Promise<void> {
     const { portals } = this.session;
-    if (name !== '' && (portals.get(name) || (await this.isDeclared(name)))) throw duplicateError(name);
+    if (name !== '') {
+      const isTaken = portals.get(name) !== undefined || (await this.isDeclared(name));
+      if (isTaken) throw duplicateError(name);
+    }
     portals.add(new Portal(name, statement));
   }
 
@@ -41,7 +44,7 @@ export class Cursors {
     const { portals, host } = this.session;
     const portal = portals.get(name);
     if (portal) return portal;
-    if (portals.declared.has(name)) this.session.rejectIfAborted(null);
+    if (portals.declaredCursors.has(name)) this.session.rejectIfAborted(null);
     const command = buildCursorCommand(name, `FETCH ${count > 0 ? count : 'ALL'} FROM`);
     const mayBeHostCursor = name !== '' && host.transaction !== 'aborted';
     const { columns } = mayBeHostCursor ? await host.describe(command, []) : noRows;
@@ -79,7 +82,8 @@ export class Cursors {
     if (!cursor || !portal) {
       await this.startQueriesBefore(command);
       const binaryColumns = await chooseBinaryColumns(session.host, statement);
-      return { ...(await session.run(command, { ...statement.values, binaryColumns }, endsBatch)), binaryColumns };
+      const hostResult = await session.run(command, { ...statement.values, binaryColumns }, endsBatch);
+      return { ...hostResult, binaryColumns };
     }
     session.rejectIfAborted(command);
     if (cursor.kind === 'declare') throw duplicateError(portal.name);
@@ -100,7 +104,7 @@ export class Cursors {
     const { cursor } = command;
     const { portals } = this.session;
     if (cursor?.kind !== 'fetch') return null;
-    const isBinaryHostCursor = portals.declared.get(cursor.name)?.isBinary && !portals.get(cursor.name);
+    const isBinaryHostCursor = portals.declaredCursors.get(cursor.name)?.isBinary && !portals.get(cursor.name);
     return isBinaryHostCursor ? (await this.describe(command, [])).columns : null;
   }
 
@@ -110,19 +114,20 @@ export class Cursors {
     const unstartedPortals = this.session.portals.all().filter(({ isReady, result }) => isReady && !result);
     if (unstartedPortals.length === 0 || isQuery(text)) return;
     for (const portal of unstartedPortals.filter(({ statement }) => isQuery(statement.command?.text ?? ''))) {
-      await this.readPortal(portal, continuesBatch, () => []);
+      await this.readPortal(portal, continuesBatch, readNoRows);
     }
   }
 
   private async isDeclared(name: string): Promise<boolean> {
     const { portals, host } = this.session;
-    if (!portals.declared.has(name) || host.transaction === 'aborted') return false;
+    if (!portals.declaredCursors.has(name) || host.transaction === 'aborted') return false;
     return (await host.describe(buildCursorCommand(name, 'FETCH'), [])).columns !== null;
   }
 }
 
 const noRows = { columns: null };
 const continuesBatch: EndsBatch = async () => false;
+const readNoRows = () => [];
 
 function buildCursorCommand(name: string, words: string): Command {
   return present(parseCommands(`${words} ${identifier(name)}`)[0], 'command');

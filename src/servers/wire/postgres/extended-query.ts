@@ -12,6 +12,7 @@ import type { WireSession } from './wire-session.js';
 
 /** Drivers close a portal and a statement between Execute and Sync. Past this many, the batch counts as a pipeline. */
 const maxSkippedCloses = 4;
+const rowCountInTag = /\d+$/;
 
 /** Answers the messages of the extended query protocol. */
 export class ExtendedQuery {
@@ -97,7 +98,7 @@ export class ExtendedQuery {
     if (page.rows.length === count) return this.client.send(backend.portalSuspended);
     const tag = isHostCursor ? 'SELECT 0' : page.tag;
     // The tag counts only the rows of this Execute.
-    this.client.send(backend.commandComplete(columns ? tag.replace(/\d+$/, String(page.rows.length)) : tag));
+    this.client.send(backend.commandComplete(columns ? tag.replace(rowCountInTag, String(page.rows.length)) : tag));
   }
 
   async close(body: MessageBody): Promise<void> {

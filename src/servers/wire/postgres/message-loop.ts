@@ -10,7 +10,7 @@ import type { WireSession } from './wire-session.js';
 
 type Handler = (body: MessageBody) => void | Promise<void>;
 
-const answeredWithReady: readonly string[] = [requestType.sync, requestType.query, requestType.functionCall];
+const typesAnsweredWithReady: readonly string[] = [requestType.sync, requestType.query, requestType.functionCall];
 
 /**
  * Handles an authenticated client's messages until it sends Terminate. Throws if the connection ends in any other way.
@@ -24,7 +24,7 @@ export async function runMessageLoop(client: ClientSocket, session: WireSession)
   sendReady();
   let isSkippingUntilSync = false;
   for (;;) {
-    const { type, body } = await client.next();
+    const { type, body } = await client.nextMessage();
     if (type === requestType.terminate) return;
     const handle = handlers.get(type);
     if (!handle) throw fatalError(sqlState.protocolViolation, `invalid frontend message type ${type.charCodeAt(0)}`);
@@ -37,9 +37,9 @@ export async function runMessageLoop(client: ClientSocket, session: WireSession)
       await session.failBatch();
       client.send(errorResponse(error));
       isSkippingUntilSync = true;
-      if (!answeredWithReady.includes(type)) client.flush();
+      if (!typesAnsweredWithReady.includes(type)) client.flush();
     }
-    if (answeredWithReady.includes(type)) {
+    if (typesAnsweredWithReady.includes(type)) {
       isSkippingUntilSync = false;
       for (const [name, value] of await session.settings.takeChanges()) client.send(parameterStatus(name, value));
       sendReady();

@@ -11,7 +11,7 @@ export class PortalTable {
   /**
    * The latest DECLARE for each name. The host owns these cursors, and only the host knows whether they are still open.
    */
-  readonly declared = new Map<string, DeclaredCursor>();
+  readonly declaredCursors = new Map<string, DeclaredCursor>();
   private readonly openPortals = new Map<string, { readonly portal: Portal; readonly number: number }>();
   private savepoints: { readonly name: string | undefined; readonly lastPortalNumber: number }[] = [];
   private lastPortalNumber = 0;
@@ -34,18 +34,18 @@ export class PortalTable {
 
   closeAll(): void {
     this.openPortals.clear();
-    this.declared.clear();
+    this.declaredCursors.clear();
   }
 
   endTransaction(): void {
     this.openPortals.clear();
     this.savepoints = [];
-    for (const [name, { isHeld }] of this.declared) if (!isHeld) this.declared.delete(name);
+    for (const [name, { isHeld }] of this.declaredCursors) if (!isHeld) this.declaredCursors.delete(name);
   }
 
   /** Call it after the host has run `command`. */
   track({ kind, tokens, cursor }: Command): void {
-    if (cursor?.kind === 'declare') this.declared.set(cursor.name, cursor);
+    if (cursor?.kind === 'declare') this.declaredCursors.set(cursor.name, cursor);
     if (cursor?.kind === 'close-all') this.closeAll();
     if (kind === 'end') this.endTransaction();
     if (kind !== 'savepoint' && kind !== 'rollback-to') return;

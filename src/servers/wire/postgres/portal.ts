@@ -44,7 +44,8 @@ export class Portal {
       if (count === 0 && position === 0) return [];
     } else if (count === 0) {
       // FETCH steps back to read the current row again.
-      if (command === 'move' || (currentRow.length === 0 && kind !== 'backward')) return currentRow;
+      const stepsBack = command === 'fetch' && (currentRow.length > 0 || kind === 'backward');
+      if (!stepsBack) return currentRow;
     } else if (movesForward) {
       return kind === 'relative' ? this.skipTo(position + count) : this.take(Math.abs(count));
     } else if (command === 'move' && count === Number.POSITIVE_INFINITY && position === 0) {

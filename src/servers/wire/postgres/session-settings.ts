@@ -30,30 +30,34 @@ const changeableSettings = {
   TimeZone: 'UTC',
 };
 
+const supportedEncoding = /^(?:utf8|unicode|sqlascii)$/i;
+const punctuation = /[\W_]/g;
 /** With `--postgres`, the default of `application_name` is the simulator's name for the session. */
 const serverSessionName = /^inbox_sim_[0-9a-f]{8} /;
 
 /** Applies the startup message's settings, and tracks those that ParameterStatus reports. */
 export class SessionSettings {
-  private readonly current: Map<string, string>;
-  private readonly reported = new Map<string, string>();
+  private readonly currentValues: Map<string, string>;
+  private readonly reportedValues = new Map<string, string>();
   /**
    * Settings to reread from the host. They stay stale until the transaction ends, because that may revert them without
    * notice.
    */
-  private readonly stale = new Set<string>();
+  private readonly staleNames = new Set<string>();
 
   constructor(
     private readonly host: HostCalls,
-    private readonly startup: ReadonlyMap<string, string>,
+    private readonly startupSettings: ReadonlyMap<string, string>,
     user: string,
     private readonly hints: WireHints,
   ) {
-    this.current = new Map(Object.entries({ ...fixedSettings, ...changeableSettings, session_authorization: user }));
+    this.currentValues = new Map(
+      Object.entries({ ...fixedSettings, ...changeableSettings, session_authorization: user }),
+    );
   }
 
   async start(): Promise<void> {
-    this.checkEncoding(this.startup.get('client_encoding'));
+    this.checkEncoding(this.startupSettings.get('client_encoding'));
     await this.applyStartup('all');
   }
 
@@ -69,30 +73,31 @@ export class SessionSettings {
   async takeChanges(): Promise<[name: string, value: string][]> {
     if (this.host.transaction === 'aborted') return [];
     for (const [name, value] of this.host.reportedSettings) {
-      if (Object.hasOwn(changeableSettings, name) && value !== this.current.get(name)) this.stale.add(name);
+      if (Object.hasOwn(changeableSettings, name) && value !== this.currentValues.get(name)) this.staleNames.add(name);
     }
     this.host.reportedSettings.clear();
-    for (const name of this.stale) {
+    for (const name of this.staleNames) {
       const value = await this.host.setting(name);
-      this.current.set(name, serverSessionName.test(value) ? '' : value);
+      this.currentValues.set(name, serverSessionName.test(value) ? '' : value);
     }
-    if (this.host.transaction === 'none') this.stale.clear();
-    const changes = [...this.current].filter(([name, value]) => this.reported.get(name) !== value);
-    for (const [name, value] of changes) this.reported.set(name, value);
+    if (this.host.transaction === 'none') this.staleNames.clear();
+    const changes = [...this.currentValues].filter(([name, value]) => this.reportedValues.get(name) !== value);
+    for (const [name, value] of changes) this.reportedValues.set(name, value);
     return changes;
   }
 
   /** `target` is the name of one setting, or `all`. */
   private async applyStartup(target: string): Promise<void> {
-    for (const [name, value] of this.startup) {
-      if (ignoredAtStartup.includes(name) || (target !== 'all' && target !== name)) continue;
+    for (const [name, value] of this.startupSettings) {
+      const isTargeted = target === 'all' || target === name;
+      if (!isTargeted || ignoredAtStartup.includes(name)) continue;
       const text = `SET ${name.split('.').map(identifier).join('.')} TO ${literal(value)}`;
       await this.host.execute({ text, prefix: '' });
     }
   }
 
   private checkEncoding(encoding = 'UTF8'): void {
-    if (/^(?:utf8|unicode|sqlascii)$/i.test(encoding.replace(/[\W_]/g, ''))) return;
+    if (supportedEncoding.test(encoding.replace(punctuation, ''))) return;
     throw fatalError(
       sqlState.featureNotSupported,
       `inbox-sim does not support the client encoding "${encoding}"`,

@@ -60,7 +60,7 @@ function comesBefore(failure: SqlFailure, position: number): boolean {
   if (failure.code === sqlState.undefinedColumn) return (failure.position ?? 0) < position;
   if (failure.code === sqlState.syntaxError || failure.code === sqlState.undefinedTable) return true;
   // Class 42 is for syntax and access rule errors, and class 22 for invalid data.
-  const isAnalysisError = /^(?:42|22)/.test(failure.code);
+  const isAnalysisError = failure.code.startsWith('42') || failure.code.startsWith('22');
   return !isAnalysisError;
 }
 

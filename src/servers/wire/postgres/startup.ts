@@ -56,7 +56,7 @@ function readParameters(body: MessageBody): Map<string, string> {
 async function checkPassword(client: ClientSocket, password: string): Promise<boolean> {
   client.send(passwordRequest);
   client.flush();
-  const { type, body } = await client.next(wireLimits.startupBytes);
+  const { type, body } = await client.nextMessage(wireLimits.startupBytes);
   if (type !== requestType.password)
     throw fatalError(sqlState.protocolViolation, `expected password response, got message type ${type.charCodeAt(0)}`);
   const given = Buffer.from(body.string());

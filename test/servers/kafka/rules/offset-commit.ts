@@ -1,5 +1,5 @@
 import { Group } from '../../../../src/servers/kafka/broker/group.js';
-import { commitError } from '../../../../src/servers/kafka/broker/requests/offset-commit.js';
+import { findCommitError } from '../../../../src/servers/kafka/broker/requests/offset-commit.js';
 import { commitException } from '../../../../src/servers/kafka/client/exceptions.js';
 import { decodeAssignment, encodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.js';
 import { noMember } from '../../../../src/servers/kafka/protocol/heartbeat.js';
@@ -103,7 +103,7 @@ export const offsetCommitRules: readonly Rule[] = [
     seen: () => {
       const group = new Group('history', 0);
       group.transitionTo('Dead', 0);
-      return [-1, 1].map((generationId) => commitError(group, { ...noMember, generationId }));
+      return [-1, 1].map((generationId) => findCommitError(group, { ...noMember, generationId }));
     },
     expected: ['COORDINATOR_NOT_AVAILABLE', 'COORDINATOR_NOT_AVAILABLE'],
   },

@@ -15,7 +15,7 @@ interface CandidateRound {
   readonly dueAt: Instant | null;
 }
 
-export function cleanerCheck({ topics, config, emit }: BrokerState, startedAt: Instant): PeriodicCheck {
+export function createCleanerCheck({ topics, config, emit }: BrokerState, startedAt: Instant): PeriodicCheck {
   const compactedLogs = () => topics.all().flatMap((topic) => (topic.setup.isCompacted ? topic.logs : []));
   return new PeriodicCheck(
     startedAt,
@@ -43,8 +43,8 @@ function planRounds(log: PartitionLog): CandidateRound[] {
   const closedSegments = segments.slice(0, -1);
   const dirtySegments = closedSegments.filter((_, index) => segmentEnd(index) > firstDirtyOffset);
   const oldestTimestamp = earliest(dirtySegments.map(({ firstTimestamp }) => firstTimestamp));
-  const overdueAt =
-    oldestTimestamp === null || maxLag === Number.MAX_SAFE_INTEGER ? null : oldestTimestamp + maxLag + 1;
+  const isLagUnlimited = maxLag === Number.MAX_SAFE_INTEGER;
+  const overdueAt = oldestTimestamp === null || isLagUnlimited ? null : oldestTimestamp + maxLag + 1;
   const cleanCount = closedSegments.length - dirtySegments.length;
   const cleanBytes = segments.slice(0, cleanCount).reduce((sum, { bytes }) => sum + bytes, 0);
   const { lastStableOffset } = log;

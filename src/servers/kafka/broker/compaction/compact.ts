@@ -35,18 +35,18 @@ export function compact(log: PartitionLog, end: number, now: Instant): Removal[]
   }
   const removed: Removal[] = [];
   const horizon = now + log.config['delete.retention.ms'];
-  const kept = entries.flatMap(({ batch, transaction }, index): StoredBatch[] => {
+  const keptBatches = entries.flatMap(({ batch, transaction }, index): StoredBatch[] => {
     const round = { lastOffsetByKey, removed, now, horizon, status: statuses[index] ?? 'plain' };
     const cleanedBatch = batch.marker ? cleanMarker(batch, round) : cleanRecords(batch, round);
     if (cleanedBatch) return [{ batch: cleanedBatch, transaction }];
     // An empty batch is kept if it holds a producer's last sequence number, or marks the end of the cleaned range for
     // consumers.
-    const keepsEmptyBatch = log.producers.isLast(batch) || lastOffsetOf(batch) + 1 === end;
+    const keepsEmptyBatch = log.producers.isLatestOfProducer(batch) || lastOffsetOf(batch) + 1 === end;
     return keepsEmptyBatch ? [{ batch: toEmptyBatch(batch), transaction }] : [];
   });
   const orphanedMarkers = entries.filter((_, index) => statuses[index] === 'orphaned-marker');
   log.transactions.forget(new Set(orphanedMarkers.map(({ offset }) => offset)));
-  log.replaceBelow(end, kept);
+  log.replaceBelow(end, keptBatches);
   return removed.filter(({ offset }) => offset >= log.start);
 }
 
@@ -62,13 +62,11 @@ function classifyBatches(log: PartitionLog, entries: readonly StoredBatch[], end
   const abortedProducers = new Set<number>();
   const producersWithBatches = new Set<number>();
   return entries.map(({ batch }) => {
-    for (
-      let next = upcomingAborts.at(-1);
-      next && next.firstOffset <= lastOffsetOf(batch);
-      next = upcomingAborts.at(-1)
-    ) {
-      abortedProducers.add(next.producerId);
+    let nextAbort = upcomingAborts.at(-1);
+    while (nextAbort && nextAbort.firstOffset <= lastOffsetOf(batch)) {
+      abortedProducers.add(nextAbort.producerId);
       upcomingAborts.pop();
+      nextAbort = upcomingAborts.at(-1);
     }
     const { producerId } = batch;
     if (!batch.isTransactional) return 'plain';
@@ -107,7 +105,8 @@ function cleanRecords(
 ): RecordBatch | null {
   const findRemovalCause = ({ key, value }: BatchRecord, offset: number): CompactionCause | null => {
     if (status === 'aborted') return 'aborted';
-    if (key && offset < (lastOffsetByKey.get(keyDecoder.decode(key)) ?? offset)) return 'superseded';
+    const lastOffsetOfKey = key ? lastOffsetByKey.get(keyDecoder.decode(key)) : undefined;
+    if (lastOffsetOfKey !== undefined && offset < lastOffsetOfKey) return 'superseded';
     const isPastHorizon = batch.deleteHorizon !== undefined && now >= batch.deleteHorizon;
     return value === null && isPastHorizon ? 'tombstone' : null;
   };

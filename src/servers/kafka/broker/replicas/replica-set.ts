@@ -28,7 +28,7 @@ interface Replica {
    */
   end: number | null;
   /** Batches after `end` that came from an earlier leader. The replica drops them on its next fetch (rule N4). */
-  diverged: readonly StoredBatch[];
+  divergedBatches: readonly StoredBatch[];
   /** When the replica was last fully caught up; null while `end` is null. */
   caughtUpAt: Instant | null;
   isInSync: boolean;
@@ -64,7 +64,7 @@ export class ReplicaSet {
     this.all = Array.from({ length: count }, (_, index) => {
       const node = ((log.partition + index) % count) + 1;
       const state = nodeStates.get(node) ?? 'running';
-      return { node, state, end: null, diverged: [], caughtUpAt: null, isInSync: true, isEligible: false };
+      return { node, state, end: null, divergedBatches: [], caughtUpAt: null, isInSync: true, isEligible: false };
     });
     this.#leader = this.all.find(isUp) ?? null;
     this.#shrinkInSyncSet((replica) => !isUp(replica));
@@ -76,20 +76,21 @@ export class ReplicaSet {
   }
 
   /** Whether the in-sync set is smaller than `min.insync.replicas`, which is capped at the replica count (rule N2). */
-  get isUnderMinimum(): boolean {
+  get isUnderMinInSync(): boolean {
     const minimum = Math.min(this.log.config['min.insync.replicas'], this.all.length);
     return this.all.filter(({ isInSync }) => isInSync).length < minimum;
   }
 
   /** Whether the leader has records from before its election that are not yet below the high watermark. */
-  get isBehindItsEpoch(): boolean {
+  get isHighWatermarkBelowEpochStart(): boolean {
     return this.log.highWatermark < this.#epochStart;
   }
 
   view(): ReplicationView {
-    const replicas = this.all.map(({ node, end, diverged, isInSync, isEligible, state }) => {
-      const last = diverged.at(-1)?.batch;
-      return { node, end: last ? last.baseOffset + last.lastOffsetDelta + 1 : end, isInSync, isEligible, state };
+    const replicas = this.all.map(({ node, end, divergedBatches, isInSync, isEligible, state }) => {
+      const lastDivergedBatch = divergedBatches.at(-1)?.batch;
+      const logEnd = lastDivergedBatch ? lastDivergedBatch.baseOffset + lastDivergedBatch.lastOffsetDelta + 1 : end;
+      return { node, end: logEnd, isInSync, isEligible, state };
     });
     return { leader: this.leader, leaderEpoch: this.log.epochs.current, heldAt: this.log.followerEnd, replicas };
   }
@@ -108,9 +109,9 @@ export class ReplicaSet {
    * Returns when the first follower will count as lagging, or null if none will. A fully caught-up follower never does
    * (rule N1).
    */
-  lagsFrom(maxLag: number): Instant | null {
-    const since = this.all.flatMap((replica) => this.#behindSince(replica) ?? []);
-    return since.length === 0 ? null : Math.min(...since) + maxLag + 1;
+  nextLagInstant(maxLag: number): Instant | null {
+    const lagStarts = this.all.flatMap((replica) => this.#behindSince(replica) ?? []);
+    return lagStarts.length === 0 ? null : Math.min(...lagStarts) + maxLag + 1;
   }
 
   /** Always returns null, because dropping a follower causes no election. */
@@ -132,7 +133,7 @@ export class ReplicaSet {
   #shrinkInSyncSet(shouldLeave: (replica: Replica) => boolean): void {
     const leaving = this.all.filter((replica) => replica.isInSync && shouldLeave(replica));
     for (const replica of leaving) replica.isInSync = false;
-    for (const replica of leaving) replica.isEligible = this.isUnderMinimum;
+    for (const replica of leaving) replica.isEligible = this.isUnderMinInSync;
   }
 
   #pickCandidate(): Replica | undefined {
@@ -163,13 +164,13 @@ export class ReplicaSet {
     const kind = newLeader.isInSync || newLeader.isEligible ? 'clean' : 'unclean';
     const truncated = { from: log.end, to: newLeader.end ?? log.end };
     const lost = truncated.to < truncated.from ? log.truncate(truncated.to) : [];
-    const restored = newLeader.diverged;
+    const restored = newLeader.divergedBatches;
     for (const stored of restored) log.restore(stored, now);
     for (const replica of this.all) {
       if (kind === 'unclean') replica.isEligible = false;
       const end = replica.end ?? truncated.to;
       if (end > truncated.to) {
-        replica.diverged = [...lost.filter(({ batch }) => batch.baseOffset < end), ...replica.diverged];
+        replica.divergedBatches = [...lost.filter(({ batch }) => batch.baseOffset < end), ...replica.divergedBatches];
         replica.end = truncated.to;
       }
     }
@@ -182,16 +183,16 @@ export class ReplicaSet {
     for (const replica of this.all) {
       const isCaughtUp = replica === this.#leader || (this.#leader !== null && replica.state === 'running');
       if (isCaughtUp)
-        Object.assign(replica, { end: null, diverged: [], caughtUpAt: null, isInSync: true, isEligible: false });
+        Object.assign(replica, { end: null, divergedBatches: [], caughtUpAt: null, isInSync: true, isEligible: false });
       else if (replica.end === null) Object.assign(replica, { end: log.end, caughtUpAt: now });
     }
-    if (this.isUnderMinimum) {
+    if (this.isUnderMinInSync) {
       log.holdHighWatermark(log.highWatermark);
       return;
     }
     for (const replica of this.all) replica.isEligible = false;
-    const ends = this.all.flatMap(({ isInSync, end }) => (isInSync && end !== null ? end : []));
-    log.holdHighWatermark(ends.length === 0 ? null : Math.min(...ends));
+    const inSyncEnds = this.all.flatMap(({ isInSync, end }) => (isInSync && end !== null ? end : []));
+    log.holdHighWatermark(inSyncEnds.length === 0 ? null : Math.min(...inSyncEnds));
   }
 }
 

@@ -42,7 +42,7 @@ function emitElectionEvents(
 }
 
 /** A leader checks for lagging followers twice per `replica.lag.time.max.ms` (rule N1). */
-export function lagCheck(state: BrokerState, startedAt: Instant): PeriodicCheck {
+export function createLagCheck(state: BrokerState, startedAt: Instant): PeriodicCheck {
   const { topics, config } = state;
   const maxLag = config['replica.lag.time.max.ms'];
   return new PeriodicCheck(
@@ -51,7 +51,7 @@ export function lagCheck(state: BrokerState, startedAt: Instant): PeriodicCheck 
     () =>
       topics.nodeStates.size === 0
         ? null
-        : earliest(topics.logs().map((log) => log.replicas?.lagsFrom(maxLag) ?? null)),
+        : earliest(topics.logs().map((log) => log.replicas?.nextLagInstant(maxLag) ?? null)),
     (now) => changeReplicas(state, (replicas) => replicas.dropLagging(maxLag, now), now),
   );
 }

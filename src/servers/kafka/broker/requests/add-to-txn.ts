@@ -14,14 +14,10 @@ export function addPartitionsToTxn(
     partitions.map((index) => topics.partition(name, index)),
   );
   const logs = requestedLogs.filter((log) => log !== undefined);
-  const error =
-    logs.length < requestedLogs.length
-      ? 'OPERATION_NOT_ATTEMPTED'
-      : downgradeFencedError(
-          transactions.add(body, { logs: [...new Set(logs)] }, now),
-          'AddPartitionsToTxn',
-          apiVersion,
-        );
+  const hasUnknownPartition = logs.length < requestedLogs.length;
+  const error = hasUnknownPartition
+    ? 'OPERATION_NOT_ATTEMPTED'
+    : downgradeFencedError(transactions.add(body, { logs: [...new Set(logs)] }, now), 'AddPartitionsToTxn', apiVersion);
   return {
     topics: body.topics.map(({ name, partitions }) => ({
       name,

@@ -2,7 +2,7 @@ import type { BrokerErrorName } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { memoryMessage, memoryOfTopic } from '../memory.js';
-import { partitionsPerRequest, tooManyPartitions } from './create-topics.js';
+import { maxPartitionsPerRequest, tooManyPartitionsMessage } from './create-topics.js';
 import { distinct } from './distinct.js';
 
 const maxTopicNameLength = 249;
@@ -32,7 +32,7 @@ export function createPartitions(
       ?.map(({ brokerIds }) => validateReplicas(brokerIds, topic.replicas ?? 1, topics.nodeCount))
       .find((text) => text !== null);
     if (problem) return failure('INVALID_REPLICA_ASSIGNMENT', problem);
-    if (totalAdded + addedCount > partitionsPerRequest) return failure('POLICY_VIOLATION', tooManyPartitions);
+    if (totalAdded + addedCount > maxPartitionsPerRequest) return failure('POLICY_VIOLATION', tooManyPartitionsMessage);
     totalAdded += addedCount;
     if (!body.validateOnly) {
       if (!memory.reserve(memoryOfTopic(name, topic.setup, addedCount, topic.replicas), 'logs'))

@@ -9,15 +9,17 @@ import { memoryMessage, memoryOfTopic } from '../memory.js';
 import { distinct } from './distinct.js';
 
 /** `ReplicationControlManager.MAX_PARTITIONS_PER_BATCH`. */
-export const partitionsPerRequest = 10_000;
-export const tooManyPartitions = `one request can create at most ${partitionsPerRequest} partitions`;
+export const maxPartitionsPerRequest = 10_000;
+export const tooManyPartitionsMessage = `one request can create at most ${maxPartitionsPerRequest} partitions`;
+/** The value of `numPartitions` or `replicationFactor` that leaves the choice to the broker or to `assignments`. */
+const unspecified = -1;
 
 /** Creates topics (rules T1, T2, `ReplicationControlManager.createTopics`). */
 export function createTopics(state: BrokerState, request: Request<'CreateTopics'>): Reply<'CreateTopics'> {
   const { topics } = request.body;
   const totalPartitions = topics.reduce((sum, topic) => sum + Math.max(0, resolvePartitionCount(state, topic)), 0);
   const results = distinct(topics, ({ name }) => name).map(({ entry, isRepeated }) => {
-    if (totalPartitions > partitionsPerRequest) return failure(entry, 'POLICY_VIOLATION', tooManyPartitions);
+    if (totalPartitions > maxPartitionsPerRequest) return failure(entry, 'POLICY_VIOLATION', tooManyPartitionsMessage);
     if (isRepeated) return failure(entry, 'INVALID_REQUEST', 'the request names the topic twice');
     try {
       return create(state, request, entry);
@@ -36,7 +38,7 @@ function create(state: BrokerState, { body, clientId, now }: Request<'CreateTopi
   checkPartitions(topic);
   const notSimulated = findUnsimulatedSetting(setup);
   if (notSimulated !== null) {
-    const message = `the simulated broker does not support ${notSimulated}=${setup.given.get(notSimulated)}`;
+    const message = `the simulated broker does not support ${notSimulated}=${setup.explicitSettings.get(notSimulated)}`;
     return { ...failure(topic, 'INVALID_CONFIG', message), notSimulated };
   }
   const numPartitions = resolvePartitionCount(state, topic);
@@ -66,28 +68,29 @@ function checkName({ topics }: BrokerState, name: string): void {
     const message = 'a topic name has 1 to 249 Latin letters, digits, ".", "_" or "-", and is not "." or ".."';
     throw new KafkaRefusal('INVALID_TOPIC_EXCEPTION', message);
   }
-  const other = topics.findCollision(name);
-  if (other) throw new KafkaRefusal('INVALID_TOPIC_EXCEPTION', `${name} collides with the topic ${other.name}`);
+  const collidingTopic = topics.findCollision(name);
+  if (collidingTopic)
+    throw new KafkaRefusal('INVALID_TOPIC_EXCEPTION', `${name} collides with the topic ${collidingTopic.name}`);
 }
 
 /** Accepts any replica count and broker ids, so that a service can create its topics as it does in production. */
 function checkPartitions({ numPartitions, replicationFactor, assignments }: NewTopic): void {
   if (assignments.length > 0) {
-    if (numPartitions !== -1 || replicationFactor !== -1)
+    if (numPartitions !== unspecified || replicationFactor !== unspecified)
       throw new KafkaRefusal('INVALID_REQUEST', 'with assignments, the numbers of partitions and replicas must be -1');
     const indexes = new Set(assignments.map(({ partitionIndex }) => partitionIndex));
     if (!assignments.every((_, index) => indexes.has(index)))
       throw new KafkaRefusal('INVALID_REPLICA_ASSIGNMENT', 'the partitions must be numbered from 0, without gaps');
   }
-  if (replicationFactor < -1 || replicationFactor === 0)
+  if (replicationFactor < unspecified || replicationFactor === 0)
     throw new KafkaRefusal('INVALID_REPLICATION_FACTOR', 'a topic needs at least one replica');
-  if (numPartitions < -1 || numPartitions === 0)
+  if (numPartitions < unspecified || numPartitions === 0)
     throw new KafkaRefusal('INVALID_PARTITIONS', 'a topic needs at least one partition');
 }
 
 function resolvePartitionCount({ config }: BrokerState, { numPartitions, assignments }: NewTopic): number {
   if (assignments.length > 0) return assignments.length;
-  return numPartitions === -1 ? config['num.partitions'] : numPartitions;
+  return numPartitions === unspecified ? config['num.partitions'] : numPartitions;
 }
 
 /** Returns the requested replica count, capped at the limit. */

@@ -7,6 +7,9 @@ import { topicNamePattern } from '../../protocol/topic-name.js';
 import type { BrokerState } from '../broker-state.js';
 import { distinct } from './distinct.js';
 
+const positiveInteger = /^[1-9]\d*$/;
+const maxInt32 = 2 ** 31 - 1;
+
 /** Describes all settings of a topic, or the simulated settings of the broker (rule T2, `ConfigHelper`). */
 export function describeConfigs(state: BrokerState, { body }: Request<'DescribeConfigs'>): Reply<'DescribeConfigs'> {
   const resources = distinct(body.resources, ({ resourceType, resourceName }) => `${resourceType} ${resourceName}`);
@@ -19,14 +22,14 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
       configs: [],
     });
     const keys = new Set(configurationKeys);
-    const success = (all: readonly DescribedSetting[]) => {
-      const configs = all.filter(({ name }) => keys.size === 0 || keys.has(name));
+    const success = (settings: readonly DescribedSetting[]) => {
+      const configs = settings.filter(({ name }) => keys.size === 0 || keys.has(name));
       return { ...resource, errorCode: null, errorMessage: null, configs };
     };
     if (resourceType === resourceTypes.broker) {
       // An empty name requests the dynamic cluster-wide defaults.
       if (resourceName === '') return success([]);
-      const isNodeId = /^[1-9]\d*$/.test(resourceName) && Number(resourceName) <= state.topics.nodeCount;
+      const isNodeId = positiveInteger.test(resourceName) && Number(resourceName) <= state.topics.nodeCount;
       return isNodeId ? success(describeBroker(state)) : failure('INVALID_REQUEST', 'there is no such broker');
     }
     if (resourceType !== resourceTypes.topic)
@@ -42,7 +45,7 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
 
 function describeBroker({ config }: BrokerState): DescribedSetting[] {
   const settings = Object.entries(brokerSettings.known).map(([name, setting]) => {
-    const isLong = setting.type !== 'bool' && setting.max >= 2 ** 31;
+    const isLong = setting.type !== 'bool' && setting.max > maxInt32;
     const numberType = isLong ? configTypes.long : configTypes.int;
     const configType = setting.type === 'bool' ? configTypes.boolean : numberType;
     return { ...describeValue(name, config[name as keyof typeof config], setting.default), readOnly: true, configType };

@@ -28,7 +28,8 @@ export function endTxn({ transactions }: BrokerState, request: Request<'EndTxn'>
   if (decision === 'end') transactions.end(producer, { outcome, cause: 'producer', bumpsEpoch: isV2 }, now);
   else if (decision !== 'repeat') return reply(decision);
   if (!isV2) return reply(null);
-  if (producer.nextProducerId !== -1) return { errorCode: null, producerId: producer.nextProducerId, producerEpoch: 0 };
+  const isEpochExhausted = producer.nextProducerId !== -1;
+  if (isEpochExhausted) return { errorCode: null, producerId: producer.nextProducerId, producerEpoch: 0 };
   return { errorCode: null, producerId: producer.producerId, producerEpoch: producer.epoch };
 }
 
@@ -54,14 +55,16 @@ function validateV2(
     producerId === producer.previousProducerId && producerEpoch === lastUsableEpoch && epoch === 0;
   if (producerId !== producer.producerId && !isRetryAfterEpochOverflow) return 'INVALID_PRODUCER_ID_MAPPING';
   const hasEnded = state !== 'Ongoing' && state !== 'Empty';
-  if (hasEnded && (isRetryAfterEpochOverflow || producerEpoch === epoch - 1)) return validateRetry(producer, committed);
+  const hasPreviousEpoch = isRetryAfterEpochOverflow || producerEpoch === epoch - 1;
+  if (hasEnded && hasPreviousEpoch) return validateRetry(producer, committed);
   if (producerEpoch !== epoch || producer.isEnding) return 'PRODUCER_FENCED';
   // An abort is always allowed, because the producer may not know whether its first write arrived.
   return state === 'Ongoing' || !committed ? 'end' : 'INVALID_TXN_STATE';
 }
 
 function validateRetry({ state }: TransactionMetadata, committed: boolean): EndTxnDecision {
-  if (state === (committed ? 'CompleteCommit' : 'CompleteAbort')) return 'repeat';
+  const completeState = committed ? 'CompleteCommit' : 'CompleteAbort';
+  if (state === completeState) return 'repeat';
   const prepareState = committed ? 'PrepareCommit' : 'PrepareAbort';
   return state === prepareState ? 'CONCURRENT_TRANSACTIONS' : 'INVALID_TXN_STATE';
 }

@@ -28,7 +28,7 @@ export function fetch(state: BrokerState, { body, now }: Request<'Fetch'>, respo
       deadline: now + body.maxWaitMs,
       logs: sources.flatMap(({ log }) => log ?? []),
       isReady: () => isReady(sources, body.minBytes, isCommittedOnly),
-      respond: (at) => respond(read(topics, body.maxBytes, isCommittedOnly), at),
+      respond: (repliedAt) => respond(read(topics, body.maxBytes, isCommittedOnly), repliedAt),
     },
     now,
   );
@@ -38,7 +38,7 @@ export function fetch(state: BrokerState, { body, now }: Request<'Fetch'>, respo
 function isReady(sources: readonly FetchSource[], minBytes: number, isCommittedOnly: boolean): boolean {
   let bytes = 0;
   for (const { requested, log } of sources) {
-    if (!log || validateFetch(requested, log)) return true;
+    if (!log || findFetchError(requested, log)) return true;
     bytes += log.readableBytes(requested.fetchOffset, requested.partitionMaxBytes, readLimit(log, isCommittedOnly));
     if (bytes >= minBytes) return true;
   }
@@ -53,7 +53,7 @@ function read(
   let totalBytes = 0;
   const readPartition = ({ requested, log }: FetchSource): FetchedPartition => {
     const { partition: partitionIndex, fetchOffset, partitionMaxBytes } = requested;
-    const errorCode = log ? validateFetch(requested, log) : 'UNKNOWN_TOPIC_OR_PARTITION';
+    const errorCode = log ? findFetchError(requested, log) : 'UNKNOWN_TOPIC_OR_PARTITION';
     if (!log || errorCode)
       return { partitionIndex, errorCode, highWatermark: -1, lastStableOffset: -1, logStartOffset: -1, records: [] };
     // The first batch is returned regardless of its size; otherwise a large batch would block its consumer.
@@ -64,10 +64,10 @@ function read(
     const { start: logStartOffset, highWatermark, lastStableOffset } = log;
     const fetched = { partitionIndex, errorCode, highWatermark, lastStableOffset, logStartOffset, records: batches };
     if (!isCommittedOnly) return fetched;
-    const last = batches.at(-1);
+    const lastBatch = batches.at(-1);
     return {
       ...fetched,
-      abortedTransactions: last ? log.transactions.abortedIn(fetchOffset, lastOffsetOf(last) + 1) : [],
+      abortedTransactions: lastBatch ? log.transactions.abortedIn(fetchOffset, lastOffsetOf(lastBatch) + 1) : [],
     };
   };
   return { responses: topics.map(({ topic, sources }) => ({ topic, partitions: sources.map(readPartition) })) };
@@ -77,7 +77,10 @@ function readLimit(log: PartitionLog, isCommittedOnly: boolean): number {
   return isCommittedOnly ? log.lastStableOffset : log.highWatermark;
 }
 
-function validateFetch({ fetchOffset, currentLeaderEpoch }: FetchPartition, log: PartitionLog): BrokerErrorName | null {
+function findFetchError(
+  { fetchOffset, currentLeaderEpoch }: FetchPartition,
+  log: PartitionLog,
+): BrokerErrorName | null {
   if (log.isClosed) return 'UNKNOWN_TOPIC_OR_PARTITION';
   if (log.isOffline) return 'NOT_LEADER_OR_FOLLOWER';
   const isOutOfRange = fetchOffset < log.start || fetchOffset > log.end;

@@ -1,6 +1,6 @@
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
-import { heartbeatError } from '../group.js';
+import { findHeartbeatError } from '../group.js';
 
 /**
  * While a member has a heartbeat schedule, its session never expires. After that, the timeout counts from the last
@@ -15,10 +15,11 @@ export function impliedHeartbeats(
   if (member && body.schedule !== undefined) {
     if (member.heartbeats && body.schedule === null) {
       const { since, interval } = member.heartbeats;
-      const lastHeartbeatAt = since + Math.floor(Math.max(0, now - since) / interval) * interval;
+      const elapsedIntervals = Math.floor(Math.max(0, now - since) / interval);
+      const lastHeartbeatAt = since + elapsedIntervals * interval;
       member.lastSeen = Math.max(member.lastSeen, lastHeartbeatAt);
     }
     member.heartbeats = body.schedule;
   }
-  return { errorCode: heartbeatError(group, body) };
+  return { errorCode: findHeartbeatError(group, body) };
 }

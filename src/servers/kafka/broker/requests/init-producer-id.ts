@@ -55,5 +55,7 @@ function isOwnId(
   givenId: number,
   givenEpoch: number,
 ): boolean {
-  return epoch === -1 || givenId === producerId || (givenId === previousProducerId && givenEpoch >= lastUsableEpoch);
+  const isUninitialized = epoch === -1;
+  const isExhaustedId = givenId === previousProducerId && givenEpoch >= lastUsableEpoch;
+  return isUninitialized || givenId === producerId || isExhaustedId;
 }

@@ -16,14 +16,16 @@ export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, res
   const { coordinator, replies } = state;
   const { rebalancer } = coordinator;
   const { body, clientId, now, apiVersion = Number.POSITIVE_INFINITY } = request;
-  const error = joinError(state, request) ?? (reserveMemory(state, request) ? null : 'GROUP_MAX_SIZE_REACHED');
+  let error = findJoinError(state, request);
+  if (!error && !reserveMemory(state, request)) error = 'GROUP_MAX_SIZE_REACHED';
   if (error) {
     replies.queue(() => respond(joinErrorReply(error, body.memberId), now));
     return;
   }
   const group = coordinator.ensureGroup(body.groupId, now);
   const memberId = body.memberId || coordinator.newMemberId(body.groupInstanceId ?? clientId);
-  if (body.memberId === '' && body.groupInstanceId === null && apiVersion >= memberIdRequiredVersion) {
+  const isNewDynamicMember = body.memberId === '' && body.groupInstanceId === null;
+  if (isNewDynamicMember && apiVersion >= memberIdRequiredVersion) {
     group.pendingMembers.set(memberId, now + body.sessionTimeoutMs);
     respond(joinErrorReply('MEMBER_ID_REQUIRED', memberId), now);
     return;
@@ -37,17 +39,17 @@ export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, res
   else {
     // Hide the leadership from an older client, or it would compute an assignment that the group ignores.
     if (apiVersion < skipAssignmentVersion) {
-      member.awaitingJoin = (reply, at) =>
+      member.awaitingJoin = (reply, repliedAt) =>
         respond(
           reply.skipAssignment ? { ...reply, leader: replaced.memberId, skipAssignment: false, members: [] } : reply,
-          at,
+          repliedAt,
         );
     }
     rebalancer.replace(group, replaced, member, now);
   }
 }
 
-function joinError({ config, coordinator }: BrokerState, { body }: Request<'JoinGroup'>): BrokerErrorName | null {
+function findJoinError({ config, coordinator }: BrokerState, { body }: Request<'JoinGroup'>): BrokerErrorName | null {
   const { groupId, memberId, sessionTimeoutMs: timeout } = body;
   const group = coordinator.group(groupId);
   if (groupId === '') return 'INVALID_GROUP_ID';
@@ -55,8 +57,10 @@ function joinError({ config, coordinator }: BrokerState, { body }: Request<'Join
     return 'INVALID_SESSION_TIMEOUT';
   if (!group && memberId !== '') return 'UNKNOWN_MEMBER_ID';
   if (!supportsProtocols(group, body)) return 'INCONSISTENT_GROUP_PROTOCOL';
-  const isNew = memberId === '' || (body.groupInstanceId === null && group?.pendingMembers.has(memberId));
-  return isNew ? null : (group?.validateMember(body) ?? null);
+  if (memberId === '') return null;
+  const isPendingMember = body.groupInstanceId === null && group?.pendingMembers.has(memberId);
+  if (isPendingMember) return null;
+  return group?.validateMember(body) ?? null;
 }
 
 /** Reserves memory for a member. A rejoining member needs only the increase in the size of its protocols. */
@@ -66,8 +70,10 @@ function reserveMemory({ coordinator, memory }: BrokerState, { body, clientId }:
   const existingMember = group?.members.get(memberId);
   if (existingMember)
     return memory.reserve(memoryOfProtocols(protocols) - memoryOfProtocols(existingMember.protocols), 'groups');
-  const memberBytes = memoryOfMember([groupInstanceId ?? clientId, clientId, groupInstanceId, protocolType], protocols);
-  return memory.reserve(memberBytes + (group ? 0 : overhead.group + memoryOfText(groupId)), 'groups');
+  const memberIdPrefix = groupInstanceId ?? clientId;
+  const memberBytes = memoryOfMember([memberIdPrefix, clientId, groupInstanceId, protocolType], protocols);
+  const newGroupBytes = group ? 0 : overhead.group + memoryOfText(groupId);
+  return memory.reserve(memberBytes + newGroupBytes, 'groups');
 }
 
 function newMember(

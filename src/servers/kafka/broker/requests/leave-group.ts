@@ -18,10 +18,11 @@ export function leaveGroup({ coordinator }: BrokerState, { body, now }: Request<
     if (member && !error) rebalancer.remove(group, member, 'left', now);
     return error;
   };
+  const findStaticMemberId = (instanceId: string | null) => group?.staticMember(instanceId)?.memberId ?? '';
   const members = body.members.map(({ memberId, groupInstanceId }) => ({
     memberId,
     groupInstanceId,
-    errorCode: leave(memberId || (group?.staticMember(groupInstanceId)?.memberId ?? ''), groupInstanceId),
+    errorCode: leave(memberId || findStaticMemberId(groupInstanceId), groupInstanceId),
   }));
   return { errorCode: null, members };
 }

@@ -9,7 +9,7 @@ import type { PartitionLog } from '../partition-log.js';
 import { distinct } from './distinct.js';
 
 /** The version from which a request may use each special timestamp. */
-const firstVersions = new Map<number, number>([
+const firstVersionByTimestamp = new Map<number, number>([
   [specialTimestamps.latest, 0],
   [specialTimestamps.earliest, 0],
   [specialTimestamps.max, 7],
@@ -28,27 +28,32 @@ export function listOffsets(state: BrokerState, request: Request<'ListOffsets'>)
     partitions.map((partition) => `${partition.partitionIndex} ${name}`),
   );
   const repeatedKeys = new Set(
-    distinct(keys, (key) => key).flatMap(({ entry, isRepeated }) => (isRepeated ? entry : [])),
+    distinct(keys, (key) => key)
+      .filter(({ isRepeated }) => isRepeated)
+      .map(({ entry }) => entry),
   );
   const requestedTopics = body.topics.map(({ name, partitions }) => ({
     name,
     partitions: distinct(partitions, ({ partitionIndex }) => String(partitionIndex)).map(({ entry }) => entry),
   }));
-  const failure = (errorCode: ErrorCode) => ({ errorCode, timestamp: -1, offset: -1, leaderEpoch: -1 });
+  const noPosition = { timestamp: -1, offset: -1, leaderEpoch: -1 };
+  const failure = (errorCode: ErrorCode) => ({ errorCode, ...noPosition });
   const topics = mapPartitions(requestedTopics, (topic, { partitionIndex, timestamp, currentLeaderEpoch }) => {
     const log = state.topics.partition(topic, partitionIndex);
     if (!log) return failure('UNKNOWN_TOPIC_OR_PARTITION');
     if (repeatedKeys.has(`${partitionIndex} ${topic}`)) return failure('INVALID_REQUEST');
-    if (timestamp < 0 && apiVersion < (firstVersions.get(timestamp) ?? Number.POSITIVE_INFINITY))
-      return failure('UNSUPPORTED_VERSION');
+    const isSpecialTimestamp = timestamp < 0;
+    const requiredVersion = firstVersionByTimestamp.get(timestamp) ?? Number.POSITIVE_INFINITY;
+    if (isSpecialTimestamp && apiVersion < requiredVersion) return failure('UNSUPPORTED_VERSION');
     const errorCode = log.isOffline ? 'NOT_LEADER_OR_FOLLOWER' : log.epochs.validateClientEpoch(currentLeaderEpoch);
     if (errorCode) return failure(errorCode);
     const end = body.isolationLevel === isolationLevels.read_committed ? log.lastStableOffset : log.highWatermark;
     const position = lookUp(log, timestamp, end);
+    const dependsOnLogEnd = timestamp === specialTimestamps.latest || !position;
     // A new leader's high watermark may be lower than the one that clients have seen (KIP-207).
-    if (log.replicas?.isBehindItsEpoch && (timestamp === specialTimestamps.latest || !position))
+    if (log.replicas?.isHighWatermarkBelowEpochStart && dependsOnLogEnd)
       return failure(apiVersion < offsetNotAvailableVersion ? 'LEADER_NOT_AVAILABLE' : 'OFFSET_NOT_AVAILABLE');
-    if (!position) return failure(null);
+    if (!position) return { errorCode: null, ...noPosition };
     const leaderEpoch =
       timestamp === specialTimestamps.latest ? log.epochs.current : log.epochs.epochAt(position.offset);
     return { errorCode, ...position, leaderEpoch };

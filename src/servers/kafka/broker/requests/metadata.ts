@@ -41,7 +41,7 @@ function toReplicaNodes({ leader, replicas }: ReplicationView): ReplicaNodes {
     errorCode: leader === null ? 'LEADER_NOT_AVAILABLE' : null,
     leaderId: leader ?? -1,
     replicaNodes: replicas.map(({ node }) => node),
-    isrNodes: replicas.flatMap(({ node, isInSync }) => (isInSync ? node : [])),
-    offlineReplicas: replicas.flatMap(({ node, state }) => (state === 'stopped' ? node : [])),
+    isrNodes: replicas.filter(({ isInSync }) => isInSync).map(({ node }) => node),
+    offlineReplicas: replicas.filter(({ state }) => state === 'stopped').map(({ node }) => node),
   };
 }

@@ -12,7 +12,7 @@ export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'
   const { coordinator, offsets, emit } = state;
   const { body, clientId, now } = request;
   const { groupId: group, generationIdOrMemberEpoch: generationId, memberId, groupInstanceId } = body;
-  const senderError = commitError(coordinator.group(group), { generationId, memberId, groupInstanceId });
+  const senderError = findCommitError(coordinator.group(group), { generationId, memberId, groupInstanceId });
   const commit = (
     topic: string,
     partition: number,
@@ -47,9 +47,12 @@ export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'
  * Decides whether `sender` may commit (rule 1.3), in the order of `OffsetMetadataManager.validateOffsetCommit` and
  * `ClassicGroup.validateOffsetCommit`.
  */
-export function commitError(group: Group | undefined, sender: MemberIdentity): ErrorCode {
-  if (!group) return sender.generationId < 0 ? null : 'GROUP_ID_NOT_FOUND';
+export function findCommitError(group: Group | undefined, sender: MemberIdentity): ErrorCode {
+  const isNonMember = sender.generationId < 0;
+  if (!group) return isNonMember ? null : 'GROUP_ID_NOT_FOUND';
   if (group.state === 'Dead') return 'COORDINATOR_NOT_AVAILABLE';
-  if (sender.generationId < 0 && group.state === 'Empty') return null;
-  return group.validateGeneration(sender) ?? (group.state === 'CompletingRebalance' ? 'REBALANCE_IN_PROGRESS' : null);
+  if (isNonMember && group.state === 'Empty') return null;
+  const memberError = group.validateGeneration(sender);
+  if (memberError) return memberError;
+  return group.state === 'CompletingRebalance' ? 'REBALANCE_IN_PROGRESS' : null;
 }

@@ -35,7 +35,7 @@ export function produce(state: BrokerState, request: Request<'Produce'>, respond
       deadline: now + body.timeoutMs,
       logs,
       isReady,
-      respond: (at) => respond({ responses: responses() }, at),
+      respond: (repliedAt) => respond({ responses: responses() }, repliedAt),
     },
     now,
   );
@@ -70,7 +70,7 @@ function append(
   if (injectedError) return failure(injectedError, injectedMessage);
   const { errorCode: transactionError, transaction } = verifyBatch(state, request, log, batch);
   if (transactionError) return failure(transactionError);
-  if (acks === allReplicas && log.replicas?.isUnderMinimum)
+  if (acks === allReplicas && log.replicas?.isUnderMinInSync)
     return failure('NOT_ENOUGH_REPLICAS', 'fewer replicas are in sync than min.insync.replicas', log.start);
   try {
     checkRecords(batch, setup, now);
@@ -87,8 +87,8 @@ function append(
     const logStartOffset = log.start;
     let errorCode: ErrorCode = acks === allReplicas ? 'REQUEST_TIMED_OUT' : null;
     return () => {
-      if (errorCode === 'REQUEST_TIMED_OUT' && (log.isClosed || log.epochs.current !== leaderEpoch))
-        errorCode = 'NOT_LEADER_OR_FOLLOWER';
+      const hasLostLeadership = log.isClosed || log.epochs.current !== leaderEpoch;
+      if (errorCode === 'REQUEST_TIMED_OUT' && hasLostLeadership) errorCode = 'NOT_LEADER_OR_FOLLOWER';
       if (errorCode === 'REQUEST_TIMED_OUT' && lastOffset < log.highWatermark) errorCode = null;
       return { index, errorCode, baseOffset, logAppendTimeMs, logStartOffset, errorMessage: null };
     };
@@ -112,7 +112,8 @@ function checkRecords({ records }: RecordBatch, { maxRecordAge, isCompacted, con
 
 /** A producer cannot choose offsets or leave gaps (`LogValidator`). */
 function hasValidOffsets({ baseOffset, records, lastOffsetDelta, producerId, baseSequence }: RecordBatch): boolean {
-  if (baseOffset !== 0 || (producerId >= 0 && baseSequence < 0)) return false;
+  const isMissingSequence = producerId >= 0 && baseSequence < 0;
+  if (baseOffset !== 0 || isMissingSequence) return false;
   const count = records.length;
   return count > 0 && count === lastOffsetDelta + 1 && records.every(({ offsetDelta }, index) => offsetDelta === index);
 }

@@ -2,7 +2,7 @@ import type { ErrorCode } from '../../errors.js';
 import type { Request, Respond } from '../../protocol/api.js';
 import type { SyncGroupRequest } from '../../protocol/sync-group.js';
 import type { BrokerState } from '../broker-state.js';
-import { type Group, heartbeatError, noBytes } from '../group.js';
+import { findHeartbeatError, type Group, noBytes } from '../group.js';
 import { syncErrorReply } from '../rebalancer.js';
 
 /** The leader's request carries the assignments, and the followers' requests wait for it. */
@@ -14,7 +14,8 @@ export function syncGroup(
   const { rebalancer } = state.coordinator;
   const group = state.coordinator.group(body.groupId);
   const member = group?.members.get(body.memberId);
-  const error = syncError(group, body) ?? (reserveMemory(state, body) ? null : 'UNKNOWN_SERVER_ERROR');
+  let error = findSyncError(group, body);
+  if (!error && !reserveMemory(state, body)) error = 'UNKNOWN_SERVER_ERROR';
   if (!group || !member || error) {
     state.replies.queue(() => respond(syncErrorReply(error ?? 'UNKNOWN_MEMBER_ID'), now));
     return;
@@ -45,11 +46,11 @@ function reserveMemory({ memory }: BrokerState, { assignments }: SyncGroupReques
   return memory.reserve(bytes, 'groups');
 }
 
-function syncError(group: Group | undefined, request: SyncGroupRequest): ErrorCode {
-  const error = heartbeatError(group, request);
+function findSyncError(group: Group | undefined, request: SyncGroupRequest): ErrorCode {
+  const error = findHeartbeatError(group, request);
   if (!group || (error && error !== 'REBALANCE_IN_PROGRESS')) return error;
   const { protocolType, protocolName } = group;
-  const matchesGroupProtocol =
-    (request.protocolType ?? protocolType) === protocolType && (request.protocolName ?? protocolName) === protocolName;
-  return matchesGroupProtocol ? error : 'INCONSISTENT_GROUP_PROTOCOL';
+  const matchesType = (request.protocolType ?? protocolType) === protocolType;
+  const matchesName = (request.protocolName ?? protocolName) === protocolName;
+  return matchesType && matchesName ? error : 'INCONSISTENT_GROUP_PROTOCOL';
 }

@@ -18,7 +18,7 @@ export function txnOffsetCommit(state: BrokerState, request: Request<'TxnOffsetC
     partitions.some(({ partitionIndex }) => topics.partition(name, partitionIndex)),
   );
   const senderError = hasKnownPartition
-    ? (verifyWithCoordinator(state, request, body, { group }) ?? groupError(coordinator.group(group), body))
+    ? (verifyWithCoordinator(state, request, body, { group }) ?? findGroupError(coordinator.group(group), body))
     : null;
   return {
     topics: mapPartitions(body.topics, (topic, committed) => {
@@ -54,10 +54,11 @@ function addPendingOffset(
  * Unlike a plain commit, a transactional commit is allowed without a member identity and during a rebalance
  * (`validateOffsetCommit`).
  */
-function groupError(group: Group | undefined, sender: MemberIdentity): ErrorCode {
+function findGroupError(group: Group | undefined, sender: MemberIdentity): ErrorCode {
   const { generationId, memberId, groupInstanceId } = sender;
-  if (!group) return generationId < 0 ? null : 'GROUP_ID_NOT_FOUND';
+  const hasNoGeneration = generationId < 0;
+  if (!group) return hasNoGeneration ? null : 'GROUP_ID_NOT_FOUND';
   const isAnonymous = memberId === '' && groupInstanceId === null;
-  if (generationId < 0 && (group.state === 'Empty' || isAnonymous)) return null;
+  if (hasNoGeneration && (group.state === 'Empty' || isAnonymous)) return null;
   return group.validateGeneration(sender);
 }

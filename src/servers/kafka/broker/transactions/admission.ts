@@ -25,7 +25,8 @@ export function verifyWithCoordinator(
     ? transactions.add(sender, targets, now)
     : transactions.verify(sender, targets);
   if (error === 'PRODUCER_FENCED') return 'INVALID_PRODUCER_EPOCH';
-  return error === 'TRANSACTION_ABORTABLE' && apiVersion < abortableErrorVersions[api] ? 'INVALID_TXN_STATE' : error;
+  const isUnknownToClient = error === 'TRANSACTION_ABORTABLE' && apiVersion < abortableErrorVersions[api];
+  return isUnknownToClient ? 'INVALID_TXN_STATE' : error;
 }
 
 /** Checks whether a batch may be added to its transaction. Non-transactional batches are always allowed. */
@@ -44,11 +45,13 @@ export function verifyBatch(
   const isOngoing = knownEpoch === producerEpoch && log.transactions.isOpen(producerId);
   const sender = { transactionalId, producerId, producerEpoch };
   const producer = state.transactions.get(transactionalId);
-  if (!isOngoing && producer?.producerId === producerId && producer.epoch === producerEpoch) {
-    const earlierTry = producer.firstTries.get(log);
-    if (!earlierTry && !state.memory.reserve(overhead.setting, 'groups')) return { errorCode: 'POLICY_VIOLATION' };
-    const sequence = earlierTry?.epoch === producerEpoch ? Math.min(earlierTry.sequence, baseSequence) : baseSequence;
-    producer.firstTries.set(log, { epoch: producerEpoch, sequence });
+  const isCurrentProducer = producer?.producerId === producerId && producer.epoch === producerEpoch;
+  if (!isOngoing && isCurrentProducer) {
+    const earlierAttempt = producer.firstAttempts.get(log);
+    if (!earlierAttempt && !state.memory.reserve(overhead.setting, 'groups')) return { errorCode: 'POLICY_VIOLATION' };
+    const sequence =
+      earlierAttempt?.epoch === producerEpoch ? Math.min(earlierAttempt.sequence, baseSequence) : baseSequence;
+    producer.firstAttempts.set(log, { epoch: producerEpoch, sequence });
   }
   const error = isOngoing ? null : verifyWithCoordinator(state, request, sender, { logs: [log] });
   // Older clients do not retry this error on Produce, so map it to one that they do retry.
@@ -70,8 +73,9 @@ export function checkFirstSequence(
   const { isTransactional, producerId, baseSequence } = batch;
   if (!isTransactional || log.transactions.isOpen(producerId)) return;
   const producer = state.transactions.get(request.body.transactionalId ?? '');
-  const lowestTriedSequence = producer?.firstTries.get(log)?.sequence ?? baseSequence;
-  const expected = usesTransactionV2(request) && !log.producers.hasBatches(producerId) ? 0 : lowestTriedSequence;
+  const lowestTriedSequence = producer?.firstAttempts.get(log)?.sequence ?? baseSequence;
+  const mustStartAtZero = usesTransactionV2(request) && !log.producers.hasBatches(producerId);
+  const expected = mustStartAtZero ? 0 : lowestTriedSequence;
   if (baseSequence > expected)
     throw new KafkaRefusal(
       'OUT_OF_ORDER_SEQUENCE_NUMBER',

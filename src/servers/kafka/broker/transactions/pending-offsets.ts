@@ -5,6 +5,7 @@ export interface PendingOffset extends CommittedOffset {
 }
 
 type PartitionRef = Pick<CommittedOffset, 'topic' | 'partition'>;
+type CanTakeEffectBySender = Map<string, boolean>;
 
 /**
  * The offsets in open transactions (rule X6). If a partition has two commits, the one sent later wins, regardless of
@@ -16,7 +17,7 @@ export class PendingOffsets {
    * For each group and partition: the transactional ids in send order, and whether each one's offset can still take
    * effect.
    */
-  readonly #byGroup = new Map<string, Map<string, Map<string, boolean>>>();
+  readonly #byGroup = new Map<string, Map<string, CanTakeEffectBySender>>();
 
   has(group: string, partition: PartitionRef): boolean {
     return this.#byGroup.get(group)?.has(keyOf(group, partition)) ?? false;
@@ -34,6 +35,7 @@ export class PendingOffsets {
     const key = keyOf(pending.group, pending);
     getOrCreateInner(this.#byTransaction, transactionalId).set(key, pending);
     const senders = getOrCreateInner(getOrCreateInner(this.#byGroup, pending.group), key);
+    // Deleting first moves the sender to the end of the send order.
     senders.delete(transactionalId);
     senders.set(transactionalId, true);
   }
@@ -75,7 +77,7 @@ export class PendingOffsets {
     return Object.fromEntries(entries);
   }
 
-  #sendersOf(group: string, partition: PartitionRef): Map<string, boolean> | undefined {
+  #sendersOf(group: string, partition: PartitionRef): CanTakeEffectBySender | undefined {
     return this.#byGroup.get(group)?.get(keyOf(group, partition));
   }
 
@@ -85,9 +87,9 @@ export class PendingOffsets {
 
   #delete(transactionalId: string, pending: PendingOffset): void {
     const key = keyOf(pending.group, pending);
-    remove(this.#byTransaction, transactionalId, key);
+    deleteInner(this.#byTransaction, transactionalId, key);
     const partitions = getOrCreateInner(this.#byGroup, pending.group);
-    remove(partitions, key, transactionalId);
+    deleteInner(partitions, key, transactionalId);
     if (partitions.size === 0) this.#byGroup.delete(pending.group);
   }
 }
@@ -102,7 +104,7 @@ function getOrCreateInner<Value>(outer: Map<string, Map<string, Value>>, key: st
   return map;
 }
 
-function remove<Value>(outer: Map<string, Map<string, Value>>, key: string, innerKey: string): void {
+function deleteInner<Value>(outer: Map<string, Map<string, Value>>, key: string, innerKey: string): void {
   const map = getOrCreateInner(outer, key);
   map.delete(innerKey);
   if (map.size === 0) outer.delete(key);

@@ -5,7 +5,7 @@ import type { BrokerState } from '../broker-state.js';
 import { PeriodicCheck } from '../periodic-check.js';
 import type { TransactionMetadata } from './transaction-metadata.js';
 
-export function transactionChecks({ config, transactions }: BrokerState, startedAt: Instant): PeriodicCheck[] {
+export function createTransactionChecks({ config, transactions }: BrokerState, startedAt: Instant): PeriodicCheck[] {
   const createCheck = (
     interval: number,
     dueAt: (producer: TransactionMetadata) => Instant | null,
@@ -16,8 +16,10 @@ export function transactionChecks({ config, transactions }: BrokerState, started
       interval,
       () => earliest(transactions.all().map(dueAt)),
       (now) => {
-        for (const producer of transactions.all())
-          if ((dueAt(producer) ?? Number.POSITIVE_INFINITY) <= now) onDue(producer, now);
+        for (const producer of transactions.all()) {
+          const deadline = dueAt(producer);
+          if (deadline !== null && deadline <= now) onDue(producer, now);
+        }
       },
     );
   return [

@@ -135,7 +135,8 @@ export class TransactionCoordinator {
     for (const [log, earlierMarker] of producer.logs) {
       const marker =
         earlierMarker?.leaderEpoch === log.epochs.current ? earlierMarker : this.#writeMarker(producer, log, now);
-      if (log.isClosed || (marker && marker.offset < log.highWatermark)) producer.logs.delete(log);
+      const isReplicated = marker !== null && marker.offset < log.highWatermark;
+      if (log.isClosed || isReplicated) producer.logs.delete(log);
       else producer.logs.set(log, marker);
     }
     if (producer.logs.size > 0) return;
@@ -146,7 +147,7 @@ export class TransactionCoordinator {
 
   /** Appends a transaction marker. Returns null if the partition is not accepting writes. */
   #writeMarker(producer: TransactionMetadata, log: PartitionLog, now: Instant): WrittenMarker | null {
-    if (log.isClosed || log.isOffline || log.replicas?.isUnderMinimum) return null;
+    if (log.isClosed || log.isOffline || log.replicas?.isUnderMinInSync) return null;
     const { producerId, epoch: producerEpoch, clientId, name } = producer;
     const outcome = producer.state === 'PrepareCommit' ? 'commit' : 'abort';
     const batch: RecordBatch = {
@@ -160,7 +161,7 @@ export class TransactionCoordinator {
       isTransactional: true,
       marker: { outcome, timestamp: now },
     };
-    producer.firstTries.delete(log);
+    producer.firstAttempts.delete(log);
     const { baseOffset: offset } = log.append(batch, now, clientId, name);
     this.emit({ kind: 'marker-appended', topic: log.topic, partition: log.partition, offset, outcome, ...name }, now);
     return { offset, leaderEpoch: log.epochs.current };

@@ -44,7 +44,7 @@ export class TransactionMetadata {
    * For each partition, the lowest sequence number that attempted to start the transaction. Kept until the marker is
    * written.
    */
-  readonly firstTries = new Map<PartitionLog, { readonly epoch: number; readonly sequence: number }>();
+  readonly firstAttempts = new Map<PartitionLog, { readonly epoch: number; readonly sequence: number }>();
 
   constructor(
     readonly transactionalId: string,

@@ -22,8 +22,8 @@ export function assignRanges(members: readonly MemberName[], partitions: number)
 export const range: Assignor = (members, partitionCounts) => {
   const assignment = new Map(members.map(({ memberId }) => [memberId, [] as TopicPartition[]]));
   for (const [topic, count] of partitionCounts) {
-    const readers = members.filter(({ topics }) => topics.includes(topic));
-    for (const [memberId, numbers] of assignRanges(readers, count))
+    const subscribers = members.filter(({ topics }) => topics.includes(topic));
+    for (const [memberId, numbers] of assignRanges(subscribers, count))
       for (const partition of numbers) assignment.get(memberId)?.push({ topic, partition });
   }
   return assignment;

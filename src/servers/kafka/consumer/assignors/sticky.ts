@@ -30,27 +30,27 @@ function balance(unordered: readonly Subscriber[], partitionCounts: ReadonlyMap<
   const members = inHashOrder(unordered);
   const owners = resolveOwners(members);
   const partitions = allPartitions(partitionCounts);
-  const share = Math.floor(partitions.length / members.length);
+  const minQuota = Math.floor(partitions.length / members.length);
   let remainingExtras = partitions.length % members.length;
   const assignment = new Map<string, TopicPartition[]>();
-  const byNumber = partitions.toSorted((one, other) => one.partition - other.partition);
+  const partitionsByNumber = partitions.toSorted((one, other) => one.partition - other.partition);
   for (const { memberId } of members) {
-    const owned = byNumber.filter((partition) => owners.get(partitionName(partition)) === memberId);
-    const keepsExtra = owned.length > share && remainingExtras > 0;
+    const owned = partitionsByNumber.filter((partition) => owners.get(partitionName(partition)) === memberId);
+    const keepsExtra = owned.length > minQuota && remainingExtras > 0;
     if (keepsExtra) remainingExtras--;
-    assignment.set(memberId, owned.slice(0, keepsExtra ? share + 1 : share));
+    assignment.set(memberId, owned.slice(0, keepsExtra ? minQuota + 1 : minQuota));
   }
   const partitionsOf = (memberId: string) => present(assignment.get(memberId), 'member');
   const ids = [...assignment.keys()].sort(compareStrings);
-  const belowShare = ids.filter((id) => partitionsOf(id).length < share);
-  const atShare = ids.filter((id) => partitionsOf(id).length === share);
-  const kept = new Set([...assignment.values()].flat());
-  for (const partition of partitions.filter((candidate) => !kept.has(candidate))) {
-    const id = present(belowShare.shift() ?? atShare.shift(), 'member with room');
+  const membersBelowQuota = ids.filter((id) => partitionsOf(id).length < minQuota);
+  const membersAtQuota = ids.filter((id) => partitionsOf(id).length === minQuota);
+  const keptPartitions = new Set([...assignment.values()].flat());
+  for (const partition of partitions.filter((candidate) => !keptPartitions.has(candidate))) {
+    const id = present(membersBelowQuota.shift() ?? membersAtQuota.shift(), 'member with room');
     const memberPartitions = partitionsOf(id);
     memberPartitions.push(partition);
-    if (memberPartitions.length < share) belowShare.push(id);
-    else if (memberPartitions.length === share) atShare.push(id);
+    if (memberPartitions.length < minQuota) membersBelowQuota.push(id);
+    else if (memberPartitions.length === minQuota) membersAtQuota.push(id);
   }
   return { assignment, owners };
 }

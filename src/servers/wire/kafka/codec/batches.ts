@@ -60,7 +60,8 @@ export function splitBatches(bytes: Uint8Array): PackedBatch[] {
   while (reader.remaining >= batchHeaderBytes && bytes[reader.offset + headerOffsets.magic] === formatVersion) {
     const start = reader.offset;
     const baseOffset = reader.int64();
-    const end = start + headerOffsets.leaderEpoch + reader.int32();
+    const batchLength = reader.int32();
+    const end = start + headerOffsets.leaderEpoch + batchLength;
     if (end < start + batchHeaderBytes || end > bytes.length) break;
     reader.offset = start + headerOffsets.crc;
     const crc = reader.int32();
@@ -90,15 +91,16 @@ export function splitBatches(bytes: Uint8Array): PackedBatch[] {
  * @throws BrokenBatch
  */
 export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
-  const packed = splitBatches(bytes);
-  const completeBytes = packed.reduce((sum, batch) => sum + batch.bytes.length, 0);
-  const rest = bytes.subarray(completeBytes);
-  const magic = rest[headerOffsets.magic];
-  if (magic === 0 || magic === 1) throw new BrokenBatch('INVALID_RECORD', `the message format is v${magic}, not v2`);
-  if (rest.length > 0) throw new BrokenBatch('CORRUPT_MESSAGE', 'the records do not end with a whole batch');
+  const packedBatches = splitBatches(bytes);
+  const completeBytes = packedBatches.reduce((sum, batch) => sum + batch.bytes.length, 0);
+  const trailingBytes = bytes.subarray(completeBytes);
+  const magic = trailingBytes[headerOffsets.magic];
+  const isLegacyFormat = magic === 0 || magic === 1;
+  if (isLegacyFormat) throw new BrokenBatch('INVALID_RECORD', `the message format is v${magic}, not v2`);
+  if (trailingBytes.length > 0) throw new BrokenBatch('CORRUPT_MESSAGE', 'the records do not end with a whole batch');
   const budget = { bytes: maxUnpackedBytes, items: maxBatchItems };
   const batches: RecordBatch[] = [];
-  for (const batch of packed) {
+  for (const batch of packedBatches) {
     validateBatch(batch);
     const body = await unpack(
       batch.attributes & flags.compression,
@@ -147,7 +149,8 @@ export function encodeBatches(batches: readonly RecordBatch[], leaderEpoch = 0, 
     const records = isGzipped ? gzipSync(uncompressed) : uncompressed;
     const start = writer.length;
     writer.int64(batch.baseOffset);
-    writer.int32(batchHeaderBytes - headerOffsets.leaderEpoch + records.length);
+    const batchLength = batchHeaderBytes - headerOffsets.leaderEpoch + records.length;
+    writer.int32(batchLength);
     writer.int32(leaderEpoch);
     writer.int8(formatVersion);
     writer.int32(0); // The CRC, which is set below.

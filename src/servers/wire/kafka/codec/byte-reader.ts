@@ -1,5 +1,7 @@
 import { BrokenMessage } from './codec-errors.js';
 
+const maxVarintBytes = 5;
+
 /** Reads Kafka's primitive types. Throws `BrokenMessage` on a read past the end. */
 export class ByteReader {
   offset = 0;
@@ -57,7 +59,7 @@ export class ByteReader {
   /** Each byte holds seven bits, lowest first. Its top bit is set if another byte follows. */
   unsignedVarint(): number {
     let value = 0;
-    for (let shift = 0; shift < 35; shift += 7) {
+    for (let shift = 0; shift < 7 * maxVarintBytes; shift += 7) {
       const byte = this.uint8();
       value |= (byte & 0x7f) << shift;
       if (byte < 0x80) return value >>> 0;
@@ -65,6 +67,7 @@ export class ByteReader {
     throw new BrokenMessage('a varint is longer than 5 bytes');
   }
 
+  /** Reads a zigzag varint, whose lowest bit is the sign. */
   varint(): number {
     const zigzag = this.unsignedVarint();
     return (zigzag >>> 1) ^ -(zigzag & 1);

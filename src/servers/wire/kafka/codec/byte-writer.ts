@@ -1,3 +1,6 @@
+const maxInt64Bytes = Buffer.from('7fffffffffffffff', 'hex');
+const minInt64Bytes = Buffer.from('8000000000000000', 'hex');
+
 /** Writes Kafka's primitive types into a buffer that grows. */
 export class ByteWriter {
   #bytes: Buffer;
@@ -32,12 +35,13 @@ export class ByteWriter {
 
   /** The limits of the safe integer range are written as the int64 limits. */
   int64(value: number): void {
-    if (Math.abs(value) >= Number.MAX_SAFE_INTEGER) {
-      this.int32(value > 0 ? 2 ** 31 - 1 : -(2 ** 31));
-      this.int32(value > 0 ? -1 : 0);
-    } else {
-      this.int32(Math.floor(value / 2 ** 32));
-      this.int32(value | 0);
+    if (value >= Number.MAX_SAFE_INTEGER) this.bytes(maxInt64Bytes);
+    else if (value <= Number.MIN_SAFE_INTEGER) this.bytes(minInt64Bytes);
+    else {
+      const high = Math.floor(value / 2 ** 32);
+      const low = value | 0;
+      this.int32(high);
+      this.int32(low);
     }
   }
 

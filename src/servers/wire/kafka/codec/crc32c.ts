@@ -18,10 +18,11 @@ for (let index = 256; index < tables.length; index++) {
 export function crc32c(bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let crc = -1;
-  let at = 0;
-  for (const lastBlockStart = bytes.length - 8; at <= lastBlockStart; at += 8) {
-    const low = crc ^ view.getInt32(at, true);
-    const high = view.getInt32(at + 4, true);
+  let offset = 0;
+  for (const lastBlockStart = bytes.length - 8; offset <= lastBlockStart; offset += 8) {
+    const low = crc ^ view.getInt32(offset, true);
+    const high = view.getInt32(offset + 4, true);
+    // Each byte uses the table for the number of bytes that follow it in the block: 0x700 is the start of table 7.
     crc =
       entry(0x700 + (low & 0xff)) ^
       entry(0x600 + ((low >>> 8) & 0xff)) ^
@@ -32,6 +33,6 @@ export function crc32c(bytes: Uint8Array): number {
       entry(0x100 + ((high >>> 16) & 0xff)) ^
       entry(high >>> 24);
   }
-  for (; at < bytes.length; at++) crc = (crc >>> 8) ^ entry((crc ^ view.getUint8(at)) & 0xff);
+  for (; offset < bytes.length; offset++) crc = (crc >>> 8) ^ entry((crc ^ view.getUint8(offset)) & 0xff);
   return ~crc;
 }

@@ -31,6 +31,7 @@ export const maxRequestItems = 100_000;
 
 const noTaggedFields = 0;
 const sizePrefixBytes = 4;
+const correlationIdBytes = 4;
 
 const apiByKey = new Map(apiNames.map((name) => [tables[name].key, name]));
 const layouts = new Map<string, Layout>();
@@ -52,6 +53,7 @@ export function decodeRequest(frame: Uint8Array): WireRequest {
   const key = reader.int16();
   const version = reader.int16();
   const correlationId = reader.int32();
+  // A null client id has the length -1, and is read as an empty string.
   const clientId = reader.text(Math.max(0, reader.int16()));
   const api = apiByKey.get(key);
   if (api === undefined || version < tables[api].minVersion || version > tables[api].maxVersion)
@@ -68,7 +70,8 @@ export function encodeRequest<A extends ApiName>(request: DraftRequest<A>): Uint
     writer.int16(request.version);
     writer.int32(request.correlationId);
     // The client id keeps its int16 length in flexible versions.
-    writer.string('clientId', request.clientId, false);
+    const isClientIdFlexible = false;
+    writer.string('clientId', request.clientId, isClientIdFlexible);
     if (layout.isFlexible) writer.unsignedVarint(noTaggedFields);
     writer.struct(layout, request.body as Struct);
   });
@@ -93,7 +96,9 @@ export function decodeReply<A extends ApiName>(request: RequestHead<A>, frame: U
   if (correlationId !== request.correlationId)
     throw new BrokenMessage(`the reply is for request ${correlationId}, not ${request.correlationId}`);
   // In an ApiVersions reply, an int16 error code follows the correlation id.
-  const apiVersionsErrorCode = ((frame[4] ?? 0) << 8) | (frame[5] ?? 0);
+  const highByte = frame[correlationIdBytes] ?? 0;
+  const lowByte = frame[correlationIdBytes + 1] ?? 0;
+  const apiVersionsErrorCode = (highByte << 8) | lowByte;
   const layout = replyLayout(request, apiVersionsErrorCode);
   if (layout.isFlexible && request.api !== 'ApiVersions') reader.taggedFields();
   return reader.struct(layout) as ReplyBody<A>;
@@ -110,7 +115,7 @@ function replyLayout({ api, version }: RequestHead, errorCode: unknown): Layout 
 
 function writeFrame(write: (writer: StructWriter) => void): Uint8Array {
   const writer = new StructWriter();
-  writer.int32(0);
+  writer.int32(0); // The size, which is set below.
   write(writer);
   writer.setInt32(0, writer.length - sizePrefixBytes);
   return writer.writtenBytes();

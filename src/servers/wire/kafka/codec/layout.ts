@@ -12,7 +12,7 @@ export interface FieldLayout {
   readonly tag: number | null;
   readonly default: unknown;
   /** The value that replaces null if the field is not nullable in this version. */
-  readonly empty: unknown;
+  readonly emptyValue: unknown;
   /** The nested layout, if the field is a struct. */
   readonly layout: Layout;
 }
@@ -20,9 +20,9 @@ export interface FieldLayout {
 /** A struct definition for one API version. */
 export interface Layout {
   readonly isFlexible: boolean;
-  readonly plain: readonly FieldLayout[];
+  readonly regularFields: readonly FieldLayout[];
   /** The tagged fields, sorted by tag. */
-  readonly tagged: readonly FieldLayout[];
+  readonly taggedFields: readonly FieldLayout[];
   /** Default values for the fields of all versions. */
   readonly defaults: Struct;
 }
@@ -49,8 +49,8 @@ export function buildLayout(fields: readonly Field[], version: number, isFlexibl
   const versionFields = allFields.filter(({ isInVersion }) => isInVersion).map(({ layout }) => layout);
   return {
     isFlexible,
-    plain: versionFields.filter(({ tag }) => tag === null),
-    tagged: versionFields.filter(({ tag }) => tag !== null).sort((a, b) => Number(a.tag) - Number(b.tag)),
+    regularFields: versionFields.filter(({ tag }) => tag === null),
+    taggedFields: versionFields.filter(({ tag }) => tag !== null).sort((a, b) => Number(a.tag) - Number(b.tag)),
     defaults: Object.fromEntries(allFields.map(({ layout }) => [layout.name, layout.default])),
   };
 }
@@ -64,8 +64,8 @@ function buildFieldLayout(
   const isArray = type !== fullType;
   const layout = buildLayout(details.fields ?? [], version, isFlexible);
   const emptyItem = type === 'struct' ? layout.defaults : emptyScalars[type];
-  const empty = isArray ? noItems : emptyItem;
-  const typeDefault = type === 'records' ? null : empty;
+  const emptyValue = isArray ? noItems : emptyItem;
+  const typeDefault = type === 'records' ? null : emptyValue;
   return {
     name,
     type,
@@ -73,7 +73,7 @@ function buildFieldLayout(
     isNullable: hasVersion(details.nullable, version),
     tag: details.tag ?? null,
     default: details.default === undefined ? typeDefault : details.default,
-    empty,
+    emptyValue,
     layout,
   };
 }

@@ -29,7 +29,8 @@ class RawBatch implements EncodedBatch {
    */
   rewrite(batch: RecordBatch): EncodedBatch {
     const isCompressed = splitBatches(this.bytes).some(({ attributes }) => attributes & flags.compression);
-    return new RawBatch(new Uint8Array(encodeBatches([batch], 0, isCompressed)));
+    const leaderEpoch = 0;
+    return new RawBatch(new Uint8Array(encodeBatches([batch], leaderEpoch, isCompressed)));
   }
 }
 

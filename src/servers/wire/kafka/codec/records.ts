@@ -23,7 +23,7 @@ export function decodeRecords(
 ): BatchRecord[] {
   const reader = new ByteReader(bytes);
   const records: BatchRecord[] = [];
-  spend(budget, count, reader);
+  chargeBudget(budget, count, reader);
   while (records.length < count) {
     const size = reader.varint();
     const end = reader.offset + size;
@@ -39,7 +39,7 @@ export function decodeRecords(
   return records;
 }
 
-function spend(budget: ItemBudget, count: number, reader: ByteReader): void {
+function chargeBudget(budget: ItemBudget, count: number, reader: ByteReader): void {
   if (count < 0 || count > reader.remaining)
     throw new BrokenMessage(`${reader.remaining} bytes cannot hold ${count} items`);
   budget.items -= count;
@@ -54,7 +54,7 @@ function readField(reader: ByteReader): Uint8Array | null {
 function readHeaders(reader: ByteReader, budget: ItemBudget): BatchRecord['headers'] {
   const count = reader.varint();
   if (count === 0) return noHeaders;
-  spend(budget, count, reader);
+  chargeBudget(budget, count, reader);
   return Array.from({ length: count }, () => ({ key: reader.text(reader.varint()), value: readField(reader) }));
 }
 

@@ -2,6 +2,8 @@ import { ByteReader } from './byte-reader.js';
 import { BrokenMessage } from './codec-errors.js';
 import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './layout.js';
 
+const uuidBytes = 16;
+
 /** In flexible versions, a length is an unsigned varint that holds the length plus one, so that 0 means null. */
 export class StructReader extends ByteReader {
   #itemCount = 0;
@@ -14,10 +16,10 @@ export class StructReader extends ByteReader {
     super(bytes);
   }
 
-  struct({ isFlexible, plain, tagged, defaults }: Layout): Struct {
+  struct({ isFlexible, regularFields, taggedFields, defaults }: Layout): Struct {
     const struct = { ...defaults };
-    for (const field of plain) struct[field.name] = this.#readField(field, isFlexible);
-    if (isFlexible) this.taggedFields(tagged, struct);
+    for (const field of regularFields) struct[field.name] = this.#readField(field, isFlexible);
+    if (isFlexible) this.taggedFields(taggedFields, struct);
     return struct;
   }
 
@@ -28,7 +30,8 @@ export class StructReader extends ByteReader {
       const size = this.unsignedVarint();
       const end = this.offset + size;
       const field = knownFields.find((layout) => layout.tag === tag);
-      if (field !== undefined) struct[field.name] = this.#readField(field, true);
+      const isFlexible = true;
+      if (field !== undefined) struct[field.name] = this.#readField(field, isFlexible);
       this.skip(end - this.offset);
     }
   }
@@ -41,7 +44,8 @@ export class StructReader extends ByteReader {
     this.#itemCount += count;
     if (this.#itemCount > this.maxItems) throw new BrokenMessage(`the lists have more than ${this.maxItems} items`);
     const items: unknown[] = [];
-    while (items.length < count) items.push(this.#readItem(field, false, isFlexible));
+    const isItemNullable = false;
+    while (items.length < count) items.push(this.#readItem(field, isItemNullable, isFlexible));
     return items;
   }
 
@@ -55,7 +59,7 @@ export class StructReader extends ByteReader {
       case 'int64':
         return this[field.type]();
       case 'uuid':
-        return this.text(16, 'base64url');
+        return this.text(uuidBytes, 'base64url');
       case 'string': {
         const size = isFlexible ? this.unsignedVarint() - 1 : this.int16();
         if (size < 0) return requireNullable(field, isNullable);

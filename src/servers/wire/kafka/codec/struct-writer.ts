@@ -2,15 +2,17 @@ import { ByteWriter } from './byte-writer.js';
 import { BrokenMessage } from './codec-errors.js';
 import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './layout.js';
 
+const uuidBytes = 16;
+
 export class StructWriter extends ByteWriter {
-  struct({ isFlexible, plain, tagged }: Layout, draft: Struct): void {
-    for (const field of plain) this.#writeField(field, draft[field.name], isFlexible);
+  struct({ isFlexible, regularFields, taggedFields }: Layout, draft: Struct): void {
+    for (const field of regularFields) this.#writeField(field, draft[field.name], isFlexible);
     if (!isFlexible) return;
-    const nonDefaultFields = tagged.filter((field) => !isDefault(field, draft[field.name]));
+    const nonDefaultFields = taggedFields.filter((field) => !isDefault(field, draft[field.name]));
     this.unsignedVarint(nonDefaultFields.length);
     for (const field of nonDefaultFields) {
       const fieldWriter = new StructWriter();
-      fieldWriter.#writeField(field, draft[field.name], true);
+      fieldWriter.#writeField(field, draft[field.name], isFlexible);
       this.unsignedVarint(Number(field.tag));
       this.unsignedVarint(fieldWriter.length);
       this.bytes(fieldWriter.writtenBytes());
@@ -25,9 +27,9 @@ export class StructWriter extends ByteWriter {
     if (text !== null) this.text(text, size);
   }
 
-  #writeField(field: FieldLayout, given: unknown, isFlexible: boolean): void {
-    let value = given === undefined ? field.default : given;
-    value ??= field.isNullable ? null : field.empty;
+  #writeField(field: FieldLayout, draftValue: unknown, isFlexible: boolean): void {
+    let value = draftValue === undefined ? field.default : draftValue;
+    value ??= field.isNullable ? null : field.emptyValue;
     if (field.isArray) {
       const items = value as readonly unknown[] | null;
       this.#writeSize(items, isFlexible);
@@ -45,7 +47,7 @@ export class StructWriter extends ByteWriter {
         break;
       case 'uuid': {
         const bytes = Buffer.from(value as string, 'base64url');
-        if (bytes.length !== 16) throw new BrokenMessage(`${name} is not a uuid`);
+        if (bytes.length !== uuidBytes) throw new BrokenMessage(`${name} is not a uuid`);
         this.bytes(bytes);
         break;
       }
@@ -77,6 +79,7 @@ function isDefault(field: FieldLayout, value: unknown): boolean {
   if (value === null || field.default === null) return false;
   if (field.isArray) return (value as readonly unknown[]).length === 0;
   return (
-    field.type === 'struct' && field.layout.plain.every((layout) => isDefault(layout, (value as Struct)[layout.name]))
+    field.type === 'struct' &&
+    field.layout.regularFields.every((layout) => isDefault(layout, (value as Struct)[layout.name]))
   );
 }

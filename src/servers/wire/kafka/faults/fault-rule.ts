@@ -41,7 +41,8 @@ export interface RequestSummary {
 
 export type KafkaFaults = ArmedFaults<FaultRule, RequestSummary>;
 
-const isUnsetOrEqual = <Value>(wanted: Value | undefined, found: Value) => wanted === undefined || wanted === found;
+const isUnsetOrEqual = <Value>(expected: Value | undefined, actual: Value) =>
+  expected === undefined || expected === actual;
 
 export function matchesRule(rule: FaultRule, request: RequestSummary): boolean {
   if (rule.operation !== request.operation) return false;

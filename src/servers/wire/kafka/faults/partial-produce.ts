@@ -8,13 +8,13 @@ import type { TopicNames } from './request-summary.js';
 type Produce = WireRequest<'Produce'>;
 export type ProduceReply = Draft<ReplyBody<'Produce'>>;
 
-/** `failed` has the partitions that match the rule, and `passed` has the others. */
+/** `failed` has the partitions that match the rule, and `forwarded` has the others. */
 export function splitProduce(
   request: Produce,
   rule: FaultRule,
   topicName: TopicNames,
-): { readonly failed: Produce; readonly passed: Produce } {
-  function select(isMatching: boolean): Produce {
+): { readonly failed: Produce; readonly forwarded: Produce } {
+  function select({ isMatching }: { readonly isMatching: boolean }): Produce {
     const topicData = request.body.topicData.flatMap((data) => {
       const topic = data.name || (topicName(data.topicId) ?? '');
       const partitionData = data.partitionData.filter(
@@ -24,12 +24,12 @@ export function splitProduce(
     });
     return { ...request, body: { ...request.body, topicData } };
   }
-  return { failed: select(true), passed: select(false) };
+  return { failed: select({ isMatching: true }), forwarded: select({ isMatching: false }) };
 }
 
 /** Lists each topic once, as a broker does. `failed` identifies topics as the request did, by name or by id. */
-export function mergeProduceReplies(passed: ProduceReply, failed: ProduceReply): ProduceReply {
-  const responses = [...(passed.responses ?? [])];
+export function mergeProduceReplies(forwarded: ProduceReply, failed: ProduceReply): ProduceReply {
+  const responses = [...(forwarded.responses ?? [])];
   for (const topic of failed.responses ?? []) {
     const index = responses.findIndex(({ name, topicId }) =>
       topic.name ? name === topic.name : topicId === topic.topicId,
@@ -39,5 +39,5 @@ export function mergeProduceReplies(passed: ProduceReply, failed: ProduceReply):
     if (index < 0) responses.push(merged);
     else responses[index] = merged;
   }
-  return { ...passed, responses };
+  return { ...forwarded, responses };
 }

@@ -40,7 +40,8 @@ export function summarizeRequest(request: WireRequest, topicName: TopicNames): R
     }
     case 'JoinGroup': {
       const { groupId: group, memberId, groupInstanceId } = request.body;
-      if (request.version >= memberIdRequiredVersion && memberId === '' && groupInstanceId === null) return null;
+      const isNewDynamicMember = memberId === '' && groupInstanceId === null;
+      if (isNewDynamicMember && request.version >= memberIdRequiredVersion) return null;
       return { operation: 'join', clientId, group, partitions: [] };
     }
     case 'LeaveGroup':

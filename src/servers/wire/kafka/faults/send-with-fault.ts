@@ -92,13 +92,13 @@ async function inject(request: WireRequest, match: RuleMatch, link: Link): Promi
       reportFault(brokerDidNothing);
       return errorReply(request, fault.code, injectedMessage);
     case 'partition-error': {
-      const { failed, passed } = splitProduce(request as WireRequest<'Produce'>, match.rule, link.topicName);
+      const { failed, forwarded } = splitProduce(request as WireRequest<'Produce'>, match.rule, link.topicName);
       const errors = errorReply<'Produce'>(failed, fault.code, injectedMessage);
-      if (passed.body.topicData.length === 0) {
+      if (forwarded.body.topicData.length === 0) {
         reportFault(brokerDidNothing);
         return errors;
       }
-      const reply = await onReply(send(passed), async (brokerReply) => {
+      const reply = await onReply(send(forwarded), async (brokerReply) => {
         const outcome = classifyBrokerReply(brokerReply);
         reportFault(outcome.did === 'applied' ? { did: 'partly' } : outcome);
         return brokerReply;

@@ -10,26 +10,26 @@ const topicResourceType = 2;
 const groupResourceType = 32;
 const metadataWithIdsVersion = 10;
 
-const isAbsent = ({ error }: AccessDecision) => error === 'UNKNOWN_TOPIC_OR_PARTITION';
+const isTopicAbsent = ({ error }: AccessDecision) => error === 'UNKNOWN_TOPIC_OR_PARTITION';
 
 export const adminRequests: Handlers<
   'Metadata' | 'DescribeCluster' | 'CreateTopics' | 'CreatePartitions' | 'DeleteTopics' | 'DescribeConfigs'
 > = {
-  async Metadata(request, exchange) {
+  async Metadata(request, context) {
     const { version, body } = request;
     const wantsAll = body.topics === null || (version === 0 && body.topics.length === 0);
-    const requestedTopics = wantsAll ? exchange.topics.live : (body.topics ?? []);
-    const decisions = reportForeignAccess(exchange, await createOnFirstUse(request, exchange, requestedTopics));
-    const allowed = requestedTopics.flatMap((topic, index) =>
-      decisions[index]?.error ? [] : (exchange.topics.find(topic) ?? []),
-    );
-    const reply = await exchange.send(
+    const requestedTopics = wantsAll ? context.topics.liveTopics : (body.topics ?? []);
+    const decisions = reportForeignAccess(context, await createOnFirstUse(request, context, requestedTopics));
+    const allowed = requestedTopics
+      .filter((_, index) => !decisions[index]?.error)
+      .flatMap((topic) => context.topics.find(topic) ?? []);
+    const reply = await context.send(
       { topics: allowed.map(({ name }) => ({ name })), allowAutoTopicCreation: false },
       version < metadataWithIdsVersion ? internalVersions.Metadata.min : version,
     );
     // Someone else may have created a topic with the same name since the last check.
     const checkedTopics = reply.topics.map((topic) =>
-      topic.topicId === noUuid || exchange.topics.nameOf(topic.topicId) !== null
+      topic.topicId === noUuid || context.topics.nameOf(topic.topicId) !== null
         ? topic
         : { name: topic.name, errorCode: errorNumber('TOPIC_AUTHORIZATION_FAILED') },
     );
@@ -39,73 +39,72 @@ export const adminRequests: Handlers<
     });
     return {
       ...reply,
-      brokers: await Promise.all(reply.brokers.map((node) => withProxyAddress(exchange, node))),
+      brokers: await Promise.all(reply.brokers.map((node) => withProxyAddress(context, node))),
       topics: wantsAll
         ? checkedTopics.filter((topic) => 'topicId' in topic && topic.topicId !== noUuid)
         : [...checkedTopics, ...refused],
     };
   },
 
-  async DescribeCluster(_request, exchange) {
-    const reply = await exchange.send();
-    const nodes = reply.brokers.map((broker) => withProxyAddress(exchange, { ...broker, nodeId: broker.brokerId }));
+  async DescribeCluster(_request, context) {
+    const reply = await context.send();
+    const nodes = reply.brokers.map((broker) => withProxyAddress(context, { ...broker, nodeId: broker.brokerId }));
     return { ...reply, brokers: await Promise.all(nodes) };
   },
 
-  async CreateTopics(request, exchange) {
+  async CreateTopics(request, context) {
     const { clientId, body } = request;
     const decisions = reportForeignAccess(
-      exchange,
-      await exchange.topics.authorize(body.topics.map(({ name }) => byName(name))),
+      context,
+      await context.topics.authorize(body.topics.map(({ name }) => byName(name))),
     );
-    const allowed = decisions.map((decision) => (isAbsent(decision) ? { error: null } : decision));
+    const allowed = decisions.map((decision) => (isTopicAbsent(decision) ? { error: null } : decision));
     return sendAllowed(request, { list: 'topics', replyList: 'topics' }, allowed, async (topics) => ({
-      topics: await exchange.topics.create(topics, body.validateOnly, clientId),
+      topics: await context.topics.create(topics, body.validateOnly, clientId),
     }));
   },
 
-  async CreatePartitions(request, exchange) {
+  async CreatePartitions(request, context) {
     const { topics, validateOnly } = request.body;
     const names = topics.map(({ name }) => byName(name));
-    const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(names, { maxAgeMilliseconds: 0 }));
+    const decisions = reportForeignAccess(context, await context.topics.authorize(names, { maxAgeMilliseconds: 0 }));
     return sendAllowed(request, { list: 'topics', replyList: 'results' }, decisions, async (allowed) => ({
-      results: await exchange.topics.addPartitions(allowed, validateOnly, (topics) => exchange.send({ topics })),
+      results: await context.topics.addPartitions(allowed, validateOnly, (topics) => context.send({ topics })),
     }));
   },
 
-  async DeleteTopics(request, exchange) {
+  async DeleteTopics(request, context) {
     const topics = [...request.body.topics, ...request.body.topicNames.map(byName)];
-    const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(topics, { maxAgeMilliseconds: 0 }));
-    const inOneList = { ...request, body: { ...request.body, topics, topicNames: [] } };
+    const decisions = reportForeignAccess(context, await context.topics.authorize(topics, { maxAgeMilliseconds: 0 }));
+    const requestWithMergedTopics = { ...request, body: { ...request.body, topics, topicNames: [] } };
     return sendAllowed<'DeleteTopics', 'topics'>(
-      inOneList,
+      requestWithMergedTopics,
       { list: 'topics', replyList: 'responses' },
       decisions,
       async (allowed) => {
-        const responses = await exchange.topics.delete(() => allowed);
+        const responses = await context.topics.delete(() => allowed);
         for (const { name, errorCode } of responses)
-          if (name && errorCode === 0)
-            exchange.emit({ kind: 'topic-deleted', clientId: request.clientId, topic: name });
+          if (name && errorCode === 0) context.emit({ kind: 'topic-deleted', clientId: request.clientId, topic: name });
         return { responses };
       },
     );
   },
 
   /** Requests for broker configs are rejected, because those contain the cluster's real addresses. */
-  async DescribeConfigs(request, exchange) {
+  async DescribeConfigs(request, context) {
     const decisions: AccessDecision[] = [];
     for (const { resourceType, resourceName } of request.body.resources) {
       if (resourceType === topicResourceType)
-        decisions.push(...(await exchange.topics.authorize([byName(resourceName)])));
+        decisions.push(...(await context.topics.authorize([byName(resourceName)])));
       else if (resourceType === groupResourceType)
-        decisions.push(await exchange.groups.authorize(resourceName, 'GROUP_ID_NOT_FOUND'));
+        decisions.push(await context.groups.authorize(resourceName, 'GROUP_ID_NOT_FOUND'));
       else decisions.push({ error: 'CLUSTER_AUTHORIZATION_FAILED' });
     }
     return sendAllowed(
       request,
       { list: 'resources', replyList: 'results' },
-      reportForeignAccess(exchange, decisions),
-      (resources) => exchange.send({ resources }),
+      reportForeignAccess(context, decisions),
+      (resources) => context.send({ resources }),
     );
   },
 };
@@ -119,7 +118,7 @@ async function createOnFirstUse(
   const decisions = await topics.authorize(requestedTopics);
   const absentNames = new Set<string>();
   for (const [index, { name }] of requestedTopics.entries()) {
-    if (name && isAbsent(decisions[index] as AccessDecision)) absentNames.add(name);
+    if (name && isTopicAbsent(decisions[index] as AccessDecision)) absentNames.add(name);
   }
   if (!body.allowAutoTopicCreation || absentNames.size === 0) return decisions;
   const defaults = { numPartitions: -1, replicationFactor: -1, assignments: [], configs: [] };
@@ -128,7 +127,7 @@ async function createOnFirstUse(
   const results = await topics.create(newTopics, validateOnly, clientId);
   const errors = new Map(results.map(({ name, errorCode = 0 }) => [name ?? null, errorName(errorCode)]));
   return (await topics.authorize(requestedTopics)).map((decision, index) => {
-    if (!isAbsent(decision)) return decision;
+    if (!isTopicAbsent(decision)) return decision;
     const name = requestedTopics[index]?.name ?? null;
     return { error: errorForMetadata(errors.get(name) ?? null) };
   });

@@ -68,6 +68,7 @@ export class BrokerSocket {
     milliseconds: number,
   ): Promise<ReplyBody<A>> {
     if (this.#failure) throw this.#failure;
+    // The id wraps around, so that it fits in an int32.
     this.#correlationId = (this.#correlationId + 1) % 2 ** 31;
     const fullRequest = { ...request, correlationId: this.#correlationId };
     this.#socket.write(encodeRequest<A>(fullRequest));

@@ -21,6 +21,8 @@ export const internalVersions = {
 
 export type InternalApi = keyof typeof internalVersions;
 
+const maxPort = 65_535;
+
 /** The brokers of a real cluster: their addresses, and all connections to them. */
 export class Brokers {
   versions: Cluster['versions'] = new Map();
@@ -30,7 +32,7 @@ export class Brokers {
   readonly #clients = new Set<BrokerSocket>();
   #lastResponder: Address;
   #controllerId = -1;
-  #allowedConnections: 'all' | 'own requests' | 'nothing' = 'all';
+  #allowedConnections: 'all' | 'internal-only' | 'nothing' = 'all';
 
   constructor(bootstrap: Address) {
     this.#lastResponder = bootstrap;
@@ -51,7 +53,7 @@ export class Brokers {
   }
 
   remember({ nodeId, host, port }: Address & { readonly nodeId: number }): void {
-    if (nodeId >= 0 && port > 0 && port <= 0xffff) this.#addresses.set(nodeId, { host, port });
+    if (nodeId >= 0 && port > 0 && port <= maxPort) this.#addresses.set(nodeId, { host, port });
   }
 
   supportsVersion(api: ApiName, version: number): boolean {
@@ -76,7 +78,8 @@ export class Brokers {
       this.#internalSockets.get(key) ??
       this.#open(address, this.#allowedConnections !== 'nothing', () => this.#internalSockets.delete(key));
     this.#internalSockets.set(key, socket);
-    const version = Math.min(internalVersions[api].max, this.versions.get(api)?.max ?? internalVersions[api].min);
+    const newestBrokerVersion = this.versions.get(api)?.max ?? internalVersions[api].min;
+    const version = Math.min(internalVersions[api].max, newestBrokerVersion);
     return socket.send<A>({ api, version, clientId: 'inbox-sim', body }, forwardLimits.answerMilliseconds);
   }
 
@@ -107,7 +110,7 @@ export class Brokers {
   }
 
   closeClients(): void {
-    this.#allowedConnections = 'own requests';
+    this.#allowedConnections = 'internal-only';
     for (const socket of this.#clients) socket.close();
   }
 

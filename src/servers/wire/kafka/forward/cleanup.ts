@@ -6,23 +6,24 @@ import { forwardLimits } from './forward-limits.js';
 import { byName } from './owned-topics.js';
 
 const maxAttempts = 5;
+const backoffStepMilliseconds = 50;
 
 /** Deletes the resources that the run provably created, and closes all connections. */
 export async function cleanUp(forwarding: ForwardingState): Promise<CleanupResult> {
   const { brokers, topics, groups, transactions } = forwarding;
   const removed = { topics: [] as string[], groups: [] as string[] };
-  let possiblyCreatedTopics = topics.unconfirmed;
+  let possiblyCreatedTopics = topics.unconfirmedNames;
   brokers.closeClients();
   // At the deadline, closing the connections fails all pending requests.
   const deadline = setTimeout(() => brokers.close(), forwardLimits.cleanupMilliseconds);
   const removeTopics = async () => {
-    const responses = await topics.delete(() => topics.live);
+    const responses = await topics.delete(() => topics.liveTopics);
     removed.topics.push(...responses.flatMap(({ name, errorCode }) => (name && errorCode === 0 ? name : [])));
-    const decisions = await topics.authorize(topics.unconfirmed.map(byName), { maxAgeMilliseconds: 0 });
-    possiblyCreatedTopics = topics.unconfirmed.filter(
+    const decisions = await topics.authorize(topics.unconfirmedNames.map(byName), { maxAgeMilliseconds: 0 });
+    possiblyCreatedTopics = topics.unconfirmedNames.filter(
       (_, index) => decisions[index]?.error !== 'UNKNOWN_TOPIC_OR_PARTITION',
     );
-    return topics.live.length === 0;
+    return topics.liveTopics.length === 0;
   };
   const removeGroups = async () => {
     const results = await Promise.allSettled(
@@ -43,8 +44,8 @@ export async function cleanUp(forwarding: ForwardingState): Promise<CleanupResul
   return {
     removed: { topics: sorted(removed.topics), groups: sorted(removed.groups) },
     left: {
-      topics: sorted([...topics.live.map(({ name }) => name), ...possiblyCreatedTopics]),
-      groups: sorted([...groups.names, ...groups.unprovable]),
+      topics: sorted([...topics.liveTopics.map(({ name }) => name), ...possiblyCreatedTopics]),
+      groups: sorted([...groups.names, ...groups.unprovableNames]),
     },
   };
 }
@@ -55,7 +56,7 @@ export async function cleanUp(forwarding: ForwardingState): Promise<CleanupResul
  */
 async function retry(step: () => Promise<boolean>): Promise<void> {
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
-    if (attempt > 0) await sleep(50 * attempt);
+    if (attempt > 0) await sleep(backoffStepMilliseconds * attempt);
     try {
       if (await step()) return;
     } catch (error) {

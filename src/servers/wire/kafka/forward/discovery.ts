@@ -14,11 +14,13 @@ export interface ClusterInventory {
   readonly transactionVersion: number;
 }
 
-const ownSoftware = { clientSoftwareName: 'inbox-sim', clientSoftwareVersion: '1' };
+const clientSoftware = { clientSoftwareName: 'inbox-sim', clientSoftwareVersion: '1' };
 const newestTransactionVersion = 2;
+const tlsProbeMilliseconds = 2000;
+const tlsErrorCode = /ALERT|CERT|UNABLE_TO_/;
 
 /** The port rejects these requests itself. */
-const neverForwarded: readonly ApiName[] = ['SaslHandshake', 'ConsumerGroupHeartbeat', 'ShareGroupHeartbeat'];
+const neverForwardedApis: readonly ApiName[] = ['SaslHandshake', 'ConsumerGroupHeartbeat', 'ShareGroupHeartbeat'];
 
 /**
  * APIs that the cluster may lack. Without DeleteGroups, the run's groups are left behind and reported during cleanup.
@@ -33,7 +35,7 @@ export async function discoverCluster(brokers: Brokers): Promise<ClusterInventor
     if (errorCode !== 0 || brokers.addresses.length === 0)
       throw cannotListError(brokers.addressOf(null), `Metadata: ${errorName(errorCode) ?? 'no brokers'}`);
     const groups = await Promise.all(brokers.addresses.map((address) => listGroups(brokers, address)));
-    const { finalizedFeatures } = await brokers.requestFromAny('ApiVersions', ownSoftware);
+    const { finalizedFeatures } = await brokers.requestFromAny('ApiVersions', clientSoftware);
     const level = finalizedFeatures.find(({ name }) => name === transactionFeature)?.maxVersionLevel ?? 0;
     return { topics, groups: groups.flat(), transactionVersion: Math.min(level, newestTransactionVersion) };
   } catch (error) {
@@ -55,13 +57,16 @@ function cannotListError(address: Address, detail: string): ClusterUnavailable {
 
 /** Narrows the API versions to those that this broker also supports. */
 async function negotiateVersions(brokers: Brokers, address: Address): Promise<void> {
-  const { apiKeys } = await brokers.request(address, 'ApiVersions', ownSoftware);
+  const { apiKeys } = await brokers.request(address, 'ApiVersions', clientSoftware);
   const currentVersions = brokers.versions.size > 0 ? brokers.versions : codecVersions();
   const commonVersions = new Map(
-    [...currentVersions].flatMap(([api, ours]) => {
-      const theirs = apiKeys.find(({ apiKey }) => apiKey === apis[api].key);
-      if (theirs === undefined) return [];
-      const range = { min: Math.max(ours.min, theirs.minVersion), max: Math.min(ours.max, theirs.maxVersion) };
+    [...currentVersions].flatMap(([api, currentRange]) => {
+      const brokerRange = apiKeys.find(({ apiKey }) => apiKey === apis[api].key);
+      if (brokerRange === undefined) return [];
+      const range = {
+        min: Math.max(currentRange.min, brokerRange.minVersion),
+        max: Math.min(currentRange.max, brokerRange.maxVersion),
+      };
       return range.min <= range.max ? [[api, range] as const] : [];
     }),
   );
@@ -76,7 +81,7 @@ async function negotiateVersions(brokers: Brokers, address: Address): Promise<vo
 }
 
 function codecVersions(): Cluster['versions'] {
-  const names = apiNames.filter((api) => !neverForwarded.includes(api));
+  const names = apiNames.filter((api) => !neverForwardedApis.includes(api));
   return new Map(names.map((api) => [api, { min: apis[api].minVersion, max: apis[api].maxVersion }]));
 }
 
@@ -93,11 +98,11 @@ async function diagnose(brokers: Brokers, { kind, address }: SocketFailure): Pro
 
 /** Probes for TLS. A handshake alert or an untrusted certificate also counts as a TLS response. */
 function speaksTls({ host, port }: Address): Promise<boolean> {
-  const socket = connect({ host, port, timeout: 2000 });
+  const socket = connect({ host, port, timeout: tlsProbeMilliseconds });
   return new Promise<boolean>((resolve) => {
     socket
       .on('secureConnect', () => resolve(true))
-      .on('error', ({ code }: NodeJS.ErrnoException) => resolve(/ALERT|CERT|UNABLE_TO_/.test(code ?? '')))
+      .on('error', ({ code }: NodeJS.ErrnoException) => resolve(tlsErrorCode.test(code ?? '')))
       .on('timeout', () => resolve(false))
       .on('close', () => resolve(false));
   }).finally(() => socket.destroy());

@@ -31,7 +31,7 @@ export interface ForwardContext<A extends ApiName> extends ForwardingState {
 
 export type Handler<A extends ApiName> = (
   request: WireRequest<A>,
-  exchange: ForwardContext<A>,
+  context: ForwardContext<A>,
 ) => Promise<Draft<ReplyBody<A>>>;
 
 export type Handlers<Names extends ApiName> = { readonly [A in Names]: Handler<A> };

@@ -72,7 +72,8 @@ async function expire(
     const coordinator = await brokers.requestFromAny('FindCoordinator', { key: group });
     if (coordinator.errorCode !== 0) return;
     const reply = await brokers.request(coordinator, 'LeaveGroup', { groupId: group, members: [{ memberId }] });
-    const error = errorName(reply.errorCode || (reply.members[0]?.errorCode ?? 0));
+    const memberErrorCode = reply.members[0]?.errorCode ?? 0;
+    const error = errorName(reply.errorCode || memberErrorCode);
     if (error === null || error === 'UNKNOWN_MEMBER_ID') groupEvents.onRemove(group, memberId, 'session-timeout');
   } catch (error) {
     if (!(error instanceof ConnectionLost)) throw error;

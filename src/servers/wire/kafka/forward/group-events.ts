@@ -78,11 +78,13 @@ export class GroupEvents {
   onLeave({ version, body }: WireRequest<'LeaveGroup'>, reply: ReplyBody<'LeaveGroup'>): void {
     if (reply.errorCode !== 0) return;
     const members = [...(this.#groups.get(body.groupId)?.members.values() ?? [])];
+    const findStaticMember = (groupInstanceId: string | null) =>
+      members.find(({ instanceId }) => instanceId && instanceId === groupInstanceId);
     // Before version 3, a LeaveGroup has a single member, and its reply lists none.
     const leavingMembers =
       version < 3 ? [{ memberId: body.memberId, groupInstanceId: null, errorCode: 0 }] : reply.members;
     for (const { memberId, groupInstanceId, errorCode } of leavingMembers) {
-      const id = memberId || members.find(({ instanceId }) => instanceId && instanceId === groupInstanceId)?.memberId;
+      const id = memberId || findStaticMember(groupInstanceId)?.memberId;
       if (errorCode === 0 && id) this.onRemove(body.groupId, id, 'left');
     }
   }

@@ -15,32 +15,32 @@ export const allowIfAbsent = null;
 
 /** Checks the groups sequentially, so that a long list does not flood the cluster. */
 export async function authorizeGroups(
-  exchange: AuthorizationContext,
+  context: AuthorizationContext,
   names: readonly string[],
   ifAbsent: ErrorName | null,
   options?: Options,
 ) {
   const decisions: AccessDecision[] = [];
-  for (const name of names) decisions.push(await exchange.groups.authorize(name, ifAbsent, options));
-  return reportForeignAccess(exchange, decisions);
+  for (const name of names) decisions.push(await context.groups.authorize(name, ifAbsent, options));
+  return reportForeignAccess(context, decisions);
 }
 
 export async function checkGroupAccess(
-  exchange: AuthorizationContext,
+  context: AuthorizationContext,
   group: string,
   ifAbsent: ErrorName | null,
   memberId = '',
 ) {
-  const [decision] = await authorizeGroups(exchange, [group], ifAbsent, { memberId });
+  const [decision] = await authorizeGroups(context, [group], ifAbsent, { memberId });
   return decision?.error ?? null;
 }
 
 /** The coordinator ignores the member id of a commit that has no generation. */
 export function checkCommitAccess(
-  exchange: AuthorizationContext,
+  context: AuthorizationContext,
   { groupId, memberId, generationIdOrMemberEpoch }: Commit,
 ) {
-  return checkGroupAccess(exchange, groupId, allowIfAbsent, generationIdOrMemberEpoch < 0 ? '' : memberId);
+  return checkGroupAccess(context, groupId, allowIfAbsent, generationIdOrMemberEpoch < 0 ? '' : memberId);
 }
 
 /**
@@ -64,7 +64,8 @@ export function acceptedOffsets(
     return replyTopic.partitions.flatMap(({ partitionIndex: partition, errorCode }) => {
       const offset = offsets.get(`${replyTopic.name || replyTopic.topicId} ${partition}`);
       groupEvents.onReply(body, errorCode);
-      return topic && offset !== undefined && errorCode === 0 ? { topic, partition, offset } : [];
+      if (!topic || offset === undefined || errorCode !== 0) return [];
+      return [{ topic, partition, offset }];
     });
   });
 }

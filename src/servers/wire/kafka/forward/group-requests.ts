@@ -28,94 +28,94 @@ export const groupRequests: Handlers<
   | 'DescribeGroups'
   | 'DeleteGroups'
 > = {
-  async FindCoordinator(request, exchange) {
+  async FindCoordinator(request, context) {
     const { key, keyType, coordinatorKeys } = request.body;
-    if (keyType === coordinatorTypes.transaction) return findTransactionCoordinator(request, exchange);
+    if (keyType === coordinatorTypes.transaction) return findTransactionCoordinator(request, context);
     if (keyType !== coordinatorTypes.group) return errorReply<'FindCoordinator'>(request, 'INVALID_REQUEST');
     if (request.version < batchedCoordinatorVersion) {
-      const error = await checkGroupAccess(exchange, key, allowIfAbsent);
-      return error ? errorReply<'FindCoordinator'>(request, error) : withProxyAddress(exchange, await exchange.send());
+      const error = await checkGroupAccess(context, key, allowIfAbsent);
+      return error ? errorReply<'FindCoordinator'>(request, error) : withProxyAddress(context, await context.send());
     }
-    const decisions = await authorizeGroups(exchange, coordinatorKeys, allowIfAbsent);
+    const decisions = await authorizeGroups(context, coordinatorKeys, allowIfAbsent);
     return sendAllowed(
       request,
       { list: 'coordinatorKeys', replyList: 'coordinators' },
       decisions,
       async (coordinatorKeys) => {
-        const reply = await exchange.send({ coordinatorKeys });
+        const reply = await context.send({ coordinatorKeys });
         return {
           ...reply,
-          coordinators: await Promise.all(reply.coordinators.map((node) => withProxyAddress(exchange, node))),
+          coordinators: await Promise.all(reply.coordinators.map((node) => withProxyAddress(context, node))),
         };
       },
     );
   },
 
-  async JoinGroup(request, exchange) {
+  async JoinGroup(request, context) {
     const { groupId, memberId } = request.body;
-    const error = await checkGroupAccess(exchange, groupId, allowIfAbsent, memberId);
+    const error = await checkGroupAccess(context, groupId, allowIfAbsent, memberId);
     if (error) return errorReply<'JoinGroup'>(request, error);
-    const reply = await exchange.groups.join(groupId, { clientId: request.clientId, memberId }, () => exchange.send());
-    exchange.groupEvents.onJoin(request, reply);
+    const reply = await context.groups.join(groupId, { clientId: request.clientId, memberId }, () => context.send());
+    context.groupEvents.onJoin(request, reply);
     return reply;
   },
 
-  async SyncGroup(request, exchange) {
-    const error = await checkGroupAccess(exchange, request.body.groupId, 'UNKNOWN_MEMBER_ID', request.body.memberId);
+  async SyncGroup(request, context) {
+    const error = await checkGroupAccess(context, request.body.groupId, 'UNKNOWN_MEMBER_ID', request.body.memberId);
     if (error) return errorReply<'SyncGroup'>(request, error);
-    const reply = await exchange.send();
-    exchange.groupEvents.onSync(request.body, reply);
+    const reply = await context.send();
+    context.groupEvents.onSync(request.body, reply);
     return reply;
   },
 
-  async Heartbeat(request, exchange) {
-    const error = await checkGroupAccess(exchange, request.body.groupId, 'UNKNOWN_MEMBER_ID', request.body.memberId);
+  async Heartbeat(request, context) {
+    const error = await checkGroupAccess(context, request.body.groupId, 'UNKNOWN_MEMBER_ID', request.body.memberId);
     if (error) return errorReply<'Heartbeat'>(request, error);
-    const reply = await exchange.send();
-    exchange.groupEvents.onReply(request.body, reply.errorCode);
+    const reply = await context.send();
+    context.groupEvents.onReply(request.body, reply.errorCode);
     return reply;
   },
 
-  async LeaveGroup(request, exchange) {
-    const error = await checkGroupAccess(exchange, request.body.groupId, 'UNKNOWN_MEMBER_ID');
+  async LeaveGroup(request, context) {
+    const error = await checkGroupAccess(context, request.body.groupId, 'UNKNOWN_MEMBER_ID');
     if (error) return errorReply<'LeaveGroup'>(request, error);
-    const reply = await exchange.send();
-    exchange.groupEvents.onLeave(request, reply);
+    const reply = await context.send();
+    context.groupEvents.onLeave(request, reply);
     return reply;
   },
 
-  async OffsetCommit(request, exchange) {
+  async OffsetCommit(request, context) {
     const { groupId, topics } = request.body;
-    const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(topics));
-    const error = await checkCommitAccess(exchange, request.body);
+    const decisions = reportForeignAccess(context, await context.topics.authorize(topics));
+    const error = await checkCommitAccess(context, request.body);
     if (error) return errorReply<'OffsetCommit'>(request, error);
     return sendAllowed(request, { list: 'topics', replyList: 'topics' }, decisions, async (topics) => {
-      const reply = await exchange.groups.commit(groupId, () => exchange.send({ topics }));
-      for (const { topic, partition, offset } of acceptedOffsets(exchange, request.body, reply))
-        exchange.groupEvents.onCommit(request.clientId, groupId, topic, partition, offset);
+      const reply = await context.groups.commit(groupId, () => context.send({ topics }));
+      for (const { topic, partition, offset } of acceptedOffsets(context, request.body, reply))
+        context.groupEvents.onCommit(request.clientId, groupId, topic, partition, offset);
       return reply;
     });
   },
 
-  async OffsetFetch(request, exchange) {
+  async OffsetFetch(request, context) {
     const { groupId, topics, groups } = request.body;
     if (request.version < batchedOffsetFetchVersion) {
-      const error = await checkGroupAccess(exchange, groupId, allowIfAbsent);
+      const error = await checkGroupAccess(context, groupId, allowIfAbsent);
       if (error) return errorReply<'OffsetFetch'>(request, error);
-      const { allowed, refused } = await splitTopics(exchange, topics);
-      const reply = await exchange.send({ topics: allowed });
+      const { allowed, refused } = await splitTopics(context, topics);
+      const reply = await context.send({ topics: allowed });
       return { ...reply, topics: [...reply.topics, ...refused] };
     }
     const names = groups.map((group) => group.groupId);
     return sendAllowed(
       request,
       { list: 'groups', replyList: 'groups' },
-      await authorizeGroups(exchange, names, allowIfAbsent),
+      await authorizeGroups(context, names, allowIfAbsent),
       async (groups) => {
         const parts = await Promise.all(
-          groups.map(async (group) => ({ group, ...(await splitTopics(exchange, group.topics)) })),
+          groups.map(async (group) => ({ group, ...(await splitTopics(context, group.topics)) })),
         );
-        const reply = await exchange.send({
+        const reply = await context.send({
           groups: parts.map(({ group, allowed }) => ({ ...group, topics: allowed })),
         });
         const refused = new Map(parts.map(({ group, refused }) => [group.groupId, refused]));
@@ -128,27 +128,27 @@ export const groupRequests: Handlers<
     );
   },
 
-  async ListGroups(_request, exchange) {
-    const reply = await exchange.send();
-    return { ...reply, groups: reply.groups.filter(({ groupId }) => exchange.groups.owns(groupId)) };
+  async ListGroups(_request, context) {
+    const reply = await context.send();
+    return { ...reply, groups: reply.groups.filter(({ groupId }) => context.groups.owns(groupId)) };
   },
 
-  async DescribeGroups(request, exchange) {
-    const decisions = await authorizeGroups(exchange, request.body.groups, allowIfAbsent);
+  async DescribeGroups(request, context) {
+    const decisions = await authorizeGroups(context, request.body.groups, allowIfAbsent);
     return sendAllowed(request, { list: 'groups', replyList: 'groups' }, decisions, (groups) =>
-      exchange.send({ groups }),
+      context.send({ groups }),
     );
   },
 
-  async DeleteGroups(request, exchange) {
-    const decisions = await authorizeGroups(exchange, request.body.groupsNames, 'GROUP_ID_NOT_FOUND', {
+  async DeleteGroups(request, context) {
+    const decisions = await authorizeGroups(context, request.body.groupsNames, 'GROUP_ID_NOT_FOUND', {
       maxAgeMilliseconds: 0,
     });
     return sendAllowed(request, { list: 'groupsNames', replyList: 'results' }, decisions, async (groupsNames) => {
-      const reply = await exchange.send({ groupsNames });
+      const reply = await context.send({ groupsNames });
       for (const { groupId } of reply.results.filter(({ errorCode }) => errorCode === 0)) {
-        exchange.groups.forget(groupId);
-        exchange.groupEvents.onDelete(groupId);
+        context.groups.forget(groupId);
+        context.groupEvents.onDelete(groupId);
       }
       return reply;
     });
@@ -160,11 +160,11 @@ export const groupRequests: Handlers<
  * accepts them.
  */
 async function splitTopics<Topic extends NonNullable<RequestBody<'OffsetFetch'>['topics']>[number]>(
-  exchange: AuthorizationContext,
+  context: AuthorizationContext,
   topics: readonly Topic[] | null,
 ) {
   const topicsWithIds = (topics ?? []).map((topic) => ({ topicId: noUuid, ...topic }));
-  const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(topicsWithIds));
+  const decisions = reportForeignAccess(context, await context.topics.authorize(topicsWithIds));
   const errors = decisions.map(({ error }) => (error === 'UNKNOWN_TOPIC_OR_PARTITION' ? null : error));
   const refused = topicsWithIds.flatMap(({ name, topicId, partitionIndexes }, index) => {
     const errorCode = errorNumber(errors[index] ?? null);

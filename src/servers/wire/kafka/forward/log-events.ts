@@ -33,10 +33,8 @@ export class LogEvents {
     recordInTransaction: () => TransactionName | undefined,
   ): void {
     const source = { clientId, topic: topic.name, partition: index };
-    if (
-      sentBatch.producerId >= 0 &&
-      this.#isDuplicate(`${topic.topicId} ${index} ${sentBatch.producerId} ${baseOffset}`)
-    ) {
+    const isIdempotent = sentBatch.producerId >= 0;
+    if (isIdempotent && this.#isDuplicate(`${topic.topicId} ${index} ${sentBatch.producerId} ${baseOffset}`)) {
       this.emit({ kind: 'batch-repeated', ...source, baseOffset });
       return;
     }

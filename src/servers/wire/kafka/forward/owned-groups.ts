@@ -32,9 +32,9 @@ export type GroupInspection =
  */
 export class OwnedGroups {
   /** Groups that the run wrote to but can no longer prove that it owns. */
-  readonly unprovable = new Set<string>();
-  readonly #owned = new Map<string, OwnedGroup>();
-  readonly #foreign: Set<string>;
+  readonly unprovableNames = new Set<string>();
+  readonly #ownedGroups = new Map<string, OwnedGroup>();
+  readonly #foreignNames: Set<string>;
   readonly #inspections = new Map<string, Promise<GroupInspection>>();
 
   constructor(
@@ -42,23 +42,23 @@ export class OwnedGroups {
     readonly topics: OwnedTopics,
     existingGroups: readonly string[],
   ) {
-    this.#foreign = new Set(existingGroups);
+    this.#foreignNames = new Set(existingGroups);
   }
 
   get names(): readonly string[] {
-    return [...this.#owned.keys()];
+    return [...this.#ownedGroups.keys()];
   }
 
   owns(group: string): boolean {
-    return this.#owned.has(group);
+    return this.#ownedGroups.has(group);
   }
 
   memberIdsOf(group: string): readonly string[] {
-    return [...(this.#owned.get(group)?.memberIds ?? [])];
+    return [...(this.#ownedGroups.get(group)?.memberIds ?? [])];
   }
 
   forget(group: string): void {
-    this.#owned.delete(group);
+    this.#ownedGroups.delete(group);
   }
 
   /**
@@ -73,16 +73,16 @@ export class OwnedGroups {
       maxAgeMilliseconds = forwardLimits.ownershipCacheMilliseconds,
     }: { memberId?: string; maxAgeMilliseconds?: number } = {},
   ): Promise<AccessDecision> {
-    const owned = this.#owned.get(group);
-    if (owned?.memberIds.has(memberId)) return { error: null };
-    if (owned && performance.now() - owned.seenAt < maxAgeMilliseconds) return { error: null };
+    const ownedGroup = this.#ownedGroups.get(group);
+    if (ownedGroup?.memberIds.has(memberId)) return { error: null };
+    if (ownedGroup && performance.now() - ownedGroup.seenAt < maxAgeMilliseconds) return { error: null };
     const inspection = await this.inspect(group);
     if (inspection.kind === 'unknown') return { error: inspection.error };
     if (inspection.kind === 'foreign')
       return { error: 'GROUP_AUTHORIZATION_FAILED', foreign: { what: 'group', name: group } };
     if (inspection.kind === 'own') return { error: null };
     if (ifAbsent !== null) return { error: ifAbsent };
-    return { error: this.#owned.size < forwardLimits.groups ? null : 'POLICY_VIOLATION' };
+    return { error: this.#ownedGroups.size < forwardLimits.groups ? null : 'POLICY_VIOLATION' };
   }
 
   /** Sends a JoinGroup that `authorize` allowed. */
@@ -91,51 +91,53 @@ export class OwnedGroups {
     { clientId, memberId }: { readonly clientId: string; readonly memberId: string },
     send: () => Promise<ReplyBody<'JoinGroup'>>,
   ): Promise<ReplyBody<'JoinGroup'>> {
-    return this.#write(group, async (owned) => {
+    return this.#write(group, async (ownedGroup) => {
       const join = { clientId };
-      if (memberId === '') owned.unansweredJoins.add(join);
+      if (memberId === '') ownedGroup.unansweredJoins.add(join);
       const reply = await send();
       if (reply.errorCode === 0 || errorName(reply.errorCode) === 'MEMBER_ID_REQUIRED') {
-        owned.memberIds.add(reply.memberId);
-        owned.isProven = true;
+        ownedGroup.memberIds.add(reply.memberId);
+        ownedGroup.isProven = true;
       }
-      owned.unansweredJoins.delete(join);
+      ownedGroup.unansweredJoins.delete(join);
       return reply;
     });
   }
 
   /** Sends an offset commit that `authorize` allowed. */
   commit(group: string, send: () => Promise<ReplyBody<'OffsetCommit'>>): Promise<ReplyBody<'OffsetCommit'>> {
-    return this.#write(group, async (owned) => {
+    return this.#write(group, async (ownedGroup) => {
       const reply = await send();
-      owned.isProven ||= reply.topics.some(({ partitions }) => partitions.some(({ errorCode }) => errorCode === 0));
+      ownedGroup.isProven ||= reply.topics.some(({ partitions }) =>
+        partitions.some(({ errorCode }) => errorCode === 0),
+      );
       return reply;
     });
   }
 
-  async #write<Reply>(group: string, send: (owned: OwnedGroup) => Promise<Reply>): Promise<Reply> {
-    const owned = this.#owned.get(group) ?? newGroup();
-    this.#owned.set(group, owned);
-    owned.pendingWrites++;
+  async #write<Reply>(group: string, send: (ownedGroup: OwnedGroup) => Promise<Reply>): Promise<Reply> {
+    const ownedGroup = this.#ownedGroups.get(group) ?? newGroup();
+    this.#ownedGroups.set(group, ownedGroup);
+    ownedGroup.pendingWrites++;
     try {
-      return await send(owned);
+      return await send(ownedGroup);
     } finally {
-      owned.pendingWrites--;
+      ownedGroup.pendingWrites--;
       // A failed request may still have created the group. Check now: later it would look like a foreign group.
-      if (owned.pendingWrites === 0 && !owned.isProven) {
+      if (ownedGroup.pendingWrites === 0 && !ownedGroup.isProven) {
         const inspection = await this.inspect(group).catch(() => null);
         const isUndecided = inspection === null || inspection.kind === 'unknown';
-        if (isUndecided && owned.pendingWrites === 0 && !owned.isProven) this.#owned.delete(group);
+        if (isUndecided && ownedGroup.pendingWrites === 0 && !ownedGroup.isProven) this.#ownedGroups.delete(group);
       }
     }
   }
 
   /** Queries the group's coordinator. Concurrent callers share the result, so none of them writes before it arrives. */
   inspect(group: string): Promise<GroupInspection> {
-    if (this.#foreign.has(group)) return Promise.resolve({ kind: 'foreign' });
+    if (this.#foreignNames.has(group)) return Promise.resolve({ kind: 'foreign' });
     const pendingInspection = this.#inspections.get(group);
     if (pendingInspection) return pendingInspection;
-    const inspection = this.#find(group)
+    const inspection = this.#queryCoordinator(group)
       .then((inspection) => this.#recordInspection(group, inspection))
       .finally(() => this.#inspections.delete(group));
     this.#inspections.set(group, inspection);
@@ -143,23 +145,27 @@ export class OwnedGroups {
   }
 
   #recordInspection(group: string, inspection: GroupInspection): GroupInspection {
-    const owned = this.#owned.get(group);
-    if (owned && inspection.kind === 'own') owned.seenAt = performance.now();
-    if (owned && inspection.kind === 'own' && owned.pendingWrites === 0) owned.isProven = true;
-    if (owned && inspection.kind === 'foreign') this.unprovable.add(group);
-    if (inspection.kind === 'foreign') this.#foreign.add(group);
-    if (inspection.kind === 'foreign' || inspection.kind === 'absent') this.#owned.delete(group);
+    const ownedGroup = this.#ownedGroups.get(group);
+    if (ownedGroup && inspection.kind === 'own') {
+      ownedGroup.seenAt = performance.now();
+      if (ownedGroup.pendingWrites === 0) ownedGroup.isProven = true;
+    }
+    if (inspection.kind === 'foreign') {
+      if (ownedGroup) this.unprovableNames.add(group);
+      this.#foreignNames.add(group);
+    }
+    if (inspection.kind === 'foreign' || inspection.kind === 'absent') this.#ownedGroups.delete(group);
     return inspection;
   }
 
-  async #find(group: string): Promise<GroupInspection> {
-    const owned = this.#owned.get(group);
-    const isBeingCreated = owned !== undefined && owned.pendingWrites > 0;
+  async #queryCoordinator(group: string): Promise<GroupInspection> {
+    const ownedGroup = this.#ownedGroups.get(group);
+    const isBeingCreated = ownedGroup !== undefined && ownedGroup.pendingWrites > 0;
     const coordinator = await this.brokers.requestFromAny('FindCoordinator', { key: group });
     if (coordinator.errorCode !== 0) return unknownInspection(coordinator.errorCode);
-    const [described] = (await this.brokers.request(coordinator, 'DescribeGroups', { groups: [group] })).groups;
-    if (described?.errorCode !== 0) return unknownInspection(described?.errorCode ?? -1);
-    const { groupState, members } = described;
+    const [description] = (await this.brokers.request(coordinator, 'DescribeGroups', { groups: [group] })).groups;
+    if (description?.errorCode !== 0) return unknownInspection(description?.errorCode ?? -1);
+    const { groupState, members } = description;
     if (groupState === 'Dead') {
       if (isBeingCreated) return { kind: 'own', coordinator, members };
       // DescribeGroups gives the same response for a group that does not use the classic protocol.
@@ -167,7 +173,7 @@ export class OwnedGroups {
       if (errorCode !== 0) return unknownInspection(errorCode);
       return { kind: groups.some(({ groupId }) => groupId === group) ? 'foreign' : 'absent' };
     }
-    if (!owned || !members.every((member) => isOwnMember(owned, member))) return { kind: 'foreign' };
+    if (!ownedGroup || !members.every((member) => isOwnMember(ownedGroup, member))) return { kind: 'foreign' };
     const offsets = await this.brokers.request(coordinator, 'OffsetFetch', { groupId: group, topics: null });
     if (offsets.errorCode !== 0) return unknownInspection(offsets.errorCode);
     const isOwn = offsets.topics.every(({ name }) => this.topics.hasCreated(name));

@@ -44,11 +44,11 @@ export class OwnedTopics {
   readonly #liveTopics = new Map<string, OwnedTopic>();
   readonly #byName = new Map<string, OwnedTopic>();
   /** The names of all topics that the run ever created, keyed by id. */
-  readonly #created = new Map<string, string>();
+  readonly #createdNamesById = new Map<string, string>();
   /** The names of foreign topics, keyed by normalized name and by id. Entries never expire. */
-  readonly #foreign = new Map<string, string>();
+  readonly #foreignNames = new Map<string, string>();
   /** Topics whose creation has an unknown outcome. */
-  readonly #unconfirmed = new Set<string>();
+  readonly #unconfirmedNames = new Set<string>();
   #lastOperation: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -59,21 +59,21 @@ export class OwnedTopics {
     for (const topic of existingTopics) this.#recordMetadata(topic);
   }
 
-  get live(): readonly Readonly<OwnedTopic>[] {
+  get liveTopics(): readonly Readonly<OwnedTopic>[] {
     return [...this.#liveTopics.values()];
   }
 
-  get unconfirmed(): readonly string[] {
-    return [...this.#unconfirmed];
+  get unconfirmedNames(): readonly string[] {
+    return [...this.#unconfirmedNames];
   }
 
   nameOf(topicId: string): string | null {
-    return this.#created.get(topicId) ?? null;
+    return this.#createdNamesById.get(topicId) ?? null;
   }
 
   /** Whether the run has ever created a topic with this name. */
   hasCreated(name: string): boolean {
-    return [...this.#created.values()].includes(name);
+    return [...this.#createdNamesById.values()].includes(name);
   }
 
   /** Returns the topic that the run most recently created with this name or id. */
@@ -106,12 +106,13 @@ export class OwnedTopics {
     const isById = topicId !== noUuid;
     // This prefix marks Kafka's internal topics, which a cluster creates lazily.
     const internalName = !isById && name?.startsWith('__') ? name : undefined;
-    const foreign = this.#foreign.get(isById ? `id ${topicId}` : normalizeTopicName(name ?? '')) ?? internalName;
-    if (foreign !== undefined)
-      return { error: 'TOPIC_AUTHORIZATION_FAILED', foreign: { what: 'topic', name: foreign } };
-    const owned = this.find(topic);
-    if (owned && (isById || owned.seenAt >= seenSince)) return { error: null };
-    if (isById) return this.#created.has(topicId) ? { error: 'UNKNOWN_TOPIC_ID' } : undefined;
+    const foreignKey = isById ? `id ${topicId}` : normalizeTopicName(name ?? '');
+    const foreignName = this.#foreignNames.get(foreignKey) ?? internalName;
+    if (foreignName !== undefined)
+      return { error: 'TOPIC_AUTHORIZATION_FAILED', foreign: { what: 'topic', name: foreignName } };
+    const ownedTopic = this.find(topic);
+    if (ownedTopic && (isById || ownedTopic.seenAt >= seenSince)) return { error: null };
+    if (isById) return this.#createdNamesById.has(topicId) ? { error: 'UNKNOWN_TOPIC_ID' } : undefined;
     return name ? undefined : { error: 'INVALID_TOPIC_EXCEPTION' };
   }
 
@@ -130,15 +131,15 @@ export class OwnedTopics {
   }
 
   #recordMetadata({ name, topicId, errorCode, partitions }: TopicMetadata): void {
-    const owned = this.#liveTopics.get(topicId);
-    if (owned && name === owned.name) {
-      owned.seenAt = performance.now();
-      owned.partitions = Math.max(owned.partitions, partitions.length);
+    const ownedTopic = this.#liveTopics.get(topicId);
+    if (ownedTopic && name === ownedTopic.name) {
+      ownedTopic.seenAt = performance.now();
+      ownedTopic.partitions = Math.max(ownedTopic.partitions, partitions.length);
       return;
     }
     const exists = errorCode === 0 || topicId !== noUuid;
-    if (name && exists && !this.#created.has(topicId)) {
-      this.#foreign.set(normalizeTopicName(name), name).set(`id ${topicId}`, name);
+    if (name && exists && !this.#createdNamesById.has(topicId)) {
+      this.#foreignNames.set(normalizeTopicName(name), name).set(`id ${topicId}`, name);
     }
   }
 
@@ -154,16 +155,17 @@ export class OwnedTopics {
       const refused = topics.filter((_, index) => !fitsLimit[index]).map(({ name }) => ({ name, ...overLimitError }));
       const requestedTopics = topics.filter((_, index) => fitsLimit[index]);
       if (requestedTopics.length === 0) return refused;
-      const previouslyUnconfirmed = new Set(this.#unconfirmed);
-      if (!validateOnly) for (const { name } of requestedTopics) this.#unconfirmed.add(name);
+      const previouslyUnconfirmed = new Set(this.#unconfirmedNames);
+      if (!validateOnly) for (const { name } of requestedTopics) this.#unconfirmedNames.add(name);
       const body = { topics: requestedTopics, validateOnly, timeoutMs };
       const reply = await this.brokers.request(this.brokers.controller, 'CreateTopics', body);
-      for (const { name, topicId, errorCode, numPartitions } of validateOnly ? [] : reply.topics) {
+      const creationResults = validateOnly ? [] : reply.topics;
+      for (const { name, topicId, errorCode, numPartitions } of creationResults) {
         const isCreated = errorCode === 0 && topicId !== noUuid;
         if (isCreated)
           this.#add({ name, topicId, partitions: Math.max(1, numPartitions), seenAt: -Infinity }, clientId);
         const isRefused = errorCode !== 0 && !ambiguousErrors.includes(errorName(errorCode));
-        if (isCreated || (isRefused && !previouslyUnconfirmed.has(name))) this.#unconfirmed.delete(name);
+        if (isCreated || (isRefused && !previouslyUnconfirmed.has(name))) this.#unconfirmedNames.delete(name);
       }
       await this.#waitUntilVisible(reply.topics);
       return [...reply.topics, ...refused];
@@ -173,23 +175,24 @@ export class OwnedTopics {
   #add(topic: OwnedTopic, clientId: string): void {
     this.#liveTopics.set(topic.topicId, topic);
     this.#byName.set(topic.name, topic);
-    this.#created.set(topic.topicId, topic.name);
+    this.#createdNamesById.set(topic.topicId, topic.name);
     this.emit({ kind: 'topic-created', clientId, topic: topic.name, partitions: topic.partitions });
   }
 
   /** Waits for new topics to appear in metadata. Brokers learn about them shortly after the controller replies. */
   async #waitUntilVisible(topics: readonly TopicName[]): Promise<void> {
     for (let attempt = 0; attempt < visibilityPoll.attempts; attempt++) {
-      const unseen = topics.filter(({ topicId }) => this.#liveTopics.get(topicId)?.seenAt === -Infinity);
-      if (unseen.length === 0) return;
+      const unseenTopics = topics.filter(({ topicId }) => this.#liveTopics.get(topicId)?.seenAt === -Infinity);
+      if (unseenTopics.length === 0) return;
       if (attempt > 0) await sleep(visibilityPoll.intervalMilliseconds);
-      await this.#lookUp(unseen.map(({ name }) => byName(name ?? '')));
+      await this.#lookUp(unseenTopics.map(({ name }) => byName(name ?? '')));
     }
   }
 
   /** Returns, for each requested partition count, whether it fits within the limit. */
   #checkPartitionLimit(counts: readonly number[]): boolean[] {
-    let remainingPartitions = forwardLimits.partitions - this.live.reduce((sum, { partitions }) => sum + partitions, 0);
+    let remainingPartitions =
+      forwardLimits.partitions - this.liveTopics.reduce((sum, { partitions }) => sum + partitions, 0);
     return counts.map((count) => {
       if (count > remainingPartitions) return false;
       remainingPartitions -= count;
@@ -211,11 +214,12 @@ export class OwnedTopics {
         Math.max(0, count - (this.#byName.get(name)?.partitions ?? 0));
       const fitsLimit = this.#checkPartitionLimit(topics.map(countNewPartitions));
       const { results } = await send(topics.filter((_, index) => fitsLimit[index]));
-      for (const { name, count } of validateOnly ? [] : topics) {
-        const owned = this.#byName.get(name);
-        if (!owned || !results.some((result) => result.name === name && result.errorCode === 0)) continue;
-        this.emit({ kind: 'partitions-added', topic: name, from: owned.partitions, to: count });
-        owned.partitions = count;
+      const topicsToUpdate = validateOnly ? [] : topics;
+      for (const { name, count } of topicsToUpdate) {
+        const ownedTopic = this.#byName.get(name);
+        if (!ownedTopic || !results.some((result) => result.name === name && result.errorCode === 0)) continue;
+        this.emit({ kind: 'partitions-added', topic: name, from: ownedTopic.partitions, to: count });
+        ownedTopic.partitions = count;
       }
       return [
         ...results,
@@ -232,11 +236,11 @@ export class OwnedTopics {
       const topics = [...ids].map((topicId) => ({ topicId }));
       const { responses } = await this.brokers.request(this.brokers.controller, 'DeleteTopics', { topics, timeoutMs });
       for (const { topicId, errorCode } of responses) {
-        const owned = this.#liveTopics.get(topicId);
+        const ownedTopic = this.#liveTopics.get(topicId);
         const isGone = errorCode === 0 || errorName(errorCode) === 'UNKNOWN_TOPIC_ID';
-        if (!owned || !isGone) continue;
+        if (!ownedTopic || !isGone) continue;
         this.#liveTopics.delete(topicId);
-        if (this.#byName.get(owned.name) === owned) this.#byName.delete(owned.name);
+        if (this.#byName.get(ownedTopic.name) === ownedTopic) this.#byName.delete(ownedTopic.name);
       }
       return responses.map((response) => ({ ...response, name: this.nameOf(response.topicId) }));
     });

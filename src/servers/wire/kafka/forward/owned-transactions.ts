@@ -21,7 +21,7 @@ interface Producer {
   /** Whether a forwarded request may have started a transaction. */
   mayBeOpen: boolean;
   /** The open transaction inferred from replies, and the callbacks to run if it commits. */
-  open: { readonly name: TransactionName; readonly onCommit: Map<string, () => void> } | null;
+  openTransaction: { readonly name: TransactionName; readonly onCommit: Map<string, () => void> } | null;
 }
 
 /**
@@ -60,7 +60,7 @@ export class OwnedTransactions {
       identity: null,
       producerIds: new Set(),
       mayBeOpen: false,
-      open: null,
+      openTransaction: null,
     });
     return null;
   }
@@ -115,39 +115,42 @@ export class OwnedTransactions {
   ) {
     const producer = this.#producers.get(transactionalId);
     if (!producer?.identity) return undefined;
-    if (!producer.open) {
-      producer.open = { name: { transactionalId, transaction: ++this.#transactionCount }, onCommit: new Map() };
+    if (!producer.openTransaction) {
+      producer.openTransaction = {
+        name: { transactionalId, transaction: ++this.#transactionCount },
+        onCommit: new Map(),
+      };
       this.emit({
         kind: 'transaction-began',
-        ...producer.open.name,
+        ...producer.openTransaction.name,
         clientId: producer.clientId,
         ...producer.identity,
       });
     }
-    const { name } = producer.open;
-    if (onCommit) producer.open.onCommit.set(onCommit.key, () => onCommit.callback(name));
+    const { name } = producer.openTransaction;
+    if (onCommit) producer.openTransaction.onCommit.set(onCommit.key, () => onCommit.callback(name));
     return name;
   }
 
   onEnded(transactionalId: string, outcome: TransactionOutcome, cause: TransactionEndCause): void {
     const producer = this.#producers.get(transactionalId);
-    if (!producer?.open || !producer.identity) return;
-    const { open, clientId, identity } = producer;
-    producer.open = null;
+    if (!producer?.openTransaction || !producer.identity) return;
+    const { openTransaction, clientId, identity } = producer;
+    producer.openTransaction = null;
     producer.mayBeOpen = false;
-    this.emit({ kind: 'transaction-ended', ...open.name, clientId, ...identity, outcome, cause });
-    if (outcome === 'commit') for (const callback of open.onCommit.values()) callback();
+    this.emit({ kind: 'transaction-ended', ...openTransaction.name, clientId, ...identity, outcome, cause });
+    if (outcome === 'commit') for (const callback of openTransaction.onCommit.values()) callback();
   }
 
   get open(): { readonly transactionalId: string; readonly clientId: string }[] {
-    return [...this.#producers].flatMap(([transactionalId, { open, clientId }]) =>
-      open ? { transactionalId, clientId } : [],
+    return [...this.#producers].flatMap(([transactionalId, { openTransaction, clientId }]) =>
+      openTransaction ? { transactionalId, clientId } : [],
     );
   }
 
   /** Aborts the run's open transactions. Returns false if any may still be open. */
   async abortAll(): Promise<boolean> {
-    const ids = [...this.#producers].flatMap(([id, { mayBeOpen }]) => (mayBeOpen ? id : []));
+    const ids = [...this.#producers].filter(([, producer]) => producer.mayBeOpen).map(([id]) => id);
     const results = await Promise.all(ids.map((id) => this.abort(id)));
     return results.every((isAborted) => isAborted);
   }

@@ -18,14 +18,14 @@ const produceByIdVersion = 13;
 
 export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'OffsetForLeaderEpoch' | 'DeleteRecords'> =
   {
-    async Produce(request, exchange) {
+    async Produce(request, context) {
       const { topicData } = request.body;
-      const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(topicData));
+      const decisions = reportForeignAccess(context, await context.topics.authorize(topicData));
       return sendAllowed(request, { list: 'topicData', replyList: 'responses' }, decisions, (allowed) =>
-        produce(request, exchange, allowed).catch((error: unknown) => {
+        produce(request, context, allowed).catch((error: unknown) => {
           if (!(error instanceof BrokenBatch)) throw error;
-          if (error.errorName === 'MESSAGE_TOO_LARGE') exchange.refuse({ reason: 'limit', limit: 'unpackedBytes' });
-          else exchange.refuse({ reason: 'broken-batch', detail: error.message });
+          if (error.errorName === 'MESSAGE_TOO_LARGE') context.refuse({ reason: 'limit', limit: 'unpackedBytes' });
+          else context.refuse({ reason: 'broken-batch', detail: error.message });
           const refused = { ...request, body: { ...request.body, topicData: allowed } };
           return errorReply<'Produce'>(refused, error.errorName, error.message);
         }),
@@ -33,13 +33,13 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
     },
 
     /** Declines fetch sessions, in which a request no longer names its partitions. */
-    async Fetch(request, exchange) {
+    async Fetch(request, context) {
       const { body } = request;
       if (body.sessionEpoch > 0) return { errorCode: errorNumber('FETCH_SESSION_ID_NOT_FOUND') };
       const names = body.topics.map(({ topic, topicId }) => ({ name: topic, topicId }));
-      const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(names));
+      const decisions = reportForeignAccess(context, await context.topics.authorize(names));
       return sendAllowed(request, { list: 'topics', replyList: 'responses' }, decisions, async (topics) => {
-        const reply = await exchange.send({
+        const reply = await context.send({
           topics,
           replicaId: consumerReplicaId,
           replicaState: {},
@@ -48,43 +48,40 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
           sessionEpoch: -1,
           forgottenTopicsData: [],
         });
-        const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => withProxyAddress(exchange, node)));
+        const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => withProxyAddress(context, node)));
         return { ...reply, sessionId: 0, nodeEndpoints };
       });
     },
 
-    async ListOffsets(request, exchange) {
-      const decisions = await exchange.topics.authorize(request.body.topics.map(({ name }) => byName(name)));
+    async ListOffsets(request, context) {
+      const decisions = await context.topics.authorize(request.body.topics.map(({ name }) => byName(name)));
       return sendAllowed(
         request,
         { list: 'topics', replyList: 'topics' },
-        reportForeignAccess(exchange, decisions),
-        (topics) => exchange.send({ topics, replicaId: consumerReplicaId }),
+        reportForeignAccess(context, decisions),
+        (topics) => context.send({ topics, replicaId: consumerReplicaId }),
       );
     },
 
-    async OffsetForLeaderEpoch(request, exchange) {
-      const decisions = await exchange.topics.authorize(request.body.topics.map(({ topic }) => byName(topic)));
+    async OffsetForLeaderEpoch(request, context) {
+      const decisions = await context.topics.authorize(request.body.topics.map(({ topic }) => byName(topic)));
       return sendAllowed(
         request,
         { list: 'topics', replyList: 'topics' },
-        reportForeignAccess(exchange, decisions),
-        (topics) => exchange.send({ topics, replicaId: consumerReplicaId }),
+        reportForeignAccess(context, decisions),
+        (topics) => context.send({ topics, replicaId: consumerReplicaId }),
       );
     },
 
-    async DeleteRecords(request, exchange) {
+    async DeleteRecords(request, context) {
       const names = request.body.topics.map(({ name }) => byName(name));
-      const decisions = reportForeignAccess(
-        exchange,
-        await exchange.topics.authorize(names, { maxAgeMilliseconds: 0 }),
-      );
+      const decisions = reportForeignAccess(context, await context.topics.authorize(names, { maxAgeMilliseconds: 0 }));
       return sendAllowed(request, { list: 'topics', replyList: 'topics' }, decisions, async (topics) => {
-        const reply = await exchange.send({ topics });
+        const reply = await context.send({ topics });
         for (const { name, partitions } of reply.topics) {
-          const topic = exchange.topics.find(byName(name));
+          const topic = context.topics.find(byName(name));
           for (const { partitionIndex, lowWatermark, errorCode } of partitions)
-            if (topic && errorCode === 0) exchange.logEvents.onRecordsDeleted(topic, partitionIndex, lowWatermark);
+            if (topic && errorCode === 0) context.logEvents.onRecordsDeleted(topic, partitionIndex, lowWatermark);
         }
         return reply;
       });
@@ -98,27 +95,27 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
  */
 async function produce(
   request: WireRequest<'Produce'>,
-  exchange: ForwardContext<'Produce'>,
+  context: ForwardContext<'Produce'>,
   allowed: ProducedTopics,
 ): Promise<Draft<ReplyBody<'Produce'>>> {
   const { clientId, version, body } = request;
-  const { transactions } = exchange;
+  const { transactions } = context;
   const topicData = allowed.map((topic) => {
-    const { name, topicId } = exchange.topics.find(topic) ?? topic;
+    const { name, topicId } = context.topics.find(topic) ?? topic;
     return { name, topicId, partitionData: topic.partitionData };
   });
-  const batches = await decodeProducedBatches(topicData, exchange.host.limits.unpackedBytes);
-  const id = body.transactionalId ?? '';
+  const batches = await decodeProducedBatches(topicData, context.host.limits.unpackedBytes);
+  const unprefixedId = body.transactionalId ?? '';
   const transactionalBatches = [...batches.values()].filter(({ isTransactional }) => isTransactional);
   const error = transactionalBatches
-    .map(({ producerId }) => transactions.admit(id, producerId))
+    .map(({ producerId }) => transactions.admit(unprefixedId, producerId))
     .find((error) => error !== null);
   if (error) return errorReply<'Produce'>({ ...request, body: { ...body, topicData: allowed } }, error);
-  const transactionalId = transactionalBatches.length > 0 ? transactions.addPrefix(id) : null;
-  const isById = transactionalId === null && exchange.brokers.supportsVersion('Produce', produceByIdVersion);
+  const transactionalId = transactionalBatches.length > 0 ? transactions.addPrefix(unprefixedId) : null;
+  const isById = transactionalId === null && context.brokers.supportsVersion('Produce', produceByIdVersion);
   const sentVersion = isById ? Math.max(version, produceByIdVersion) : version;
   const acks = body.acks === 0 ? 1 : body.acks;
-  const reply = await exchange.send({ topicData, transactionalId, acks }, sentVersion);
+  const reply = await context.send({ topicData, transactionalId, acks }, sentVersion);
   const sentTopics = new Map(
     topicData.map((topic) => [sentVersion < produceByIdVersion ? topic.name : topic.topicId, topic]),
   );
@@ -127,8 +124,8 @@ async function produce(
     for (const partitionResponse of response.partitionResponses) {
       const batch = batches.get(`${topicId} ${partitionResponse.index}`);
       if (!batch || partitionResponse.errorCode !== 0) continue;
-      const recordInTransaction = () => (batch.isTransactional ? transactions.recordWrite(id) : undefined);
-      exchange.logEvents.onProduce(clientId, { name, topicId }, partitionResponse, batch, recordInTransaction);
+      const recordInTransaction = () => (batch.isTransactional ? transactions.recordWrite(unprefixedId) : undefined);
+      context.logEvents.onProduce(clientId, { name, topicId }, partitionResponse, batch, recordInTransaction);
     }
     const partitionResponses = response.partitionResponses.map((partitionResponse) =>
       version < produceByIdVersion && errorName(partitionResponse.errorCode) === 'UNKNOWN_TOPIC_ID'
@@ -137,7 +134,7 @@ async function produce(
     );
     return { name, topicId, partitionResponses };
   });
-  const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => withProxyAddress(exchange, node)));
+  const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => withProxyAddress(context, node)));
   return { ...reply, responses, nodeEndpoints };
 }
 

@@ -28,15 +28,15 @@ export const transactionRequests: Handlers<
   },
 
   /** As in Kafka, if one topic is rejected, none is added. */
-  async AddPartitionsToTxn(request, exchange) {
-    const { transactions, topics, send } = exchange;
+  async AddPartitionsToTxn(request, context) {
+    const { transactions, topics, send } = context;
     const {
       v3AndBelowTransactionalId: id,
       v3AndBelowProducerId: producerId,
       v3AndBelowTopics: requestedTopics,
     } = request.body;
     const decisions = reportForeignAccess(
-      exchange,
+      context,
       await topics.authorize(requestedTopics.map(({ name }) => byName(name))),
     );
     if (decisions.some(({ error }) => error !== null)) {
@@ -52,27 +52,27 @@ export const transactionRequests: Handlers<
     return send({ v3AndBelowTransactionalId: transactions.addPrefix(id) });
   },
 
-  async AddOffsetsToTxn(request, exchange) {
+  async AddOffsetsToTxn(request, context) {
     const { transactionalId, producerId, groupId } = request.body;
     const error =
-      (await checkGroupAccess(exchange, groupId, allowIfAbsent)) ??
-      exchange.transactions.admit(transactionalId, producerId);
+      (await checkGroupAccess(context, groupId, allowIfAbsent)) ??
+      context.transactions.admit(transactionalId, producerId);
     if (error) return errorReply<'AddOffsetsToTxn'>(request, error);
-    return exchange.send({ transactionalId: exchange.transactions.addPrefix(transactionalId) });
+    return context.send({ transactionalId: context.transactions.addPrefix(transactionalId) });
   },
 
-  async TxnOffsetCommit(request, exchange) {
-    const { transactions, groups, groupEvents, emit } = exchange;
+  async TxnOffsetCommit(request, context) {
+    const { transactions, groups, groupEvents, emit } = context;
     const { clientId, body } = request;
     const { transactionalId: id, groupId: group } = body;
-    const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(body.topics));
-    const error = (await checkCommitAccess(exchange, body)) ?? transactions.admit(id, body.producerId);
+    const decisions = reportForeignAccess(context, await context.topics.authorize(body.topics));
+    const error = (await checkCommitAccess(context, body)) ?? transactions.admit(id, body.producerId);
     if (error) return errorReply<'TxnOffsetCommit'>(request, error);
     return sendAllowed(request, { list: 'topics', replyList: 'topics' }, decisions, async (topics) => {
       const reply = await groups.commit(group, () =>
-        exchange.send({ topics, transactionalId: transactions.addPrefix(id) }),
+        context.send({ topics, transactionalId: transactions.addPrefix(id) }),
       );
-      for (const { topic, partition, offset } of acceptedOffsets(exchange, body, reply)) {
+      for (const { topic, partition, offset } of acceptedOffsets(context, body, reply)) {
         const name = transactions.recordWrite(id, {
           key: JSON.stringify([group, topic.topicId, partition]),
           callback: (transaction) => groupEvents.onCommit(clientId, group, topic, partition, offset, transaction),
@@ -100,18 +100,18 @@ export const transactionRequests: Handlers<
 
 export async function findTransactionCoordinator(
   request: WireRequest<'FindCoordinator'>,
-  exchange: ForwardContext<'FindCoordinator'>,
+  context: ForwardContext<'FindCoordinator'>,
 ): Promise<Draft<ReplyBody<'FindCoordinator'>>> {
-  const { transactions } = exchange;
+  const { transactions } = context;
   const { key, coordinatorKeys } = request.body;
   const isBatched = request.version >= batchedCoordinatorVersion;
   const transactionalIds = isBatched ? coordinatorKeys : [key];
   if (!transactionalIds.every((id) => transactions.isValid(id)))
     return errorReply<'FindCoordinator'>(request, 'INVALID_REQUEST');
-  if (!isBatched) return withProxyAddress(exchange, await exchange.send({ key: transactions.addPrefix(key) }));
-  const reply = await exchange.send({ coordinatorKeys: coordinatorKeys.map((id) => transactions.addPrefix(id)) });
+  if (!isBatched) return withProxyAddress(context, await context.send({ key: transactions.addPrefix(key) }));
+  const reply = await context.send({ coordinatorKeys: coordinatorKeys.map((id) => transactions.addPrefix(id)) });
   const nodes = reply.coordinators.map((node) =>
-    withProxyAddress(exchange, { ...node, key: transactions.stripPrefix(node.key) }),
+    withProxyAddress(context, { ...node, key: transactions.stripPrefix(node.key) }),
   );
   return { ...reply, coordinators: await Promise.all(nodes) };
 }

@@ -20,7 +20,7 @@ export interface RequestContext {
 /** Converts a request of any version to the simulated broker's format, and converts the reply back. */
 export type Converter<A extends ApiName> = (
   body: RequestBody<A>,
-  exchange: RequestContext,
+  context: RequestContext,
 ) => Promise<Draft<ReplyBody<A>>>;
 
 export function withErrorNumber<Part extends { readonly errorCode: ErrorCode }>(

@@ -26,7 +26,8 @@ export const leaveGroup: Converter<'LeaveGroup'> = async ({ groupId, memberId, m
     return { ...withErrorNumber(reply), members: reply.members.map(withErrorNumber) };
   }
   const reply = await callBroker('LeaveGroup', { groupId, members: [{ memberId, groupInstanceId: null }] });
-  return { errorCode: errorNumber(reply.errorCode ?? reply.members[0]?.errorCode ?? null) };
+  const memberError = reply.members[0]?.errorCode ?? null;
+  return { errorCode: errorNumber(reply.errorCode ?? memberError) };
 };
 
 export const describeGroups: Converter<'DescribeGroups'> = async (body, { callBroker, host }) => ({

@@ -13,16 +13,16 @@ import {
 } from './exchange.js';
 
 /** The session id 0 in the reply declines a fetch session, so each request names all its partitions (KIP-227). */
-export const fetch: Converter<'Fetch'> = async (body, exchange) => {
+export const fetch: Converter<'Fetch'> = async (body, context) => {
   if (body.sessionEpoch > 0) return { errorCode: errorNumber('FETCH_SESSION_ID_NOT_FOUND') };
   const { maxWaitMs, minBytes, maxBytes, isolationLevel } = body;
-  const { responses } = await exchange.callBroker('Fetch', {
+  const { responses } = await context.callBroker('Fetch', {
     maxWaitMs,
     minBytes,
     maxBytes,
     isolationLevel,
     topics: body.topics.map(({ topic, topicId, partitions }) => ({
-      topic: resolveTopicName(exchange, topic, topicId),
+      topic: resolveTopicName(context, topic, topicId),
       partitions,
     })),
   });
@@ -32,7 +32,7 @@ export const fetch: Converter<'Fetch'> = async (body, exchange) => {
       topicId,
       partitions: present(responses[position], 'topic of a reply').partitions.map((partition) => ({
         ...partition,
-        errorCode: toPartitionErrorCode(exchange, topicId, partition.errorCode),
+        errorCode: toPartitionErrorCode(context, topicId, partition.errorCode),
         abortedTransactions:
           isolationLevel === isolationLevels.read_committed || partition.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION'
             ? (partition.abortedTransactions ?? [])

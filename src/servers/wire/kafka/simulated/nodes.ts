@@ -46,12 +46,12 @@ export function authorizedOperations(resource: keyof typeof operations, isReques
   return isRequested ? operations[resource] : undefined;
 }
 
-export const metadata: Converter<'Metadata'> = async (body, exchange) => {
-  const { version } = exchange;
+export const metadata: Converter<'Metadata'> = async (body, context) => {
+  const { version } = context;
   // Null requests all topics, and so does an empty list in version 0.
   const requestedTopics = version === 0 && body.topics?.length === 0 ? null : body.topics;
-  const { names, unknownIds } = resolveTopicNames(requestedTopics ?? [], exchange);
-  const { topics } = await exchange.callBroker('Metadata', {
+  const { names, unknownIds } = resolveTopicNames(requestedTopics ?? [], context);
+  const { topics } = await context.callBroker('Metadata', {
     topics: requestedTopics && names.map((name) => ({ name })),
     allowAutoTopicCreation: body.allowAutoTopicCreation,
   });
@@ -72,7 +72,7 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
     topicId,
   }));
   return {
-    brokers: await listNodes(exchange),
+    brokers: await listNodes(context),
     clusterId,
     controllerId: nodeId,
     topics: [...unknownTopics, ...knownTopics],
@@ -114,7 +114,7 @@ export const findCoordinator: Converter<'FindCoordinator'> = async ({ keyType, c
   return { ...coordinator, coordinators: coordinatorKeys.map((key) => ({ key, ...coordinator })) };
 };
 
-export const describeCluster: Converter<'DescribeCluster'> = async (body, exchange) => {
+export const describeCluster: Converter<'DescribeCluster'> = async (body, context) => {
   if (body.endpointType !== endpointTypes.broker) {
     const error =
       body.endpointType === endpointTypes.controller ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE';
@@ -123,7 +123,7 @@ export const describeCluster: Converter<'DescribeCluster'> = async (body, exchan
   return {
     clusterId,
     controllerId: nodeId,
-    brokers: (await listNodes(exchange)).map(({ nodeId: brokerId, ...address }) => ({ brokerId, ...address })),
+    brokers: (await listNodes(context)).map(({ nodeId: brokerId, ...address }) => ({ brokerId, ...address })),
     clusterAuthorizedOperations: authorizedOperations('cluster', body.includeClusterAuthorizedOperations),
   };
 };

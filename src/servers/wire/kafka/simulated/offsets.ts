@@ -19,11 +19,11 @@ const groupNotFoundVersion = 9;
 /** Before this version, a request asks about one group. */
 const batchedFetchVersion = 8;
 
-export const offsetCommit: Converter<'OffsetCommit'> = async (body, exchange) => {
-  const { topics } = await exchange.callBroker('OffsetCommit', {
+export const offsetCommit: Converter<'OffsetCommit'> = async (body, context) => {
+  const { topics } = await context.callBroker('OffsetCommit', {
     ...body,
     topics: body.topics.map(({ name, topicId, partitions }) => ({
-      name: resolveTopicName(exchange, name, topicId),
+      name: resolveTopicName(context, name, topicId),
       partitions,
     })),
   });
@@ -32,36 +32,39 @@ export const offsetCommit: Converter<'OffsetCommit'> = async (body, exchange) =>
       name,
       topicId,
       partitions: present(topics[position], 'topic of a reply').partitions.map(({ partitionIndex, errorCode }) => {
-        const isUnknownToClient = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < groupNotFoundVersion;
+        const isUnknownToClient = errorCode === 'GROUP_ID_NOT_FOUND' && context.version < groupNotFoundVersion;
         return {
           partitionIndex,
-          errorCode: toPartitionErrorCode(exchange, topicId, isUnknownToClient ? 'ILLEGAL_GENERATION' : errorCode),
+          errorCode: toPartitionErrorCode(context, topicId, isUnknownToClient ? 'ILLEGAL_GENERATION' : errorCode),
         };
       }),
     })),
   };
 };
 
-export const offsetFetch: Converter<'OffsetFetch'> = async (body, exchange) => {
+export const offsetFetch: Converter<'OffsetFetch'> = async (body, context) => {
   const { requireStable } = body;
-  if (exchange.version < batchedFetchVersion) {
-    const { groups } = await exchange.callBroker('OffsetFetch', {
+  if (context.version < batchedFetchVersion) {
+    const { groups } = await context.callBroker('OffsetFetch', {
       requireStable,
       groups: [{ groupId: body.groupId, topics: body.topics }],
     });
     const group = present(groups[0], 'group of a reply');
     return { ...withErrorNumber(group), topics: withErrorNumbersByTopic(group.topics) };
   }
-  const requested = body.groups.map(({ groupId, topics }) => ({ groupId, ...splitUnknownTopics(topics, exchange) }));
-  const unknownTopicsByGroup = new Map(requested.map(({ groupId, unknown }) => [groupId, unknown]));
-  const { groups } = await exchange.callBroker('OffsetFetch', { requireStable, groups: requested });
+  const requested = body.groups.map(({ groupId, topics }) => ({ groupId, ...splitUnknownTopics(topics, context) }));
+  const unknownTopicsByGroup = new Map(requested.map(({ groupId, unknownTopics }) => [groupId, unknownTopics]));
+  const { groups } = await context.callBroker('OffsetFetch', { requireStable, groups: requested });
   return {
     groups: groups.map((group) => {
-      const known = withErrorNumbersByTopic(group.topics).map((topic) => ({
+      const knownTopics = withErrorNumbersByTopic(group.topics).map((topic) => ({
         ...topic,
-        topicId: exchange.topics.topicId(topic.name) ?? noUuid,
+        topicId: context.topics.topicId(topic.name) ?? noUuid,
       }));
-      return { ...withErrorNumber(group), topics: [...known, ...(unknownTopicsByGroup.get(group.groupId) ?? [])] };
+      return {
+        ...withErrorNumber(group),
+        topics: [...knownTopics, ...(unknownTopicsByGroup.get(group.groupId) ?? [])],
+      };
     }),
   };
 };
@@ -69,17 +72,17 @@ export const offsetFetch: Converter<'OffsetFetch'> = async (body, exchange) => {
 /** Splits the requested topics into those to pass to the broker, and error replies for unknown topic ids. */
 function splitUnknownTopics(
   requested: RequestBody<'OffsetFetch'>['groups'][number]['topics'],
-  exchange: RequestContext,
+  context: RequestContext,
 ) {
   const namedTopics = requested?.map((topic) => ({
     ...topic,
-    name: resolveTopicName(exchange, topic.name, topic.topicId),
+    name: resolveTopicName(context, topic.name, topic.topicId),
   }));
   const isUnknown = ({ name, topicId }: { name: string; topicId: string }) => name === '' && topicId !== noUuid;
   const failure = { committedOffset: -1, metadata: '', errorCode: errorNumber('UNKNOWN_TOPIC_ID') };
   return {
     topics: namedTopics?.filter((topic) => !isUnknown(topic)) ?? null,
-    unknown: (namedTopics ?? []).filter(isUnknown).map(({ topicId, partitionIndexes }) => ({
+    unknownTopics: (namedTopics ?? []).filter(isUnknown).map(({ topicId, partitionIndexes }) => ({
       topicId,
       partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...failure })),
     })),

@@ -13,8 +13,8 @@ interface Budget {
 }
 
 /** An invalid batch fails only its own partition. The other partitions are passed to the broker. */
-export const produce: Converter<'Produce'> = async ({ transactionalId, acks, timeoutMs, topicData }, exchange) => {
-  const budget = { bytes: exchange.host.limits.unpackedBytes, items: maxBatchItems };
+export const produce: Converter<'Produce'> = async ({ transactionalId, acks, timeoutMs, topicData }, context) => {
+  const budget = { bytes: context.host.limits.unpackedBytes, items: maxBatchItems };
   const topics = [];
   for (const { name, topicId, partitionData } of topicData) {
     const validPartitions = [];
@@ -24,7 +24,7 @@ export const produce: Converter<'Produce'> = async ({ transactionalId, acks, tim
         validPartitions.push({ index, records: await decode(bytes ?? new Uint8Array(), budget) });
       } catch (error) {
         if (!(error instanceof BrokenBatch)) throw error;
-        report(error, exchange);
+        report(error, context);
         brokenPartitions.push({
           index,
           errorCode: errorNumber(error.errorName),
@@ -35,12 +35,12 @@ export const produce: Converter<'Produce'> = async ({ transactionalId, acks, tim
     }
     topics.push({ name, topicId, validPartitions, brokenPartitions });
   }
-  const { responses } = await exchange.callBroker('Produce', {
+  const { responses } = await context.callBroker('Produce', {
     transactionalId,
     acks,
     timeoutMs,
     topicData: topics.map(({ name, topicId, validPartitions }) => ({
-      name: resolveTopicName(exchange, name, topicId),
+      name: resolveTopicName(context, name, topicId),
       partitionData: validPartitions,
     })),
   });
@@ -48,7 +48,7 @@ export const produce: Converter<'Produce'> = async ({ transactionalId, acks, tim
     responses: topics.map(({ name, topicId, brokenPartitions }, position) => {
       const brokerResponses = present(responses[position], 'topic of a reply').partitionResponses.map((response) => ({
         ...response,
-        errorCode: toPartitionErrorCode(exchange, topicId, response.errorCode),
+        errorCode: toPartitionErrorCode(context, topicId, response.errorCode),
       }));
       return { name, topicId, partitionResponses: [...brokerResponses, ...brokenPartitions] };
     }),

@@ -24,7 +24,7 @@ export class RealTimeTicker {
   ) {}
 
   start(): void {
-    this.#wakeBy(0);
+    this.#scheduleWakeUp(0);
   }
 
   /** Runs `work` against the broker, passing the current time. */
@@ -33,21 +33,22 @@ export class RealTimeTicker {
     try {
       work(Date.now());
     } finally {
-      this.#wakeBy(this.#pausedUntil);
+      this.#scheduleWakeUp(this.#pausedUntil);
       this.afterWork();
     }
   }
 
   stop(): void {
     clearTimeout(this.#timer);
-    // This makes `#wakeBy` ignore all later calls.
+    // This makes `#scheduleWakeUp` ignore all later calls.
     this.#wakesAt = Number.NEGATIVE_INFINITY;
   }
 
   #wake(): void {
     this.#wakesAt = Number.POSITIVE_INFINITY;
     const nextTickAt = this.#tick();
-    if (nextTickAt !== null) this.#wakeBy(Math.max(performance.now() + nextTickAt - Date.now(), this.#pausedUntil));
+    if (nextTickAt !== null)
+      this.#scheduleWakeUp(Math.max(performance.now() + nextTickAt - Date.now(), this.#pausedUntil));
     this.afterWork();
   }
 
@@ -61,7 +62,7 @@ export class RealTimeTicker {
     return nextTickAt;
   }
 
-  #wakeBy(time: number): void {
+  #scheduleWakeUp(time: number): void {
     if (this.#wakesAt <= time) return;
     clearTimeout(this.#timer);
     this.#wakesAt = time;

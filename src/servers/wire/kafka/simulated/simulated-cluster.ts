@@ -75,7 +75,7 @@ class SimulatedCluster implements Cluster {
   };
   readonly #broker: Broker;
   readonly #ticker: RealTimeTicker;
-  #attachedTo: PortHost | undefined;
+  #attachedHost: PortHost | undefined;
   #isClosed = false;
   /** Whether the broker hit its memory limit during the current request. */
   #hitMemoryLimit = false;
@@ -88,11 +88,11 @@ class SimulatedCluster implements Cluster {
   }
 
   get #host(): PortHost {
-    return present(this.#attachedTo, 'port of the cluster');
+    return present(this.#attachedHost, 'port of the cluster');
   }
 
   attach(host: PortHost): void {
-    this.#attachedTo = host;
+    this.#attachedHost = host;
     this.#broker.limitMemory(host.limits.storedBytes, () => {
       this.#hitMemoryLimit = true;
     });
@@ -169,7 +169,7 @@ class SimulatedCluster implements Cluster {
   }
 }
 
-function convert<A extends ApiName>(request: WireRequest<A>, exchange: RequestContext): Promise<AnyReply> {
+function convert<A extends ApiName>(request: WireRequest<A>, context: RequestContext): Promise<AnyReply> {
   const converter: Converter<A> | undefined = converters[request.api];
-  return present(converter, `converter of ${request.api}`)(request.body, exchange);
+  return present(converter, `converter of ${request.api}`)(request.body, context);
 }

@@ -25,12 +25,12 @@ export const addPartitionsToTxn: Converter<'AddPartitionsToTxn'> = async (body, 
   };
 };
 
-export const txnOffsetCommit: Converter<'TxnOffsetCommit'> = async (body, exchange) => {
-  const { topics } = await exchange.callBroker('TxnOffsetCommit', {
+export const txnOffsetCommit: Converter<'TxnOffsetCommit'> = async (body, context) => {
+  const { topics } = await context.callBroker('TxnOffsetCommit', {
     ...body,
     generationId: body.generationIdOrMemberEpoch,
     topics: body.topics.map(({ name, topicId, partitions }) => ({
-      name: resolveTopicName(exchange, name, topicId),
+      name: resolveTopicName(context, name, topicId),
       partitions,
     })),
   });
@@ -39,10 +39,10 @@ export const txnOffsetCommit: Converter<'TxnOffsetCommit'> = async (body, exchan
       name,
       topicId,
       partitions: present(topics[position], 'topic of a reply').partitions.map(({ partitionIndex, errorCode }) => {
-        const isUnknownToClient = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < groupNotFoundVersion;
+        const isUnknownToClient = errorCode === 'GROUP_ID_NOT_FOUND' && context.version < groupNotFoundVersion;
         return {
           partitionIndex,
-          errorCode: toPartitionErrorCode(exchange, topicId, isUnknownToClient ? 'ILLEGAL_GENERATION' : errorCode),
+          errorCode: toPartitionErrorCode(context, topicId, isUnknownToClient ? 'ILLEGAL_GENERATION' : errorCode),
         };
       }),
     })),

@@ -13,7 +13,7 @@ export const prefixLength = 7;
 
 /** PostgreSQL allows 63 characters. */
 export const maxSlotNameLength = 63 - prefixLength;
-export const tooLongName = `inbox-sim: the name of a replication slot may have at most ${maxSlotNameLength} characters`;
+export const nameTooLongMessage = `inbox-sim: the name of a replication slot may have at most ${maxSlotNameLength} characters`;
 
 export const slotPrefixSql = `left(md5(current_database()), ${prefixLength})`;
 
@@ -40,12 +40,13 @@ const slotCommands = ['create', 'drop', 'read', 'alter'].map((verb) => `${verb}_
  */
 export function parseSlotCommand(text: string, prefix: string): SlotCommand | null {
   const tokens = [...tokenize(text)].filter(({ kind }) => kind !== 'comment');
-  const isStartReplication = isWord(tokens[0], 'start_replication') && isWord(tokens[1], 'slot');
-  const commandArgument = isWord(tokens[0], ...slotCommands) ? tokens[1] : undefined;
-  const name = isStartReplication ? tokens[2] : commandArgument;
+  const [command, firstArgument, secondArgument] = tokens;
+  const isStartReplication = isWord(command, 'start_replication') && isWord(firstArgument, 'slot');
+  if (!isStartReplication && !isWord(command, ...slotCommands)) return null;
+  const name = isStartReplication ? secondArgument : firstArgument;
   if (!name?.closed || (name.kind !== 'word' && name.kind !== 'identifier')) return null;
   if (name.value.length > maxSlotNameLength)
-    throw new ConnectionRejected({ reason: 'slot-name' }, sqlState.nameTooLong, tooLongName);
+    throw new ConnectionRejected({ reason: 'slot-name' }, sqlState.nameTooLong, nameTooLongMessage);
   return {
     text: `${text.slice(0, name.start)}"${prefix}${name.value.replaceAll('"', '""')}"${text.slice(name.end)}`,
     slot: name.value,
@@ -54,7 +55,11 @@ export function parseSlotCommand(text: string, prefix: string): SlotCommand | nu
 }
 
 function parseOptions(tokens: readonly Token[]): string[] {
-  return tokens.flatMap((token, at) => (token.kind === 'string' ? [tokens[at - 1]?.value ?? '', token.value] : []));
+  return tokens.flatMap((token, index) => {
+    if (token.kind !== 'string') return [];
+    const optionName = tokens[index - 1]?.value ?? '';
+    return [optionName, token.value];
+  });
 }
 
 /** The sizes of the fields before the first value of a DataRow. */

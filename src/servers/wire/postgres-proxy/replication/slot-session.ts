@@ -203,7 +203,8 @@ export class SlotSession {
   /** Injects any request fault. Returns the matching rule, or `ended` if the fault closed the session. */
   async #beforeConfirm(slot: Slot): Promise<ConfirmRule | null | 'ended'> {
     const { faults } = this.host.slots;
-    const rule = faults.take(() => (this.session.isClientWaiting() ? slot.state : null))?.rule ?? null;
+    const match = faults.take(() => (this.session.isClientWaiting() ? slot.state : null));
+    const rule = match?.rule ?? null;
     if (!rule || rule.fault.kind === 'lost-reply' || rule.fault.kind === 'late-reply') return rule;
     const { fault } = rule;
     const shouldContinue = fault.kind === 'delay' && faults.hold(fault.milliseconds);

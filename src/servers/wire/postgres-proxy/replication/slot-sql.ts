@@ -2,8 +2,8 @@
 // database on a temporary server gets wrappers for PostgreSQL's slot functions and views. They add the prefix, notify
 // the proxy of what the client reads, and wait for its permission before confirming a position.
 
-import { awaitTicket, gateCodes, keySetting } from '../gate-sql.js';
-import { maxSlotNameLength, prefixLength, slotPrefixSql, tooLongName } from './slot-names.js';
+import { awaitDecisionSql, gateCodes, keySetting } from '../gate-sql.js';
+import { maxSlotNameLength, nameTooLongMessage, prefixLength, slotPrefixSql } from './slot-names.js';
 
 /** The startup parameter that carries the database name requested by the client. */
 export const requestedDatabaseSetting = 'inbox_sim.database';
@@ -63,7 +63,7 @@ const readableLsnSql = `CREATE FUNCTION pg_catalog.inbox_sim_readable() RETURNS 
 
 /** Ticket numbers are far above the transaction ids of a new server, to avoid collisions. */
 const helperFunctionsSql = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name) RETURNS name STRICT ${plpgsql} AS $$ BEGIN
-    IF length(slot) > ${maxSlotNameLength} THEN RAISE name_too_long USING MESSAGE = '${tooLongName}'; END IF;
+    IF length(slot) > ${maxSlotNameLength} THEN RAISE name_too_long USING MESSAGE = '${nameTooLongMessage}'; END IF;
     RETURN ${slotPrefixSql} || slot;
   END $$;
   CREATE FUNCTION pg_catalog.inbox_sim_tell(notice json) RETURNS void ${plpgsql} AS $$ BEGIN
@@ -81,7 +81,7 @@ const helperFunctionsSql = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name)
   BEGIN
     IF key IS NULL THEN RETURN; END IF;
     ${notify("'confirms'", 'slot', 'upto', '(ticket::bigint - 1)::text')};
-    ${awaitTicket};
+    ${awaitDecisionSql};
   END $$`;
 
 const notifyConfirmed = (slot: string) => notify("'confirmed'", slot, `inbox_sim_position(${slot})`);

@@ -27,6 +27,8 @@ export function parseLsn(text: string): bigint {
   return (BigInt(`0x${high}`) << 32n) + BigInt(`0x${low}`);
 }
 
+/** Enough bytes of a message to tell whether it begins or ends a transaction. */
+const inspectedBytes = 32;
 /** The transaction boundaries of test_decoding, and of wal2json with `format-version` 2. */
 const textBegin = /^(?:BEGIN\b|\{"action":"B")/;
 const textCommit = /^(?:COMMIT\b|\{"action":"C")/;
@@ -38,8 +40,8 @@ const pgoutput = { beginBytes: 21, commitBytes: 26, commitLsnOffset: 2 };
 export class Slot {
   /** The number of active streams. A new stream may start before the proxy sees the previous one end. */
   streamCount = 0;
-  #unsent: bigint[] = [];
-  readonly #sent = new Set<bigint>();
+  #unsentPositions: bigint[] = [];
+  readonly #sentPositions = new Set<bigint>();
   /** The server has decoded the WAL up to here. */
   #decodedUpTo = 0n;
   #confirmedUpTo = 0n;
@@ -50,19 +52,19 @@ export class Slot {
     readonly id: string,
     readonly name: string,
     public source: string,
-    public published: PublishedChanges,
+    public publishedChanges: PublishedChanges,
   ) {}
 
   get state(): SlotState {
     const { id, name, source } = this;
-    const unsent = this.#unsent.length;
-    const tables = [...(this.published?.keys() ?? [])];
+    const unsent = this.#unsentPositions.length;
+    const tables = [...(this.publishedChanges?.keys() ?? [])];
     return {
       id,
       name,
       source,
       tables,
-      unconfirmed: unsent + this.#sent.size,
+      unconfirmed: unsent + this.#sentPositions.size,
       unsent,
       isStreamed: this.streamCount > 0,
     };
@@ -72,8 +74,10 @@ export class Slot {
    * Records a committed transaction. `positionBeforeCommit` is a WAL position between its rows and its commit record.
    */
   recordCommit(rows: readonly RowChange[], positionBeforeCommit: bigint): void {
-    const isPublished = rows.some(({ table, kind }) => !this.published || this.published.get(table)?.includes(kind));
-    if (isPublished && positionBeforeCommit >= this.#decodedUpTo) this.#unsent.push(positionBeforeCommit + 1n);
+    const isPublished = rows.some(
+      ({ table, kind }) => !this.publishedChanges || this.publishedChanges.get(table)?.includes(kind),
+    );
+    if (isPublished && positionBeforeCommit >= this.#decodedUpTo) this.#unsentPositions.push(positionBeforeCommit + 1n);
   }
 
   /**
@@ -82,7 +86,7 @@ export class Slot {
    */
   markDecoded(position: bigint): void {
     if (position > this.#decodedUpTo) this.#decodedUpTo = position;
-    this.#unsent = this.#unsent.filter((transactionEnd) => transactionEnd > position);
+    this.#unsentPositions = this.#unsentPositions.filter((transactionEnd) => transactionEnd > position);
   }
 
   /**
@@ -90,7 +94,7 @@ export class Slot {
    * has changes.
    */
   trackMessage(position: bigint, head: Buffer): boolean {
-    const text = head.toString('latin1', 0, 32);
+    const text = head.toString('latin1', 0, inspectedBytes);
     const isBinaryBegin = text.startsWith('B') && head.length === pgoutput.beginBytes;
     if (isBinaryBegin || textBegin.test(text)) {
       this.#changeCount = 0;
@@ -106,18 +110,19 @@ export class Slot {
     const needsConfirmation = this.#changeCount !== 0 && confirmingPosition > this.#confirmedUpTo;
     this.#changeCount = null;
     this.markDecoded(position);
-    if (needsConfirmation) this.#sent.add(confirmingPosition);
+    if (needsConfirmation) this.#sentPositions.add(confirmingPosition);
     return needsConfirmation;
   }
 
   /** Whether this position confirms a transaction, rather than only WAL that is irrelevant to the slot. */
   confirmsTransaction(position: bigint): boolean {
-    return [...this.#sent, ...this.#unsent].some((transactionEnd) => transactionEnd <= position);
+    return [...this.#sentPositions, ...this.#unsentPositions].some((transactionEnd) => transactionEnd <= position);
   }
 
   markConfirmed(position: bigint): void {
     this.#confirmedUpTo = position;
     this.markDecoded(position);
-    for (const transactionEnd of this.#sent) if (transactionEnd <= position) this.#sent.delete(transactionEnd);
+    for (const transactionEnd of this.#sentPositions)
+      if (transactionEnd <= position) this.#sentPositions.delete(transactionEnd);
   }
 }

@@ -47,7 +47,7 @@ export class Slots {
    */
   async open(name: string, options: readonly string[]): Promise<Slot | undefined> {
     const publications = parsePublications(options);
-    const published = await this.#publishedBy(publications);
+    const publishedChanges = await this.#queryPublishedChanges(publications);
     const serverSlots = await this.#listSlots();
     const { plugin, position } = serverSlots.find((serverSlot) => serverSlot.name === name) ?? {};
     // A temporary slot is dropped when its session ends.
@@ -59,9 +59,10 @@ export class Slots {
     }
     if (!plugin || !position) return undefined;
     const source = reportedName(this.upstream, publications.join(', ') || plugin);
-    const slot = this.#slots.get(name) ?? new Slot(slotPrefix(this.upstream.database) + name, name, source, published);
+    const slot =
+      this.#slots.get(name) ?? new Slot(slotPrefix(this.upstream.database) + name, name, source, publishedChanges);
     slot.source = source;
-    slot.published = published;
+    slot.publishedChanges = publishedChanges;
     this.#slots.set(name, slot);
     slot.markConfirmed(parseLsn(position));
     this.emit('read', slot);
@@ -82,11 +83,12 @@ export class Slots {
     return position ? parseLsn(position) : null;
   }
 
-  emit(what: SlotEvent['what'], slot: Slot): void {
-    if (what === 'gone' || this.#slots.get(slot.name) === slot) this.report({ kind: 'slot', what, slot: slot.state });
+  emit(eventKind: SlotEvent['what'], slot: Slot): void {
+    if (eventKind === 'gone' || this.#slots.get(slot.name) === slot)
+      this.report({ kind: 'slot', what: eventKind, slot: slot.state });
   }
 
-  async #publishedBy(publications: readonly string[]): Promise<PublishedChanges> {
+  async #queryPublishedChanges(publications: readonly string[]): Promise<PublishedChanges> {
     if (publications.length === 0) return null;
     const tables = new Map<string, RowChange['kind'][]>();
     for (const [name, isForAllTables, ...kindFlags] of await this.#queryDatabase(publishedSql(publications))) {
@@ -117,8 +119,11 @@ const publicationName = /"(?:[^"]|"")+"|[^\s,"]+/g;
 
 /** `options` holds alternating names and values. */
 function parsePublications(options: readonly string[]): string[] {
-  const list = options.find((_, at) => at % 2 === 1 && options[at - 1] === 'publication_names') ?? '';
-  return (list.match(publicationName) ?? []).map((name) =>
-    name.startsWith('"') ? ([...tokenize(name)][0]?.value ?? name) : name.toLowerCase(),
-  );
+  const isValueIndex = (index: number) => index % 2 === 1;
+  const list = options.find((_, index) => isValueIndex(index) && options[index - 1] === 'publication_names') ?? '';
+  return (list.match(publicationName) ?? []).map((name) => {
+    if (!name.startsWith('"')) return name.toLowerCase();
+    const [quotedIdentifier] = [...tokenize(name)];
+    return quotedIdentifier?.value ?? name;
+  });
 }

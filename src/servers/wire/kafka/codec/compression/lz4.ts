@@ -30,8 +30,9 @@ function* readBlocks(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array;
   const reader = new ByteReader(frame);
   if (reader.littleEndian(4) !== magic) throw new BrokenMessage('not a frame');
   const descriptor = reader.uint8();
-  if ((descriptor & (flags.version | flags.dictionary)) !== supportedVersion)
-    throw new BrokenMessage('an unknown kind of frame');
+  const hasSupportedVersion = (descriptor & flags.version) === supportedVersion;
+  const needsDictionary = (descriptor & flags.dictionary) !== 0;
+  if (!hasSupportedVersion || needsDictionary) throw new BrokenMessage('an unknown kind of frame');
   const contentSizeBytes = descriptor & flags.contentSize ? 8 : 0;
   // The block descriptor and the header checksum take one byte each.
   reader.skip(contentSizeBytes + 2);
@@ -47,6 +48,7 @@ function findDecompressedEnd(block: Uint8Array, start: number): number {
   const reader = new ByteReader(block);
   let end = start;
   for (;;) {
+    // The token's high nibble is the length of the literals, and its low nibble the length of the match.
     const token = reader.uint8();
     const literalBytes = readLength(token >> 4, reader);
     reader.skip(literalBytes);

@@ -1,4 +1,10 @@
 declare module 'lz4js' {
   /** Returns the end offset of the output. */
-  export function decompressBlock(from: Uint8Array, to: Uint8Array, start: number, size: number, at: number): number;
+  export function decompressBlock(
+    input: Uint8Array,
+    output: Uint8Array,
+    inputOffset: number,
+    inputSize: number,
+    outputOffset: number,
+  ): number;
 }

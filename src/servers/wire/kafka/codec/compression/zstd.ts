@@ -8,6 +8,7 @@ const decoder = new ZSTDDecoder();
 const magic = 0xfd2fb528;
 const flags = { singleSegment: 0x20, checksum: 0x04, dictionaryId: 0x03 };
 const blockTypes = { repeatedByte: 1, compressed: 2 };
+const dictionaryIdBytesByFlag = [0, 1, 2, 4];
 const maxBlockBytes = 128 * 1024;
 
 /** A top-level `await` would not work in the CommonJS bundle. */
@@ -35,8 +36,7 @@ function readMaxFrameSize(reader: ByteReader): number {
   const descriptor = reader.uint8();
   const isSingleSegment = (descriptor & flags.singleSegment) !== 0;
   const windowBytes = isSingleSegment ? 0 : 1;
-  // The flag values 0 to 3 mean 0, 1, 2 and 4 bytes.
-  const dictionaryBytes = (1 << (descriptor & flags.dictionaryId)) >> 1;
+  const dictionaryBytes = dictionaryIdBytesByFlag[descriptor & flags.dictionaryId] ?? 0;
   const sizeFlag = descriptor >> 6;
   const minSizeBytes = isSingleSegment ? 1 : 0;
   const sizeBytes = sizeFlag === 0 ? minSizeBytes : 2 ** sizeFlag;
