@@ -123,7 +123,7 @@ function parsePublications(options: readonly string[]): string[] {
   const list = options.find((_, index) => isValueIndex(index) && options[index - 1] === 'publication_names') ?? '';
   return (list.match(publicationName) ?? []).map((name) => {
     if (!name.startsWith('"')) return name.toLowerCase();
-    const [quotedIdentifier] = [...tokenize(name)];
+    const [quotedIdentifier] = tokenize(name);
     return quotedIdentifier?.value ?? name;
   });
 }
