@@ -11,6 +11,8 @@ const { packagePath } = platform.files;
 
 /** Captures the first argument of a URL that is resolved against `import.meta.url`, unless a comment quotes it. */
 const moduleRelativeUrlPattern = /(?<!`)new URL\(\s*(.+?),\s*import\.meta\.url/g;
+/** Matches a quoted `./name.js`, and captures the name. */
+const siblingScriptPattern = /^'\.\/([\w-]+)\.js'$/;
 
 // The code is not minified, so stack traces keep their function names. The maps add the file and the line in `src`.
 const commonOptions = {
@@ -70,7 +72,7 @@ function findScripts({ inputs }: Metafile): string[] {
   return Object.keys(inputs).flatMap((source) => {
     const urls = readFileSync(packagePath(source), 'utf8').matchAll(moduleRelativeUrlPattern);
     return [...urls].map(([, argument = '']) => {
-      const [, name] = /^'\.\/([\w-]+)\.js'$/.exec(argument) ?? [];
+      const [, name] = siblingScriptPattern.exec(argument) ?? [];
       assert(name !== undefined, `${source}: ${argument} does not exist in the bundle; use packagePath()`);
       return posix.join(posix.dirname(source), `${name}.ts`);
     });

@@ -1,4 +1,4 @@
-// Bundles `src/page`: the plain player into `dist/page`, and the playground into `dist/lab`.
+// Bundles `src/page`: the plain player into `dist/page`, and the playground into `dist/lab` (its former name).
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

@@ -35,11 +35,11 @@ const cluster = await probe('PostgreSQL starts in the divided memory', () =>
   startCluster(module, present(readArchive(), 'archive')),
 );
 const constants = cluster.copyConstants();
-const first = new Connection(cluster.first);
+const firstConnection = new Connection(cluster.first);
 const incrementSql = (id: number) => `UPDATE t SET n = n + 1 WHERE id = ${id} RETURNING n`;
 
 const [sessionA, sessionB] = await probe('a replay of the startup gives a new backend', () => {
-  first.runInternal('CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)');
+  firstConnection.runInternal('CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)');
   const forked = [new Connection(cluster.fork()), new Connection(cluster.fork())] as const;
   const replies = forked.map((connection) => select(connection, 'SELECT pg_backend_pid(), count(*) FROM t'));
   deepStrictEqual(replies, ['42,2', '43,2']);
@@ -66,13 +66,13 @@ await probe('a backend can be shown in pg_stat_activity, or hidden', () => {
   sessionA.runInternal('SELECT pg_advisory_lock(1)');
   startWaiting(sessionB, 'SELECT pg_advisory_xact_lock(1)');
   sessionA.backend.setVisible(false);
-  const shown = select(first, 'SELECT pid, backend_type, wait_event FROM pg_stat_activity WHERE pid > 41');
+  const shown = select(firstConnection, 'SELECT pid, backend_type, wait_event FROM pg_stat_activity WHERE pid > 41');
   deepStrictEqual(shown, '43,client backend,advisory');
   sessionA.backend.setVisible(true);
 });
 
 await probe('signals reach the handlers of another backend', () => {
-  first.runInternal('SELECT pg_cancel_backend(43)');
+  firstConnection.runInternal('SELECT pg_cancel_backend(43)');
   deepStrictEqual(resume(sessionB), '57014');
   const terminated = new Connection(cluster.fork());
   terminated.runInternal(`BEGIN; ${incrementSql(1)}`);

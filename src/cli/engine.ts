@@ -16,12 +16,13 @@ export function startEngine(flags: EngineOptions): Promise<PostgresEngine> {
 export function startEngines(flags: EngineOptions, workers: number): Promise<PostgresEngine>[] {
   const isLocal = flags.postgres === localServer;
   if (flags.postgres !== undefined && !isLocal && workers > 1) throw new UsageError(cliMessages().noWorkersOnServer);
-  const local = isLocal ? startLocalEngines(flags, workers) : null;
+  const localEngines = isLocal ? startLocalEngines(flags, workers) : null;
   return Array.from({ length: workers }, (_, worker) => {
-    const starting = local?.then((engines) => present(engines[worker], 'engine')) ?? openWithCleanup(flags, worker);
+    const enginePromise =
+      localEngines?.then((engines) => present(engines[worker], 'engine')) ?? openWithCleanup(flags, worker);
     // It may fail before the caller awaits it; that is not an unhandled rejection.
-    starting.catch(() => {});
-    return starting;
+    enginePromise.catch(() => {});
+    return enginePromise;
   });
 }
 

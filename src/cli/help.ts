@@ -12,13 +12,13 @@ import { resolveLanguage } from './terminal/terminal.js';
  */
 export function helpLanguage(args: readonly string[]): Language {
   const options = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
-  const requested = options.flatMap((arg, index) =>
-    LANGUAGES.filter(
-      (language) => arg === `--lang=${language}` || (arg === '--lang' && options[index + 1] === language),
-    ),
+  const isRequestedAt = (language: Language, index: number) =>
+    options[index] === `--lang=${language}` || (options[index] === '--lang' && options[index + 1] === language);
+  const requestedLanguages = options.flatMap((_, index) =>
+    LANGUAGES.filter((language) => isRequestedAt(language, index)),
   );
   try {
-    return resolveLanguage(requested.at(-1), process.stdout, process.env);
+    return resolveLanguage(requestedLanguages.at(-1), process.stdout, process.env);
   } catch (error) {
     if (error instanceof UsageError) return 'en';
     throw error;
@@ -29,15 +29,15 @@ export function helpLanguage(args: readonly string[]): Language {
 export function setUpHelp(program: Command): void {
   const { help, usage } = cliMessages();
   const { headings, optionNotes, errors } = usage.commander;
-  const standard = new Help();
+  const defaultHelp = new Help();
   program
     .helpOption('-h, --help', help.program.helpOption)
     .helpCommand('help [command]', help.program.helpCommand)
     .configureOutput({ outputError: (text, write) => write(translate(text, errors)) })
     .configureHelp({
       styleTitle: (heading) => translate(heading, headings),
-      optionDescription: (option) => translate(standard.optionDescription(option), optionNotes),
-      argumentDescription: (argument) => translate(standard.argumentDescription(argument), optionNotes),
+      optionDescription: (option) => translate(defaultHelp.optionDescription(option), optionNotes),
+      argumentDescription: (argument) => translate(defaultHelp.argumentDescription(argument), optionNotes),
       // With their arguments, the commands leave no room for descriptions at 80 columns.
       subcommandTerm: (command) => command.name(),
     });

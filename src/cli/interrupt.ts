@@ -50,11 +50,11 @@ export function resetInterrupts(): void {
   gracefulStop = null;
 }
 
-let isWatching = false;
+let hasSignalHandlers = false;
 
 /** Whether the CLI runs in its own process. False in tests, which run commands inside the test runner. */
 export function ownsProcess(): boolean {
-  return isWatching;
+  return hasSignalHandlers;
 }
 
 /**
@@ -62,7 +62,7 @@ export function ownsProcess(): boolean {
  * long work must either yield or run inside {@link withoutSignalHandlers}.
  */
 export function watchInterrupts(): void {
-  isWatching = true;
+  hasSignalHandlers = true;
   enableYielding(nodeHost);
   for (const [signal, handler] of handlers) process.on(signal, handler);
 }
@@ -73,7 +73,7 @@ export function watchInterrupts(): void {
  */
 export async function withoutSignalHandlers<T>(work: () => T | Promise<T>): Promise<T> {
   // Tests run commands in the test runner's process, where the handlers are not installed.
-  if (!isWatching) return work();
+  if (!hasSignalHandlers) return work();
   // Removing the handlers would drop a pending signal. Node delivers it within two turns.
   await nodeHost.nextTurn();
   await nodeHost.nextTurn();
@@ -92,7 +92,7 @@ export async function withoutSignalHandlers<T>(work: () => T | Promise<T>): Prom
 
 /** Call this on a Ctrl-C keypress in raw mode, where the terminal sends no signal. */
 export function raiseSigint(): void {
-  if (isWatching) process.kill(process.pid, 'SIGINT');
+  if (hasSignalHandlers) process.kill(process.pid, 'SIGINT');
 }
 
 function handleSignal(signal: string, code: number): void {

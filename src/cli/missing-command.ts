@@ -36,7 +36,8 @@ function commandForLesson(target: string, options: readonly string[]): string[] 
 }
 
 function customLessonIds(options: readonly string[]): string[] {
-  const args = options.flatMap((arg) => arg.split(/(?<=^--course)=/));
+  const equalsAfterCourseFlag = /(?<=^--course)=/;
+  const args = options.flatMap((arg) => arg.split(equalsAfterCourseFlag));
   const path = args.find((_, index) => args[index - 1] === '--course');
   if (path === undefined) return [];
   const course = unlessUsageError(() => loadCourseOrFail(path, detectDiagnosticLayout(process.stderr, process.env)));

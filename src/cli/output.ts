@@ -66,8 +66,7 @@ export function fileOutput(path: string): Output<string | Uint8Array> {
   const { file: destination, stream } = withWriteError(path, () => resolveDestination(path));
   if (stream) return streamOutput(process[stream]);
   const isDirect = destination === null;
-  const target =
-    destination === null ? path : join(dirname(destination), `.inbox-sim-${process.pid}-${++tempFileCount}.part`);
+  const target = destination === null ? path : newTempPath(dirname(destination));
   const open = () => openSync(target, isDirect ? 'a' : 'wx');
   let descriptor: number | null = withWriteError(path, open);
   const close = () => {
@@ -102,6 +101,11 @@ export function fileOutput(path: string): Output<string | Uint8Array> {
   };
 }
 
+function newTempPath(folder: string): string {
+  tempFileCount++;
+  return join(folder, `.inbox-sim-${process.pid}-${tempFileCount}.part`);
+}
+
 function writeAll(descriptor: number, bytes: Buffer): void {
   let offset = 0;
   while (offset < bytes.length) offset += writeSync(descriptor, bytes, offset);
@@ -121,6 +125,9 @@ function streamOutput(stream: NodeJS.WriteStream): Output<string | Uint8Array> {
   };
 }
 
+/** Matches a path such as `/dev/stdout` or `/proc/self/fd/3`, and captures the `stdout` or `fd/3`. */
+const descriptorPathPattern = /^\/(?:dev|proc\/self)\/(stdout|stderr|fd\/\d+)$/;
+
 interface Destination {
   /** The absolute path, and each path that its symlinks lead to. */
   readonly names: readonly string[];
@@ -136,7 +143,7 @@ export function resolveDestination(path: string): Destination {
   const names = [resolve(path)];
   let name = path;
   for (;;) {
-    const [, descriptor] = /^\/(?:dev|proc\/self)\/(stdout|stderr|fd\/\d+)$/.exec(resolve(name)) ?? [];
+    const [, descriptor] = descriptorPathPattern.exec(resolve(name)) ?? [];
     if (descriptor === 'stdout' || descriptor === 'fd/1') return { names, file: null, stream: 'stdout' };
     if (descriptor === 'stderr' || descriptor === 'fd/2') return { names, file: null, stream: 'stderr' };
     if (descriptor !== undefined) return { names, file: null };

@@ -240,7 +240,7 @@ function addMenu(program: Command, setExitCode: (code: number) => void): void {
 
 function addExplore(program: Command, setExitCode: (code: number) => void): void {
   const { help } = cliMessages();
-  const upTo = (max: number) => (text: string) => parseInteger(text, [0, max]);
+  const integerUpTo = (max: number) => (text: string) => parseInteger(text, [0, max]);
   program
     .command('explore')
     .summary(help.explore.about)
@@ -256,14 +256,14 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
         .argParser(parseFaults)
         .default(defaultFaults, defaultFaults.join(', ')),
     )
-    .option('--max-faults <n>', help.explore.maxFaults, upTo(exploreBounds.faults))
-    .option('--crashes <n>', help.explore.crashes, upTo(exploreBounds.faults))
+    .option('--max-faults <n>', help.explore.maxFaults, integerUpTo(exploreBounds.faults))
+    .option('--crashes <n>', help.explore.crashes, integerUpTo(exploreBounds.faults))
     .option('--processes <n>', help.explore.processes, parseProcesses, 1)
     .option('--budget <n|duration>', help.explore.budget, parseBudget)
     .addOption(
-      new Option('--sample <n>', help.explore.sample).argParser(upTo(exploreBounds.samples)).conflicts('budget'),
+      new Option('--sample <n>', help.explore.sample).argParser(integerUpTo(exploreBounds.samples)).conflicts('budget'),
     )
-    .option('--seed <n>', help.explore.seed, upTo(exploreBounds.seed), 1)
+    .option('--seed <n>', help.explore.seed, integerUpTo(exploreBounds.seed), 1)
     .option('--save <file>', help.explore.save)
     .addOption(
       new Option('--format <format>', help.shared.format).choices(['text', 'json', 'markdown']).default('text'),

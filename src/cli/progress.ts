@@ -25,9 +25,9 @@ export interface ProgressStore {
 
 const emptyProgress: Progress = { done: [], last: null };
 
-export function progressIn(all: Progress, course: string): TerminalProgress {
-  if (course === bundledCourseId) return toTerminalProgress(all);
-  return new Map(Object.entries(all.courses ?? {})).get(course) ?? emptyProgress;
+export function progressIn(allProgress: Progress, course: string): TerminalProgress {
+  if (course === bundledCourseId) return toTerminalProgress(allProgress);
+  return new Map(Object.entries(allProgress.courses ?? {})).get(course) ?? emptyProgress;
 }
 
 export function changeProgress(
@@ -35,12 +35,14 @@ export function changeProgress(
   course: string,
   change: (progress: TerminalProgress) => TerminalProgress,
 ): void {
-  const all = store.read();
-  const before = progressIn(all, course);
+  const allProgress = store.read();
+  const before = progressIn(allProgress, course);
   const after = change(before);
   if (after === before) return;
   store.write(
-    course === bundledCourseId ? { ...all, ...after } : { ...all, courses: { ...all.courses, [course]: after } },
+    course === bundledCourseId
+      ? { ...allProgress, ...after }
+      : { ...allProgress, courses: { ...allProgress.courses, [course]: after } },
   );
 }
 
@@ -61,16 +63,16 @@ export function inMemoryProgress(): ProgressStore {
 export function openProgressFile(environment: NodeJS.ProcessEnv): ProgressStore {
   const path = statePath(environment, 'progress.json');
   if (path === null) return inMemoryProgress();
-  let unsaved: Progress | null = null;
+  let unsavedProgress: Progress | null = null;
   return {
     // The menu's lessons and other terminals write the file too.
-    read: () => unsaved ?? readProgress(path),
+    read: () => unsavedProgress ?? readProgress(path),
     write: (progress) => {
       try {
         writeState(path, { version: 1, ...progress });
-        unsaved = null;
+        unsavedProgress = null;
       } catch {
-        unsaved = progress;
+        unsavedProgress = progress;
       }
     },
   };

@@ -37,17 +37,21 @@ export async function runCommand(args: readonly string[]): Promise<number> {
 
 /** Without a command, inbox-sim opens the menu. But `--lang ru --help` asks for the general help, not the menu's. */
 function withDefaultCommand(args: readonly string[]): readonly string[] {
-  const [first, language, ...rest] = args[0]?.startsWith('--lang=')
-    ? ['--lang', args[0].slice('--lang='.length), ...args.slice(1)]
-    : args;
+  const [first, language, ...rest] = splitLeadingLangFlag(args);
   const startsWithLanguage = first === '--lang' && LANGUAGES.some((known) => known === language);
   const asksForHelp = rest[0] === 'help' || rest.includes('--help') || rest.includes('-h');
   if (startsWithLanguage && asksForHelp) return rest;
-  const count = menuOptionCount(args);
-  const command = args[count];
-  if (count === 0 && command !== undefined) return args;
+  const optionCount = menuOptionCount(args);
+  const command = args[optionCount];
+  if (optionCount === 0 && command !== undefined) return args;
   if (command === undefined || command.startsWith('-')) return ['menu', ...args];
-  return [command, ...args.slice(0, count), ...args.slice(count + 1)];
+  return [command, ...args.slice(0, optionCount), ...args.slice(optionCount + 1)];
+}
+
+/** Turns a leading `--lang=ru` into `--lang ru`. */
+function splitLeadingLangFlag(args: readonly string[]): readonly string[] {
+  const [first, ...rest] = args;
+  return first?.startsWith('--lang=') ? ['--lang', first.slice('--lang='.length), ...rest] : args;
 }
 
 /**

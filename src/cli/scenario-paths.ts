@@ -28,15 +28,15 @@ export function expandTargets(targets: readonly string[], nonScenarios: 'skip' |
     const realPath = existsSync(path) ? realpathSync(path) : path;
     if (!files.has(realPath)) files.set(realPath, path);
   }
-  const all = [...files.values()].map((path) => ({ path, kind: kindAt(path) }));
-  const kept = all.filter(({ kind }) => {
+  const allFiles = [...files.values()].map((path) => ({ path, kind: readFileKind(path) }));
+  const selectedFiles = allFiles.filter(({ kind }) => {
     if (kind === 'service' || kind === 'course') return nonScenarios === 'keep';
     return kind !== 'definitions';
   });
-  if (kept.length > 0) return kept.map(({ path }) => path);
-  const course = all.find(({ kind }) => kind === 'course');
+  if (selectedFiles.length > 0) return selectedFiles.map(({ path }) => path);
+  const course = allFiles.find(({ kind }) => kind === 'course');
   if (course) throw new UsageError(courseMessages().isCourseFile(escapeControlChars(course.path)));
-  const service = all.find(({ kind }) => kind === 'service');
+  const service = allFiles.find(({ kind }) => kind === 'service');
   throw new UsageError(
     service
       ? cliMessages().isServiceFile(escapeControlChars(service.path))
@@ -44,7 +44,7 @@ export function expandTargets(targets: readonly string[], nonScenarios: 'skip' |
   );
 }
 
-function kindAt(path: string): ReturnType<typeof detectFileKind> {
+function readFileKind(path: string): ReturnType<typeof detectFileKind> {
   try {
     return detectFileKind(readScenario(path).text);
   } catch (error) {
@@ -58,19 +58,19 @@ function expandTarget(path: string): string[] {
   // A backslash would escape the next character of the pattern.
   const pattern = process.platform === 'win32' ? path.replaceAll('\\', '/') : path;
   if (!isDynamicPattern(pattern)) return [path];
-  const found = globSync(pattern, { ignore: '**/node_modules/**', expandDirectories: false });
-  if (found.length === 0) throw new UsageError(cliMessages().nothingMatches(escapeControlChars(path)));
-  return found.sort();
+  const matches = globSync(pattern, { ignore: '**/node_modules/**', expandDirectories: false });
+  if (matches.length === 0) throw new UsageError(cliMessages().nothingMatches(escapeControlChars(path)));
+  return matches.sort();
 }
 
 /** Reads a result of {@link expandTargets}. A missing target may be a mistyped folder. @throws UsageError */
 export function readTarget(target: string): ScenarioFile {
   const lessons = catalog().map(({ id }) => id);
   if (isYaml(target) || existsSync(target) || [...lessons, ...trials].includes(target)) return readScenario(target);
-  const similar = similarPaths(target);
-  if (similar.length > 0 || /[/\\]/.test(target)) {
+  const suggestions = similarPaths(target);
+  if (suggestions.length > 0 || /[/\\]/.test(target)) {
     throw new UsageError(
-      cliMessages().noScenarioFolder(escapeControlChars(target), escapeControlChars(similar.join(', '))),
+      cliMessages().noScenarioFolder(escapeControlChars(target), escapeControlChars(suggestions.join(', '))),
     );
   }
   if (findSimilarNames(target, lessons).length > 0) return readScenario(target);
@@ -100,14 +100,14 @@ export function globBase(path: string): string {
 }
 
 function expandFolder(folder: string): string[] {
-  let found: string[];
+  let matches: string[];
   try {
-    found = findYamlFiles(folder);
+    matches = findYamlFiles(folder);
   } catch (error) {
     throw new UsageError(cliMessages().cannotRead(escapeControlChars(folder), fileErrorText(error)));
   }
-  if (found.length === 0) throw new UsageError(cliMessages().noScenarioIn(escapeControlChars(folder)));
-  return found;
+  if (matches.length === 0) throw new UsageError(cliMessages().noScenarioIn(escapeControlChars(folder)));
+  return matches;
 }
 
 /** Searches recursively, in path order. */

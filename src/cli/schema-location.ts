@@ -36,11 +36,11 @@ export function locateSchema(folder: string): SchemaLocation {
   }
   const copy = join(realFolder, schemaCopyName);
   if (!existsSync(copy)) return { reference: `./${schemaCopyName}`, copyTo: copy };
-  const current = readFileSync(schemaFile, 'utf8');
-  const existing = readFileSync(copy, 'utf8');
-  if (existing === current) return { reference: `./${schemaCopyName}`, copyTo: null };
+  const currentSchema = readFileSync(schemaFile, 'utf8');
+  const existingCopy = readFileSync(copy, 'utf8');
+  if (existingCopy === currentSchema) return { reference: `./${schemaCopyName}`, copyTo: null };
   // Every version of the schema has this title.
-  if (!existing.includes('"title": "A scenario of inbox-sim"')) {
+  if (!existingCopy.includes('"title": "A scenario of inbox-sim"')) {
     throw new UsageError(cliMessages().schemaNameTaken(escapeControlChars(join(folder, schemaCopyName))));
   }
   return { reference: `./${schemaCopyName}`, copyTo: copy };

@@ -23,7 +23,8 @@ export interface ExplainFlags {
  */
 export async function explain(words: readonly string[], flags: ExplainFlags): Promise<number> {
   const name = words.join(' ').trim();
-  const lang = /\p{sc=Cyrillic}/u.test(name)
+  const isCyrillic = /\p{sc=Cyrillic}/u.test(name);
+  const lang = isCyrillic
     ? (findChosenLanguage(flags.lang, process.stdout, process.env) ?? 'ru')
     : resolveLanguage(flags.lang, process.stdout, process.env);
   const { columns } = detectDisplay(process.stdout, process.env, false);
@@ -47,8 +48,8 @@ function buildExplanation(name: string, lang: Language, columns: number): string
     // Listing every use of a key such as "partition" would push the term off the screen.
     const asksForWord = terms[0]?.kind === 'word' && !name.endsWith(':');
     const omittedKey = asksForWord ? terms.find(isKey) : undefined;
-    const shown = renderTerms(omittedKey ? terms.filter((term) => !isKey(term)) : terms, lang, columns);
-    const text = withLauncher(omittedKey ? `${shown}\n${wording.asKey(omittedKey.name)}\n` : shown);
+    const termsText = renderTerms(omittedKey ? terms.filter((term) => !isKey(term)) : terms, lang, columns);
+    const text = withLauncher(omittedKey ? `${termsText}\n${wording.asKey(omittedKey.name)}\n` : termsText);
     // A YAML keyword, such as "from" or "course", means something else in the lesson text.
     const isProseTerm = () =>
       terms.every(isVerifyTerm) ||
@@ -58,6 +59,6 @@ function buildExplanation(name: string, lang: Language, columns: number): string
   }
   const suggestions = findSimilarNames(name.replace(/\s+/g, '-'), suggestedNames(lang));
   if (lessons.length === 0) throw new UsageError(wording.unknown(escapeControlChars(name), suggestions));
-  const found = renderFoundLessons(wording.onlyInLessons(escapeControlChars(name)), lessons, lang, columns);
-  return suggestions.length > 0 ? `${found}\n${wording.didYouMean(suggestions)}\n` : found;
+  const lessonsText = renderFoundLessons(wording.onlyInLessons(escapeControlChars(name)), lessons, lang, columns);
+  return suggestions.length > 0 ? `${lessonsText}\n${wording.didYouMean(suggestions)}\n` : lessonsText;
 }

@@ -13,10 +13,10 @@ export function loadAndWarn(
   lang: Language,
   { program }: ProgramFlags = {},
   // This warning is based on the operations of the built-in programs, so it does not apply to an external handler.
-  ignored: Diagnostic['code'] | undefined = program ? 'fault-never-fires' : undefined,
+  ignoredWarning: Diagnostic['code'] | undefined = program ? 'fault-never-fires' : undefined,
 ): Promise<LoadedScenario> {
   return withoutSignalHandlers(() => {
-    const loaded = loadFile(file, lang, detectDiagnosticLayout(process.stderr, process.env), ignored);
+    const loaded = loadFile(file, lang, detectDiagnosticLayout(process.stderr, process.env), ignoredWarning);
     writeStderr(loaded.warnings);
     return loaded;
   });

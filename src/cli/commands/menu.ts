@@ -27,7 +27,7 @@ import { PromptCancelled, unlessDismissed } from '../terminal/prompt-cancelled.j
 import { type Choice, createPrompter, menuLines, type Prompter } from '../terminal/prompter.js';
 import { resolveLanguage } from '../terminal/terminal.js';
 import { rememberLanguage } from './course/chosen-language.js';
-import { listOptions } from './course/list.js';
+import { defaultTerminalRows, listOptions } from './course/list.js';
 import { chapterChoices, lessonChoice, localizedLine, pathChoices } from './course/menu-choices.js';
 import { askName } from './course/personal-results.js';
 
@@ -58,6 +58,7 @@ export async function menu(flags: MenuFlags): Promise<number> {
 
 type LessonMode = 'run' | 'predict' | 'step' | 'explore' | 'open';
 
+/** Returns false to quit. */
 type Action = () => Promise<unknown> | false;
 
 class Menu {
@@ -78,23 +79,28 @@ class Menu {
     const nextLesson = this.#coursePosition().next ?? this.#lessons.find(({ id }) => !done.includes(id));
     const formatNextLabel =
       nextLesson && isChallenge(nextLesson) ? pathWordings[this.lang].menu.nextChallenge : texts.next;
-    const homework =
-      this.#course.homework.length > 0 ? [{ value: () => this.#showHomework(), name: texts.homework }] : [];
+    const homeworkChoice = this.#course.homework.length > 0 && {
+      value: () => this.#showHomework(),
+      name: texts.homework,
+    };
     const hasRecap = this.#course.recap && !this.#coursePosition().next;
-    const choices: Choice<Action>[] = [
-      ...(hasRecap ? [{ value: () => this.#showRecap(), name: pathWordings[this.lang].menu.recap }] : []),
-      ...(nextLesson
-        ? [{ value: () => this.#openLesson(nextLesson), name: formatNextLabel(this.#titleOf(nextLesson)) }]
-        : homework),
+    const choices: Choice<Action>[] = [];
+    if (hasRecap) choices.push({ value: () => this.#showRecap(), name: pathWordings[this.lang].menu.recap });
+    if (nextLesson)
+      choices.push({ value: () => this.#openLesson(nextLesson), name: formatNextLabel(this.#titleOf(nextLesson)) });
+    else if (homeworkChoice) choices.push(homeworkChoice);
+    choices.push(
       ...this.#browseChoices(),
       { value: () => this.#search(), name: texts.search },
       { value: () => this.#spawnCommand(['play']), name: texts.sandbox },
       { value: () => this.#explore(), name: texts.explore },
-      ...(nextLesson ? homework : []),
-      ...(this.flags.progress ? [{ value: () => this.#saveResults(), name: texts.results }] : []),
+    );
+    if (nextLesson && homeworkChoice) choices.push(homeworkChoice);
+    if (this.flags.progress) choices.push({ value: () => this.#saveResults(), name: texts.results });
+    choices.push(
       { value: async () => this.#switchLanguage(this.lang === 'en' ? 'ru' : 'en'), name: texts.language },
       { value: () => false, name: texts.quit },
-    ];
+    );
     const action = await this.prompter.choose(`${texts.mainPrompt} (${this.#status()})`, choices);
     return (await unlessDismissed(Promise.resolve(action()))) !== false;
   }
@@ -136,7 +142,8 @@ class Menu {
   async #showHomework(): Promise<void> {
     const pager = this.#createPager(menuLines);
     const homework = `\n${renderHomework(this.#course, listOptions(this.flags))}\n`;
-    const paragraphs = homework.split(/(?<=\n)(?=\n.)/);
+    const beforeBlankLine = /(?<=\n)(?=\n.)/;
+    const paragraphs = homework.split(beforeBlankLine);
     for (const paragraph of paragraphs) pager.add(paragraph);
     await pager.finish();
   }
@@ -144,7 +151,9 @@ class Menu {
   /** The recap fills the screen, so the menu returns only after a keypress. */
   async #showRecap(): Promise<void> {
     const pager = this.#createPager(1);
-    pager.add(renderRecap(this.#course, listOptions(this.flags), (process.stdout.rows || 24) - 1), true);
+    const rowsAbovePrompt = (process.stdout.rows || defaultTerminalRows) - 1;
+    const pausesAfter = true;
+    pager.add(renderRecap(this.#course, listOptions(this.flags), rowsAbovePrompt), pausesAfter);
     pager.add('\n');
     await pager.finish();
   }
@@ -249,15 +258,12 @@ class Menu {
   async #spawnCommand(args: readonly string[]): Promise<number> {
     const { course, plain, progress } = this.flags;
     const [command] = args;
-    const allArgs = [
-      ...args,
-      ...(course === undefined ? [] : ['--course', course]),
-      '--lang',
-      this.lang,
-      ...(plain && (command === 'run' || command === 'play') ? ['--plain'] : []),
-      ...(plain && command === 'explore' ? ['--no-pager'] : []),
-      ...(!progress && command === 'run' ? ['--no-progress'] : []),
-    ];
+    const allArgs = [...args];
+    if (course !== undefined) allArgs.push('--course', course);
+    allArgs.push('--lang', this.lang);
+    if (plain && (command === 'run' || command === 'play')) allArgs.push('--plain');
+    if (plain && command === 'explore') allArgs.push('--no-pager');
+    if (!progress && command === 'run') allArgs.push('--no-progress');
     process.stdout.write(`\n$ ${launchCommand()} ${allArgs.map(quoteArgument).join(' ')}\n\n`);
     // Leave the input to the child process.
     process.stdin.pause();

@@ -48,7 +48,7 @@ class RunningChild implements RunningProgram {
   readonly #launched: Promise<void>;
   #server: { close(): Promise<void> } | null = null;
   #group: ProcessGroup | null = null;
-  #killed: Promise<void> | null = null;
+  #killFinished: Promise<void> | null = null;
   /** The streams are kept apart, because the order between two pipes differs from run to run. */
   readonly #logs: Record<StreamName, string[]> = { stdout: [], stderr: [] };
   readonly #readers: Partial<Record<StreamName, LineReader>> = {};
@@ -86,9 +86,9 @@ class RunningChild implements RunningProgram {
     const status = new StatusLine();
     const timer = setInterval(() => this.#tick(status), tickMilliseconds);
     const reply = await new Promise<Reply>((resolve) => {
-      this.#onReply = (first) => {
+      this.#onReply = (firstReply) => {
         this.#onReply = null;
-        resolve(first);
+        resolve(firstReply);
       };
       this.#group?.child.stdin.write(serializeRecord(record));
     });
@@ -109,20 +109,20 @@ class RunningChild implements RunningProgram {
   }
 
   kill(): Promise<void> {
-    this.#host.cutOff();
+    this.#host.disconnect();
     this.#group?.kill();
     this.#fail({ kind: 'exited', code: null, signal: 'SIGKILL' });
-    this.#killed ??= this.#launched.then(async () => {
+    this.#killFinished ??= this.#launched.then(async () => {
       await this.#group?.ended;
       await this.#server?.close();
     });
-    return this.#killed;
+    return this.#killFinished;
   }
 
   async #launch(command: string): Promise<void> {
     const server = await serveWire(this.#host, currentLanguage());
     this.#server = server;
-    if (this.#killed) return;
+    if (this.#killFinished) return;
     const { port, user, password } = server;
     const connection = { port, user, password, database: this.#host.database };
     const group = new ProcessGroup(

@@ -10,6 +10,7 @@ export interface Connection {
 }
 
 const loopback = '127.0.0.1';
+const nonAsciiPattern = /[\u007f-\uffff]/g;
 const reservedVariablePattern = /^(PG[A-Z]|(DATABASE_URL|DEAD_LETTER_TOPIC)$)/i;
 
 /**
@@ -56,7 +57,7 @@ export function serializeRecord({ topic, partition, offset, key, value, headers 
   const metadata = JSON.stringify({ topic, partition, offset, key, headers: headers && Object.fromEntries(headers) });
   const withoutClosingBrace = metadata.slice(0, -1);
   const toUnicodeEscape = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return `${withoutClosingBrace},"value":${valueJson(value)}}\n`.replace(/[\u007f-\uffff]/g, toUnicodeEscape);
+  return `${withoutClosingBrace},"value":${valueJson(value)}}\n`.replace(nonAsciiPattern, toUnicodeEscape);
 }
 
 /** Keeps the text of a JSON value, because parsing would round big numbers. */

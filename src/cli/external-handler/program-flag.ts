@@ -49,8 +49,8 @@ export function programReplacer(
     : null;
   return (scenario) => {
     const programs = scenario.processes.filter(isConsumer).flatMap(({ name, program }) => {
-      const handler =
-        handlerByProcess.get(name) ?? (program === defaultReplacedProgram ? handlerByProcess.get(null) : undefined);
+      const defaultHandler = program === defaultReplacedProgram ? handlerByProcess.get(null) : undefined;
+      const handler = handlerByProcess.get(name) ?? defaultHandler;
       return handler ? [[name, handler] as const] : [];
     });
     return programs.length === 0 ? null : withExternalHandlers(scenario, new Map(programs));
@@ -62,7 +62,8 @@ export function programReplacer(
  * ./history`.
  */
 function splitValue(text: string, processes: readonly ProcessSpec[]): { name: string | null; command: string } {
-  const [, name, command = ''] = /^([\p{L}\d_.-]+)=(.*)$/su.exec(text) ?? [];
+  const nameAndCommand = /^([\p{L}\d_.-]+)=(.*)$/su;
+  const [, name, command = ''] = nameAndCommand.exec(text) ?? [];
   const matchingProcesses = processes.filter((process) => process.name === name);
   if (name === undefined) return { name: null, command: text };
   const isEnvironmentVariable = matchingProcesses.length === 0 && /^[A-Z_][A-Z\d_]*$/.test(name);
@@ -70,7 +71,7 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
   if (matchingProcesses.some(isConsumer)) return { name, command };
   const { noProcess, notConsumer } = cliMessages().programFlag;
   const describeProblem = matchingProcesses.length === 0 ? noProcess : notConsumer;
-  throw new UsageError(describeProblem(name, namesOf(processes.filter(isConsumer))));
+  throw new UsageError(describeProblem(name, formatNames(processes.filter(isConsumer))));
 }
 
 /**
@@ -80,7 +81,8 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
 function defaultProgram(consumers: readonly ProcessSpec[]): string {
   if (consumers.length === 0) throw new UsageError(adaptExample(cliMessages().programFlag.duplicateCommand(null)));
   const program = replacedProgram(consumers);
-  if (program === null) throw new UsageError(adaptExample(cliMessages().programFlag.whichProcess(namesOf(consumers))));
+  if (program === null)
+    throw new UsageError(adaptExample(cliMessages().programFlag.whichProcess(formatNames(consumers))));
   return program;
 }
 
@@ -88,6 +90,6 @@ function isConsumer({ consumer }: ProcessSpec): boolean {
   return consumer !== null;
 }
 
-function namesOf(processes: readonly ProcessSpec[]): string {
+function formatNames(processes: readonly ProcessSpec[]): string {
   return [...new Set(processes.map(({ name }) => name))].join(', ');
 }

@@ -5,7 +5,7 @@ export class WatchedHost implements SqlHost {
   readonly database: string;
   /** The sessions with a pending call. */
   readonly #busySessions = new Set<HostSession>();
-  #isCutOff = false;
+  #isDisconnected = false;
 
   constructor(
     private readonly host: SqlHost,
@@ -18,18 +18,18 @@ export class WatchedHost implements SqlHost {
     return this.#busySessions.size > 0;
   }
 
-  cutOff(): void {
-    this.#isCutOff = true;
+  disconnect(): void {
+    this.#isDisconnected = true;
   }
 
   connect(): HostSession {
     this.watcher.onConnect();
-    const opened = this.#isCutOff ? null : this.host.connect();
-    const liveSession = () => (this.#isCutOff ? null : opened);
-    const lost = { kind: 'lost' } as const;
-    const call = async <T>(send: (target: HostSession) => Promise<T>, ifCutOff: T): Promise<T> => {
+    const hostSession = this.#isDisconnected ? null : this.host.connect();
+    const liveSession = () => (this.#isDisconnected ? null : hostSession);
+    const connectionLost = { kind: 'lost' } as const;
+    const call = async <T>(send: (target: HostSession) => Promise<T>, resultIfDisconnected: T): Promise<T> => {
       const target = liveSession();
-      if (!target) return ifCutOff;
+      if (!target) return resultIfDisconnected;
       this.#busySessions.add(target);
       return send(target).finally(() => this.#busySessions.delete(target));
     };
@@ -37,18 +37,18 @@ export class WatchedHost implements SqlHost {
       get transaction() {
         return liveSession()?.transaction ?? 'none';
       },
-      describe: (...args) => call((target) => target.describe(...args), lost),
+      describe: (...args) => call((target) => target.describe(...args), connectionLost),
       execute: async (...args) => {
-        const reply = await call((target) => target.execute(...args), lost);
+        const reply = await call((target) => target.execute(...args), connectionLost);
         if (reply.kind !== 'done') this.watcher.onError();
         return reply;
       },
-      toText: (...args) => call((target) => target.toText(...args), lost),
-      toBinary: (...args) => call((target) => target.toBinary(...args), lost),
+      toText: (...args) => call((target) => target.toText(...args), connectionLost),
+      toBinary: (...args) => call((target) => target.toBinary(...args), connectionLost),
       abort: () => call((target) => target.abort(), undefined),
       cancel: () => liveSession()?.cancel(),
       close: () => {
-        if (opened) this.#busySessions.delete(opened);
+        if (hostSession) this.#busySessions.delete(hostSession);
         liveSession()?.close();
       },
     };

@@ -15,9 +15,20 @@ export const snapshotFolder = '__snapshots__';
 /** Why a file needs `--force`. */
 export type Protection = 'read-only' | 'snapshot' | 'scenario' | 'sql' | 'project' | 'results';
 
-/** Matches the start of our reports, traces, pages and diagrams. */
-const outputStart =
-  /^(?:[a-z0-9-]+(?: · |\n.*──|\n\n1 {2})|[✓✗○] |<\?xml .*\s*<testsuites|TAP version |::(?:error|warning)|[[{\s]*"format": "inbox-sim\/)/;
+/** How our own output starts. */
+const outputStartPatterns = [
+  // A text report, which starts with the scenario id
+  /[a-z0-9-]+(?: · |\n.*──|\n\n1 {2})/,
+  // A test result
+  /[✓✗○] /,
+  // The JUnit, TAP and GitHub reporters
+  /<\?xml .*\s*<testsuites/,
+  /TAP version /,
+  /::(?:error|warning)/,
+  // A JSON document
+  /[[{\s]*"format": "inbox-sim\//,
+];
+const outputStart = new RegExp(`^(?:${outputStartPatterns.map(({ source }) => source).join('|')})`);
 
 /** Matches source code and build files. Our output does not normally have such names. */
 const projectFile = new RegExp(
@@ -86,10 +97,14 @@ function readFileStart(file: string, size: number): string {
 function isSnapshot(name: string, text: string): boolean {
   const [firstWord] = text.split(/\s/, 1);
   const [id] = name.split('.');
-  return name.endsWith('.txt') && firstWord === id && text.endsWith(`\n${storedWords.run['as-announced']}\n`);
+  // `as-announced` is the stored spelling of "as expected".
+  const verdictLine = `\n${storedWords.run['as-announced']}\n`;
+  return name.endsWith('.txt') && firstWord === id && text.endsWith(verdictLine);
 }
 
 /** Recognizes a scenario by content, because it may have any file name. */
 function isScenario(text: string): boolean {
-  return /\b(?:steps|branches|include)["']?\s*:/.test(text) && !text.startsWith('<') && scenarioIdIn(text) !== null;
+  const hasScenarioKey = /\b(?:steps|branches|include)["']?\s*:/.test(text);
+  const isMarkup = text.startsWith('<');
+  return hasScenarioKey && !isMarkup && scenarioIdIn(text) !== null;
 }

@@ -14,6 +14,6 @@ export function withSavedMark(text: string): string {
 }
 
 export function isUneditedSave(text: string): boolean {
-  const at = text.lastIndexOf(mark);
-  return at < 0 ? unmarkedStart.test(text) : withSavedMark(text.slice(0, at)) === text;
+  const markIndex = text.lastIndexOf(mark);
+  return markIndex < 0 ? unmarkedStart.test(text) : withSavedMark(text.slice(0, markIndex)) === text;
 }

@@ -8,8 +8,9 @@ export function statePath(
   { XDG_STATE_HOME, HOME, LOCALAPPDATA }: NodeJS.ProcessEnv,
   ...names: string[]
 ): string | null {
-  const home = XDG_STATE_HOME || (HOME && join(HOME, '.local', 'state')) || LOCALAPPDATA;
-  return home ? join(home, 'inbox-sim', ...names) : null;
+  const xdgDefault = HOME && join(HOME, '.local', 'state');
+  const stateHome = XDG_STATE_HOME || xdgDefault || LOCALAPPDATA;
+  return stateHome ? join(stateHome, 'inbox-sim', ...names) : null;
 }
 
 /**

@@ -13,16 +13,16 @@ export function expandWildcards(path: string): string[] {
   const parts = path.split(/[/\\]/);
   // An existing folder is taken literally, even if it looks like a pattern, as "Program Files (x86)" does.
   const firstPatternIndex = parts.findIndex(
-    (part, at) => part !== '' && isDynamicPattern(part) && !existsSync(parts.slice(0, at + 1).join('/')),
+    (part, index) => part !== '' && isDynamicPattern(part) && !existsSync(parts.slice(0, index + 1).join('/')),
   );
   if (firstPatternIndex < 0) return [path];
   const cwd = firstPatternIndex === 0 ? '.' : `${parts.slice(0, firstPatternIndex).join('/')}/`;
-  const found = globSync(parts.slice(firstPatternIndex).join('/'), {
+  const matches = globSync(parts.slice(firstPatternIndex).join('/'), {
     cwd,
     ignore: ['**/node_modules/**', '**/__snapshots__/**'],
     expandDirectories: false,
     onlyFiles: false,
     caseSensitiveMatch: false,
   });
-  return found.length > 0 ? found.sort().map((name) => join(cwd, name)) : [path];
+  return matches.length > 0 ? matches.sort().map((name) => join(cwd, name)) : [path];
 }

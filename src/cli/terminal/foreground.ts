@@ -13,7 +13,7 @@ export interface TerminalJob {
  */
 export function whileInForeground(attach: () => () => void): TerminalJob {
   let detach: (() => void) | null = null;
-  const release = () => {
+  const detachIfAttached = () => {
     detach?.();
     detach = null;
   };
@@ -21,24 +21,24 @@ export function whileInForeground(attach: () => () => void): TerminalJob {
     if (!detach && isInForeground()) detach = attach();
   };
   const onContinue = () => {
-    if (!isInForeground()) release();
+    if (!isInForeground()) detachIfAttached();
     attachIfInForeground();
   };
   // A shell sends no signal when `fg` brings a running job forward.
   const timer = setInterval(attachIfInForeground, 1000).unref();
-  process.on('SIGCONT', onContinue).on('exit', release);
+  process.on('SIGCONT', onContinue).on('exit', detachIfAttached);
   attachIfInForeground();
   return {
     suspend() {
       if (process.platform === 'win32') return;
-      release();
+      detachIfAttached();
       // Suspend the whole job, as the terminal would, because `npx` is waiting for this process.
       process.kill(0, 'SIGTSTP');
     },
     end() {
       clearInterval(timer);
-      process.off('SIGCONT', onContinue).off('exit', release);
-      release();
+      process.off('SIGCONT', onContinue).off('exit', detachIfAttached);
+      detachIfAttached();
     },
   };
 }

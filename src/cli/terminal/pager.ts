@@ -42,7 +42,8 @@ export function pagerPrompt({ pager, format, plain, out }: PagerFlags, lang: Lan
 /** Pages through a complete text, paragraph by paragraph. @throws PromptCancelled on Ctrl-C. */
 export async function page(text: string, output: Output, prompt: string | null): Promise<void> {
   const pager = new Pager(output.write, prompt);
-  const paragraphs = text.split(/(?<=\n)(?=\n)/);
+  const beforeBlankLine = /(?<=\n)(?=\n)/;
+  const paragraphs = text.split(beforeBlankLine);
   for (const paragraph of paragraphs) pager.add(paragraph);
   await pager.finish();
 }
@@ -134,7 +135,6 @@ export class Pager {
 
 function actionForKey(text: string | undefined, { name, ctrl }: Key): PagerAction | undefined {
   if (ctrl) return name === 'c' || name === 'd' ? 'quit' : undefined;
-  return (Object.keys(keys) as PagerAction[]).find((action) =>
-    keys[action].includes(name ?? text?.toLowerCase() ?? ''),
-  );
+  const pressedKey = name ?? text?.toLowerCase() ?? '';
+  return (Object.keys(keys) as PagerAction[]).find((action) => keys[action].includes(pressedKey));
 }

@@ -58,10 +58,10 @@ function isQuitInput(text: string): boolean {
 }
 
 const menuPrompter: TextPrompter = {
-  choose: <T>(message: string, all: readonly Choice<T>[], defaultValue?: T | null, mark?: string) => {
+  choose: <T>(message: string, allChoices: readonly Choice<T>[], defaultValue?: T | null, mark?: string) => {
     const { keys, unavailable } = cliMessages().prompts;
     const columns = promptColumns();
-    const choices = all.map((choice) => toMenuChoice(choice, columns));
+    const choices = allChoices.map((choice) => toMenuChoice(choice, columns));
     const prefix = mark ? { prefix: { done: mark } } : {};
     const style = { keysHelpTip: () => keys, answer: (text: string) => styleEcho(message, text) };
     const theme = { style, i18n: { disabledError: unavailable }, ...prefix };
@@ -76,8 +76,8 @@ const menuPrompter: TextPrompter = {
     };
     return runPrompt((context) => select<T>(config, context), isQuitInput);
   },
-  input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, { isEdited: false }),
-  edit: (message, text) => readText(message, text, undefined, { isEdited: true }),
+  input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, { isPrefilled: false }),
+  edit: (message, text) => readText(message, text, undefined, { isPrefilled: true }),
 };
 
 function promptColumns(): number {
@@ -103,11 +103,11 @@ async function readText(
   message: string,
   defaultText: string | undefined,
   findProblem: ((text: string) => string | null) | undefined,
-  { isEdited }: { readonly isEdited: boolean },
+  { isPrefilled }: { readonly isPrefilled: boolean },
 ): Promise<string> {
   const validate = (text: string) => isQuitInput(text) || (findProblem?.(text) ?? true);
   const { heading, quiet } = createPalette(detectDisplay(process.stdout, process.env, false).color);
-  const hint = quiet(`(${cliMessages().prompts.leaveText})`) + (isEdited ? '\n' : '');
+  const hint = quiet(`(${cliMessages().prompts.leaveText})`) + (isPrefilled ? '\n' : '');
   // The answer stays on the screen after the message, and would read as part of it without a colon.
   const label = (text: string) => (/[:?]$/.test(text) ? text : `${text}:`);
   const style = {
@@ -115,28 +115,25 @@ async function readText(
     answer: (text: string) => styleEcho(label(message), text),
   };
   const config = { message, validate, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
-  const text = await runPrompt(
-    (context) => input({ ...config, prefill: isEdited ? 'editable' : 'tab' }, context),
-    () => false,
-  );
+  const text = await runPrompt((context) => input({ ...config, prefill: isPrefilled ? 'editable' : 'tab' }, context));
   if (isQuitInput(text)) throw new PromptDismissed();
   return text;
 }
 
 async function runPrompt<T>(
   ask: (context: { readonly signal: AbortSignal }) => Promise<T>,
-  isLeaveKey: (character: string) => boolean,
+  isLeaveKey: (character: string) => boolean = () => false,
 ): Promise<T> {
   const { stdin } = process;
   // After Ctrl-D the prompt never settles, so the event loop would drain and the process would exit silently.
-  const closed = new AbortController();
-  const close = () => closed.abort();
+  const abortController = new AbortController();
+  const close = () => abortController.abort();
   process.once('beforeExit', close);
-  const context = { signal: closed.signal, clearPromptOnDone: false };
+  const context = { signal: abortController.signal, clearPromptOnDone: false };
   const onKeypress = (character: string | undefined, { name }: Key) => {
     if (name !== 'escape' && !isLeaveKey(character ?? '')) return;
     context.clearPromptOnDone = true;
-    closed.abort(new PromptDismissed());
+    abortController.abort(new PromptDismissed());
   };
   emitKeypressEvents(stdin, createInterface({ input: new PassThrough(), escapeCodeTimeout: escapeMilliseconds }));
   try {
@@ -144,7 +141,7 @@ async function runPrompt<T>(
     stdin.on('keypress', onKeypress);
     return await answer;
   } catch (error) {
-    if (closed.signal.reason instanceof PromptDismissed) throw closed.signal.reason;
+    if (abortController.signal.reason instanceof PromptDismissed) throw abortController.signal.reason;
     if (error instanceof Error && error.name === 'ExitPromptError') throw new PromptCancelled(exitCodes.interrupted);
     if (error instanceof Error && error.name === 'AbortPromptError') throw new PromptCancelled(exitCodes.success);
     throw error;
@@ -157,27 +154,28 @@ async function runPrompt<T>(
 class LinePrompter implements TextPrompter {
   #lines: LineInput | null;
 
-  constructor(private readonly piped: LineInput | null = null) {
-    this.#lines = piped;
+  constructor(private readonly pipedInput: LineInput | null = null) {
+    this.#lines = pipedInput;
   }
 
   async choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null): Promise<T> {
-    const enabled = choices.filter(({ disabled }) => !disabled);
-    const choiceLines = enabled.map(
+    const enabledChoices = choices.filter(({ disabled }) => !disabled);
+    const choiceLines = enabledChoices.map(
       ({ name, description }, index) => `${index + 1} ${name}${description ? `\n   ${description}` : ''}`,
     );
-    const isChoiceNumber = (text: string) => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= enabled.length;
-    const { number, leaveMenu, unavailable } = cliMessages().prompts;
+    const isChoiceNumber = (text: string) =>
+      /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= enabledChoices.length;
+    const { number: numberPrompt, leaveMenu, unavailable } = cliMessages().prompts;
     const defaultIndex = Math.max(
       0,
-      enabled.findIndex(({ value }) => value === defaultValue),
+      enabledChoices.findIndex(({ value }) => value === defaultValue),
     );
     const answer = await this.#read(
-      [message, ...choiceLines, `q ${leaveMenu}`, number(enabled.length)].join('\n'),
+      [message, ...choiceLines, `q ${leaveMenu}`, numberPrompt(enabledChoices.length)].join('\n'),
       String(defaultIndex + 1),
       (text) => (isChoiceNumber(text) ? null : unavailable),
     );
-    const chosen = enabled[Number(answer) - 1];
+    const chosen = enabledChoices[Number(answer) - 1];
     if (!chosen) throw new PromptCancelled(exitCodes.success);
     return chosen.value;
   }
@@ -195,7 +193,7 @@ class LinePrompter implements TextPrompter {
     for (;;) {
       process.stdout.write(`${message}${defaultText === '' ? '' : ` [${defaultText}]`}: `);
       const line = await this.#lines.next();
-      if (this.piped) process.stdout.write(`${escapeControlChars(line ?? '')}\n`);
+      if (this.pipedInput) process.stdout.write(`${escapeControlChars(line ?? '')}\n`);
       if (line === null) throw new PromptCancelled(exitCodes.success);
       if (isQuitInput(line)) throw new PromptDismissed();
       const text = line.trim() || defaultText;

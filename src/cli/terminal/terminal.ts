@@ -31,11 +31,11 @@ export function detectDiagnosticLayout(stream: NodeJS.WriteStream, environment: 
 
 /** FORCE_COLOR overrides NO_COLOR, and both override the terminal's capabilities. */
 function colorLevel(stream: NodeJS.WriteStream, environment: Environment): ColorSupportLevel {
-  const forced = environment.FORCE_COLOR;
-  if (forced !== undefined) {
-    if (forced === '0' || forced === 'false') return 0;
-    if (forced === '2') return 2;
-    return forced === '3' ? 3 : 1;
+  const forceColor = environment.FORCE_COLOR;
+  if (forceColor !== undefined) {
+    if (forceColor === '0' || forceColor === 'false') return 0;
+    if (forceColor === '2') return 2;
+    return forceColor === '3' ? 3 : 1;
   }
   if (environment.NO_COLOR || !stream.isTTY || environment.TERM === 'dumb') return 0;
   const depth = stream.getColorDepth(environment as NodeJS.ProcessEnv);
@@ -72,8 +72,8 @@ export function findChosenLanguage(
 ): Language | null {
   const requested = flag ?? environment.INBOX_SIM_LANG;
   if (requested) {
-    const known = LANGUAGES.find((language) => language === requested);
-    if (known) return known;
+    const supportedLanguage = LANGUAGES.find((language) => language === requested);
+    if (supportedLanguage) return supportedLanguage;
     throw new UsageError(`INBOX_SIM_LANG is "${requested}"; it can be ${LANGUAGES.join(' or ')}`);
   }
   if (!stream.isTTY) return null;

@@ -35,14 +35,12 @@ export async function showAttack(
     ]);
   else {
     const part = challenge.parts.find(({ id }) => id === result.part);
-    if (part)
-      screen.show(
-        partLines(part, draft.textOf(part), loaded.scenario, format, result.line === null ? [] : [result.line]),
-      );
-    const place = result.line === null ? '' : `${screen.texts.editor.line(result.line)}: `;
+    const markedLines = result.line === null ? [] : [result.line];
+    if (part) screen.show(partLines(part, draft.textOf(part), loaded.scenario, format, markedLines));
+    const linePrefix = result.line === null ? '' : `${screen.texts.editor.line(result.line)}: `;
     screen.show([
       ...format.item(`✗ ${texts.cannotRun}`, 0).map(paint.bad),
-      ...format.prose(place + result.why[language], 2),
+      ...format.prose(linePrefix + result.why[language], 2),
     ]);
   }
 }
@@ -64,7 +62,7 @@ async function showLoss(
   screen.show(finalTableLines(run, format));
   const excerpt = parts.flatMap((part) => {
     const markedLines = blamedLines(loss, part.id);
-    return numberedLines(draft.textOf(part), markedLines, format).filter((_, at) => markedLines.includes(at + 1));
+    return numberedLines(draft.textOf(part), markedLines, format).filter((_, index) => markedLines.includes(index + 1));
   });
   screen.show([
     ...format.item(`✗ ${loss.what[format.language]}`, 0).map(format.paint.bad),

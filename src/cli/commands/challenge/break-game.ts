@@ -48,13 +48,13 @@ export class BreakGame implements Game {
   async chooseAction(): Promise<Action> {
     const { screen } = this.context;
     const { menu, moves } = screen.texts;
-    const current = this.#runsAfterMoves.at(-1) ?? (await this.#faultFreeRun());
-    const operations = findMoveTargets(current, this.challenge).map((target, index, targets): Choice<Action> => {
+    const currentRun = this.#runsAfterMoves.at(-1) ?? (await this.#faultFreeRun());
+    const operations = findMoveTargets(currentRun, this.challenge).map((target, index, targets): Choice<Action> => {
       const indent = isSameUnit(targets[index - 1]?.operation, target.operation) ? '  ' : '';
       return {
-        value: () => this.#move(current, target),
+        value: () => this.#move(currentRun, target),
         name: indent + operationLabel(target.operation, screen.format),
-        short: this.#label(target.operation, current),
+        short: this.#label(target.operation, currentRun),
       };
     });
     const closingChoices = [
@@ -87,7 +87,7 @@ export class BreakGame implements Game {
     screen.say(screen.texts.moves.undone(count));
   }
 
-  async #move(current: EditedRun, { at, operation, faults }: MoveTarget): Promise<undefined> {
+  async #move(currentRun: EditedRun, { at, operation, faults }: MoveTarget): Promise<undefined> {
     const { screen, server } = this.context;
     const { format, texts } = screen;
     const fault = await screen.choose(texts.moves.how, [
@@ -95,30 +95,33 @@ export class BreakGame implements Game {
       { value: null, name: texts.menu.back },
     ]);
     if (fault === null) return;
-    const next = await withEdit(current, { kind: 'fault', at, fault }, await server());
-    if (next.edits.at(-1)?.skipReason) return void screen.say(texts.moves.impossible, format.paint.warning);
-    this.#runsAfterMoves.push(next);
-    const { isWon, moves } = scoreMoves(next, this.challenge);
+    const nextRun = await withEdit(currentRun, { kind: 'fault', at, fault }, await server());
+    if (nextRun.edits.at(-1)?.skipReason) return void screen.say(texts.moves.impossible, format.paint.warning);
+    this.#runsAfterMoves.push(nextRun);
+    const { isWon, moves } = scoreMoves(nextRun, this.challenge);
     this.isWon = isWon;
-    screen.show(shortTimelineLines(next.scenario, next.run, 'fault', format));
-    screen.show(finalTableLines(next.run, format));
+    screen.show(shortTimelineLines(nextRun.scenario, nextRun.run, 'fault', format));
+    screen.show(finalTableLines(nextRun.run, format));
     if (isWon) screen.say(`✓ ${texts.moves.won(moves, this.challenge.solution.length)}`, format.paint.good);
     else {
       const baseline = await this.#faultFreeRun();
-      screen.say(`○ ${texts.moves.missed(describeMissedGoal(next.run, baseline.run, format))}`, format.paint.warning);
+      screen.say(
+        `○ ${texts.moves.missed(describeMissedGoal(nextRun.run, baseline.run, format))}`,
+        format.paint.warning,
+      );
     }
   }
 
   async #solutionLines(): Promise<string[]> {
     const { format, texts } = this.context.screen;
     const lines: string[] = [];
-    let current = await this.#faultFreeRun();
+    let currentRun = await this.#faultFreeRun();
     for (const move of this.challenge.solution) {
-      const next = await withEdit(current, moveToEdit(move), await this.context.server());
-      const operation = next.edits.at(-1)?.operation;
-      const label = operation ? this.#label(operation, current) : move.operation;
+      const nextRun = await withEdit(currentRun, moveToEdit(move), await this.context.server());
+      const operation = nextRun.edits.at(-1)?.operation;
+      const label = operation ? this.#label(operation, currentRun) : move.operation;
       lines.push(...format.item(texts.moves.move(label, texts.moves.faults[move.fault](move.actor)), 0));
-      current = next;
+      currentRun = nextRun;
     }
     return lines;
   }

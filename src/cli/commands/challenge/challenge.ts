@@ -37,16 +37,18 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
     const prompter = pipedInput ? pipedPrompter(pipedInput) : createPrompter(isPlain);
     const screen = new Screen(format, output, prompter, isPlain, pagerPrompt(flags, lang));
     const server = async () => (await command.engine).server;
-    const game = newGame({ loaded, screen, server }, isTerminal && flags.progress !== false);
+    const savesDraft = isTerminal && flags.progress !== false;
+    const game = newGame({ loaded, screen, server }, savesDraft);
     try {
       game.showStart();
       if (!isTerminal) await screen.flush();
       const hasInput = isTerminal || (await pipedInput?.hasLine());
-      if (hasInput && pipedInput) output.write('\n');
-      if (hasInput) await runToEnd(game).catch(rethrowUnlessQuit);
-      if (!hasInput) showHowToPlay(command, screen);
-      else if (game.isWon) finishWin(command, loaded, game.isOwnWork, screen);
-      else game.showFarewell?.();
+      if (hasInput) {
+        if (pipedInput) output.write('\n');
+        await runToEnd(game).catch(rethrowUnlessQuit);
+        if (game.isWon) finishWin(command, loaded, game.isOwnWork, screen);
+        else game.showFarewell?.();
+      } else showHowToPlay(command, screen);
       await screen.flush().catch(rethrowUnlessQuit);
       await output.finish();
       return hasInput && !game.isWon ? exitCodes.inconclusive : exitCodes.success;
@@ -56,11 +58,11 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
   });
 }
 
-function newGame(context: GameContext, keepsDraft: boolean): Game {
+function newGame(context: GameContext, savesDraft: boolean): Game {
   const { scenario } = context.loaded;
   const challenge = present(scenario.challenge, 'challenge');
   if (challenge.kind === 'break') return new BreakGame(context, challenge);
-  return new FixGame(context, challenge, keepsDraft ? draftPath(scenario.id, challenge.parts) : null);
+  return new FixGame(context, challenge, savesDraft ? draftPath(scenario.id, challenge.parts) : null);
 }
 
 /** Esc, `q` and end of input quit normally. Ctrl-C is rethrown. */

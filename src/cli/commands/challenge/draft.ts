@@ -11,7 +11,8 @@ import { statePath, writeState } from '../../files/state-folder.js';
  * author may change that code.
  */
 export function draftPath(id: string, parts: readonly ChallengePart[]): string | null {
-  const hash = createHash('sha256').update(JSON.stringify([id, parts.map(({ id, start }) => [id, start])]));
+  const starterCode = parts.map((part) => [part.id, part.start]);
+  const hash = createHash('sha256').update(JSON.stringify([id, starterCode]));
   const safeId = id.replace(/[^\w-]/g, '_').slice(0, 60);
   const shortHash = hash.digest('hex').slice(0, 8);
   return statePath(process.env, 'challenges', `${safeId}-${shortHash}.json`);

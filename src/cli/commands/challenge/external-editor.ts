@@ -9,7 +9,7 @@ import { decodeText } from '../../../common/base/encoding.js';
 import { removeRecursively } from '../../../common/platform/node/remove.js';
 import { quoteForPosix } from '../../../common/text/visible.js';
 
-const noteMark = '--|';
+const notePrefix = '--|';
 const partHeading = (id: string) => `-- == ${id} ==`;
 
 export function configuredEditor(): string | undefined {
@@ -28,7 +28,7 @@ export function editInFile(editor: string, notes: readonly string[], texts: Part
     folder = mkdtempSync(join(tmpdir(), 'inbox-sim-'));
     const path = join(folder, 'challenge.sql');
     const sections = Object.entries(texts).map(([id, text]) => `\n${partHeading(id)}\n${text.trimEnd()}\n`);
-    writeFileSync(path, [...notes.map((line) => `${noteMark} ${line}\n`), ...sections].join(''));
+    writeFileSync(path, [...notes.map((line) => `${notePrefix} ${line}\n`), ...sections].join(''));
     const quoted = process.platform === 'win32' ? `"${path}"` : quoteForPosix(path);
     const { status } = spawnSync(`${editor} ${quoted}`, { shell: true, stdio: 'inherit', env: process.env });
     const saved = status === 0 ? decodeText(readFileSync(path)) : null;
@@ -48,7 +48,7 @@ function splitIntoParts(file: string, ids: readonly string[]): PartTexts {
     const heading = ids.find((id) => line.trim() === partHeading(id));
     currentId = heading ?? currentId;
     const lines = linesByPart.get(currentId) ?? [];
-    const isCode = !heading && !line.startsWith(noteMark);
+    const isCode = !heading && !line.startsWith(notePrefix);
     const isLeadingBlank = lines.length === 0 && line.trim() === '';
     if (isCode && !isLeadingBlank) lines.push(line);
     if (heading || lines.length > 0) linesByPart.set(currentId, lines);

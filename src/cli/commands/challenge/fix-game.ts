@@ -49,13 +49,15 @@ export class FixGame implements Game {
   showStart(): void {
     const { screen, loaded } = this.context;
     const hasEditableCode = (process: string) =>
-      this.#editableParts.some(({ kind, of }) => kind === 'code' && of === process);
-    const isUsed = ({ kind, of }: ChallengePart) =>
+      this.#editableParts.some(({ kind, of: owner }) => kind === 'code' && owner === process);
+    const isUsedSchema = ({ kind, of: databaseName }: ChallengePart) =>
       kind === 'schema' &&
-      loaded.scenario.processes.some(({ name, database }) => database === of && hasEditableCode(name));
+      loaded.scenario.processes.some(({ name, database }) => database === databaseName && hasEditableCode(name));
     screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
     screen.show(
-      this.challenge.parts.flatMap((part) => (part.solution !== null || isUsed(part) ? this.#renderPart(part) : [])),
+      this.challenge.parts.flatMap((part) =>
+        part.solution !== null || isUsedSchema(part) ? this.#renderPart(part) : [],
+      ),
     );
     if (this.#draft.isChanged) screen.say(screen.texts.editor.restored, screen.format.paint.quiet);
   }
@@ -144,7 +146,8 @@ export class FixGame implements Game {
   async #edit(part: ChallengePart): Promise<undefined> {
     const save = (text: string) => this.#save({ [part.id]: text });
     const markedLines = blamedLines(this.#loss, part.id);
-    await new LineEditor(this.context, part, this.#draft.textOf(part), markedLines, this.#hints.lines(1), save).run();
+    const lastHint = this.#hints.lines(1);
+    await new LineEditor(this.context, part, this.#draft.textOf(part), markedLines, lastHint, save).run();
     this.#showChanged([part]);
   }
 

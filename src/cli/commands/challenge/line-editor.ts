@@ -41,16 +41,16 @@ export class LineEditor {
     const { screen } = this.context;
     const { whichLine, append, done, explain } = screen.texts.editor;
     // A plain menu numbers its entries itself.
-    const nameOf = (line: string, at: number) => {
-      const isMarked = this.markedLines.includes(at + 1);
+    const nameOf = (line: string, index: number) => {
+      const isMarked = this.markedLines.includes(index + 1);
       const plainMargin = isMarked ? '▶ ' : '';
-      const margin = screen.isPlain ? plainMargin : lineMargin(at + 1, isMarked);
+      const margin = screen.isPlain ? plainMargin : lineMargin(index + 1, isMarked);
       return margin + line;
     };
     return screen.choose<LineChoice>(
       whichLine,
       [
-        ...this.#lines.map((line, at) => ({ value: at, name: nameOf(line, at), short: line, isCode: true })),
+        ...this.#lines.map((line, index) => ({ value: index, name: nameOf(line, index), short: line, isCode: true })),
         { value: 'append', name: append },
         { value: 'done', name: done },
         ...(this.part.kind === 'code' ? [{ value: 'explain' as const, name: explain }] : []),
@@ -59,58 +59,56 @@ export class LineEditor {
     );
   }
 
-  async #showLineMenu(at: number): Promise<void> {
+  async #showLineMenu(index: number): Promise<void> {
     const { screen } = this.context;
     const { actions, whatToDo } = screen.texts.editor;
-    this.#cursor = at;
-    const action = await screen.choose<() => unknown>(whatToDo(at + 1), [
-      { value: () => this.#change(at), name: actions.change },
-      { value: () => this.#insert(at), name: actions.above },
-      { value: () => this.#insert(at + 1), name: actions.below },
-      { value: () => this.#move(at), name: actions.move },
-      { value: () => this.#setLines(this.#lines.toSpliced(at, 1), at), name: actions.delete },
+    this.#cursor = index;
+    const action = await screen.choose<() => unknown>(whatToDo(index + 1), [
+      { value: () => this.#change(index), name: actions.change },
+      { value: () => this.#insert(index), name: actions.above },
+      { value: () => this.#insert(index + 1), name: actions.below },
+      { value: () => this.#move(index), name: actions.move },
+      { value: () => this.#setLines(this.#lines.toSpliced(index, 1), index), name: actions.delete },
       { value: () => {}, name: screen.texts.menu.back },
     ]);
     await action();
   }
 
-  async #change(at: number): Promise<void> {
+  async #change(index: number): Promise<void> {
     const { screen } = this.context;
-    this.#showPosition(this.#lines, at);
+    this.#showPosition(this.#lines, index);
     const typed = await screen.edit(
-      screen.texts.editor.line(at + 1),
-      normalizeTypography(this.#lines[at] ?? '').trim(),
+      screen.texts.editor.line(index + 1),
+      normalizeTypography(this.#lines[index] ?? '').trim(),
     );
-    if (typed.trim() !== '') this.#setLines(this.#lines.with(at, normalizeTypography(typed)), at);
+    if (typed.trim() !== '') this.#setLines(this.#lines.with(index, normalizeTypography(typed)), index);
   }
 
   async #insert(from: number): Promise<void> {
     const { screen } = this.context;
     this.#showPosition(this.#lines.toSpliced(from, 0, '…'), from);
-    for (let at = from; ; at++) {
-      const typed = await screen.edit(screen.texts.editor.newLine(at + 1), '');
+    for (let index = from; ; index++) {
+      const typed = await screen.edit(screen.texts.editor.newLine(index + 1), '');
       if (typed.trim() === '') return;
-      this.#setLines(this.#lines.toSpliced(at, 0, normalizeTypography(typed)), at);
+      this.#setLines(this.#lines.toSpliced(index, 0, normalizeTypography(typed)), index);
     }
   }
 
   async #move(from: number): Promise<void> {
     const { screen } = this.context;
     const { whereTo, above, toEnd } = screen.texts.editor;
-    const others = this.#lines.toSpliced(from, 1);
-    const destinations = [...others.map((line) => above(line.trim() || '—')), toEnd].map((name, value) => ({
-      name,
-      value,
-    }));
+    const otherLines = this.#lines.toSpliced(from, 1);
+    const labels = [...otherLines.map((line) => above(line.trim() || '—')), toEnd];
+    const destinations = labels.map((name, index) => ({ name, value: index }));
     const to = await screen.choose(whereTo, destinations, from);
-    this.#setLines(others.toSpliced(to, 0, this.#lines[from] ?? ''), to);
+    this.#setLines(otherLines.toSpliced(to, 0, this.#lines[from] ?? ''), to);
   }
 
-  #showPosition(lines: readonly string[], at: number): void {
+  #showPosition(lines: readonly string[], index: number): void {
     const { screen, loaded } = this.context;
     const { format } = screen;
     screen.show([
-      ...partLines(this.part, lines.join('\n'), loaded.scenario, format, [at + 1]),
+      ...partLines(this.part, lines.join('\n'), loaded.scenario, format, [index + 1]),
       ...this.#helpLines(reminderLines).map(format.paint.quiet),
       ...this.hint,
     ]);

@@ -52,7 +52,8 @@ export class Screen {
     const { rows } = process.stdout;
     // The first line is empty, and may scroll away.
     const fitsOnScreen = height === 0 || height - 1 + freeRows <= rows;
-    const pager = new Pager(this.output.write, fitsOnScreen ? null : this.pagerPrompt, Math.max(1, rows - height));
+    const rowsBelowText = Math.max(1, rows - height);
+    const pager = new Pager(this.output.write, fitsOnScreen ? null : this.pagerPrompt, rowsBelowText);
     for (const text of blocks) pager.add(text);
     if (height > 0 && freeRows > 1) pager.add('\n');
     if (!(await pager.finish())) throw new PromptDismissed();
@@ -64,7 +65,7 @@ export class Screen {
     preselected?: T,
   ): Promise<T> {
     await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu);
-    const shown = choices.map(({ value, name, short = name, isCode }) => {
+    const displayedChoices = choices.map(({ value, name, short = name, isCode }) => {
       const text = truncateToWidth(escapeControlChars(name), this.format.columns - menuMargin);
       return {
         value,
@@ -72,7 +73,7 @@ export class Screen {
         short: escapeControlChars(short.trim()),
       };
     });
-    return this.prompter.choose(question, shown, preselected);
+    return this.prompter.choose(question, displayedChoices, preselected);
   }
 
   async confirm(question: string, no: string, yes: string): Promise<boolean> {

@@ -51,14 +51,15 @@ export async function checkLessons(
   engines: readonly Promise<PostgresEngine>[],
 ): Promise<number> {
   const { lessons, flags, lang } = request;
-  const loaded: LoadedScenario[] = [];
-  for (const target of lessons) loaded.push(requireConsumer(await loadAndWarn(readScenario(target), lang, flags)));
-  const files = loaded.map(({ file }) => file);
+  const loadedLessons: LoadedScenario[] = [];
+  for (const target of lessons)
+    loadedLessons.push(requireConsumer(await loadAndWarn(readScenario(target), lang, flags)));
+  const files = loadedLessons.map(({ file }) => file);
   const trialFiles = files.flatMap(({ target, name }) => (trials.includes(target) ? name : []));
   const targets = flags.reporter ?? [{ reporter: 'default', file: null }];
   const outputs = openSuiteOutputs(
     targets,
-    { ...flags, inputs: loaded.flatMap(scenarioInputPaths) },
+    { ...flags, inputs: loadedLessons.flatMap(scenarioInputPaths) },
     lang,
     (_, display) => gradeReporter(lang, display, trialFiles),
   );
@@ -74,7 +75,7 @@ export async function checkLessons(
       isServerShared && usesServerWideState({ scenario, variant: null });
     outputs.begin(files.length);
     await runInOrder(
-      loaded,
+      loadedLessons,
       startedEngines,
       async (lesson, { server }) => {
         if (needsExclusiveServer(lesson)) await endAllSessions(startedEngines.map((engine) => engine.server));
@@ -98,7 +99,9 @@ export async function checkLessons(
     );
     reportEnded.abort();
     status.clear();
-    const notRun = loaded.slice(results.length).map(({ scenario, file }) => ({ name: scenario.id, file: file.name }));
+    const notRun = loadedLessons
+      .slice(results.length)
+      .map(({ scenario, file }) => ({ name: scenario.id, file: file.name }));
     const cause = setupError() ?? 'bail';
     const earlyEnd = notRun.length > 0 ? cause : null;
     const endedBy = signal.aborted ? 'interrupted' : earlyEnd;
@@ -112,9 +115,9 @@ export async function checkLessons(
 }
 
 /** Detects a failure in the first lesson that would repeat in every other lesson. */
-function findSetupError(first: LessonResult | undefined): 'no-start' | 'not-written' | null {
-  if (first?.cannotStart) return 'no-start';
-  return first?.findings[0]?.causeKey === notWrittenPrefix ? 'not-written' : null;
+function findSetupError(firstResult: LessonResult | undefined): 'no-start' | 'not-written' | null {
+  if (firstResult?.cannotStart) return 'no-start';
+  return firstResult?.findings[0]?.causeKey === notWrittenPrefix ? 'not-written' : null;
 }
 
 /** @throws UsageError if a single command cannot replace the scenario's consumers. */
@@ -150,6 +153,7 @@ async function checkLesson(
   }
 }
 
+/** A trial is a bundled scenario that `check` runs in addition to the lessons. */
 function targetKind(target: string): 'lesson' | 'trial' | 'file' {
   if (gradedLessons.includes(target)) return 'lesson';
   return trials.includes(target) ? 'trial' : 'file';
@@ -166,15 +170,16 @@ function commandToShow(
 ): string {
   const branch = present(scenario.branches[variation.branch], 'branch');
   const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1, asWritten: true };
-  const changed = {
+  const replayed = {
     schedule: variationToSchedule(branch, variation),
     violated: variation.withDrain ? ['drained'] : [],
   };
   const selectionFlags = isUnchanged(variation)
     ? { branch: branch.name ?? undefined }
-    : { replay: encodeReplayToken(base, changed) };
+    : { replay: encodeReplayToken(base, replayed) };
   // `--program` would read `debug=1 ./history` as the command of a process named debug.
-  const program = /^[a-z]\w*=/.test(command) ? `env ${command}` : command;
+  const startsWithAssignment = /^[a-z]\w*=/.test(command);
+  const program = startsWithAssignment ? `env ${command}` : command;
   return suggestCommand(['run', pathArgument(file.target), ...flagArguments(selectionFlags)].join(' '), {
     ...flags,
     program: [program],

@@ -40,12 +40,17 @@ function isCommandMissing(command: string): boolean {
 }
 
 async function defaultLessons(): Promise<readonly string[]> {
-  const ownCourse = customCourse();
-  return ownCourse ? (await import('./course-lessons.js')).lessonsToCheck(ownCourse) : bundledIds;
+  const course = customCourse();
+  return course ? (await import('./course-lessons.js')).lessonsToCheck(course) : bundledIds;
+}
+
+/** Only the id of a custom course's lesson resolves to something else: its path. */
+function isCustomLesson(word: string): boolean {
+  return resolveLesson(word) !== word;
 }
 
 function isLesson(word: string): boolean {
-  return resolveLesson(word) !== word || trials.includes(word) || catalog().some(({ id }) => id === word);
+  return isCustomLesson(word) || trials.includes(word) || catalog().some(({ id }) => id === word);
 }
 
 /** @throws UsageError unless the word names a graded lesson, a trial, scenario files or a folder of them. */
@@ -55,7 +60,7 @@ function resolveTargets(
   lessonArguments: readonly string[],
   flags: CheckFlags,
 ): string[] {
-  if (resolveLesson(word) !== word) return [resolveLesson(word)];
+  if (isCustomLesson(word)) return [resolveLesson(word)];
   if (bundledIds.includes(word)) return [word];
   if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
   const { notGraded, misspelled, unquoted } = cliMessages().grade;
@@ -64,13 +69,8 @@ function resolveTargets(
   // hyphenated words.
   const similarNames = findSimilarNames(word, word.includes('-') ? bundledIds : gradedLessons);
   if (similarNames.length > 0) throw new UsageError(misspelled(escapeControlChars(word), similarNames.join(', ')));
-  const quotedCommand = quoteHandlerCommand(
-    [command, ...lessonArguments.filter((target) => !isLesson(target)).map(quoteArgument)].join(' '),
-  );
-  throw new UsageError(
-    unquoted(
-      escapeControlChars(word),
-      suggestCommand(['check', quotedCommand, ...lessonArguments.filter(isLesson)].join(' '), flags),
-    ),
-  );
+  const commandArguments = lessonArguments.filter((target) => !isLesson(target)).map(quoteArgument);
+  const quotedCommand = quoteHandlerCommand([command, ...commandArguments].join(' '));
+  const correctedArguments = ['check', quotedCommand, ...lessonArguments.filter(isLesson)].join(' ');
+  throw new UsageError(unquoted(escapeControlChars(word), suggestCommand(correctedArguments, flags)));
 }

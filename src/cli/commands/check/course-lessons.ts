@@ -15,8 +15,8 @@ import { writeStderr } from '../../stderr.js';
  * @throws UsageError if no lesson has a consumer.
  */
 export function lessonsToCheck({ course, lessonPaths }: CustomCourse): string[] {
-  const all = courseLessons(course);
-  const candidates = all.flatMap(({ id }) => {
+  const allLessons = courseLessons(course);
+  const candidates = allLessons.flatMap(({ id }) => {
     const target = lessonPaths.get(id) ?? (gradedLessons.includes(id) ? id : null);
     if (target === null) return [];
     const program = replacedProgram(loadFile(readScenario(target), currentLanguage()).scenario.processes);
@@ -25,6 +25,7 @@ export function lessonsToCheck({ course, lessonPaths }: CustomCourse): string[] 
   const program = candidates[0]?.program;
   if (program === undefined) throw new UsageError(courseMessages().nothingToCheck);
   const targets = candidates.filter((candidate) => candidate.program === program).map(({ target }) => target);
-  if (targets.length < all.length) writeStderr(`${courseMessages().checked(targets.length, all.length, program)}\n`);
+  if (targets.length < allLessons.length)
+    writeStderr(`${courseMessages().checked(targets.length, allLessons.length, program)}\n`);
   return targets;
 }

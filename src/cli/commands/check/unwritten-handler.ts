@@ -24,6 +24,7 @@ export function detectStubHandler({ failure }: LessonGrade): { readonly findings
   return {
     findings: [
       { ...noLocation, code: 'program', text: symptom, causeKey: notWrittenPrefix },
+      // `mistake` is the stored code for a bug in the handler.
       { ...noLocation, code: 'mistake', text: advice(file) },
     ],
   };

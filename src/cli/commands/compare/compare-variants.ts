@@ -31,19 +31,19 @@ interface Side {
  */
 function resolveSides(
   loaded: LoadedScenario,
-  [name, other]: readonly [string, string | undefined],
+  [name, otherName]: readonly [string, string | undefined],
   flags: CompareFlags,
 ): [Side, Side] {
-  const sideOf = (info: VariantInfo) => ({ info, loaded, variant: info.name });
-  if (other !== undefined) {
+  const toSide = (info: VariantInfo) => ({ info, loaded, variant: info.name });
+  if (otherName !== undefined) {
     if (flags.program) throw new UsageError(cliMessages().programFlag.oneVariant);
-    const [left, right] = findVariantPair(loaded.scenario, [name, other], loaded.file.target);
-    return [sideOf(left), sideOf(right)];
+    const [left, right] = findVariantPair(loaded.scenario, [name, otherName], loaded.file.target);
+    return [toSide(left), toSide(right)];
   }
   const commands = flags.program?.join('; ') ?? '';
   const info = { name: externalHandlerVariantName, correct: true, summary: { en: commands, ru: commands } };
   const externalHandlerSide = { info, loaded: applyProgramFlags(loaded, flags) };
-  return [sideOf(findScenarioVariant(loaded.scenario, name)), externalHandlerSide];
+  return [toSide(findScenarioVariant(loaded.scenario, name)), externalHandlerSide];
 }
 
 /** Runs both sides and writes the comparison. Returns 0 even if they violate invariants. */

@@ -9,8 +9,8 @@ import type { RunFlags } from '../run/run-flags.js';
 /** Saves a student's progress in one lesson. */
 export interface LessonProgress {
   markRead(): void;
-  /** `given` is the 1-based number of the chosen answer. */
-  addAnswer(question: AuthoredQuestion, given: number): void;
+  /** `answerNumber` is 1-based. */
+  addAnswer(question: AuthoredQuestion, answerNumber: number): void;
 }
 
 /**
@@ -18,19 +18,20 @@ export interface LessonProgress {
  * course.
  */
 export function openLessonProgress(target: string, flags: RunFlags): LessonProgress | null {
-  const isChanged = flags.variant !== undefined || flags.program !== undefined || flags.replay !== undefined;
-  const hasReader = flags.predict || (process.stdout.isTTY && flags.format === 'text' && flags.out === undefined);
-  if (flags.progress === false || isChanged || !hasReader || isInCi(process.env)) return null;
+  const isModifiedLesson = flags.variant !== undefined || flags.program !== undefined || flags.replay !== undefined;
+  const printsTextToTerminal = process.stdout.isTTY && flags.format === 'text' && flags.out === undefined;
+  const hasReader = flags.predict || printsTextToTerminal;
+  if (flags.progress === false || isModifiedLesson || !hasReader || isInCi(process.env)) return null;
   const course = currentCourse();
   const lesson = courseLessons(course).find(({ id }) => id === target);
   if (!lesson) return null;
   const store = openProgressFile(process.env);
   return {
     markRead: () => changeProgress(store, course.id, (progress) => withDone(progress, lesson.id)),
-    addAnswer: (authored, given) => {
+    addAnswer: (authored, answerNumber) => {
       const signature = questionSignature(authored);
       const question = lesson.questions.find((candidate) => candidate.signature === signature);
-      if (question) changeProgress(store, course.id, (progress) => withAnswer(progress, question.key, given));
+      if (question) changeProgress(store, course.id, (progress) => withAnswer(progress, question.key, answerNumber));
     },
   };
 }

@@ -26,6 +26,8 @@ import type { CourseFlags, ListFlags } from './course-flags.js';
 /** `path` is the learning path, and `deeper` is the further reading: the chapters that follow it. */
 type CourseSection = Chapter | 'path' | 'recap' | 'deeper' | 'homework';
 
+export const defaultTerminalRows = 24;
+
 /**
  * Prints the lessons in course order. On a terminal the list is shortened to fit the screen, while a pipe gets all of
  * it.
@@ -50,7 +52,7 @@ function formatList(course: Course, section: CourseSection | null, flags: ListFl
     : { done: [] };
   const options = { ...listOptions(flags), done, wins, isLong: flags.long };
   // The shell's prompt takes the last row.
-  const freeRows = (rows || 24) - 1;
+  const freeRows = (rows || defaultTerminalRows) - 1;
   if (section === 'recap') return renderRecap(course, options, freeRows);
   if (section === 'homework') return renderHomework(course, options);
   if (section === 'path') return renderPath(course, options);
@@ -72,12 +74,11 @@ export function listOptions({ course, lang }: CourseFlags): ListOptions {
 }
 
 function findSection({ path, recap, chapters, homework }: Course, name: string): CourseSection {
-  const keywords = [
-    ...(path ? ['path' as const] : []),
-    ...(recap ? ['recap' as const] : []),
-    ...(path && chapters.length > 0 ? ['deeper' as const] : []),
-    ...(homework.length > 0 ? ['homework' as const] : []),
-  ];
+  const keywords: Exclude<CourseSection, Chapter>[] = [];
+  if (path) keywords.push('path');
+  if (recap) keywords.push('recap');
+  if (path && chapters.length > 0) keywords.push('deeper');
+  if (homework.length > 0) keywords.push('homework');
   const keyword = keywords.find((candidate) => candidate === name);
   if (keyword) return keyword;
   const chapter = chapters.find((_, index) => String(index + 1) === name) ?? chapters.find(({ id }) => id === name);

@@ -37,7 +37,7 @@ export function pathChoices(
   const texts = pathWordings[lang];
   const { path = [], final, recap } = course;
   const star = ({ id }: CatalogEntry) => (progress.wins?.includes(id) ? '★' : '☆');
-  const stops = path.flatMap(({ lesson, minutes, challenges, homework }) => [
+  const pathEntries = path.flatMap(({ lesson, minutes, challenges, homework }) => [
     { value: lesson, name: `${lessonChoice(course, lesson, progress, lang).name} · ${texts.minutes(minutes)}` },
     ...challenges.map((challenge) => ({
       value: challenge,
@@ -52,7 +52,7 @@ export function pathChoices(
     name: `${star(challenge)} ${texts.final}: ${localizedLine(challenge.title, lang)} · ${texts.minutes(final.minutes)}`,
   }));
   return [
-    ...stops,
+    ...pathEntries,
     ...(finalChoices ?? []),
     ...(recap ? [{ value: 'recap' as const, name: `  ${texts.recap.title}` }] : []),
   ];

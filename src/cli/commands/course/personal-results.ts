@@ -42,10 +42,8 @@ export async function personalResults(flags: ResultsFlags): Promise<number> {
     if (name === null) return exitCodes.interrupted;
     const results = { ...progress, course: course.id, name };
     const existingResults = readResults(flags.save);
-    const replaces =
-      existingResults && typeof existingResults !== 'string' && supersedes(results, existingResults)
-        ? 'results'
-        : undefined;
+    const hasValidResults = existingResults !== null && typeof existingResults !== 'string';
+    const replaces = hasValidResults && supersedes(results, existingResults) ? 'results' : undefined;
     const file = openNamedOutput('--save', flags.save, { ...flags, inputs: courseInputPaths(), replaces });
     try {
       file.write(renderResultsFile(results));

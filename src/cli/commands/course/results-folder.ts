@@ -44,7 +44,8 @@ export function readResultsFolder(paths: readonly string[], course: string): Res
  */
 export function readResults(file: string): Results | string | null {
   const { problems } = courseMessages().results;
-  if (/\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file)) return problems.archive;
+  const isArchive = /\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file);
+  if (isArchive) return problems.archive;
   try {
     const stats = statSync(file);
     const text = stats.isFile() && stats.size <= courseLimits.resultsBytes ? decode(readFileSync(file)) : '';

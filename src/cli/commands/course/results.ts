@@ -82,14 +82,17 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
 function collectWarnings(students: readonly StudentResult[], changedLessons: readonly string[]): string[] {
   const texts = courseMessages().results;
   const studentsWithOutdatedAnswers = students.filter(({ outdated }) => outdated > 0);
-  const outdated = studentsWithOutdatedAnswers.reduce((sum, student) => sum + student.outdated, 0);
-  return [
-    ...students.flatMap(({ name, conflicts, files }) =>
-      conflicts > 0 ? texts.conflicts(escapeControlChars(name), conflicts, escapeControlChars(files.join(', '))) : [],
-    ),
-    ...findReorderedNames(students).map((names) => texts.reordered(names.map(escapeControlChars))),
-    ...(outdated > 0
-      ? [texts.outdated(outdated, studentsWithOutdatedAnswers.length, escapeControlChars(changedLessons.join(', ')))]
-      : []),
-  ];
+  const outdatedCount = studentsWithOutdatedAnswers.reduce((sum, student) => sum + student.outdated, 0);
+  const conflictWarnings = students
+    .filter(({ conflicts }) => conflicts > 0)
+    .map(({ name, conflicts, files }) =>
+      texts.conflicts(escapeControlChars(name), conflicts, escapeControlChars(files.join(', '))),
+    );
+  const nameWarnings = findReorderedNames(students).map((names) => texts.reordered(names.map(escapeControlChars)));
+  const warnings = [...conflictWarnings, ...nameWarnings];
+  if (outdatedCount > 0) {
+    const lessonList = escapeControlChars(changedLessons.join(', '));
+    warnings.push(texts.outdated(outdatedCount, studentsWithOutdatedAnswers.length, lessonList));
+  }
+  return warnings;
 }

@@ -38,14 +38,15 @@ export function parseFaults(text: string): readonly FaultKind[] {
   if (text === 'all') return FAULT_KINDS;
   if (text === 'none') return [];
   const names = text.split(',').map((name) => name.trim());
-  const known = FAULT_KINDS.filter((kind) => names.includes(kind));
-  if (known.length === names.length) return known;
+  const knownKinds = FAULT_KINDS.filter((kind) => names.includes(kind));
+  if (knownKinds.length === names.length) return knownKinds;
   throw new InvalidArgumentError(cliMessages().usage.faults(FAULT_KINDS.join(', ')));
 }
 
 /** @throws InvalidArgumentError */
 export function parseBudget(text: string): Budget {
-  if (/^[1-9]\d{0,8}$/.test(text)) return { schedules: Number(text) };
+  const isScheduleCount = /^[1-9]\d{0,8}$/.test(text);
+  if (isScheduleCount) return { schedules: Number(text) };
   const milliseconds = parseDuration(text);
   if (milliseconds !== null && milliseconds > 0) return { milliseconds };
   throw new InvalidArgumentError(cliMessages().usage.budget);

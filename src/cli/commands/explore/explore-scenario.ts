@@ -67,13 +67,15 @@ async function exploreAndReport(
     const engine = await unlessAborted(command.engine, signal);
     if (!engine) return signal.reason as number;
     const { server } = engine;
-    const first = await exploreVariant(command, base, programs, server);
+    const variantResult = await exploreVariant(command, base, programs, server);
     const variant = flags.against;
-    const second =
-      variant === undefined ? null : await exploreVariant(command, { ...base, variant }, new Map(), server);
-    const results = second ? [first, second] : [first];
+    const noExternalHandlers: ExternalHandlers = new Map();
+    const againstResult =
+      variant === undefined ? null : await exploreVariant(command, { ...base, variant }, noExternalHandlers, server);
+    const results = againstResult ? [variantResult, againstResult] : [variantResult];
     const display = detectDisplay(process.stdout, process.env, flags.out !== undefined);
-    if (flags.format === 'json') output.write(renderExplorationJson(second ? [first, second] : [first]));
+    if (flags.format === 'json')
+      output.write(renderExplorationJson(againstResult ? [variantResult, againstResult] : [variantResult]));
     else if (flags.format === 'markdown') output.write(renderExplorationMarkdown(results, lang));
     else
       await page(
@@ -82,7 +84,7 @@ async function exploreAndReport(
         signal.aborted || saveOutput ? null : pagerPrompt(flags, lang),
       );
     await output.finish();
-    const failing = results.find(({ exploration }) => exploration.counterexample) ?? first;
+    const failing = results.find(({ exploration }) => exploration.counterexample) ?? variantResult;
     if (saveOutput) await saveCounterexample(failing.exploration, saveOutput, command);
     return signal.aborted
       ? (signal.reason as number)

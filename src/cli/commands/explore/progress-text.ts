@@ -5,10 +5,10 @@ import { wordings } from '../../../output/wording/wordings.js';
 import type { Progress } from '../../../simulator/explore/explore.js';
 
 export function progressText(progress: Progress, milliseconds: number, budget: Budget, lang: Language): string {
-  const { states, foundViolation, queued } = progress;
+  const { played: executedCount, states, foundViolation, queued } = progress;
   const texts = wordings[lang].exploration;
   const format = (count: number) => formatCount(Math.round(count), lang);
-  const executed = format(progress.played) + ('schedules' in budget ? `/${format(budget.schedules)}` : '');
+  const executed = format(executedCount) + ('schedules' in budget ? `/${format(budget.schedules)}` : '');
   if (queued === undefined) {
     const statesPerSecond = (states / Math.max(1, milliseconds)) * 1000;
     return texts.progress(executed, format(states), format(statesPerSecond), foundViolation);

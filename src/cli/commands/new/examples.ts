@@ -13,7 +13,7 @@ interface Example {
   readonly handler: string;
   /** False for Go, which builds automatically, and for Python, which needs no build. */
   readonly needsRebuild: boolean;
-  commands(place: ExampleLocation): { readonly setup: readonly string[]; readonly start: string };
+  commands(location: ExampleLocation): { readonly setup: readonly string[]; readonly start: string };
 }
 
 interface ExampleLocation {

@@ -30,11 +30,11 @@ export function newExample(template: ExampleName | HomeworkName, id: string, fla
   const existingCopy = moduleCopies.find(({ path }) => pathExists(path));
   if (existingCopy)
     throw new UsageError(cliMessages().examples.moduleFileExists(escapeControlChars(existingCopy.path)));
-  const contentOf = (file: string) => {
+  const readContent = (file: string) => {
     const content = readFileSync(join(examplesFolder, name, file));
     return template === name ? content : homeworkFile(name, file, String(content), currentLanguage());
   };
-  createFiles(copies.map(({ file, path }) => ({ path, content: contentOf(file) })));
+  createFiles(copies.map(({ file, path }) => ({ path, content: readContent(file) })));
   return [
     ...copies.map(({ path }) => escapeControlChars(path)),
     '',

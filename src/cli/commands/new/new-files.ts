@@ -13,15 +13,15 @@ export interface NewFile {
  * @throws UsageError
  */
 export function createFiles(files: readonly NewFile[]): () => void {
-  const created: string[] = [];
+  const createdPaths: string[] = [];
   const remove = () => {
-    for (const path of created) removeRecursively(path);
+    for (const path of createdPaths) removeRecursively(path);
   };
   const createFolder = (folder: string) => {
     if (pathExists(folder)) return;
     createFolder(dirname(folder));
     mkdirSync(folder);
-    created.push(folder);
+    createdPaths.push(folder);
   };
   try {
     for (const { path, content } of files) {
@@ -29,7 +29,7 @@ export function createFiles(files: readonly NewFile[]): () => void {
         createFolder(dirname(path));
         // On a full disk, the file is created and only the write fails.
         const descriptor = openSync(path, 'wx');
-        created.push(path);
+        createdPaths.push(path);
         try {
           writeFileSync(descriptor, content);
         } finally {

@@ -6,19 +6,19 @@ import { TEMPLATES, type TemplateName } from './templates/template.js';
 
 /** Prompts for the missing values. Returns null if the user cancels. */
 export async function askForScenario(
-  known: { readonly id: string | undefined; readonly template: TemplateName | undefined },
+  providedValues: { readonly id: string | undefined; readonly template: TemplateName | undefined },
   findProblem: (id: string) => string | null,
 ): Promise<{ readonly id: string; readonly template: TemplateName } | null> {
   const prompter = createPrompter(false);
   try {
-    const id = known.id ?? (await prompter.input(cliMessages().askId, undefined, findProblem));
+    const id = providedValues.id ?? (await prompter.input(cliMessages().askId, undefined, findProblem));
     const labels = {
       ...cliMessages().templates,
       ...cliMessages().examples.choices,
       course: courseMessages().template.choice,
     };
     const choices = TEMPLATES.map((name) => ({ value: name, name: labels[name] }));
-    const template = known.template ?? (await prompter.choose(cliMessages().askTemplate, choices));
+    const template = providedValues.template ?? (await prompter.choose(cliMessages().askTemplate, choices));
     return { id, template };
   } catch (error) {
     if (error instanceof PromptCancelled) return null;

@@ -110,8 +110,10 @@ function checkId(id: string): void {
 }
 
 /** The same rule as for `id` in the scenario grammar. */
+const idPattern = /^[a-z0-9][a-z0-9-]{0,63}$/;
+
 function findIdProblem(id: string): string | null {
-  if (/^[a-z0-9][a-z0-9-]{0,63}$/.test(id)) return null;
+  if (idPattern.test(id)) return null;
   return cliMessages().invalidId(escapeControlChars(id));
 }
 

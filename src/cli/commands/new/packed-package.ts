@@ -45,7 +45,7 @@ export function buildTarball(): Promise<Uint8Array> {
   return promisify(gzip)(Buffer.concat([...entries, endOfArchive]));
 }
 
-/** A site offers the tarball for download. */
+/** Removes the test solutions from challenges, because students can download the tarball from a site. */
 function readPublicFile(path: string): Buffer {
   return path.endsWith('.yaml') ? Buffer.from(withoutTestSolutions(readFileSync(path, 'utf8'))) : readFileSync(path);
 }

@@ -29,6 +29,7 @@ export function browserCommand(address: string, environment: NodeJS.ProcessEnv, 
 
 /** Splits at whitespace, except inside quotes, which it removes. */
 function splitWords(command: string): string[] {
-  const matches = command.matchAll(/(?<quote>["'])(?<quoted>.+?)\k<quote>|\S+/g);
+  const quotedOrBareWord = /(?<quote>["'])(?<quoted>.+?)\k<quote>|\S+/g;
+  const matches = command.matchAll(quotedOrBareWord);
   return [...matches].map((match) => match.groups?.quoted ?? match[0]);
 }

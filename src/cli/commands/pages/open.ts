@@ -43,7 +43,7 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
 async function openCourse(flags: OpenFlags, page = ''): Promise<number> {
   const engine = startEngine(flags);
   // An invalid --postgres must fail immediately, but PGlite can start in parallel with the browser.
-  const connected = flags.postgres === undefined ? null : await engine;
+  const externalEngine = flags.postgres === undefined ? null : await engine;
   try {
     const lang = currentLanguage();
     // English is only the default, whereas another language comes from the reader's own locale or menu choice.
@@ -51,7 +51,7 @@ async function openCourse(flags: OpenFlags, page = ''): Promise<number> {
     const options = { lang, detectsLanguage, assets: playgroundAssets(), storesAllLessons: false };
     return await serve(currentCourseSite(engine, options, writeStderr), flags, page);
   } finally {
-    await connected?.close();
+    await externalEngine?.close();
   }
 }
 

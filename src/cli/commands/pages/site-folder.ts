@@ -30,7 +30,8 @@ export async function writeSite(
   if (folder === '') throw new UsageError(cliMessages().pages.noFolder);
   const paths = [...site.keys()];
   const earlierPaths = readList(folder);
-  for (const path of force ? [] : [...paths, listPath]) {
+  const pathsToCheck = force ? [] : [...paths, listPath];
+  for (const path of pathsToCheck) {
     const file = join(folder, path);
     if (detectOwner(folder, path, earlierPaths) === 'user')
       throw new UsageError(cliMessages().pages.foreignFile(escapeControlChars(file)));
@@ -65,7 +66,8 @@ function detectOwner(folder: string, path: string, listedPaths: readonly string[
   return withWriteError(file, () => {
     const stats = lstatSync(file, { throwIfNoEntry: false });
     if (stats === undefined) return null;
-    const isListed = (path.startsWith('assets/lab-') || path === packageAddress) && listedPaths.includes(path);
+    const isPlaygroundAsset = path.startsWith('assets/lab-');
+    const isListed = (isPlaygroundAsset || path === packageAddress) && listedPaths.includes(path);
     return stats.isFile() && (isListed || readFileSync(file).includes(signature)) ? 'site' : 'user';
   });
 }

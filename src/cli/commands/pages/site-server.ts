@@ -66,9 +66,11 @@ async function listen(server: Server, [port = 0, ...fallbackPorts]: readonly num
 }
 
 function responseHeaders(path: string): OutgoingHttpHeaders {
+  // The playground's folder name includes a content hash.
+  const isPlaygroundAsset = path.startsWith('assets/lab-');
   return {
     'Content-Type': contentTypes[extname(path)] ?? plainText,
-    ...(path.startsWith('assets/lab-') && { 'Cache-Control': 'max-age=31536000, immutable' }),
+    ...(isPlaygroundAsset && { 'Cache-Control': 'max-age=31536000, immutable' }),
   };
 }
 

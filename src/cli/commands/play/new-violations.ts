@@ -2,11 +2,13 @@ import { buildLookahead, type Lookahead } from '../../../output/report/narration
 import type { Run } from '../../../simulator/engine/run.js';
 import type { LocatedViolation } from '../../../simulator/invariants/violations/locate-violations.js';
 
-/** Returns the violations first revealed by step `stepNumber`. `before` is the run without that step. */
-export function newViolations(run: Run, before: Run | undefined, stepNumber: number): Lookahead {
-  // The later steps of `before` belong to its drain phase, which the user has not seen.
+/** Returns the violations first revealed by step `stepNumber`. `previousRun` is the run without that step. */
+export function newViolations(run: Run, previousRun: Run | undefined, stepNumber: number): Lookahead {
+  // The later steps of `previousRun` belong to its drain phase, which the user has not seen.
   const reported = new Set(
-    (before ? buildLookahead(before).violations : []).filter(({ step }) => step < stepNumber).map(violationKey),
+    (previousRun ? buildLookahead(previousRun).violations : [])
+      .filter(({ step }) => step < stepNumber)
+      .map(violationKey),
   );
   return {
     violations: buildLookahead(run).violations.filter((violation) => !reported.has(violationKey(violation))),

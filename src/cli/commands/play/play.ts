@@ -76,8 +76,8 @@ function openInput(vocabulary: readonly string[], plain: boolean): { next(): Pro
   const { stdin, stdout } = process;
   if (!stdin.isTTY || !stdout.isTTY || plain) return new LineInput(stdin);
   const completer = (line: string): [string[], string] => {
-    const word = /[\w.-]*$/.exec(line)?.[0] ?? '';
-    return [vocabulary.filter((completion) => completion.startsWith(word)), word];
+    const lastWord = /[\w.-]*$/.exec(line)?.[0] ?? '';
+    return [vocabulary.filter((completion) => completion.startsWith(lastWord)), lastWord];
   };
   const readline = createInterface({ input: stdin, output: stdout, completer, historySize: 500, prompt: '> ' });
   // Several lines may be pasted at once.
@@ -88,6 +88,7 @@ function openInput(vocabulary: readonly string[], plain: boolean): { next(): Pro
     if (!isAtPrompt) raiseSigint();
     else if (readline.line === '') readline.close();
     else {
+      // Move to the end of the line, and delete back to its start.
       readline.write(null, { ctrl: true, name: 'e' });
       readline.write(null, { ctrl: true, name: 'u' });
     }

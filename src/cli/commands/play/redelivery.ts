@@ -10,25 +10,25 @@ import { WorldState } from '../../../simulator/trace/world-state.js';
  */
 export function redeliveryHints(trace: readonly TraceEvent[], stepNumber: number): string[] {
   const events = groupBySteps(trace).find(({ began }) => began.step === stepNumber)?.events ?? [];
-  const concluded = eventsOf(events, 'concluded').findLast(({ outcome }) => outcome === 'unknown');
-  if (!concluded) return [];
+  const unknownOutcome = eventsOf(events, 'concluded').findLast(({ outcome }) => outcome === 'unknown');
+  if (!unknownOutcome) return [];
   const world = new WorldState();
   for (const event of trace) {
     world.apply(event);
     if (event === events.at(-1)) break;
   }
-  const { process, unit, record } = concluded;
+  const { process, unit, record } = unknownOutcome;
   const { topic, partition, offset } = record;
   const group = world.groupOf(process);
   if (!group || !world.isInLog(record)) return [];
-  const { again } = cliMessages().sandbox;
+  const { again: hints } = cliMessages().sandbox;
   const isScriptedConsumer = unit === 0;
   const readCommand = isScriptedConsumer ? `${process}: fetch` : `run ${process}`;
   const position = world.position(process, topic, partition) ?? Number.POSITIVE_INFINITY;
-  if (position <= offset) return [again.next(readCommand)];
+  if (position <= offset) return [hints.next(readCommand)];
   const restartOffset = restartPosition(world, group, partition, topic);
   if (restartOffset !== null && restartOffset <= offset)
-    return [again.afterRestart(process, `restart ${process}`, readCommand)];
+    return [hints.afterRestart(process, `restart ${process}`, readCommand)];
   const topicSuffix = group.topics ? ` topic ${topic}` : '';
-  return [again.never(process, `${process}: seek ${offset} partition ${partition}${topicSuffix}`)];
+  return [hints.never(process, `${process}: seek ${offset} partition ${partition}${topicSuffix}`)];
 }

@@ -29,7 +29,7 @@ const commandSynonyms = new Map(
     judge: ['check', 'verify'],
     undo: ['back', 'отмена'],
     quit: ['q', ':q', '\\q', 'выход'],
-  }).flatMap(([command, others]) => others.map((other) => [other, command])),
+  }).flatMap(([command, synonyms]) => synonyms.map((synonym) => [synonym, command])),
 );
 
 /** The session of `play`. Each new step replays all earlier steps from the start. */
@@ -95,8 +95,8 @@ export class Sandbox {
     const brokerSteps = this.base.scenario.topics.some(({ replicas }) => replicas) ? (['broker'] as const) : [];
     const listNames = (
       kind: 'processes' | 'actors' | 'events' | 'databases',
-      all: readonly { readonly name: string }[],
-    ) => (all.length === 0 ? [] : [availableNames(kind, all.map(({ name }) => name).join(', '))]);
+      definitions: readonly { readonly name: string }[],
+    ) => (definitions.length === 0 ? [] : [availableNames(kind, definitions.map(({ name }) => name).join(', '))]);
     this.#print([
       ...Object.entries(commands).map(([word, meaning]) => `${word.padEnd(7)}${meaning}`),
       '',
@@ -118,7 +118,7 @@ export class Sandbox {
   async #addStep(line: string): Promise<void> {
     // An offset without a partition needs the current state.
     const needsCurrentRun = /offset|seek/i.test(line) || this.#yamlSteps.length > 0;
-    const before = needsCurrentRun ? await this.#currentRun() : null;
+    const previousRun = needsCurrentRun ? await this.#currentRun() : null;
     const { yaml, verb } = readStep(line, this.base.scenario, (consumer) => this.#defaultPartition(consumer));
     const { diagnostics } = parseStep(yaml);
     const outcome =
@@ -129,7 +129,7 @@ export class Sandbox {
       return;
     }
     const stepNumber = this.#yamlSteps.length + 1;
-    const lookahead = newViolations(outcome.run, before?.run, stepNumber);
+    const lookahead = newViolations(outcome.run, previousRun?.run, stepNumber);
     // Do not keep a step that stopped the run: no later step could follow it.
     if (!isStopped) {
       this.#yamlSteps.push(yaml);
@@ -164,7 +164,8 @@ export class Sandbox {
    */
   #baseFor(lines: readonly string[]): BaseScenario {
     const guestLines = lines.filter((line) => line.includes(guestName));
-    const isConsumer = guestLines.some((line) => /[:{]\s*(?:fetch|commit-offset|seek|pause|resume)\b/.test(line));
+    const consumerStepPattern = /[:{]\s*(?:fetch|commit-offset|seek|pause|resume)\b/;
+    const isConsumer = guestLines.some((line) => consumerStepPattern.test(line));
     const { guest, guestGroup, ...base } = this.base;
     if (guestLines.length === 0) return base;
     return { ...base, guest, guestGroup: isConsumer ? guestGroup : undefined };

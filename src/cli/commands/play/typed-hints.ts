@@ -89,11 +89,11 @@ function correctVerb(line: string, { processes, events }: Scenario): string | nu
   if (processes.some(({ name }) => name === line)) return `run ${line}`;
   if (events.some(({ name }) => name === line)) return `produce ${line}`;
   const [word = ''] = line.split(/\s/);
-  const known = [...verbs.keys(), ...Object.keys(cliMessages().sandbox.commands), ...sqlKeywords];
+  const knownWords = [...verbs.keys(), ...Object.keys(cliMessages().sandbox.commands), ...sqlKeywords];
   // Any two short words are close to each other; a typo rarely hits the first letter.
   const [suggestion] = findSimilarNames(
     word,
-    known.filter((knownWord) => knownWord[0] === word[0]?.toLowerCase()),
+    knownWords.filter((knownWord) => knownWord[0] === word[0]?.toLowerCase()),
   );
   return suggestion ? suggestion + line.slice(word.length) : null;
 }

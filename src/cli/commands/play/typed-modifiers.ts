@@ -12,6 +12,10 @@ const modifierStartInSql = new RegExp(
   'g',
 );
 
+const freeTextStart = /^(?:say|ask)\b/;
+const commaAndKey = /^,\s*[a-z-]+:/;
+const nameAndValue = /^([a-z-]+):?\s*(.*)$/s;
+const colonWithoutSpace = /:(?=\S)/g;
 const sqlStringOrComment = /'[^']*'|"[^"]*"|(\$\w*\$).*?\1|--.*/g;
 const yamlStringOrComment = /(?<!\w)'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/g;
 
@@ -25,7 +29,7 @@ export function splitModifiers(line: string, isSql: boolean): [action: string, .
     const [separator] = match;
     const part = line.slice(partStart, index);
     // `say` and `ask` take free text, and "with fault" is one modifier.
-    const isInText = /^(?:say|ask)\b/.test(part) && !/^,\s*[a-z-]+:/.test(line.slice(index));
+    const isInText = freeTextStart.test(part) && !commaAndKey.test(line.slice(index));
     if (isInText || part === 'with') continue;
     parts.push(part);
     partStart = index + separator.length;
@@ -49,7 +53,8 @@ function maskNested(line: string, isSql: boolean): string {
 }
 
 function modifierYaml(text: string): string {
-  const [, name, value = ''] = /^([a-z-]+):?\s*(.*)$/s.exec(text.replace(/^with(?: fault)?/, 'fault')) ?? [];
+  const normalized = text.replace(/^with(?: fault)?/, 'fault');
+  const [, name, value = ''] = nameAndValue.exec(normalized) ?? [];
   return `${name}: ${name === 'fault' ? faultYaml(value) : value}`;
 }
 
@@ -58,7 +63,7 @@ function modifierYaml(text: string): string {
  * names later.
  */
 function faultYaml(text: string): string {
-  if (text.startsWith('{')) return text.replaceAll(/:(?=\S)/g, ': ');
+  if (text.startsWith('{')) return text.replaceAll(colonWithoutSpace, ': ');
   const words = text
     .replace(new RegExp(`${faultKind}|commit offset`, 'gi'), (name) => name.toLowerCase().replace(' ', '-'))
     .split(/[\s:=]+/)

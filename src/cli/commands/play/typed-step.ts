@@ -92,6 +92,8 @@ const cursorFetchPattern = /^fetch\s.*\b(?:from|in)\s+\w+;?$/i;
 const actorPrefixPattern = /^([\w.-]+)(?:(:)\s*|\s+)(.+)$/s;
 const twoWordVerbPattern = /^([a-z]+)[\s_-]+([a-z]+)(?![\w-]):?(.*)$/is;
 const oneWordVerbPattern = /^([a-z]+)(?![\w-]):?(.*)$/is;
+/** The `-9` of `kill -9 history`. */
+const killSignalPattern = /^-9 (?=[a-z][\w.-]*$)/i;
 /** `stop 1` or `catch up 2`. */
 const brokerChangePattern = /^([a-z]+(?:[ -][a-z]+)??)\s+([\w.-]+)$/;
 /** `5 seconds` or `2 min`. Captures the number, and the short unit in one of the other groups. */
@@ -107,8 +109,9 @@ const optionalNumberPattern = /^\s*(?:to\s+)?(?:offset:?\s+)?(-?\d*)\s*$/;
  * Translates a typed line, `[actor] verb [object][, modifiers]` or SQL, into a step. The scenario grammar validates the
  * result later.
  */
-export function readStep(typed: string, scenario: Scenario, partitionOf: DefaultPartition): TypedStep {
-  const line = typed.replace(/^-\s+/, '').replace(/^[\w-]+/, (word) => toCurrentName(word, scenario));
+export function readStep(typed: string, scenario: Scenario, findDefaultPartition: DefaultPartition): TypedStep {
+  const withoutListDash = typed.replace(/^-\s+/, '');
+  const line = withoutListDash.replace(/^[\w-]+/, (word) => toCurrentName(word, scenario));
   const { actor, rest } = splitActor(line, scenario);
   const hasNoSql = actor !== null && isProducerOnly(actor, scenario);
   const { verb: typedVerb, rest: text } = splitVerb(rest, hasNoSql);
@@ -121,16 +124,12 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
   const withModifiers = (yaml: string) => ({ yaml: [yaml, ...modifiers].join('\n'), verb });
   if (verb === null) return withModifiers(`${actor}:${action}`);
   if (verb === 'sql') return withModifiers(`${actor ?? guestName}: ${JSON.stringify(action.trim())}`);
-  // Drop a trailing semicolon, and the `-9` of `kill -9 history`.
-  const operand = action
-    .trim()
-    .replace(/;$/, '')
-    .replace(/^-9 (?=[a-z][\w.-]*$)/i, '');
+  const operand = action.trim().replace(/;$/, '').replace(killSignalPattern, '');
   if (WORLD_STEPS.some((stepName) => stepName === verb))
     return withModifiers(worldStepYaml(verb, toCurrentName(`${actor ?? ''} ${operand}`.trim(), scenario), scenario));
   const name = actor ?? defaultActor(verb, scenario);
   if (operand === '' && canStandAlone(verb)) return withModifiers(`${name}: ${verb}`);
-  return withModifiers(`${name}: { ${verb}: ${operandYaml(verb, operand, scenario, partitionOf(name))} }`);
+  return withModifiers(`${name}: { ${verb}: ${operandYaml(verb, operand, scenario, findDefaultPartition(name))} }`);
 }
 
 /**
@@ -161,26 +160,26 @@ function defaultActor(verb: Verb, scenario: Scenario): string {
 
 function splitActor(line: string, { processes, actors }: Scenario): { actor: string | null; rest: string } {
   const [, word = '', colon, rest = ''] = actorPrefixPattern.exec(line) ?? [];
-  const isName = [...processes, ...actors, { name: guestName }, { name: 'publisher' }].some(
+  const isKnownName = [...processes, ...actors, { name: guestName }, { name: 'publisher' }].some(
     ({ name }) => name === word.split('.')[0],
   );
   const startsWithVerb = (text: string) => splitVerb(text).verb !== null;
   // A producer needs no definition, so any word may be its name.
   const mayBeProducer = !startsWithVerb(line) || /^\{\s*produce\b/.test(rest);
-  const isActor = colon ? isName || mayBeProducer : isName && startsWithVerb(rest);
+  const isActor = colon ? isKnownName || mayBeProducer : isKnownName && startsWithVerb(rest);
   return isActor ? { actor: word, rest } : { actor: null, rest: line };
 }
 
 /** Tries two-word verbs first, so that `commit offset` and `delete records` are not taken for SQL. */
 function splitVerb(text: string, hasNoSql = false): { verb: Verb | null; rest: string } {
-  const [, first, second, afterTwo = ''] = twoWordVerbPattern.exec(text) ?? [];
+  const [, first, second, afterTwoWords = ''] = twoWordVerbPattern.exec(text) ?? [];
   const twoWordVerb = verbs.get(`${first}-${second}`.toLowerCase());
   const isSql = /^(?:begin|commit|abort)\s+transaction\b/i.test(text) && !hasNoSql;
-  if (twoWordVerb && !isSql) return { verb: twoWordVerb, rest: afterTwo.trim() };
+  if (twoWordVerb && !isSql) return { verb: twoWordVerb, rest: afterTwoWords.trim() };
   if (sqlStart.test(text) || cursorFetchPattern.test(text)) return { verb: 'sql', rest: text };
-  const [, word = '', afterOne = ''] = oneWordVerbPattern.exec(text) ?? [];
+  const [, word = '', afterOneWord = ''] = oneWordVerbPattern.exec(text) ?? [];
   const verb = verbs.get(word.toLowerCase());
-  return verb ? { verb, rest: afterOne.trim() } : { verb: null, rest: text };
+  return verb ? { verb, rest: afterOneWord.trim() } : { verb: null, rest: text };
 }
 
 function worldStepYaml(verb: Verb, operand: string, { processes, branches }: Scenario): string {
@@ -190,7 +189,8 @@ function worldStepYaml(verb: Verb, operand: string, { processes, branches }: Sce
   if (node && brokerChangeByVerb.has(verb)) return `broker: { ${brokerChangeByVerb.get(verb)}: ${node} }`;
   const [, change, target] = brokerChangePattern.exec(operand) ?? [];
   if (verb === 'broker' && change) return `broker: { ${change.replace(' ', '-')}: ${target} }`;
-  if (verb === 'advance') return `advance: ${operand.replace(durationPattern, '$1$2$3$4$5$6')}`;
+  const numberAndShortUnit = '$1$2$3$4$5$6';
+  if (verb === 'advance') return `advance: ${operand.replace(durationPattern, numberAndShortUnit)}`;
   const [, name, until, occurrence] = untilPattern.exec(operand) ?? [];
   if (verb === 'run' && until) {
     const operation = findOperation(until) ?? until;
@@ -215,7 +215,8 @@ function operandYaml(verb: Verb, operand: string, { events }: Scenario, defaultP
   const numberMatch = optionalNumberPattern.exec(remainder);
   const number = numberMatch?.[1];
 
-  const selectsPartition = verb === 'fetch' || ((verb === 'pause' || verb === 'resume') && !number);
+  const isPauseOrResume = verb === 'pause' || verb === 'resume';
+  const selectsPartition = verb === 'fetch' || (isPauseOrResume && !number);
   if (selectsPartition && numberMatch && (partition || topic)) return flowMapping({ max: number, partition, topic });
   if (!['commit-offset', 'send-offsets', 'seek'].includes(verb) || !number) return withBraces(operand);
   return flowMapping({ offset: number, partition: partition ?? defaultPartition, topic });
@@ -228,7 +229,8 @@ function flowMapping(fields: Readonly<Record<string, string | number | null | un
 }
 
 function withBraces(operand: string): string {
-  return /^[\w-]+:\s/.test(operand) ? `{ ${operand} }` : operand;
+  const startsWithKey = /^[\w-]+:\s/.test(operand);
+  return startsWithKey ? `{ ${operand} }` : operand;
 }
 
 function onlyName([only, ...others]: readonly { readonly name: string }[]): string {

@@ -24,6 +24,7 @@ interface AnswerEntry {
   readonly words: readonly string[];
   /** Null if the user gave no valid answer. */
   readonly given: string | null;
+  /** The code of the correct option. */
   readonly right: string;
 }
 
@@ -33,6 +34,7 @@ interface AnswersDocument {
   readonly version: 1;
   readonly scenario: { readonly id: string; readonly hash: string };
   readonly variant: string | null;
+  /** The number of correct answers. */
   readonly right: number;
   readonly answers: readonly AnswerEntry[];
 }
@@ -73,11 +75,13 @@ export async function predict(
     return error.exitCode || exitCodes.inconclusive;
   } finally {
     quiz.answers.close();
-    const { answered } = quiz;
+    const { answerEntries } = quiz;
     const { score, nothingToAsk } = report.format.wording.prediction;
-    const rightCount = answered.filter((entry) => entry.given === entry.right).length;
+    const rightCount = answerEntries.filter((entry) => entry.given === entry.right).length;
     options.output.write(
-      block(report.format.prose(questions.flat().length === 0 ? nothingToAsk : score(rightCount, answered.length), 0)),
+      block(
+        report.format.prose(questions.flat().length === 0 ? nothingToAsk : score(rightCount, answerEntries.length), 0),
+      ),
     );
     const { id, hash } = report.scenario;
     const document: AnswersDocument = {
@@ -86,7 +90,7 @@ export async function predict(
       scenario: { id, hash },
       variant: report.options.variant,
       right: rightCount,
-      answers: answered,
+      answers: answerEntries,
     };
     options.answersFile?.write(`${JSON.stringify(document, null, 2)}\n`);
   }
@@ -95,7 +99,7 @@ export async function predict(
 /** Runs the quiz. Titles and variant summaries stay hidden until the end, because they would reveal the answers. */
 class QuizSession {
   readonly answers: AnswerSource;
-  readonly answered: AnswerEntry[] = [];
+  readonly answerEntries: AnswerEntry[] = [];
   #pager: Pager;
 
   constructor(
@@ -118,10 +122,8 @@ class QuizSession {
     // An `ask` without answers is printed too.
     const { questions: askedSteps, ...lookahead } = buildLookahead(run);
     if (report.beginBranch(run.branch) !== '') {
-      const heading = format.wording.prediction.branch(
-        branches.findIndex(({ name }) => name === run.branch.name) + 1,
-        branches.length,
-      );
+      const branchNumber = branches.findIndex(({ name }) => name === run.branch.name) + 1;
+      const heading = format.wording.prediction.branch(branchNumber, branches.length);
       this.#pager.add(block(format.prose(heading, 0).map(format.paint.heading)));
     }
     report.setLookahead({
@@ -129,17 +131,18 @@ class QuizSession {
       questions: [...askedSteps, ...questions.map(({ step }) => step)],
       isQuiz: true,
     });
-    const byStep = new Map(questions.map((question) => [question.step, question]));
+    const questionsByStep = new Map(questions.map((question) => [question.step, question]));
     const world = new WorldState();
     for (const event of run.trace) {
       world.apply(event);
       const [sharedSteps, questionText, text] = report.addEvent(withoutQuiz(event), world);
       if (sharedSteps + text === '') continue;
-      const question = byStep.get(world.step);
+      const question = questionsByStep.get(world.step);
       this.#pager.add(sharedSteps);
       if (question) await this.#ask(question, run);
       // A blank line sets the step apart from the feedback.
-      this.#pager.add(question ? (questionText + text).replace(/^\n?/, '\n') : questionText + text);
+      const stepText = questionText + text;
+      this.#pager.add(question ? stepText.replace(/^\n?/, '\n') : stepText);
     }
     this.#pager.add(report.branchEnd(run));
   }
@@ -173,7 +176,7 @@ class QuizSession {
       writeStderr(`inbox-sim: ${prediction.invalidAnswer(escapeControlChars(line), codes.join(', '))}\n`);
     if (given !== null && question.authoredQuestion)
       this.options.lessonProgress?.addAnswer(question.authoredQuestion, Number(given));
-    this.answered.push({
+    this.answerEntries.push({
       branch: branch.name,
       step,
       question: text,

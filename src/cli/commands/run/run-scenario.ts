@@ -53,12 +53,13 @@ interface RunContext {
 export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
   const { file, flags, lang } = command;
   const original = await loadAndWarn(file, lang, flags);
-  if (flags.solution !== undefined || flags.save !== undefined || findClassOnlyOption(flags) !== null)
-    return (await import('./solution/run-solution.js')).runSolution(command, original);
+  const hasGradingFlag =
+    flags.solution !== undefined || flags.save !== undefined || findClassOnlyOption(flags) !== null;
+  if (hasGradingFlag) return (await import('./solution/run-solution.js')).runSolution(command, original);
   if (original.scenario.challenge && !asksForReport(flags))
     return (await import('../challenge/challenge.js')).playChallenge(command, original);
-  const withReplay = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);
-  const loaded = applyProgramFlags(withReplay, flags);
+  const scenarioOrReplay = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);
+  const loaded = applyProgramFlags(scenarioOrReplay, flags);
   const { scenario } = loaded;
   const variants = flags.format === 'html' && flags.variants?.length ? flags.variants : [flags.variant ?? null];
   for (const variant of variants.filter((name) => name !== null)) {
@@ -115,7 +116,8 @@ function toTextOptions(scenario: Scenario, flags: RunFlags, lang: Language): Tex
 /** Returns the flags to repeat in a suggested command. Only commands that run a scenario accept a server and limits. */
 function repeatedFlags(args: string, flags: RunFlags) {
   if (args.startsWith('list ')) return { lang: flags.lang, course: flags.course };
-  return /^(?:new|explain) /.test(args) ? { lang: flags.lang } : flags;
+  const acceptsOnlyLanguage = /^(?:new|explain) /.test(args);
+  return acceptsOnlyLanguage ? { lang: flags.lang } : flags;
 }
 
 /** Resolves `--branch` to a 1-based number or `all`. @throws UsageError */
@@ -125,13 +127,16 @@ function resolveBranch({ branches }: Scenario, requested: string, lang: Language
   const indexByName = branches.findIndex(({ name }) => name === requested);
   if (indexByName >= 0) return indexByName + 1;
   if (requested === 'all') return requested;
-  const known = branches.flatMap(({ name }, index) => (name === null ? [] : [`${index + 1} (${name})`]));
-  throw new UsageError(escapeControlChars(wordings[lang].runReport.unknownBranch(requested, known.join(', '))));
+  const branchLabels = branches.flatMap(({ name }, index) => (name === null ? [] : [`${index + 1} (${name})`]));
+  throw new UsageError(escapeControlChars(wordings[lang].runReport.unknownBranch(requested, branchLabels.join(', '))));
 }
 
 /** Whether the branch that `--branch` asks for is among `runs`. */
-function hasBranch({ branches }: Scenario, runs: readonly Run[], wanted: TextOptions['branch']): boolean {
-  return typeof wanted !== 'number' || runs.some(({ branch }) => branch.name === branches[wanted - 1]?.name);
+function hasBranch({ branches }: Scenario, runs: readonly Run[], requestedBranch: TextOptions['branch']): boolean {
+  return (
+    typeof requestedBranch !== 'number' ||
+    runs.some(({ branch }) => branch.name === branches[requestedBranch - 1]?.name)
+  );
 }
 
 /** Applies a replay token from `explore` to the scenario. @throws UsageError if the token does not fit. */
@@ -280,6 +285,7 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
 }
 
 function exitCodeFor(runs: readonly Run[]): number {
+  // `as-announced` is the stored spelling of "as expected".
   const codes = {
     'as-announced': exitCodes.success,
     'not-as-announced': exitCodes.unexpected,

@@ -82,26 +82,26 @@ export class StepScreen {
     if (ask) this.#print(['', ...wrapParagraph(wording.question(ask[this.lang]), 3, columns)]);
   }
 
-  /** Prints the events from the current position up to index `at`, exclusive. */
-  showUpTo(run: Run, at: number): void {
+  /** Prints the events from the current position up to `traceIndex`, exclusive. */
+  showUpTo(run: Run, traceIndex: number): void {
     const { trace } = run;
     if (this.#shownEvents === 0) this.#report.setLookahead({ ...buildLookahead(run), routines: [] });
-    const isWithinStep = trace.slice(this.#shownEvents, at).every(({ kind }) => kind !== 'step-ended');
-    for (const event of trace.slice(this.#shownEvents, at)) {
+    const isWithinStep = trace.slice(this.#shownEvents, traceIndex).every(({ kind }) => kind !== 'step-ended');
+    for (const event of trace.slice(this.#shownEvents, traceIndex)) {
       this.output.write(this.#applyEvent(event));
       if (event.kind === 'world-began') this.output.write(this.#report.header(this.#world));
       // The text of a finished step already includes its operations.
       if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#format));
     }
-    this.#printNotes(unfiredFaults(trace.slice(this.#shownEvents, at)));
-    this.#moveTo(run, at);
+    this.#printNotes(unfiredFaults(trace.slice(this.#shownEvents, traceIndex)));
+    this.#moveTo(run, traceIndex);
     // With `--tables all`, the text of a finished step includes the uncommitted rows.
     if (!isWithinStep && this.textOptions.tables === 'all') this.#shownUncommitted = this.#uncommitted;
   }
 
-  #moveTo({ trace, sessions }: Run, at: number): void {
-    this.#shownEvents = at;
-    this.#uncommitted = findUncommitted(sessions, trace.slice(0, at));
+  #moveTo({ trace, sessions }: Run, traceIndex: number): void {
+    this.#shownEvents = traceIndex;
+    this.#uncommitted = findUncommitted(sessions, trace.slice(0, traceIndex));
   }
 
   /** Returns the step's text if the event ends a step. */
@@ -111,20 +111,20 @@ export class StepScreen {
     return this.#report.addEvent(event.kind === 'step-began' ? { ...event, ask: null } : event, this.#world).join('');
   }
 
-  /** Moves to index `at` of a trace without printing anything. */
-  seek(run: Run, at: number): void {
+  /** Moves to `traceIndex` without printing anything. */
+  seek(run: Run, traceIndex: number): void {
     this.#report = new RunReport(this.scenario, this.options, this.textOptions);
     this.#report.setLookahead({ ...buildLookahead(run), routines: [] });
     this.#world = new WorldState();
-    for (const event of run.trace.slice(0, at)) this.#applyEvent(event);
-    this.#moveTo(run, at);
+    for (const event of run.trace.slice(0, traceIndex)) this.#applyEvent(event);
+    this.#moveTo(run, traceIndex);
     this.#shownUncommitted = this.#uncommitted;
     this.#endedRun = null;
   }
 
   /** Moves to an earlier position and prints the state there. */
-  goBack(run: Run, at: number): void {
-    this.seek(run, at);
+  goBack(run: Run, traceIndex: number): void {
+    this.seek(run, traceIndex);
     this.#print(['', this.#format.paint.heading(cliMessages().stepping.restoredState)]);
     this.showState(run.trace);
   }
@@ -143,9 +143,9 @@ export class StepScreen {
 
   /** Prints the statements that the current step has sent before `stop`. */
   showSql({ run, statements }: ManualRun, stop: Stop | undefined): void {
-    const at = stop?.at ?? run.trace.length;
-    const stepStart = run.trace.findLastIndex(({ kind }, index) => index < at && kind === 'step-began');
-    const stepStatements = statements.filter((statement) => statement.at >= stepStart && statement.at < at);
+    const traceIndex = stop?.at ?? run.trace.length;
+    const stepStart = run.trace.findLastIndex(({ kind }, index) => index < traceIndex && kind === 'step-began');
+    const stepStatements = statements.filter((statement) => statement.at >= stepStart && statement.at < traceIndex);
     this.#print(
       stepStatements.length === 0
         ? [`   ${cliMessages().stepping.noSqlYet}`]
@@ -156,10 +156,10 @@ export class StepScreen {
   }
 
   /** Prints one step of another run, such as the user's query. */
-  showStep(manualRun: ManualRun, number: number): void {
+  showStep(manualRun: ManualRun, stepNumber: number): void {
     const { scenario, run } = manualRun;
-    this.output.write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
-    this.#printNotes(stepNotes(manualRun, number, this.lang));
+    this.output.write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, stepNumber));
+    this.#printNotes(stepNotes(manualRun, stepNumber, this.lang));
   }
 
   /** Prints the verdict once per run. The scenario's expectations apply only if the user changed nothing. */

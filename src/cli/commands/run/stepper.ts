@@ -31,10 +31,10 @@ import type { Choice, Prompter } from '../../terminal/prompter.js';
 import { armedFaults } from './step-notes.js';
 import type { StepScreen } from './step-screen.js';
 
-/** An undo record: the trace index of a change by the user, and the steps before that change. */
+/** An undo record for a change by the user. */
 interface UserChange {
-  readonly at: number;
-  readonly before: readonly ScheduledStep[];
+  readonly traceIndex: number;
+  readonly stepsBefore: readonly ScheduledStep[];
 }
 
 /** Room for the prompt's prefix and a right margin. */
@@ -45,7 +45,8 @@ type MenuAction = () => Promise<boolean | undefined> | boolean | undefined;
 
 /** Also records the uncommitted rows after each statement, for the screen to show. */
 function runWithSessions(base: BaseScenario, steps: readonly ScheduledStep[], server: DatabaseServer) {
-  return runManually(base, steps, server, undefined, true);
+  const recordsSessions = true;
+  return runManually(base, steps, server, undefined, recordsSessions);
 }
 
 /**
@@ -166,8 +167,8 @@ export class Stepper {
 
   /** The index of the first stop after the given stop's step. */
   #stopAfter({ step }: Stop): number {
-    const next = this.#stops.findIndex((stop, index) => index > this.#stopIndex && stop.step !== step);
-    return next < 0 ? this.#stops.length : next;
+    const nextIndex = this.#stops.findIndex((stop, index) => index > this.#stopIndex && stop.step !== step);
+    return nextIndex < 0 ? this.#stops.length : nextIndex;
   }
 
   /** Inspecting does not affect later steps: a query runs in a separate replay. */
@@ -207,11 +208,11 @@ export class Stepper {
   async #injectFault(stop: Stop): Promise<undefined> {
     const { whichFault } = cliMessages().stepping;
     const { operation } = present(stop.next, 'next operation');
-    const possible = possibleFaults(operation);
+    const faultKinds = possibleFaults(operation);
     const kind = await this.prompter.choose(
       whichFault(operation),
       this.#withCancel(
-        possible.map((value) => ({ value, name: faultTexts[value].choice[this.screen.lang], short: value })),
+        faultKinds.map((value) => ({ value, name: faultTexts[value].choice[this.screen.lang], short: value })),
       ),
     );
     if (kind !== null)
@@ -244,20 +245,18 @@ export class Stepper {
 
   /** Replays the branch with `steps`. The trace up to `stop` stays the same. */
   async #applyChange(stop: Stop, steps: readonly ScheduledStep[]): Promise<void> {
-    const unnarrated = withoutNarration(steps, selectedBranch(this.base), stop.step);
-    const outcome = await runWithSessions(this.base, unnarrated, this.server);
+    const stepsWithoutNarration = withoutNarration(steps, selectedBranch(this.base), stop.step);
+    const outcome = await runWithSessions(this.base, stepsWithoutNarration, this.server);
     if ('problems' in outcome) {
       writeStderr(`${cliMessages().stepping.impossible}\n${explainStepFailure(outcome, this.screen.lang)}\n`);
       return;
     }
-    this.#changes.push({ at: stop.at, before: this.#steps });
-    this.#setRun(unnarrated, outcome);
+    this.#changes.push({ traceIndex: stop.at, stepsBefore: this.#steps });
+    this.#setRun(stepsWithoutNarration, outcome);
     this.screen.seek(outcome.run, stop.at);
     // Splitting a step shifts the stops, so continue at the first stop at or after the change.
-    this.#stopIndex = Math.max(
-      0,
-      this.#stops.findIndex(({ at }) => at >= stop.at),
-    );
+    const shiftedIndex = this.#stops.findIndex((newStop) => newStop.at >= stop.at);
+    this.#stopIndex = Math.max(0, shiftedIndex);
   }
 
   #setRun(steps: readonly ScheduledStep[], outcome: ManualRun): void {
@@ -268,22 +267,22 @@ export class Stepper {
 
   async #goBack(): Promise<undefined> {
     const { backTo, beginning } = cliMessages().stepping;
-    const earlier = this.#stops.slice(0, this.#stopIndex).map((stop, index): Choice<Stop> => {
+    const earlierStops = this.#stops.slice(0, this.#stopIndex).map((stop, index): Choice<Stop> => {
       const { step, actor, next } = stop;
       const name =
         index === 0 ? beginning : [step + 1, actor, next?.operation].filter((part) => part != null).join(' · ');
       return { value: stop, name };
     });
-    const stop = await this.prompter.choose(backTo, this.#withCancel(earlier.toReversed()));
+    const stop = await this.prompter.choose(backTo, this.#withCancel(earlierStops.toReversed()));
     if (!stop) return;
-    const firstUndoneChange = this.#changes.find(({ at }) => at >= stop.at);
+    const firstUndoneChange = this.#changes.find(({ traceIndex }) => traceIndex >= stop.at);
     if (firstUndoneChange) {
       this.#changes = this.#changes.slice(0, this.#changes.indexOf(firstUndoneChange));
-      const outcome = await runWithSessions(this.base, firstUndoneChange.before, this.server);
+      const outcome = await runWithSessions(this.base, firstUndoneChange.stepsBefore, this.server);
       assert('run' in outcome, 'previously executed steps failed to replay');
-      this.#setRun(firstUndoneChange.before, outcome);
+      this.#setRun(firstUndoneChange.stepsBefore, outcome);
     }
-    this.#stopIndex = this.#stops.findIndex(({ at }) => at === stop.at);
+    this.#stopIndex = this.#stops.findIndex((candidate) => candidate.at === stop.at);
     this.screen.goBack(this.manualRun.run, stop.at);
   }
 

@@ -19,6 +19,8 @@ export interface ServeConsole {
   listen(controls: Controls, stop: (exitCode: number) => void): () => void;
 }
 
+const ignoreInput: ServeConsole['listen'] = () => () => {};
+
 /**
  * Uses single keys and a legend on a terminal, and line commands otherwise. The text measurement code is loaded only
  * for a terminal.
@@ -41,7 +43,7 @@ export async function openConsole(
   if (!stdin.isTTY)
     return { sink, hint: words.hints.stop, listen: (controls, stop) => createLineInput(controls, stop).start() };
   // The terminal belongs to the program that reads the output, such as a test or a pager.
-  if (!stdout.isTTY) return { sink, hint: words.hints.stop, listen: () => () => {} };
+  if (!stdout.isTTY) return { sink, hint: words.hints.stop, listen: ignoreInput };
   if (!screen || plain || env.TERM === 'dumb' || isInCi(env))
     return {
       sink,
@@ -76,11 +78,8 @@ function lineInput(controls: Controls, onEnd: () => void): { readonly start: () 
   let reader: LineReader | null = null;
   const start = () => {
     if (!reader) {
-      reader = new LineReader(
-        stdin,
-        (line) => line,
-        (line) => controls.execute(line),
-      );
+      const maskNothing = (line: string) => line;
+      reader = new LineReader(stdin, maskNothing, (line) => controls.execute(line));
       stdin.on('end', () => controls.execute(reader?.partialLine ?? ''));
       stdin.on('end', onEnd).on('error', onEnd);
     }

@@ -24,7 +24,7 @@ export interface NamedMember extends GroupMember {
 
 /** The actions that a keypress or a stdin command can perform on the port. Each prints a confirmation line. */
 export class Controls {
-  /** `faults.armed()` returns the same object until a rule fires for the first time. */
+  /** `faults.armedRules()` returns the same object until a rule fires for the first time. */
   readonly #unfiredRules = new WeakSet<ServeRule>();
   /** The stdin command that is running and has no confirmation yet. In JSON, each gets exactly one. */
   #unconfirmedCommand: string | null = null;
@@ -107,21 +107,24 @@ export class Controls {
   }
 
   /** A client id selects all members with that id. */
-  #expireByName(wanted: string): void {
-    const all = this.members();
-    const found = all.filter(({ name, clientId, memberId }) => [name, clientId, memberId].includes(wanted));
-    if (found.length > 0 || all.length === 0) this.expire(found);
-    else this.#print(this.narrator.words.noSuchMember(wanted, all.map(({ name }) => name).join(', ')), 'bad');
+  #expireByName(requestedId: string): void {
+    const allMembers = this.members();
+    const matches = allMembers.filter(({ name, clientId, memberId }) =>
+      [name, clientId, memberId].includes(requestedId),
+    );
+    if (matches.length > 0 || allMembers.length === 0) this.expire(matches);
+    else
+      this.#print(this.narrator.words.noSuchMember(requestedId, allMembers.map(({ name }) => name).join(', ')), 'bad');
   }
 
-  /** Times out the transactions that match `wanted`, a transactional id or a client id. */
-  #timeOut(wanted: string): void {
+  /** Times out the transactions that match `requestedId`, a transactional id or a client id. */
+  #timeOut(requestedId: string): void {
     const { transactions: words } = this.narrator.words;
-    const found = this.cluster
+    const matches = this.cluster
       .transactions()
-      .filter(({ transactionalId, clientId }) => [transactionalId, clientId].includes(wanted));
-    if (found.length === 0) this.#print(words.noneOpen(wanted), 'bad');
-    for (const transaction of found) {
+      .filter(({ transactionalId, clientId }) => [transactionalId, clientId].includes(requestedId));
+    if (matches.length === 0) this.#print(words.noneOpen(requestedId), 'bad');
+    for (const transaction of matches) {
       this.#print(words.timingOut(transaction.transactionalId));
       void this.cluster.timeOut(transaction);
     }
@@ -145,9 +148,9 @@ export class Controls {
     const ok = tone !== 'bad';
     this.#unconfirmedCommand = null;
     const lineType = ok ? 'log' : 'warning';
-    const head = command === null ? { type: lineType } : { type: 'confirmation', command, ok, ...details };
+    const commonFields = command === null ? { type: lineType } : { type: 'confirmation', command, ok, ...details };
     this.feed.add(() => [
-      { ...this.narrator.line(ok ? '»' : '✗', text, tone), json: () => [{ ...head, message: text }] },
+      { ...this.narrator.line(ok ? '»' : '✗', text, tone), json: () => [{ ...commonFields, message: text }] },
     ]);
   }
 }

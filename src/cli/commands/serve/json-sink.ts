@@ -12,7 +12,7 @@ export function jsonSink(stream: NodeJS.WriteStream): LineSink {
     },
     write(lines) {
       for (const event of lines.flatMap(lineToJson)) {
-        // CI runners execute `##[command]` anywhere in a line.
+        // Escape the bracket, because CI runners execute `##[command]` anywhere in a line.
         if (stream.writable) stream.write(`${toEscapedJson(event).replaceAll('##[', '##\\u005b')}\n`);
       }
     },

@@ -43,13 +43,17 @@ function createFault<Code>(kind: (typeof LINK_FAULTS)[number], code: Code): Wire
 
 export interface LegendState {
   readonly armed: readonly ServeRule[];
+  /** The number of requests and replies that a delay is holding back. */
   readonly held: number;
   /** While the user is choosing a member to expire, the members on the current and later pages. */
   readonly members: readonly NamedMember[] | null;
 }
 
 /** A key and what it does. A label without a key heads a row. */
-type LegendItem = readonly [key: string, label: string];
+interface LegendItem {
+  readonly key: string;
+  readonly label: string;
+}
 
 /** Draws the key legend below the event log. */
 export class Legend {
@@ -66,10 +70,11 @@ export class Legend {
     const keys = (members ? this.#memberItems(members) : this.#keyItems()).flatMap((items) =>
       this.#packIntoRows(items, width),
     );
-    const status = [
-      ...(held > 0 ? [words.held(held)] : []),
-      ...(armed.length > 0 ? [words.armed(armed.length, armed.slice(0, maxListedRules).map(ruleText).join('; '))] : []),
-    ].join(' · ');
+    const statusParts: string[] = [];
+    if (held > 0) statusParts.push(words.held(held));
+    if (armed.length > 0)
+      statusParts.push(words.armed(armed.length, armed.slice(0, maxListedRules).map(ruleText).join('; ')));
+    const status = statusParts.join(' · ');
     const rows = [
       createRow(title, width, paint.quiet),
       ...keys,
@@ -81,35 +86,35 @@ export class Legend {
 
   #keyItems(): LegendItem[][] {
     const actions = Object.entries(actionKeys) as [keyof typeof actionKeys, string][];
-    return [
-      ...[...faultRows, ...(this.hasPostgres ? [commitRow] : [])].map(({ operation, keys }): LegendItem[] => [
-        ['', operation.padEnd('commit-offset'.length)],
-        ...LINK_FAULTS.map((kind, index): LegendItem => [keys.charAt(index), kind]),
-      ]),
-      actions.map(([action, key]) => [key, this.words.actions[action]]),
-    ];
+    const operationRows = this.hasPostgres ? [...faultRows, commitRow] : faultRows;
+    const faultItems = operationRows.map(({ operation, keys }) => [
+      { key: '', label: operation.padEnd('commit-offset'.length) },
+      ...LINK_FAULTS.map((kind, index) => ({ key: keys.charAt(index), label: kind })),
+    ]);
+    const actionItems = actions.map(([action, key]) => ({ key, label: this.words.actions[action] }));
+    return [...faultItems, actionItems];
   }
 
   #memberItems(members: readonly NamedMember[]): LegendItem[][] {
     const { words } = this;
     const page = members.slice(0, membersPerPage);
-    const nextPageItems: LegendItem[] = members.length > page.length ? [['0', words.moreMembers]] : [];
+    const nextPageItems: LegendItem[] = members.length > page.length ? [{ key: '0', label: words.moreMembers }] : [];
     return [
-      page.map(({ name, group }, index) => [String(index + 1), words.member(name, group)]),
-      [...nextPageItems, ['Esc', words.cancel]],
+      page.map(({ name, group }, index) => ({ key: String(index + 1), label: words.member(name, group) })),
+      [...nextPageItems, { key: 'Esc', label: words.cancel }],
     ];
   }
 
   #packIntoRows(items: readonly LegendItem[], width: number): LegendRow[] {
     const rows: LegendRow[] = [];
-    for (const [key, label] of items) {
+    for (const { key, label } of items) {
       const prefix = key && `${key} `;
-      const fitted = truncateTo(label, width - prefix.length);
-      const text = prefix + fitted;
-      const painted = (key && `${this.paint.code(key)} `) + fitted;
-      const last = rows.at(-1);
-      if (!last || widthOf(`${last.text}  ${text}`) > width) rows.push({ text, painted });
-      else rows[rows.length - 1] = { text: `${last.text}  ${text}`, painted: `${last.painted}  ${painted}` };
+      const fittedLabel = truncateTo(label, width - prefix.length);
+      const text = prefix + fittedLabel;
+      const painted = (key && `${this.paint.code(key)} `) + fittedLabel;
+      const lastRow = rows.at(-1);
+      if (!lastRow || widthOf(`${lastRow.text}  ${text}`) > width) rows.push({ text, painted });
+      else rows[rows.length - 1] = { text: `${lastRow.text}  ${text}`, painted: `${lastRow.painted}  ${painted}` };
     }
     return rows;
   }
@@ -122,12 +127,12 @@ function createRow(fullText: string, width: number, color: (text: string) => str
 
 /** Escapes `text` and cuts it to `width` columns. */
 function truncateTo(text: string, width: number): string {
-  const shown = escapeControlChars(text);
-  if (widthOf(shown) <= width) return shown;
-  let kept = '';
-  for (const grapheme of splitGraphemes(shown)) {
-    if (widthOf(kept + grapheme) >= width) break;
-    kept += grapheme;
+  const escaped = escapeControlChars(text);
+  if (widthOf(escaped) <= width) return escaped;
+  let prefix = '';
+  for (const grapheme of splitGraphemes(escaped)) {
+    if (widthOf(prefix + grapheme) >= width) break;
+    prefix += grapheme;
   }
-  return `${kept}…`;
+  return `${prefix}…`;
 }

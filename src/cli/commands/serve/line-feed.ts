@@ -2,6 +2,9 @@ import type { ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { OmittedCounts } from '../../../output/wording/en/serve.js';
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 
+/** Records, commits and transactions can arrive in bulk, so they share the `flood` quota. */
+type Quota = 'flood' | 'other';
+
 /** Where the lines go: a pipe, a file or a terminal. */
 export interface LineSink {
   /** The rate limit for output lines. */
@@ -50,34 +53,34 @@ export class LineFeed {
     private readonly describeOmitted: (counts: OmittedCounts) => ServeLine,
   ) {}
 
-  /** Queues lines for output. `lines` is not called if they would be dropped. */
-  add(lines: () => readonly ServeLine[], { kind, count }: LineCategory = otherCategory): void {
+  /** Queues lines for output. `renderLines` is not called if they would be dropped. */
+  add(renderLines: () => readonly ServeLine[], { kind, count }: LineCategory = otherCategory): void {
     const quota = kind === 'other' ? 'other' : 'flood';
     if (this.#linesThisSecond[quota] >= this.sink.linesPerSecond || this.#isBlocked(quota)) {
       this.#dropped[kind] += count;
       return;
     }
-    const shown = lines();
-    this.#linesThisSecond[quota] += shown.length;
-    this.#enqueue(shown);
+    const lines = renderLines();
+    this.#linesThisSecond[quota] += lines.length;
+    this.#enqueue(lines);
   }
 
-  /** Writes `opening`, and after it the lines that have been added so far. */
-  start(opening: readonly ServeLine[]): void {
+  /** Writes `openingLines`, and after it the lines that have been added so far. */
+  start(openingLines: readonly ServeLine[]): void {
     this.#isStarted = true;
-    this.#queue.unshift(...opening);
+    this.#queue.unshift(...openingLines);
     this.#flush();
   }
 
-  /** Writes `closing` after all other lines, whatever the backlog. */
-  finish(closing: readonly ServeLine[]): void {
+  /** Writes `closingLines` after all other lines, whatever the backlog. */
+  finish(closingLines: readonly ServeLine[]): void {
     clearInterval(this.#timer);
     this.#reportDropped();
-    this.#queue.push(...closing);
+    this.#queue.push(...closingLines);
     this.#flush();
   }
 
-  #isBlocked(quota: 'flood' | 'other'): boolean {
+  #isBlocked(quota: Quota): boolean {
     const { backlog, maxBacklog = { flood: backlogBytes, other: 2 * backlogBytes } } = this.sink;
     return backlog >= maxBacklog[quota];
   }

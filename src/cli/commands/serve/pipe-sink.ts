@@ -3,6 +3,8 @@ import { escapeCiCommands } from '../../../common/text/visible.js';
 import { renderServeLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { LineSink } from './line-feed.js';
 
+const withoutWrapping = (text: string) => [text];
+
 /** Writes lines without wrapping, so that a script can parse them. */
 export function pipeSink(stream: NodeJS.WriteStream, paint: Palette): LineSink {
   return {
@@ -11,7 +13,7 @@ export function pipeSink(stream: NodeJS.WriteStream, paint: Palette): LineSink {
       return stream.writableLength;
     },
     write(lines: readonly ServeLine[]) {
-      const text = lines.map((line) => `${renderServeLine(line, paint, (whole) => [whole]).join('')}\n`).join('');
+      const text = lines.map((line) => `${renderServeLine(line, paint, withoutWrapping).join('')}\n`).join('');
       if (stream.writable) stream.write(escapeCiCommands(text));
     },
   };

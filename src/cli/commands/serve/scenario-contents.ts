@@ -18,7 +18,9 @@ export async function scenarioContents(
   wantedBranch: string | undefined,
   words: ServeWording,
 ): Promise<{ readonly scenario: Scenario; readonly contents: KafkaContents; readonly sentences: readonly string[] }> {
-  const { scenario } = await loadAndWarn(readScenario(target), currentLanguage(), {}, 'nothing-judged');
+  // This warning says that the scenario checks nothing, but `serve` uses only its setup.
+  const ignoredWarning = 'nothing-judged';
+  const { scenario } = await loadAndWarn(readScenario(target), currentLanguage(), {}, ignoredWarning);
   const branch = chooseBranch(scenario, wantedBranch);
   const status = new StatusLine();
   const { contents, executedSteps } = await withoutSignalHandlers(() =>
@@ -33,10 +35,13 @@ export async function scenarioContents(
   return { scenario, contents, sentences };
 }
 
-function chooseBranch({ branches }: Scenario, wanted = '1'): BranchSpec {
+function chooseBranch({ branches }: Scenario, requestedBranch = '1'): BranchSpec {
   const branch =
-    branches.find((_, index) => String(index + 1) === wanted) ?? branches.find(({ name }) => name === wanted);
+    branches.find((_, index) => String(index + 1) === requestedBranch) ??
+    branches.find(({ name }) => name === requestedBranch);
   if (branch) return branch;
   const names = branches.flatMap(({ name }) => name ?? []);
-  throw new UsageError(cliWords().noBranch(wanted, findSimilarNames(wanted, names).join(', '), names.join(', ')));
+  throw new UsageError(
+    cliWords().noBranch(requestedBranch, findSimilarNames(requestedBranch, names).join(', '), names.join(', ')),
+  );
 }

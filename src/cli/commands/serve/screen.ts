@@ -15,7 +15,7 @@ export class Screen implements LineSink {
   /** Terminal writes block Node, and nobody can read faster than this anyway. */
   readonly linesPerSecond = 50;
   #legend: ((columns: number, rows: number) => readonly LegendRow[]) | null = null;
-  #shown: readonly LegendRow[] = [];
+  #drawnLegend: readonly LegendRow[] = [];
 
   constructor(
     private readonly stream: NodeJS.WriteStream,
@@ -35,10 +35,10 @@ export class Screen implements LineSink {
     const rows = lines.flatMap((line) =>
       renderServeLine(line, this.paint, (text, indent) => wrap(text, columns - indent)),
     );
-    const erase = this.#eraseLegend();
-    this.#shown = this.#legend?.(this.#columns, this.stream.rows || 24) ?? [];
-    const all = [...rows, ...this.#shown.map(({ painted }) => painted)];
-    if (this.stream.writable) this.stream.write(erase + all.map((row) => `${row}\n`).join(''));
+    const eraseSequence = this.#eraseLegend();
+    this.#drawnLegend = this.#legend?.(this.#columns, this.stream.rows || 24) ?? [];
+    const allRows = [...rows, ...this.#drawnLegend.map(({ painted }) => painted)];
+    if (this.stream.writable) this.stream.write(eraseSequence + allRows.map((row) => `${row}\n`).join(''));
   }
 
   /** Null removes the legend. */
@@ -49,10 +49,12 @@ export class Screen implements LineSink {
 
   #eraseLegend(): string {
     // If the terminal was made narrower, the rows have wrapped.
-    const height = this.#shown.reduce(
+    const height = this.#drawnLegend.reduce(
       (sum, { text }) => sum + Math.max(1, Math.ceil(widthOf(text) / this.#columns)),
       0,
     );
-    return height === 0 ? '' : `\r\u001b[${height}A\u001b[J`;
+    const moveCursorUp = `\r\u001b[${height}A`;
+    const eraseBelowCursor = '\u001b[J';
+    return height === 0 ? '' : moveCursorUp + eraseBelowCursor;
   }
 }

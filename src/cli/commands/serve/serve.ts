@@ -72,9 +72,11 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   }
   const controls = new Controls(new PortFaults(port.faults, postgres?.faults ?? null), backend.cluster, narrator, feed);
   for (const rule of rules) controls.arm(rule);
-  const paragraphs = [[backend.description, hint], [...sentences, backend.settingsNote], [postgres?.about ?? null]].map(
-    (parts) => parts.filter((part) => part !== null).join(' '),
-  );
+  const paragraphs = [
+    joinSentences([backend.description, hint]),
+    joinSentences([...sentences, backend.settingsNote]),
+    postgres?.about ?? '',
+  ];
   const code = await untilStopped(signal, (stop) => {
     process.stdout.write(formatAddresses(port.address, postgres?.url ?? null, flags));
     feed.start(paragraphs.flatMap((text): ServeLine[] => (text === '' ? [] : [{ text, tone: 'quiet' }])));
@@ -87,6 +89,10 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   const result = hasInternalError ? exitCodes.bug : codeWithoutBug;
   exitIfOutputUnread(result);
   return result;
+}
+
+function joinSentences(sentences: readonly (string | null)[]): string {
+  return sentences.filter((sentence) => sentence !== null).join(' ');
 }
 
 function checkPostgresFlags(flags: ServeFlags, rules: readonly ServeRule[], words: ServeWording): void {
@@ -136,10 +142,10 @@ async function createBackend(
 
 async function fillWithStatus(backend: Backend, address: Address, { records }: KafkaContents, words: ServeWording) {
   const { StatusLine } = await import('../../terminal/status-line.js');
-  let sent = 0;
-  const status = new StatusLine().autoRefresh(() => words.loading(sent, records.length));
+  let sentCount = 0;
+  const status = new StatusLine().autoRefresh(() => words.loading(sentCount, records.length));
   const onProgress = (count: number) => {
-    sent = count;
+    sentCount = count;
   };
   await backend.fill(address, onProgress).finally(() => status.end());
 }

@@ -20,13 +20,13 @@ const unreadOutputMilliseconds = 300;
 
 /** Closes the port and cleans up a real cluster. Returns false if the cleanup may be incomplete. */
 export async function closePort({ port, backend, feed, words, signal }: ShutdownContext): Promise<boolean> {
-  const namesOf = ({ topics, groups }: CleanupResult['left']) =>
+  const formatNames = ({ topics, groups }: CleanupResult['left']) =>
     [
       ...(topics.length > 0 ? [words.topics(topics.join(', '), topics.length)] : []),
       ...(groups.length > 0 ? [words.groups(groups.join(', '), groups.length)] : []),
     ].join('; ');
   const warn = (text: string) => writeStderr(`inbox-sim: ${escapeControlChars(text)}\n`);
-  const createdNames = namesOf(backend.created() ?? { topics: [], groups: [] });
+  const createdNames = formatNames(backend.created() ?? { topics: [], groups: [] });
   let isDone = createdNames === '';
   const warnIfUnfinished = () => {
     if (!isDone) warn(words.cleanupInterrupted(createdNames));
@@ -35,16 +35,15 @@ export async function closePort({ port, backend, feed, words, signal }: Shutdown
   // A second signal ends the process. After `q`, the first one only aborts `signal`.
   onInterrupt(warnIfUnfinished);
   const closing = port.close().then((cleanup) => ({ cleanup }));
-  const closed = await (signal.aborted ? closing : unlessAborted(closing, signal));
-  if (!closed) warnIfUnfinished();
+  const closeResult = await (signal.aborted ? closing : unlessAborted(closing, signal));
+  if (!closeResult) warnIfUnfinished();
   isDone = true;
-  if (closed === null) return createdNames === '';
-  if (!closed.cleanup) return true;
-  const removedNames = namesOf(closed.cleanup.removed);
-  const leftoverNames = namesOf(closed.cleanup.left);
-  feed.finish(
-    removedNames !== '' || leftoverNames === '' ? [{ text: words.removed(removedNames), tone: 'plain' }] : [],
-  );
+  if (closeResult === null) return createdNames === '';
+  if (!closeResult.cleanup) return true;
+  const removedNames = formatNames(closeResult.cleanup.removed);
+  const leftoverNames = formatNames(closeResult.cleanup.left);
+  const hasFailedCompletely = removedNames === '' && leftoverNames !== '';
+  feed.finish(hasFailedCompletely ? [] : [{ text: words.removed(removedNames), tone: 'plain' }]);
   if (leftoverNames !== '') warn(words.left(leftoverNames));
   return leftoverNames === '';
 }

@@ -10,22 +10,22 @@ import { isYaml } from '../../scenario-paths.js';
  * Detects duplicate scenario ids. Snapshots are named by id, so a copied scenario would share the original's snapshot.
  */
 export class ScenarioIds {
-  readonly #inSuite = new Map<string, string[]>();
-  readonly #byFolder = new Map<string, ReadonlyMap<string, readonly string[]>>();
+  readonly #suitePathsById = new Map<string, string[]>();
+  readonly #idsByFolder = new Map<string, ReadonlyMap<string, readonly string[]>>();
 
   /** Adds a file of the suite. Returns the first file that has the same id, if there is one. */
   add(id: string, path: string): string | undefined {
-    const first = this.#inSuite.get(id)?.[0];
-    addTo(this.#inSuite, id, path);
-    return first;
+    const firstPath = this.#suitePathsById.get(id)?.[0];
+    addTo(this.#suitePathsById, id, path);
+    return firstPath;
   }
 
   /** Finds another file with this id, in the suite or among the unselected files next to `path`. */
   findDuplicate(id: string, path: string): string | undefined {
     const folder = dirname(path);
-    const idsInFolder = this.#byFolder.get(folder) ?? readScenarioIds(folder);
-    this.#byFolder.set(folder, idsInFolder);
-    const pathsWithId = [...(this.#inSuite.get(id) ?? []), ...(idsInFolder.get(id) ?? [])];
+    const idsInFolder = this.#idsByFolder.get(folder) ?? readScenarioIds(folder);
+    this.#idsByFolder.set(folder, idsInFolder);
+    const pathsWithId = [...(this.#suitePathsById.get(id) ?? []), ...(idsInFolder.get(id) ?? [])];
     return pathsWithId.find((other) => realPathOf(other) !== realPathOf(path));
   }
 }
@@ -43,9 +43,9 @@ function readScenarioIds(folder: string): Map<string, string[]> {
 }
 
 function addTo(paths: Map<string, string[]>, id: string, path: string): void {
-  const known = paths.get(id) ?? [];
-  known.push(path);
-  paths.set(id, known);
+  const pathsWithId = paths.get(id) ?? [];
+  pathsWithId.push(path);
+  paths.set(id, pathsWithId);
 }
 
 function realPathOf(path: string): string {

@@ -15,6 +15,7 @@ import { isYaml } from '../../scenario-paths.js';
 import type { SuiteFile } from './suite-files.js';
 
 const extension = '.txt';
+const idLinePattern = /^id:[ "']*([a-z0-9-]+)/m;
 /** `id.txt` or `id.variant.txt` at the end of a path. Captures the id. */
 const snapshotNamePattern = /([^/\\.]+)(?:\.[^/\\.]+)?\.txt$/;
 
@@ -80,13 +81,13 @@ export function findObsoleteSnapshots(files: readonly SuiteFile[]): ObsoleteSnap
       isSnapshot(join(folder, snapshotFolder, name)),
     );
     if (snapshots.length === 0) return [];
-    const inUse = new Set(
+    const namesInUse = new Set(
       listFolder(folder)
         .filter(isYaml)
         .flatMap((name) => possibleSnapshotNames(join(folder, name))),
     );
     return snapshots
-      .filter((name) => !inUse.has(name))
+      .filter((name) => !namesInUse.has(name))
       .map((name) => ({ name: snapshotDisplayName(file, name), path: join(folder, snapshotFolder, name) }));
   });
 }
@@ -127,11 +128,10 @@ function possibleSnapshotNames(path: string): string[] {
   const loaded = parseFile({ path, text });
   if (loaded.kind === 'scenario') {
     const { scenario } = loaded;
-    return ['', ...listVariantNames(scenario).map((variant) => `.${variant}`)].map(
-      (suffix) => scenario.id + suffix + extension,
-    );
+    const variantNames = listVariantNames(scenario).map((variant) => `${scenario.id}.${variant}`);
+    return [scenario.id, ...variantNames].map((name) => name + extension);
   }
   const allSnapshots = listFolder(join(dirname(path), snapshotFolder));
-  const [, id] = /^id:[ "']*([a-z0-9-]+)/m.exec(text) ?? [];
+  const [, id] = idLinePattern.exec(text) ?? [];
   return id === undefined ? allSnapshots : allSnapshots.filter((name) => name.startsWith(`${id}.`));
 }

@@ -58,24 +58,25 @@ export function loadSuite(targets: readonly string[], selection: CaseSelection, 
   const { variant, filter } = selection;
   const ids = new ScenarioIds();
   const files = targets.map((target) => loadSuiteFile(target, variant, ids, lang));
-  const all = files.flatMap(({ entries }) => entries);
-  if (variant !== undefined && all.length === 0)
+  const allEntries = files.flatMap(({ entries }) => entries);
+  if (variant !== undefined && allEntries.length === 0)
     throw new UsageError(cliMessages().noCaseOfVariant(escapeControlChars(variant)));
-  const chosen = all.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
-  if (chosen.length === 0) throw new UsageError(cliMessages().noCaseFor(escapeControlChars(filter?.source ?? '')));
-  const entries = selection.program ? externalHandlerEntries(chosen, selection) : chosen;
+  const selectedEntries = allEntries.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
+  if (selectedEntries.length === 0)
+    throw new UsageError(cliMessages().noCaseFor(escapeControlChars(filter?.source ?? '')));
+  const entries = selection.program ? externalHandlerEntries(selectedEntries, selection) : selectedEntries;
   return { entries, inputs: files.flatMap(({ inputs }) => inputs) };
 }
 
 /** Returns one case for each scenario in which `--program` replaces a process. Invalid files are kept. */
-function externalHandlerEntries(all: readonly SuiteEntry[], flags: ProgramFlags): readonly SuiteEntry[] {
-  const firstEntryPerFile = all.filter(({ file }, index) => file !== all[index - 1]?.file);
+function externalHandlerEntries(allEntries: readonly SuiteEntry[], flags: ProgramFlags): readonly SuiteEntry[] {
+  const firstEntryPerFile = allEntries.filter(({ file }, index) => file !== allEntries[index - 1]?.file);
   const scenarios = firstEntryPerFile.flatMap((entry) => (entry.kind === 'case' ? [entry.suiteCase.scenario] : []));
-  if (scenarios.length === 0) return all;
-  const replace = programReplacer(scenarios, flags);
+  if (scenarios.length === 0) return allEntries;
+  const replacePrograms = programReplacer(scenarios, flags);
   const entries = firstEntryPerFile.flatMap((entry): SuiteEntry[] => {
     if (entry.kind === 'invalid') return [entry];
-    const scenario = replace(entry.suiteCase.scenario);
+    const scenario = replacePrograms(entry.suiteCase.scenario);
     return scenario ? [{ ...entry, name: scenario.id, suiteCase: createCase(scenario, null) }] : [];
   });
   if (entries.length < firstEntryPerFile.length)
@@ -157,6 +158,7 @@ export function singleLineFrame(lineIndex: LineIndex, line: number): string[] {
 /** Makes a path inside the current folder relative. Other paths stay as the user wrote them. */
 function toDisplayPath(path: string): string {
   const relativePath = relative(process.cwd(), resolve(path));
-  const isInside = relativePath !== '' && !isAbsolute(relativePath) && !/^\.\.([/\\]|$)/.test(relativePath);
+  const startsInParent = /^\.\.([/\\]|$)/.test(relativePath);
+  const isInside = relativePath !== '' && !isAbsolute(relativePath) && !startsInParent;
   return escapeControlChars((isInside ? relativePath : path).replaceAll('\\', '/'));
 }

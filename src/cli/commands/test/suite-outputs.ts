@@ -29,10 +29,10 @@ export function openSuiteOutputs(
 ): SuiteOutputs {
   // CI commands are escaped per reporter instead, in `withEscapedCommands`.
   const stdoutOutput = standardOutput(process.stdout, (text) => text);
-  const opened: Output[] = [stdoutOutput];
+  const openOutputs: Output[] = [stdoutOutput];
   const destinations = targets.map((target): { reporter: SuiteReporter; output: Output } => {
     const output = target.file === null ? stdoutOutput : openNamedOutput('--reporter', target.file, rules);
-    opened.push(output);
+    openOutputs.push(output);
     const reporter = createReporter(target, lang, createDefault);
     return { reporter: target.reporter === 'github' ? reporter : withEscapedCommands(reporter), output };
   });
@@ -48,10 +48,10 @@ export function openSuiteOutputs(
     caseEnded: (result) => broadcast((reporter) => reporter.caseEnded(result)),
     end: (summary) => broadcast((reporter) => reporter.end(summary)),
     finish: async () => {
-      for (const output of new Set(opened)) await output.finish();
+      for (const output of new Set(openOutputs)) await output.finish();
     },
     abandon: () => {
-      for (const output of opened) output.abandon();
+      for (const output of openOutputs) output.abandon();
     },
   };
 }

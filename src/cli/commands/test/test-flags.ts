@@ -38,19 +38,19 @@ const maxWorkers = 16;
 
 /** Parses `name` or `name:FILE`. The flag is repeatable. @throws InvalidArgumentError */
 export function parseReporter(text: string, previous: readonly ReporterTarget[] = []): readonly ReporterTarget[] {
-  const colon = text.indexOf(':');
-  const name = colon < 0 ? text : text.slice(0, colon);
-  const file = colon < 0 ? null : text.slice(colon + 1);
+  const colonIndex = text.indexOf(':');
+  const name = colonIndex < 0 ? text : text.slice(0, colonIndex);
+  const file = colonIndex < 0 ? null : text.slice(colonIndex + 1);
   const reporter = SUITE_REPORTERS.find((reporter) => reporter === name);
   if (!reporter || file === '') {
     throw new InvalidArgumentError(cliMessages().usage.reporter(SUITE_REPORTERS.join(', ')));
   }
   const targets = [...previous, { reporter, file }];
-  const onStdout = targets.filter((target) => target.file === null).map((target) => target.reporter);
+  const stdoutReporters = targets.filter((target) => target.file === null).map((target) => target.reporter);
   // `default` and `github` print independent lines and can share stdout. Each of the others prints one document.
-  const documentReporter = onStdout.find((reporter) => reporter !== 'default' && reporter !== 'github');
-  if (documentReporter && onStdout.length > 1) {
-    throw new InvalidArgumentError(cliMessages().usage.reportersShareStdout(onStdout, documentReporter));
+  const documentReporter = stdoutReporters.find((reporter) => reporter !== 'default' && reporter !== 'github');
+  if (documentReporter && stdoutReporters.length > 1) {
+    throw new InvalidArgumentError(cliMessages().usage.reportersShareStdout(stdoutReporters, documentReporter));
   }
   if (file !== null && previous.some((target) => target.file !== null && resolve(target.file) === resolve(file))) {
     throw new InvalidArgumentError(cliMessages().usage.reportersShareFile);

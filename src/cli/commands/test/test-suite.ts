@@ -91,7 +91,7 @@ export async function runEntries(
   const obsolete = flags.snapshots === false ? [] : findObsoleteSnapshots([...files]);
   const pruned = flags.prune === true && obsolete.length > 0;
   if (pruned) removeSnapshots(obsolete);
-  const advice = obsolete.length > 0 && !pruned ? { pruneCommand: commandWith('--prune', flags) } : {};
+  const advice = obsolete.length > 0 && !pruned ? { pruneCommand: suggestRerunWith('--prune', flags) } : {};
   const summary = { results, notRun, endedBy, obsolete: obsolete.map(({ name }) => name), pruned, ...advice } as const;
   outputs.end(summary);
   return summary;
@@ -110,7 +110,7 @@ async function runEntry(
   const options = { render: renderSnapshotAsync, snapshotFile, policy: toSnapshotPolicy(flags), repeat: flags.repeat };
   try {
     const execution = await executeCase(suiteCase, server, options);
-    const updateCommand = commandWith('-u', flags);
+    const updateCommand = suggestRerunWith('-u', flags);
     const result = toCaseResult(
       { suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame, fullDiff: flags.fullDiff },
       execution,
@@ -122,8 +122,9 @@ async function runEntry(
     const line = (error as { readonly line?: number | null }).line ?? null;
     const included = includedEntry(error, suiteCase.scenario, file);
     const { status, code, text } = classifyError(error, file, lang, included);
-    const inOtherBranches = error instanceof BranchesRefused ? linkedFindings(error.runs, file, wordings[lang]) : [];
-    const findings = [{ code, line, text, ...(included && { included }) }, ...inOtherBranches].map((finding) => ({
+    const otherBranchFindings =
+      error instanceof BranchesRefused ? linkedFindings(error.runs, file, wordings[lang]) : [];
+    const findings = [{ code, line, text, ...(included && { included }) }, ...otherBranchFindings].map((finding) => ({
       ...finding,
       frame: finding.line === null ? [] : frame(finding.line),
     }));
@@ -161,7 +162,7 @@ export function classifyError(
 }
 
 /** The command that runs the same cases again, with one more flag. */
-function commandWith(flag: string, flags: TestFlags): string {
+function suggestRerunWith(flag: string, flags: TestFlags): string {
   const { paths = [], filter, variant, repeat } = flags;
   const selectionFlags = flagArguments({ filter: filter?.source, variant, repeat: repeat > 1 ? repeat : undefined });
   return suggestCommand(['test', ...paths.map(pathArgument), flag, ...selectionFlags].join(' '), flags);

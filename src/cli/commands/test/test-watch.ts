@@ -22,9 +22,13 @@ import { openOutputs, runEntries } from './test-suite.js';
 const debounceMilliseconds = 80;
 /** Keyboard commands are enabled after this time, even if the initial folder scan is still running. */
 const scanMilliseconds = 5000;
+const ctrlC = '\u0003';
+const ctrlD = '\u0004';
+
+type KeyCommand = 'all' | 'not-passed' | 'update' | 'quit';
 
 /** A command from the keyboard, or a set of changed files. */
-type Trigger = 'all' | 'not-passed' | 'update' | 'quit' | { readonly changed: ReadonlySet<string> };
+type Trigger = KeyCommand | { readonly changed: ReadonlySet<string> };
 
 /**
  * Runs the suite, then reruns each scenario whose YAML or SQL file changes. The user can press a key to rerun cases,
@@ -56,9 +60,9 @@ export async function watchSuite(
         const runFlags = trigger === 'update' ? { ...flags, update: true } : flags;
         const { results } = await runEntries(entries, runFlags, lang, servers, outputs, stopSignal);
         await outputs.finish();
-        const rerun = new Set(results.map(({ name }) => name));
+        const rerunNames = new Set(results.map(({ name }) => name));
         notPassed = new Set([
-          ...[...notPassed].filter((name) => !rerun.has(name)),
+          ...[...notPassed].filter((name) => !rerunNames.has(name)),
           ...results.flatMap(({ name, status }) => (status === 'passed' ? [] : [name])),
         ]);
         code = exitCodeByStatus[worstStatus(results)];
@@ -116,21 +120,21 @@ function isWatchedIn(folder: string, path: string): boolean {
 /** Collects keypresses and file changes. Those that arrive during a run wait until it ends. */
 class TriggerQueue {
   readonly #quit = new AbortController();
-  readonly #changed = new Set<string>();
+  readonly #changedPaths = new Set<string>();
   readonly #watchers: { readonly watcher: FSWatcher; readonly ready: Promise<unknown> }[] = [];
-  #pendingCommand: Exclude<Trigger, object> | null = null;
+  #pendingCommand: KeyCommand | null = null;
   #wake: (() => void) | null = null;
   #debounceTimer: NodeJS.Timeout | null = null;
 
   constructor(readonly folders: string[]) {
-    this.#watch([...folders], []);
+    this.#watch([...folders]);
   }
 
   /**
    * Creates a new watcher, because only a new one signals when its initial scan is done. A file created before then
    * emits no event.
    */
-  #watch(paths: readonly string[], parents: readonly string[]): void {
+  #watch(paths: readonly string[], parents: readonly string[] = []): void {
     const watcher = watch([...paths, ...parents], {
       ignoreInitial: true,
       ignored: (path) => !parents.includes(resolve(path)) && !paths.some((watched) => isWatchedIn(watched, path)),
@@ -139,7 +143,7 @@ class TriggerQueue {
     this.#watchers.push({ watcher, ready });
     watcher.on('all', (_, path) => {
       if (!isYaml(path) && !/\.sql$/i.test(path)) return;
-      this.#changed.add(resolve(path));
+      this.#changedPaths.add(resolve(path));
       if (this.#debounceTimer) clearTimeout(this.#debounceTimer);
       this.#debounceTimer = setTimeout(() => this.#wake?.(), debounceMilliseconds);
     });
@@ -150,9 +154,9 @@ class TriggerQueue {
     const knownCount = this.folders.length;
     for (const path of inputs.map((input) => resolve(input)).sort())
       if (!this.folders.some((folder) => isWatchedIn(folder, path))) this.folders.push(path);
-    const added = this.folders.slice(knownCount);
+    const addedPaths = this.folders.slice(knownCount);
     // Watching the parent also catches a file that is created later, or deleted and written again.
-    if (added.length > 0) this.#watch(added, [...new Set(added.map((path) => dirname(path)))]);
+    if (addedPaths.length > 0) this.#watch(addedPaths, [...new Set(addedPaths.map((path) => dirname(path)))]);
   }
 
   /** Resolves when no later change can be missed. */
@@ -167,20 +171,20 @@ class TriggerQueue {
 
   handleKey(key: string): void {
     // In raw mode, Ctrl-C and Ctrl-D arrive as ordinary characters.
-    if (key === 'q' || key === '\u0003' || key === '\u0004') this.request('quit');
+    if (key === 'q' || key === ctrlC || key === ctrlD) this.request('quit');
     else if (key === 'a' || key === '\r') this.request('all');
     else if (key === 'f') this.request('not-passed');
     else if (key === 'u') this.request('update');
   }
 
-  request(trigger: Exclude<Trigger, object>): void {
+  request(trigger: KeyCommand): void {
     if (this.#pendingCommand !== 'quit') this.#pendingCommand = trigger;
     if (trigger === 'quit') this.#quit.abort();
     this.#wake?.();
   }
 
   async next(): Promise<Trigger> {
-    if (this.#pendingCommand === null && this.#changed.size === 0) {
+    if (this.#pendingCommand === null && this.#changedPaths.size === 0) {
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
@@ -189,8 +193,8 @@ class TriggerQueue {
     const command = this.#pendingCommand;
     this.#pendingCommand = null;
     if (command !== null) return command;
-    const changed = new Set(this.#changed);
-    this.#changed.clear();
+    const changed = new Set(this.#changedPaths);
+    this.#changedPaths.clear();
     return { changed };
   }
 

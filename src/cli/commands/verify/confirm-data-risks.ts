@@ -27,5 +27,6 @@ export async function confirmDataRisks(risks: readonly DataRisk[], view: ReportV
       if (error instanceof PromptCancelled && error.exitCode === 0) return '';
       throw error;
     });
-  if (!/^(?:y|yes|д|да)$/i.test(answer.trim())) throw new UsageError(words.declined);
+  const isYes = /^(?:y|yes|д|да)$/i.test(answer.trim());
+  if (!isYes) throw new UsageError(words.declined);
 }

@@ -34,10 +34,10 @@ export class LastFailures {
   readonly #stored: StoredFailures;
 
   constructor(
-    private readonly subject: ReportSubject,
+    private readonly reportSubject: ReportSubject,
     environment: NodeJS.ProcessEnv,
   ) {
-    const { service, invocation } = subject;
+    const { service, invocation } = reportSubject;
     const name = shortHash(service.file === null ? [service.folder, invocation] : resolve(service.file));
     this.#path = statePath(environment, 'verify', `${name}.json`);
     this.#stored = readFailures(this.#path);
@@ -62,9 +62,9 @@ export class LastFailures {
   /** Saves the failures. Schedules that did not run this time keep their previous status. */
   remember({ baselineSummary, schedules, results }: ReportedVerification, plan: readonly Schedule[]): void {
     if (!baselineSummary || this.#path === null) return;
-    const bugs = groupIntoBugs(results, baselineSummary, this.subject);
+    const bugs = groupIntoBugs(results, baselineSummary, this.reportSubject);
     const finishedResults = results.filter((result) => outcomeName(result) !== 'out-of-time');
-    const failingSeverities = ['failed', 'inconclusive', ...(this.subject.isStrict ? ['warning'] : [])];
+    const failingSeverities = ['failed', 'inconclusive', ...(this.reportSubject.isStrict ? ['warning'] : [])];
     // Include the parent, because a recovery schedule is discovered only by running its parent.
     const failedIds = finishedResults.flatMap((result) =>
       failingSeverities.includes(effectiveSeverity(bugs, result))

@@ -84,7 +84,8 @@ function parseIds(text: string, earlier: readonly string[] = []): string[] {
 }
 
 function parseShard(text: string): NonNullable<VerifyFlags['shard']> {
-  const [, indexText = '0', countText = '0'] = /^(\d{1,9})\/(\d{1,9})$/.exec(text) ?? [];
+  const indexSlashCount = /^(\d{1,9})\/(\d{1,9})$/;
+  const [, indexText = '0', countText = '0'] = indexSlashCount.exec(text) ?? [];
   const index = Number(indexText);
   const count = Number(countText);
   if (index >= 1 && index <= count && count <= verifyLimits.shards) return { index, count };

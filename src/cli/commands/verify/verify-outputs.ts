@@ -45,9 +45,9 @@ function checkDestinations({ format, out, reporter: targets }: VerifyFlags): voi
  * Opens the report outputs. All run data passes through them, and secrets are masked on the way.
  * @throws UsageError if a file cannot be written or must not be replaced.
  */
-export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, lang: Language): VerifyOutputs {
+export function openVerifyOutputs(reportSubject: ReportSubject, flags: VerifyFlags, lang: Language): VerifyOutputs {
   checkDestinations(flags);
-  const { invocation, service } = subject;
+  const { invocation, service } = reportSubject;
   const inputs = [invocation.target, ...service.sources, ...findCommandPaths(service).files];
   const mask = createSecretMask(service);
   const overwritePolicy = { inputs, force: flags.force };
@@ -58,7 +58,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
     .filter(({ reporter }) => reporter === 'default')
     .map(({ file }) => ({
       report: withSecretsMasked(
-        new TextReport(new ReportView(subject, lang, detectDisplay(stream, process.env, file !== null))),
+        new TextReport(new ReportView(reportSubject, lang, detectDisplay(stream, process.env, file !== null))),
         mask,
       ),
       output:
@@ -77,7 +77,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
   const finishPage = async (verification: ReportedVerification) => {
     if (!page) return;
     const { renderVerificationHtml } = await import('../../../output/report/verify/page/document.js');
-    page.write(renderVerificationHtml(verification, subject, lang));
+    page.write(renderVerificationHtml(verification, reportSubject, lang));
     await page.finish();
     const { out } = flags;
     if (out !== undefined) print(({ view }) => `\n${view.prose(view.words.pageWritten(out), 0).join('\n')}\n`);
@@ -87,16 +87,16 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
   };
   return {
     print,
-    async finish(unmasked) {
-      if (!unmasked) {
+    async finish(rawVerification) {
+      if (!rawVerification) {
         await Promise.all(textReports.map(({ output }) => output.finish()));
         return;
       }
-      print((report) => report.end(unmasked));
-      const verification = mask(unmasked);
+      print((report) => report.end(rawVerification));
+      const verification = mask(rawVerification);
       await finishPage(verification);
       for (const { output } of textReports) await output.finish();
-      const summary = toSuiteSummary(verification, new ReportView(subject, lang));
+      const summary = toSuiteSummary(verification, new ReportView(reportSubject, lang));
       suiteOutputs.begin(summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0));
       for (const result of summary.results) suiteOutputs.caseEnded(result);
       suiteOutputs.end(summary);

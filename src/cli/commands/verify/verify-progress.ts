@@ -59,19 +59,18 @@ export class VerifyProgress {
 
 function progressText(progress: Progress, view: ReportView): string {
   const words = view.words.progress;
+  // The `clean-run` phase is the baseline.
   if (progress.phase === 'clean-run')
     return progress.input < progress.inputs ? words.baseline(progress.input + 1, progress.inputs) : words.tail;
   if (progress.phase !== 'schedules') return words[progress.phase];
-  const { done, total, differing, waiting, left, unfinished } = progress;
-  const stepsLeft = Math.max(1, Math.ceil(left / (estimateStepSeconds * 1000)));
+  const { done, total, differing, waiting, left: remainingMilliseconds, unfinished } = progress;
+  const stepsLeft = Math.max(1, Math.ceil(remainingMilliseconds / (estimateStepSeconds * 1000)));
   const summary = [words.schedules(done, total), words.left(stepsLeft * estimateStepSeconds)];
   if (unfinished.length > 0 && unfinished.length <= maxNamedSchedules) {
     const ids = unfinished.join(', ');
     return [...summary, waiting > 0 ? words.recovering(ids) : words.running(ids)].join('; ');
   }
-  return [
-    ...summary,
-    ...(differing > 0 ? [words.differing(differing)] : []),
-    ...(waiting > 0 ? [words.waiting(waiting)] : []),
-  ].join('; ');
+  if (differing > 0) summary.push(words.differing(differing));
+  if (waiting > 0) summary.push(words.waiting(waiting));
+  return summary.join('; ');
 }

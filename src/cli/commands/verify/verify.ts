@@ -23,9 +23,14 @@ import type { VerifyFlags } from './verify-flags.js';
 import { openVerifyOutputs, type VerifyOutputs } from './verify-outputs.js';
 import { VerifyProgress } from './verify-progress.js';
 
-/** Whether an argument is a schedule id or kind, such as `3c`, `race-1`, `3d+1a` or `race`. */
-const isScheduleId = (word: string) =>
-  new RegExp(`^(?:\\d+[a-d]|(?:${scheduleKinds.join('|')})(?:-\\w+)?)(?:\\+\\d+[a-z])?,?$`).test(word);
+/** `3c`, `race` or `race-1`. */
+const plannedId = `\\d+[a-d]|(?:${scheduleKinds.join('|')})(?:-\\w+)?`;
+/** The `+1a` of `3d+1a`. */
+const recoverySuffix = '\\+\\d+[a-z]';
+const scheduleIdPattern = new RegExp(`^(?:${plannedId})(?:${recoverySuffix})?,?$`);
+
+/** Whether an argument is a schedule id or kind. A comma may follow it. */
+const isScheduleId = (word: string) => scheduleIdPattern.test(word);
 
 /**
  * Runs `verify` and returns the exit code. `operands` has the service file or command, additional
@@ -40,24 +45,30 @@ export async function verify(operands: readonly string[], givenFlags: VerifyFlag
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   const words = verifyWordings[lang];
   if (process.platform === 'win32') throw new UsageError(words.needsUnix);
-  if (args.length > 1)
-    throw new UsageError(words.unquoted(verifyCommand(toInvocation(args.map(quoteForPosix).join(' '), flags), flags)));
+  if (args.length > 1) {
+    const intendedInvocation = toInvocation(args.map(quoteForPosix).join(' '), flags);
+    throw new UsageError(words.unquoted(verifyCommand(intendedInvocation, flags)));
+  }
   const invocation = toInvocation(present(args[0], 'service'), flags);
   const messages = { layout: detectDiagnosticLayout(process.stderr, process.env), onWarnings: writeStderr };
   const service = await withoutSignalHandlers(() =>
     loadServiceOrFail({ ...invocation, recoveryTimeout: flags.recoveryTimeout, isolate: flags.isolate }, messages),
   );
   const lastFailures = new LastFailures(createReportSubject(service, invocation, flags), process.env);
-  const subject = createReportSubject(service, invocation, {
+  const reportSubject = createReportSubject(service, invocation, {
     ...flags,
     failed: flags.failed === true && !lastFailures.isEmpty,
   });
-  const stderrView = new ReportView(subject, lang, { ...detectDisplay(process.stderr, process.env, false), color: 0 });
-  const outputs = openVerifyOutputs(subject, flags, lang);
+  const stderrView = new ReportView(reportSubject, lang, {
+    ...detectDisplay(process.stderr, process.env, false),
+    color: 0,
+  });
+  const outputs = openVerifyOutputs(reportSubject, flags, lang);
   try {
     // Startup, which can take many seconds on a busy machine, counts toward the budget. Waiting for the user's answer
     // does not.
-    const budget = Math.max(0, subject.budget - (ownsProcess() ? performance.now() : 0));
+    const startupMilliseconds = ownsProcess() ? performance.now() : 0;
+    const budget = Math.max(0, reportSubject.budget - startupMilliseconds);
     writeStderr(await guardRealData(stderrView, flags.yes === true, confirmDataRisks));
     if (flags.failed && lastFailures.isEmpty) writeStderr(`${stderrView.prose(words.noFailures, 0).join('\n')}\n`);
     outputs.print((report) => report.begin());
@@ -71,7 +82,7 @@ export async function verify(operands: readonly string[], givenFlags: VerifyFlag
     if (failure) throw failure;
     return verification.stoppedBy === 'interrupt'
       ? (interruptSignal().reason as number)
-      : exitCodeByStatus[verificationStatus(verification, subject)];
+      : exitCodeByStatus[verificationStatus(verification, reportSubject)];
   } catch (error) {
     if (error instanceof PromptCancelled) return error.exitCode;
     throw explainVerifyError(error, stderrView);

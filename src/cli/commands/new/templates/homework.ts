@@ -11,22 +11,30 @@ import type { ExampleName } from './template.js';
 interface HandlerStub {
   /** A string whose first occurrence is in the handler's declaration. */
   readonly signature: string;
-  readonly comment: string;
+  readonly commentPrefix: string;
   /** The body that the student replaces. It answers `unknown` with this reason. */
   body(reason: string): string;
 }
 
 const handlerStubs: Readonly<Record<ExampleName, HandlerStub>> = {
-  go: { signature: 'func ProcessHistoryOnce(', comment: '//', body: () => '\treturn OutcomeUnknown, errNotWritten' },
+  go: {
+    signature: 'func ProcessHistoryOnce(',
+    commentPrefix: '//',
+    body: () => '\treturn OutcomeUnknown, errNotWritten',
+  },
   typescript: {
     signature: 'function processHistoryOnce(',
-    comment: '//',
+    commentPrefix: '//',
     body: (reason) => `  throw new Error('${reason}');`,
   },
-  python: { signature: 'def process_history_once(', comment: '#', body: (reason) => `    return "unknown: ${reason}"` },
+  python: {
+    signature: 'def process_history_once(',
+    commentPrefix: '#',
+    body: (reason) => `    return "unknown: ${reason}"`,
+  },
   java: {
     signature: 'String processHistoryOnce(',
-    comment: '    //',
+    commentPrefix: '    //',
     body: (reason) => `        return "unknown: ${reason}";`,
   },
 };
@@ -34,12 +42,12 @@ const handlerStubs: Readonly<Record<ExampleName, HandlerStub>> = {
 /** Converts a file from the example `name` to its homework version. */
 export function homeworkFile(name: ExampleName, file: string, source: string, language: Language): string {
   const { handler } = examples[name];
-  const { comment, body } = handlerStubs[name];
+  const { commentPrefix, body } = handlerStubs[name];
   const reason = notWrittenPrefix + posix.basename(handler);
   let text = source.replaceAll('\r\n', '\n');
   if (file === handler) {
     const { before, signature, after } = splitAtHandler(name, text);
-    const task = taskLines(name, language).map((line) => `${comment} ${line}`.trimEnd());
+    const task = taskLines(name, language).map((line) => `${commentPrefix} ${line}`.trimEnd());
     text = [...before, ...task, signature, body(reason), ...after].join('\n');
   }
   // Declare the error in main.go. In the handler's file, the `errors` import would become unused and break the build

@@ -43,5 +43,6 @@ id: ${yamlId(id)}
 
 /** Quotes an id that an editor could read as a number, a boolean or null. */
 export function yamlId(id: string): string {
-  return /^[a-z]/.test(id) && !/^(true|false|null|yes|no|on|off)$/.test(id) ? id : `"${id}"`;
+  const isYamlKeyword = /^(true|false|null|yes|no|on|off)$/.test(id);
+  return /^[a-z]/.test(id) && !isYamlKeyword ? id : `"${id}"`;
 }

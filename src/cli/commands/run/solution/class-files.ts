@@ -18,7 +18,9 @@ export interface ClassFiles {
 /** Whether the `--solution` value is a folder or a pattern. An existing file is never a pattern. */
 export function isFolderOrPattern(path: string): boolean {
   if (existsSync(path)) return isFolder(path);
-  return hasWildcard(path) || expandWildcards(path)[0] !== path;
+  if (hasWildcard(path)) return true;
+  const [firstMatch] = expandWildcards(path);
+  return firstMatch !== path;
 }
 
 /**
@@ -45,10 +47,10 @@ export function findClassFiles(paths: readonly string[], excluded: readonly stri
 }
 
 function expandPattern(path: string): string[] {
-  const found = expandWildcards(path);
-  if (found[0] === path && hasWildcard(path) && !existsSync(path))
+  const matches = expandWildcards(path);
+  if (matches[0] === path && hasWildcard(path) && !existsSync(path))
     throw new UsageError(cliMessages().nothingMatches(escapeControlChars(path)));
-  return found;
+  return matches;
 }
 
 function hasWildcard(path: string): boolean {

@@ -16,7 +16,7 @@ const marks = {
   undecided: { sign: '○', color: 'warning' },
 } as const;
 
-/** A shorter piece of a message says nothing. */
+/** With fewer free columns, the message is omitted instead of truncated. */
 const minMessageColumns = 10;
 
 interface LineLayout {

@@ -80,7 +80,7 @@ async function gradeInOrder(
   const status = new StatusLine({ silenceMilliseconds: 500, logMilliseconds: 2000 }).autoRefresh(describeProgress);
   onInterrupt(() => status.end());
   try {
-    // If PostgreSQL cannot start, that is no student's result.
+    // Start PostgreSQL first, so that a startup failure is not recorded as a student's result.
     await context.server();
     for (const path of paths) {
       const record = await gradeWithoutThrowing(path, context, flags.solutionTimeout ?? limits.solutionMilliseconds);

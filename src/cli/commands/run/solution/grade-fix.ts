@@ -21,7 +21,8 @@ export async function gradeFixSolution(
   const result = await runAttack(file.texts);
   if (result.kind === 'mistake') return { source: file.source, errors: locateCodeError(result, file, loaded.lang) };
   const draft = new Draft(challenge.parts, null);
-  draft.change(file.texts, false);
+  const hasSeenSolution = false;
+  draft.change(file.texts, hasSeenSolution);
   return {
     result: result.kind,
     details: describeResult(result, file, loaded.lang),

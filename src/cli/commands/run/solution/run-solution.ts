@@ -53,8 +53,8 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
       else {
         await grade.show();
         // A script is probably grading someone else's work, so its wins are not the user's progress.
-        if (grade.result === 'won' && process.stdout.isTTY && out === undefined)
-          finishWin(command, loaded, true, screen);
+        const isOwnWork = process.stdout.isTTY && out === undefined;
+        if (grade.result === 'won' && isOwnWork) finishWin(command, loaded, isOwnWork, screen);
       }
       await screen.flush();
       await output.finish();

@@ -24,10 +24,11 @@ export function showSolutionErrors({ source, errors, example }: InvalidSolution,
       continue;
     }
     const margin = ` ${line} | `;
+    const continuationMargin = margin.replace(/\d/g, ' ');
     const code = wrapValue(format.truncate(blankUnsafe(source.line(line)).trim()), columns - margin.length);
     screen.show([
       ...format.item(`${path}:${line}: ${message}`, 0),
-      ...code.map((piece, at) => paint.quiet(at === 0 ? margin : margin.replace(/\d/g, ' ')) + paint.code(piece)),
+      ...code.map((piece, index) => paint.quiet(index === 0 ? margin : continuationMargin) + paint.code(piece)),
     ]);
   }
   if (example === undefined) return;
