@@ -25,8 +25,8 @@ export function toCallResult(
   if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
   const transaction = transactionStates[status];
   if (failure) return { answer: { kind: 'error', failure: normalizer.failure(failure) }, changes, transaction };
-  const last = results.at(-1);
-  if (!last) throw new EngineBroken('PostgreSQL returned no result for a statement');
-  const result = normalizer.isDriver ? driverResult(last) : normalizer.result(last);
+  const lastResult = results.at(-1);
+  if (!lastResult) throw new EngineBroken('PostgreSQL returned no result for a statement');
+  const result = normalizer.isDriver ? driverResult(lastResult) : normalizer.result(lastResult);
   return { answer: { kind: 'done', result }, changes, transaction };
 }

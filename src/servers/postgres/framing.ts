@@ -11,10 +11,10 @@ export function messageType(message: Uint8Array): string {
   return String.fromCharCode(message[0] ?? 0);
 }
 
-/** The size of the message that starts at `at`, with its header. The whole header must be there. */
-export function sizeAt(bytes: Uint8Array, at: number): number {
-  const high = ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
-  const low = ((bytes[at + 3] ?? 0) << 8) | (bytes[at + 4] ?? 0);
+/** The size of the message that starts at `offset`, with its header. The whole header must be there. */
+export function sizeAt(bytes: Uint8Array, offset: number): number {
+  const high = ((bytes[offset + 1] ?? 0) << 8) | (bytes[offset + 2] ?? 0);
+  const low = ((bytes[offset + 3] ?? 0) << 8) | (bytes[offset + 4] ?? 0);
   // The length field counts itself, but not the type byte.
   return 1 + high * 0x10000 + low;
 }

@@ -14,7 +14,7 @@ export function mayResetIdentity(text: string, tag: string): boolean {
 
 /** The name of the first of the {@link checkedSettings} that has changed; null if none has. */
 export function findChangedSetting(
-  before: Row,
+  expected: Row,
   current: Row,
   status: TransactionStatus,
   isDriver: boolean,
@@ -23,6 +23,6 @@ export function findChangedSetting(
   // SET drops the quotes that a name of the search path does not need.
   const valueIn = (row: Row, index: number) => (row[index] ?? '').replaceAll('"', '');
   const hasChanged = (name: string, index: number) =>
-    (checksFormats || !outputFormats.includes(name)) && valueIn(before, index) !== valueIn(current, index);
+    (checksFormats || !outputFormats.includes(name)) && valueIn(expected, index) !== valueIn(current, index);
   return checkedSettings.find(hasChanged) ?? null;
 }

@@ -59,26 +59,26 @@ export class ReplyReader {
 
   #split(bytes: Uint8Array): void {
     let batchStart = 0;
-    let at = 0;
+    let offset = 0;
     this.#neededBytes = headerBytes;
-    while (at + headerBytes <= bytes.length) {
-      const length = sizeAt(bytes, at);
-      const isRow = bytes[at] === dataRow;
+    while (offset + headerBytes <= bytes.length) {
+      const length = sizeAt(bytes, offset);
+      const isRow = bytes[offset] === dataRow;
       if (isRow && this.#exceedsLimit(length)) {
-        this.#flush(bytes.subarray(batchStart, at));
-        at += length;
-        batchStart = at;
-        this.#bytesToSkip = Math.max(0, at - bytes.length);
+        this.#flush(bytes.subarray(batchStart, offset));
+        offset += length;
+        batchStart = offset;
+        this.#bytesToSkip = Math.max(0, offset - bytes.length);
         continue;
       }
       this.#neededBytes = length;
-      if (at + length > bytes.length) break;
+      if (offset + length > bytes.length) break;
       if (isRow) this.#countRow(length);
-      at += length;
+      offset += length;
       this.#neededBytes = headerBytes;
     }
-    this.#flush(bytes.subarray(batchStart, at));
-    this.#keepPartial(bytes.subarray(at));
+    this.#flush(bytes.subarray(batchStart, offset));
+    this.#keepPartial(bytes.subarray(offset));
   }
 
   #exceedsLimit(length: number): boolean {

@@ -24,15 +24,15 @@ export interface TypedResult extends SqlResult {
  */
 export class ServerIds {
   readonly #numbers = { transaction: new Map<string, string>(), object: new Map<string, string>() };
-  /** The scenario's transaction ids: `first` inclusive, `next()` exclusive. */
-  #idRange = { first: 0, next: () => Number.POSITIVE_INFINITY };
+  /** The scenario's transaction ids: `first` inclusive, `readNextId()` exclusive. */
+  #idRange = { first: 0, readNextId: () => Number.POSITIVE_INFINITY };
 
   /** The numbers that occur in SQL which uses transaction ids. */
   readonly #literals = new Set<string>();
 
-  /** Starts a scenario. `next` must return the server's next transaction id whenever it is called. */
-  begin(next: () => number): void {
-    this.#idRange = { first: next(), next };
+  /** Starts a scenario. `readNextId` must return the server's next transaction id whenever it is called. */
+  begin(readNextId: () => number): void {
+    this.#idRange = { first: readNextId(), readNextId };
   }
 
   /** Records the numeric literals in SQL that uses transaction ids, to distinguish them from server-assigned ids. */
@@ -80,8 +80,9 @@ export class ServerIds {
     const [bounds = ''] = arrayBounds.exec(text) ?? [];
     const renumbered = text.slice(bounds.length).replaceAll(/\d+/g, (id) => {
       if (id === '0') return id;
-      const stableNumber =
-        numbers.get(id) ?? (kind === 'object' ? String(numbers.size + 1) : this.#assignNumber(Number(id)));
+      const knownNumber = numbers.get(id);
+      if (knownNumber !== undefined) return knownNumber;
+      const stableNumber = kind === 'object' ? String(numbers.size + 1) : this.#assignNumber(Number(id));
       numbers.set(id, stableNumber);
       return stableNumber;
     });
@@ -89,17 +90,17 @@ export class ServerIds {
   }
 
   #assignNumber(id: number): string {
-    const { first, next } = this.#idRange;
-    // `next()` itself counts as a server id, because a snapshot contains it.
-    const isOutsideScenario = id < first || id > next();
+    const { first, readNextId } = this.#idRange;
+    // The next id itself counts as a server id, because a snapshot contains it.
+    const isOutsideScenario = id < first || id > readNextId();
     if (isOutsideScenario && this.#literals.has(String(id))) return String(id);
-    const assigned = this.#numbers.transaction;
-    const numbersOfSmallerIds = [...assigned].flatMap(([other, number]) =>
+    const numberById = this.#numbers.transaction;
+    const numbersOfSmallerIds = [...numberById].flatMap(([other, number]) =>
       Number(other) < id ? [Number(number)] : [],
     );
-    const taken = new Set(assigned.values());
+    const takenNumbers = new Set(numberById.values());
     let number = numbersOfSmallerIds.reduce((max, value) => Math.max(max, value), 0) + 1;
-    while (taken.has(String(number))) number++;
+    while (takenNumbers.has(String(number))) number++;
     return String(number);
   }
 }

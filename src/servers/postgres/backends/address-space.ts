@@ -9,7 +9,7 @@ const libraryBytes = 8 * mebibyte;
 const sharedBytes = 64 * mebibyte;
 
 /** The layout of a chunk in dlmalloc, Emscripten's allocator. A free chunk keeps its list links in its header. */
-const chunk = { sizeOffset: 4, flags: 7, inUse: 2, freeHeaderBytes: 32 };
+const chunkLayout = { sizeOffset: 4, flags: 7, inUse: 2, freeHeaderBytes: 32 };
 
 /** A smaller free chunk is copied, because that is faster than skipping it. */
 const skippedChunkBytes = 16 * 1024;
@@ -89,11 +89,11 @@ export class AddressSpace {
     let start = heapStart;
     let chunkStart = start;
     while (chunkStart < heapEnd) {
-      const sizeAndFlags = view.getUint32(chunkStart + chunk.sizeOffset, true);
-      const size = sizeAndFlags & ~chunk.flags;
+      const sizeAndFlags = view.getUint32(chunkStart + chunkLayout.sizeOffset, true);
+      const size = sizeAndFlags & ~chunkLayout.flags;
       assume(size > 0, 'the heap is one sequence of dlmalloc chunks');
-      if ((sizeAndFlags & chunk.inUse) === 0 && size >= skippedChunkBytes) {
-        ranges.push([start, chunkStart + chunk.freeHeaderBytes]);
+      if ((sizeAndFlags & chunkLayout.inUse) === 0 && size >= skippedChunkBytes) {
+        ranges.push([start, chunkStart + chunkLayout.freeHeaderBytes]);
         start = chunkStart + size;
       }
       chunkStart += size;

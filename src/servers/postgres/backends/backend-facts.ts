@@ -41,9 +41,10 @@ export function readFacts(memory: Memory): BackendFacts {
 
 /** Checks the lists in `MyProc->myProcLocks`. An empty list points to itself. */
 function ownsLockTableEntries(memory: Memory): boolean {
-  const lists = memory.get('MyProc') + offsets.PGPROC.myProcLocks;
-  for (let list = lists; list < lists + listHeadBytes * lockPartitions; list += listHeadBytes) {
-    if (memory.read(list) !== list) return true;
+  const firstListHead = memory.get('MyProc') + offsets.PGPROC.myProcLocks;
+  for (let partition = 0; partition < lockPartitions; partition++) {
+    const listHead = firstListHead + partition * listHeadBytes;
+    if (memory.read(listHead) !== listHead) return true;
   }
   return false;
 }

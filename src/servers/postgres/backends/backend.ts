@@ -134,6 +134,12 @@ export class Backend {
     });
   }
 
+  /** Lets the backend handle its signals and flush its output, which is discarded. */
+  runWithoutInput(): void {
+    const mayWait = false;
+    this.send(new Uint8Array(0), { onData: () => {} }, mayWait);
+  }
+
   /** Continues a waiting request, which may wait again. With `error`, PostgreSQL raises that at the wait. */
   resume(error: WaitError | null = null): void {
     const kernel = this.#kernel;
@@ -159,7 +165,7 @@ export class Backend {
   terminate(): void {
     this.signal('SIGTERM');
     if (this.isWaiting) this.resume();
-    else this.send(new Uint8Array(0), { onData: () => {} }, false);
+    else this.runWithoutInput();
     assert(this.hasExited, `backend ${this.pid} did not exit`);
   }
 

@@ -52,8 +52,12 @@ class Reader {
   /** Skips to the section `id`, and returns the number of its entries. */
   enterSection(id: number): number {
     this.position = preambleBytes;
-    while (this.position < this.bytes.length && this.readNumber() !== id) this.readBlock();
-    this.readNumber();
+    while (this.position < this.bytes.length) {
+      const sectionId = this.readNumber();
+      if (sectionId === id) break;
+      this.readBlock();
+    }
+    this.readNumber(); // Skips the section's size.
     return this.readNumber();
   }
 }
@@ -62,31 +66,32 @@ class Reader {
 export function redirectHooks(wasm: Uint8Array): void {
   assume(wasm.length === pgliteBuild.wasmBytes, `pglite.wasm has ${pgliteBuild.wasmBytes} bytes`);
   const reader = new Reader(wasm);
-  const imported = readImportedFunctions(reader);
+  const importedFunctions = readImportedFunctions(reader);
   const indexes = readExportedFunctions(reader).set('kill', pgliteBuild.killFunction);
-  const target = imported.indexOf(hookImport);
-  assume(target >= 0, `it imports ${hookImport}`);
-  const remaining = new Map(hooks.map((hook) => [indexes.get(hook), hook]));
-  const end = imported.length + reader.enterSection(sections.code);
-  for (let index = imported.length; index < end; index++) {
+  const importIndex = importedFunctions.indexOf(hookImport);
+  assume(importIndex >= 0, `it imports ${hookImport}`);
+  const unpatchedHooks = new Map(hooks.map((hook) => [indexes.get(hook), hook]));
+  const end = importedFunctions.length + reader.enterSection(sections.code);
+  for (let index = importedFunctions.length; index < end; index++) {
     const length = reader.readNumber();
-    const hook = remaining.get(index);
-    if (hook) writeCall(wasm.subarray(reader.position, reader.position + length), hook, target);
-    remaining.delete(index);
+    const hook = unpatchedHooks.get(index);
+    if (hook) writeCall(wasm.subarray(reader.position, reader.position + length), hook, importIndex);
+    unpatchedHooks.delete(index);
     reader.position += length;
   }
-  assume(remaining.size === 0, `it exports ${[...remaining.values()].join(', ')}`);
+  assume(unpatchedHooks.size === 0, `it exports ${[...unpatchedHooks.values()].join(', ')}`);
 }
 
 function readImportedFunctions(reader: Reader): string[] {
   const names: string[] = [];
   for (let remainingEntries = reader.enterSection(sections.imports); remainingEntries > 0; remainingEntries--) {
-    reader.readBlock();
+    reader.readBlock(); // Skips the module name.
     const name = reader.readName();
     const isFunction = reader.readNumber() === functionKind;
     if (isFunction) names.push(name);
     // A function has a type. The only other import is the memory, with flags, a minimum and a maximum.
-    for (let fields = isFunction ? 1 : 3; fields > 0; fields--) reader.readNumber();
+    const fieldCount = isFunction ? 1 : 3;
+    for (let field = 0; field < fieldCount; field++) reader.readNumber();
   }
   return names;
 }
@@ -102,13 +107,13 @@ function readExportedFunctions(reader: Reader): Map<string, number> {
   return indexes;
 }
 
-function writeCall(body: Uint8Array, hook: Hook, target: number): void {
+function writeCall(body: Uint8Array, hook: Hook, importIndex: number): void {
   const localCount = 0;
   const code = [localCount, opcodes.i32Const, hooks.indexOf(hook)];
   for (let parameter = 0; parameter < hookImportParameters - 1; parameter++) {
     code.push(...(parameter < parameterCounts[hook] ? [opcodes.localGet, parameter] : [opcodes.i32Const, 0]));
   }
-  const targetAsLeb128 = [(target & 0x7f) | 0x80, target >> 7];
+  const targetAsLeb128 = [(importIndex & 0x7f) | 0x80, importIndex >> 7];
   code.push(opcodes.call, ...targetAsLeb128);
   assume(code.length < body.length, `the body of ${hook} has room for a call`);
   body.fill(opcodes.nop).set(code);

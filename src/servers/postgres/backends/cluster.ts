@@ -169,7 +169,7 @@ export class Cluster {
     process.state = 'running';
     const backend = new Backend(kernel, process);
     // Its first ReadyForQuery is still due.
-    backend.send(new Uint8Array(0), { onData: () => {} }, false);
+    backend.runWithoutInput();
     return backend;
   }
 

@@ -11,6 +11,7 @@ import { waitLatch } from './wait-latch.js';
 
 /** The WASI id of the wall clock. The other clocks measure durations and are not virtualized. */
 const realtimeClock = 0;
+const nanosecondsPerMillisecond = 1_000_000n;
 
 /** `kernel` is not called before PostgreSQL starts. */
 export function wrapImports(imports: Imports, kernel: () => Kernel | null): void {
@@ -27,16 +28,21 @@ export function wrapImports(imports: Imports, kernel: () => Kernel | null): void
     // Emscripten reads the signature from a property.
     imports[name] = Object.assign(wrapper, run);
   }
-  imports[hookImport] = (hook, ...args) => hookHandlers[hooks[hook] as Hook](kernel() as Kernel, ...args);
+  imports[hookImport] = (hookIndex, ...args) => {
+    const handler = hookHandlers[hooks[hookIndex] as Hook];
+    return handler(kernel() as Kernel, ...args);
+  };
 }
 
 function useVirtualClock(imports: Imports, kernel: () => Kernel | null): void {
   const { clock_time_get: readClock, emscripten_date_now: readDate } = imports;
-  imports.emscripten_date_now = () => kernel()?.current?.now ?? readDate?.() ?? 0;
+  const virtualNow = () => kernel()?.current?.now ?? null;
+  const realNow = () => readDate?.() ?? 0;
+  imports.emscripten_date_now = () => virtualNow() ?? realNow();
   imports.clock_time_get = (clock, precision, address) => {
-    const now = kernel()?.current?.now ?? null;
+    const now = virtualNow();
     if (clock !== realtimeClock || now === null) return readClock?.(clock, precision, address) ?? 0;
-    kernel()?.memory.view.setBigInt64(address, BigInt(now) * 1_000_000n, true);
+    kernel()?.memory.view.setBigInt64(address, BigInt(now) * nanosecondsPerMillisecond, true);
     return 0;
   };
   // No timer fires by itself. To apply the timeouts that are due, send SIGALRM.

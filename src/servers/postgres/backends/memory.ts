@@ -20,16 +20,16 @@ export class Memory {
 
   /** Do not keep the result: it becomes empty when the memory grows. */
   get bytes(): Uint8Array {
-    this.#followGrowth();
+    this.#refreshViews();
     return this.#bytes;
   }
 
   get view(): DataView {
-    this.#followGrowth();
+    this.#refreshViews();
     return this.#view;
   }
 
-  #followGrowth(): void {
+  #refreshViews(): void {
     if (this.#bytes.length > 0) return;
     this.#bytes = new Uint8Array(this.wasmMemory.buffer);
     this.#view = new DataView(this.wasmMemory.buffer);

@@ -22,6 +22,7 @@ export interface WaitError {
 export interface WakeUp {
   /** The whole shared memory. After a few more waits, only the part that changed during the wait. */
   shared: Image;
+  /** Whether `shared` has been reduced to that part. */
   isReduced: boolean;
   readonly signals: readonly number[];
   readonly error: WaitError | null;

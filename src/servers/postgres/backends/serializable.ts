@@ -3,8 +3,9 @@
 import type { Memory } from './memory.js';
 import { offsets } from './pglite-build.js';
 
-const { PredXactListData: list, SERIALIZABLEXACT: xact, RWConflictData: conflict } = offsets;
+const { PredXactListData: listOffsets, SERIALIZABLEXACT: xactOffsets, RWConflictData: conflictOffsets } = offsets;
 const flagBits = { committed: 0x01, doomed: 0x08, conflictOut: 0x10, readOnly: 0x20 };
+/** The offset of `next` in a `dlist` node. */
 const nextOffset = 4;
 
 export interface SerializableState {
@@ -29,11 +30,11 @@ interface Transaction {
  * PostgreSQL's README-SSI). A doomed transaction fails anyway, and the others ignore its conflicts.
  */
 export function readSerializableState(memory: Memory): SerializableState {
-  const all = readTransactions(memory);
-  const running = all.filter((transaction) => !hasFlag(transaction, 'committed'));
-  const notDoomed = running.filter((transaction) => !hasFlag(transaction, 'doomed'));
+  const allTransactions = readTransactions(memory);
+  const runningTransactions = allTransactions.filter((transaction) => !hasFlag(transaction, 'committed'));
+  const notDoomed = runningTransactions.filter((transaction) => !hasFlag(transaction, 'doomed'));
   const oldestSnapshot = Math.min(...notDoomed.map(({ horizon }) => horizon));
-  const writers = all
+  const writers = allTransactions
     .filter(
       (transaction) =>
         hasFlag(transaction, 'committed') &&
@@ -43,7 +44,7 @@ export function readSerializableState(memory: Memory): SerializableState {
     .sort((one, other) => one.preparedAt - other.preparedAt);
   const countWritersBefore = ({ horizon }: Transaction) =>
     writers.filter((writer) => writer.preparedAt <= horizon).length;
-  const readers = all.filter(
+  const readers = allTransactions.filter(
     (transaction) =>
       hasFlag(transaction, 'committed') && hasFlag(transaction, 'readOnly') && countWritersBefore(transaction) > 0,
   );
@@ -54,8 +55,16 @@ export function readSerializableState(memory: Memory): SerializableState {
       .filter((index) => index >= 0);
   const describeRunning = (transaction: Transaction) => {
     const { address } = transaction;
-    const outgoing = readPeerIndexes(address + xact.outConflicts, conflict.outLink, conflict.sxactIn);
-    const incoming = readPeerIndexes(address + xact.inConflicts, conflict.inLink, conflict.sxactOut);
+    const outgoing = readPeerIndexes(
+      address + xactOffsets.outConflicts,
+      conflictOffsets.outLink,
+      conflictOffsets.sxactIn,
+    );
+    const incoming = readPeerIndexes(
+      address + xactOffsets.inConflicts,
+      conflictOffsets.inLink,
+      conflictOffsets.sxactOut,
+    );
     // A commit dooms its running readers in this order.
     const runningReaders = incoming.filter((index) => index >= writers.length + readers.length);
     return [transaction.flags, countWritersBefore(transaction), outgoing.sort(), incoming.sort(), runningReaders];
@@ -63,10 +72,10 @@ export function readSerializableState(memory: Memory): SerializableState {
   const description = JSON.stringify([
     writers.map((writer) => (hasFlag(writer, 'conflictOut') ? countWritersBefore(writer) : null)),
     readers.map(countWritersBefore),
-    running.map((transaction) => (hasFlag(transaction, 'doomed') ? null : describeRunning(transaction))),
+    runningTransactions.map((transaction) => (hasFlag(transaction, 'doomed') ? null : describeRunning(transaction))),
   ]);
-  const transactions = [...writers, ...readers, ...running].map((transaction) => {
-    const field = (name: keyof typeof xact) => memory.read(transaction.address + xact[name]);
+  const transactions = [...writers, ...readers, ...runningTransactions].map((transaction) => {
+    const field = (name: keyof typeof xactOffsets) => memory.read(transaction.address + xactOffsets[name]);
     return {
       id: `${field('procNumber')}/${field('localTransactionId')}/${transaction.address}`,
       pid: hasFlag(transaction, 'committed') ? null : field('pid'),
@@ -82,14 +91,14 @@ function hasFlag({ flags }: Transaction, flag: keyof typeof flagBits): boolean {
 /** In the order of their snapshots. Only the low half of a commit number is read. */
 function readTransactions(memory: Memory): Transaction[] {
   const head = memory.get('PredXact');
-  const placeholder = memory.read(head + list.OldCommittedSxact);
-  return readList(memory, head + list.activeList, xact.xactLink)
+  const placeholder = memory.read(head + listOffsets.OldCommittedSxact);
+  return readList(memory, head + listOffsets.activeList, xactOffsets.xactLink)
     .filter((address) => address !== placeholder)
     .map((address) => ({
       address,
-      flags: memory.read(address + xact.flags),
-      preparedAt: memory.read(address + xact.prepareSeqNo),
-      horizon: memory.read(address + xact.SeqNo),
+      flags: memory.read(address + xactOffsets.flags),
+      preparedAt: memory.read(address + xactOffsets.prepareSeqNo),
+      horizon: memory.read(address + xactOffsets.SeqNo),
     }));
 }
 

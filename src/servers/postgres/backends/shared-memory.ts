@@ -42,11 +42,11 @@ export class SharedMemory {
     const existing = this.#segments.find((segment) => segment.key === key);
     if (existing) return options & flags.IPC_EXCL ? -errors.EEXIST : existing.start;
     if ((options & flags.IPC_CREAT) === 0) return -errors.ENOENT;
-    const removed = this.#segments.find((segment) => segment.key === null && segment.size === size);
-    if (removed) {
-      removed.key = key;
-      this.memory.bytes.fill(0, removed.start, removed.start + size);
-      return removed.start;
+    const removedSegment = this.#segments.find((segment) => segment.key === null && segment.size === size);
+    if (removedSegment) {
+      removedSegment.key = key;
+      this.memory.bytes.fill(0, removedSegment.start, removedSegment.start + size);
+      return removedSegment.start;
     }
     const start = this.#end;
     const [, regionEnd] = this.region;

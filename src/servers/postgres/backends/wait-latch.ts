@@ -7,8 +7,11 @@ import type { WaitError, WakeUp } from './process.js';
 import { deliverSignal } from './signals.js';
 
 const events = { WL_LATCH_SET: 1, WL_TIMEOUT: 8 };
+/** `PG_WAIT_LOCK`, the top byte of a wait event. */
 const lockWaitClass = 0x03;
-const notYetChecked = 0;
+/** `DS_NOT_YET_CHECKED`. */
+const deadlockNotYetChecked = 0;
+/** The `ERROR` level of `ereport()`. */
 const errorLevel = 21;
 
 /** The latest wake-ups that keep all shared memory, because comparing it takes longer than copying it. */
@@ -29,7 +32,7 @@ export function waitLatch(
   if (memory.read(latch) !== 0) return events.WL_LATCH_SET;
   if (wakeEvents & events.WL_TIMEOUT) return events.WL_TIMEOUT;
   const waitClass = waitEventInfo >>> 24;
-  if (waitClass === lockWaitClass && memory.get('deadlock_state') === notYetChecked) {
+  if (waitClass === lockWaitClass && memory.get('deadlock_state') === deadlockNotYetChecked) {
     // This is all that the timer of `deadlock_timeout` does. So the backend that closes a cycle finds it.
     memory.set('got_deadlock_timeout', 1);
     return events.WL_LATCH_SET;
@@ -45,7 +48,8 @@ export function waitLatch(
   recording.call({ name: 'WaitLatch', run: () => 0 }, [latch, waitEventInfo, memory.stackPointer]);
   const waitEvent = memory.get('my_wait_event_info');
   memory.write(waitEvent, waitEventInfo);
-  const wakeUp = request.wakeUps[request.wakeUpsPassed++];
+  const wakeUp = request.wakeUps[request.wakeUpsPassed];
+  request.wakeUpsPassed++;
   if (!wakeUp) {
     request.wait = { latch, isInSubtransaction: memory.call('GetCurrentTransactionNestLevel') > 1 };
     throw new Sleep();

@@ -23,7 +23,7 @@ type Notice = Readonly<Record<'code' | 'message' | 'schema' | 'table' | 'detail'
 /** The captured rows of one backend. It follows the backend's transactions, so a rollback removes their rows. */
 export class CaptureLog {
   #rowCount = 0;
-  /** The size of the rows in the two lists, at most. */
+  /** An upper bound on the size of the rows in `#uncommitted` and `#committed`. */
   #heldSize = 0;
   #writtenSize = 0;
   #uncommitted: Row[] = [];
@@ -48,14 +48,16 @@ export class CaptureLog {
     return size;
   }
 
-  onNotice({ code, message = '', schema = '', table = '', detail = '', hint = '' }: Notice): void {
-    if (code !== captureCode) return;
-    const size = rowOverhead + detail.length + hint.length;
+  onNotice(notice: Notice): void {
+    if (notice.code !== captureCode) return;
+    const { schema = '', table = '', message: kind = '', detail: before = '', hint: after = '' } = notice;
+    const size = rowOverhead + before.length + after.length;
     this.#writtenSize += size;
     this.#heldSize += size;
     if (this.#heldSize > maxHeldSize)
       throw new EngineBroken(`the changes of a transaction exceed ${maxHeldSize} characters`);
-    this.#uncommitted.push([String(++this.#rowCount), schema, table, message, detail || null, hint || null]);
+    this.#rowCount++;
+    this.#uncommitted.push([String(this.#rowCount), schema, table, kind, before || null, after || null]);
   }
 
   onTransaction(event: TransactionEvent): void {

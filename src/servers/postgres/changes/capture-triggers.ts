@@ -46,7 +46,7 @@ export function captureStatements(
   columnLists: readonly Row[],
   { database, shared, roles }: { database: string; shared: string; roles: DatabaseRoles },
 ): { tables: Table[]; statements: string[] } {
-  const columns = new Map(columnLists.map(([name, columnList]) => [name, columnList]));
+  const columnListByTable = new Map(columnLists.map(([name, columnList]) => [name, columnList]));
   const tables: Table[] = [];
   const statements: string[] = [];
   for (const [relation = null, kind, isPartition] of relations) {
@@ -58,7 +58,7 @@ export function captureStatements(
       continue;
     }
     tables.push({ name, source: kind === 'p' ? target : `ONLY ${target}` });
-    const columnList = columns.get(name);
+    const columnList = columnListByTable.get(name);
     const capture = columnList == null ? 'capture()' : `capture_listed(${literal(name)}, ${literal(columnList)})`;
     // Triggers fire in name order. The "!" lets these capture a row before a user's trigger writes the next one.
     statements.push(

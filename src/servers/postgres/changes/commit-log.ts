@@ -4,7 +4,7 @@ import type { Row } from '../../../common/model/sql.js';
 
 /** The captured rows of one committed transaction, in write order. */
 export interface Commit {
-  readonly at: Instant;
+  readonly committedAt: Instant;
   readonly rows: readonly Row[];
 }
 
@@ -25,11 +25,11 @@ export class CommitLog {
   }
 
   /** Appends a commit to the log. A commit without row changes is ignored, because there is nothing to replay. */
-  add(database: string, captured: readonly Row[], at: Instant): void {
+  add(database: string, captured: readonly Row[], committedAt: Instant): void {
     if (captured.length === 0) return;
     // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.
     const rows = captured.toSorted(([firstSeq], [secondSeq]) => Number(firstSeq) - Number(secondSeq));
-    this.#commits.get(database)?.push({ at, rows });
+    this.#commits.get(database)?.push({ committedAt, rows });
   }
 
   /** The position after the last commit. */

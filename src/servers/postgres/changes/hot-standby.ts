@@ -52,9 +52,9 @@ function findStandbyError(text: string): StandbyError | null {
 function checkTransactionMode(tokens: readonly Token[]): StandbyError | null {
   const isImmediate = !isWord(tokens[0], 'set');
   const namesReadWrite = tokens.some((token, index) => isWord(token, 'read') && isWord(tokens[index + 1], 'write'));
-  const setsTo = (name: string, value: RegExp) =>
+  const setsSettingTo = (name: string, value: RegExp) =>
     tokens.slice(1, 3).some((token) => token.value === name) && value.test(tokens.at(-1)?.value ?? '');
-  const disablesReadOnly = setsTo('transaction_read_only', /^(?:off|false|no|0|f)$/i);
+  const disablesReadOnly = setsSettingTo('transaction_read_only', /^(?:off|false|no|0|f)$/i);
   // A standby accepts new defaults for later transactions.
   if (isWord(tokens[1], 'session') && isWord(tokens[2], 'characteristics')) return null;
   if (namesReadWrite || disablesReadOnly) {
@@ -63,11 +63,13 @@ function checkTransactionMode(tokens: readonly Token[]): StandbyError | null {
   const namesSerializable = tokens.some(
     (token, index) => isWord(token, 'level') && isWord(tokens[index + 1], 'serializable'),
   );
-  if (!namesSerializable && !setsTo('transaction_isolation', /^serializable$/i)) return null;
+  if (!namesSerializable && !setsSettingTo('transaction_isolation', /^serializable$/i)) return null;
   return { code: '0A000', message: 'cannot use serializable mode in a hot standby', isImmediate };
 }
 
 function hasAllowedLockMode(tokens: readonly Token[]): boolean {
-  const at = tokens.findLastIndex((token) => isWord(token, 'in'));
-  return at >= 0 && allowedLockModes.some((mode) => mode.every((word, index) => isWord(tokens[at + 1 + index], word)));
+  const inIndex = tokens.findLastIndex((token) => isWord(token, 'in'));
+  if (inIndex < 0) return false;
+  const modeTokens = tokens.slice(inIndex + 1);
+  return allowedLockModes.some((mode) => mode.every((word, index) => isWord(modeTokens[index], word)));
 }

@@ -52,9 +52,9 @@ export class PgliteReplicas {
   }
 
   /** Logs a commit and advances `pg_current_wal_lsn()`, if the database has a replica. */
-  recordCommit(database: string, captured: readonly Row[], at: Instant): void {
+  recordCommit(database: string, captured: readonly Row[], committedAt: Instant): void {
     if (!this.#log.isTracked(database)) return;
-    this.#log.add(database, captured, at);
+    this.#log.add(database, captured, committedAt);
     this.admin.runInternal(setPositionSql(database, this.#log.position(database)));
   }
 
@@ -62,10 +62,10 @@ export class PgliteReplicas {
   replay(name: string, count: number): { readonly primary: string; readonly commits: (readonly Row[])[] } {
     const replica = present(this.#replicas.get(name), `replica ${name}`);
     const { primary, tables } = replica;
-    const commits = this.#log.after(primary, replica.position, count).map(({ at, rows }) => {
+    const commits = this.#log.after(primary, replica.position, count).map(({ committedAt, rows }) => {
       this.admin.runInternal(replaySql(rows, tables));
       replica.position++;
-      this.admin.runInternal(setPositionSql(name, replica.position, at));
+      this.admin.runInternal(setPositionSql(name, replica.position, committedAt));
       return rows;
     });
     return { primary, commits };

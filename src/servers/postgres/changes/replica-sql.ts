@@ -126,7 +126,10 @@ function insertSql(table: ReplicaTable, row: Row): string {
     VALUES (${values.join(', ')})`;
 }
 
-/** A WHERE condition for the row that prints as `text`. Without a primary key, it picks one of the identical rows. */
+/**
+ * A WHERE condition for the row that prints as `text`. Without a primary key, it picks one of the identical rows.
+ * `"!"` and `"?"` are table aliases that are unlikely to clash with a user's names.
+ */
 function rowCondition(table: ReplicaTable, text: string): string {
   const row = parseValues(table, text);
   const keyConditions = table.key.map(

@@ -16,18 +16,21 @@ export function parseRowText(text: string): SqlValue[] {
   };
   if (!text.startsWith('(') || !text.endsWith(')')) throwMalformed();
   const values: SqlValue[] = [];
-  let at = 1;
-  while (at < text.length) {
+  let position = 1;
+  while (position < text.length) {
     let value = '';
     let wasQuoted = false;
     let inQuotes = false;
-    for (; ; at++) {
-      const character = text.charAt(at);
+    for (; ; position++) {
+      const character = text.charAt(position);
       if (character === '') throwMalformed();
       if (inQuotes) {
-        if (character === '"' && text.charAt(at + 1) !== '"') inQuotes = false;
-        else if (character === '"' || character === '\\') value += text.charAt(++at);
-        else value += character;
+        if (character === '"' && text.charAt(position + 1) !== '"') inQuotes = false;
+        else if (character === '"' || character === '\\') {
+          // A quote or a backslash escapes the next character.
+          position++;
+          value += text.charAt(position);
+        } else value += character;
       } else if (character === '"') {
         inQuotes = true;
         wasQuoted = true;
@@ -35,8 +38,8 @@ export function parseRowText(text: string): SqlValue[] {
       else value += character;
     }
     values.push(value === '' && !wasQuoted ? null : value);
-    if (text.charAt(at) === ')' && at < text.length - 1) throwMalformed();
-    at++;
+    if (text.charAt(position) === ')' && position < text.length - 1) throwMalformed();
+    position++;
   }
   return values;
 }

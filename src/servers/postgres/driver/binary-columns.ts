@@ -35,12 +35,12 @@ export function withHexColumns(messages: Uint8Array, binaryColumns: readonly boo
       rewritten.push(messages.subarray(start, end));
       continue;
     }
-    let at = start + headerBytes + columnCountBytes;
+    let offset = start + headerBytes + columnCountBytes;
     const fields = binaryColumns.flatMap((isBinary) => {
-      const length = view.getInt32(at);
-      const valueStart = at + valueLengthBytes;
+      const length = view.getInt32(offset);
+      const valueStart = offset + valueLengthBytes;
       const value = length < 0 ? null : messages.subarray(valueStart, valueStart + length);
-      at = valueStart + (value?.length ?? 0);
+      offset = valueStart + (value?.length ?? 0);
       return valueFields(value && isBinary ? encodeHex(value) : value);
     });
     rewritten.push(message('D', [int16(binaryColumns.length), ...fields]));

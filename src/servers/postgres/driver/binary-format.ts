@@ -77,5 +77,6 @@ export async function withTextRows(
 
 export function toConversionResult({ failure, results }: BackendReply): ConversionResult<string> {
   if (failure) return { kind: 'error', failure };
-  return { kind: 'done', value: present(results[0]?.rows[0]?.[0], 'converted value') };
+  const [value] = results[0]?.rows[0] ?? [];
+  return { kind: 'done', value: present(value, 'converted value') };
 }

@@ -36,15 +36,16 @@ interface Items {
 
 function readItems(type: number, bytes: Uint8Array): Items | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  let at = 0;
+  let offset = 0;
   const readInt32 = () => {
-    at += 4;
-    return view.getInt32(at - 4);
+    const value = view.getInt32(offset);
+    offset += Int32Array.BYTES_PER_ELEMENT;
+    return value;
   };
   const readValue = () => {
     const length = readInt32();
-    at += Math.max(0, length);
-    return length < 0 ? null : bytes.subarray(at - length, at);
+    offset += Math.max(0, length);
+    return length < 0 ? null : bytes.subarray(offset - length, offset);
   };
   const readList = <Item>(count: number, read: () => Item) => {
     const items: Item[] = [];
@@ -67,7 +68,7 @@ function readItems(type: number, bytes: Uint8Array): Items | null {
   };
   try {
     const parsed = type === recordOid ? readRecord() : readArray();
-    return at === bytes.length ? parsed : null;
+    return offset === bytes.length ? parsed : null;
   } catch (error) {
     if (error instanceof RangeError) return null;
     throw error;

@@ -40,7 +40,7 @@ function checkAssignment({ name, value }: SettingAssignment): DriverRefusal | nu
   if (name === 'role' || name === 'session_authorization') return { code: 'role', words };
   if (name === 'search_path') return { code: 'search-path', words };
   if (/^inbox_sim\b/.test(name)) return { code: 'session-setting', words };
-  return supportedValues.get(name)?.test(value) === false
-    ? { code: 'session-setting', words: `${words} = ${value}` }
-    : null;
+  const valuePattern = supportedValues.get(name);
+  if (!valuePattern || valuePattern.test(value)) return null;
+  return { code: 'session-setting', words: `${words} = ${value}` };
 }

@@ -37,8 +37,7 @@ export function recordReportedSetting(results: TypedResult[], name: string, valu
 
 /** Copies the fields that are set. To a driver, the schema of every table is `public`. */
 export function copyErrorFields(error: ErrorFields, normalize = (text: string) => text): ErrorFields {
-  const fields = Object.fromEntries(
-    ERROR_FIELDS.flatMap((name) => (error[name] ? [[name, normalize(error[name])]] : [])),
-  );
+  const fields: Record<string, string> = {};
+  for (const name of ERROR_FIELDS) if (error[name]) fields[name] = normalize(error[name]);
   return error.schema ? { ...fields, schema: 'public' } : fields;
 }

@@ -9,6 +9,7 @@ import { findSkippedTag, withoutSkippedSetConfig } from './skipped-statements.js
 
 /** The catalog columns and the function that give a schema's name. */
 const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
+const catalogReference = /\b(?:pg_|information_schema|current_schema)/i;
 
 /** ORMs list the tables with this call. The simulator's own tables are on the search path too. */
 const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
@@ -48,9 +49,11 @@ export class DriverSql {
   /** Lets a catalog query for the schema `public` find the database's tables. */
   #withRealSchema(call: SessionCall): SessionCall {
     if (!readsSchemaNames(call.text)) return call;
-    const text = tokenize(call.text)
-      .filter((token) => token.text === "'public'")
-      .reduceRight((sql, { start, end }) => sql.slice(0, start) + literal(this.schema) + sql.slice(end), call.text);
+    const publicLiterals = tokenize(call.text).filter((token) => token.text === "'public'");
+    let { text } = call;
+    // Replace from the end, so that the earlier offsets stay valid.
+    for (const { start, end } of publicLiterals.reverse())
+      text = text.slice(0, start) + literal(this.schema) + text.slice(end);
     return {
       ...call,
       text: this.#withOwnTablesOnly(text),
@@ -62,8 +65,8 @@ export class DriverSql {
     const tokenStarts = new Set(tokenize(text).map(({ start }) => start));
     const visibleOidsSql = `SELECT c.oid FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
       WHERE n.nspname IN (${literal(this.schema)}, 'pg_catalog')`;
-    return text.replace(visibilityCall, (found, oid: string, at: number) =>
-      tokenStarts.has(at) ? `(${found} AND ${oid} IN (${visibleOidsSql}))` : found,
+    return text.replace(visibilityCall, (match, oid: string, offset: number) =>
+      tokenStarts.has(offset) ? `(${match} AND ${oid} IN (${visibleOidsSql}))` : match,
     );
   }
 
@@ -74,13 +77,15 @@ export class DriverSql {
     const isSchemaColumn = columns.map((name) => /schem|nspname/i.test(name));
     return {
       ...result,
-      rows: rows.map((row) => row.map((value, at) => (isSchemaColumn[at] && value === this.schema ? 'public' : value))),
+      rows: rows.map((row) =>
+        row.map((value, index) => (isSchemaColumn[index] && value === this.schema ? 'public' : value)),
+      ),
     };
   }
 }
 
 function readsSchemaNames(text: string): boolean {
-  return schemaColumn.test(text) && /\b(?:pg_|information_schema|current_schema)/i.test(text);
+  return schemaColumn.test(text) && catalogReference.test(text);
 }
 
 function mapResult(sessionResult: SessionResult, map: (result: SqlResult) => SqlResult): SessionResult {

@@ -31,9 +31,9 @@ export function setConfigCalls(tokens: readonly Token[], parameters: readonly Sq
     const value = token?.kind === 'parameter' ? parameters[Number(token.text.slice(1)) - 1] : token?.value;
     return value?.toLowerCase() ?? 'default';
   };
-  return tokens.flatMap((token, at) => {
+  return tokens.flatMap((token, index) => {
     if (token.value !== 'set_config') return [];
-    const [opening, name, _comma, value] = tokens.slice(at + 1, at + 5);
+    const [opening, name, _comma, value] = tokens.slice(index + 1, index + 5);
     return isOperator(opening, '(') ? [{ name: resolveArgument(name), value: resolveArgument(value) }] : [];
   });
 }

@@ -16,14 +16,16 @@ const listWithPublic = /(?:^|,)\s*("?)public\1\s*(?:,|$)/;
  * server. Connection pools and startup code send such statements. Returns null for any other statement.
  */
 export function findSkippedTag(text: string, tables: readonly TableRows[]): string | null {
-  const [statement, second] = splitStatements(text);
-  if (!statement || second) return null;
+  const [statement, secondStatement] = splitStatements(text);
+  if (!statement || secondStatement) return null;
   const { tokens } = statement;
   const assignment = parseSet(tokens);
-  if (assignment) return changesNothing(assignment) ? (tokens[0]?.value.toUpperCase() ?? null) : null;
-  if (isWord(tokens[0], 'unlisten')) return 'UNLISTEN';
-  const isTableAt = (at: number) =>
-    tables.some(({ table }) => table === tokens[at]?.value) && !isOperator(tokens[at + 1], '.');
+  const [command] = tokens;
+  if (assignment && !changesNothing(assignment)) return null;
+  if (assignment) return command?.value.toUpperCase() ?? null;
+  if (isWord(command, 'unlisten')) return 'UNLISTEN';
+  const isTableAt = (index: number) =>
+    tables.some(({ table }) => table === tokens[index]?.value) && !isOperator(tokens[index + 1], '.');
   if (createsIfMissing(tokens, 'table') && isTableAt(nameIndex)) return 'CREATE TABLE';
   // An index that is not unique affects only speed.
   if (createsIfMissing(tokens, 'index') && isTableAt(indexedTableIndex)) return 'CREATE INDEX';
@@ -32,8 +34,8 @@ export function findSkippedTag(text: string, tables: readonly TableRows[]): stri
 
 /** Rewrites a standalone `SELECT set_config(...)` to just return its value, if the equivalent SET would be skipped. */
 export function withoutSkippedSetConfig(text: string, parameters: readonly SqlValue[]): string {
-  const [statement, second] = splitStatements(text);
-  if (!statement || second) return text;
+  const [statement, secondStatement] = splitStatements(text);
+  if (!statement || secondStatement) return text;
   const { tokens } = statement;
   const [assignment] = setConfigCalls(tokens, parameters);
   const [call, _opening, name, _firstComma, value, _secondComma, isLocal] = tokens.slice(-setConfigTokenCount);
@@ -46,7 +48,7 @@ export function withoutSkippedSetConfig(text: string, parameters: readonly SqlVa
 }
 
 function createsIfMissing(tokens: readonly Token[], object: string): boolean {
-  return ['create', object, 'if', 'not', 'exists'].every((word, at) => isWord(tokens[at], word));
+  return ['create', object, 'if', 'not', 'exists'].every((word, index) => isWord(tokens[index], word));
 }
 
 function changesNothing({ name, value }: SettingAssignment): boolean {

@@ -27,8 +27,11 @@ export function planMigrations(paths: readonly string[], readText: (path: string
 /** A numbered migration that is not a plain `.sql` file. */
 const codePattern = /(?:^|\/)V?\d[^/]*\.(?:[cm]?[jt]s|go|java|kt|py|rb|php|cs|exs|sh|xml|pg?sql|sql\.gz)$/i;
 
+/** Captures the number at the start of the file name. */
+const versionPattern = /(?:^|\/)(V?\d+)[^/]*$/;
+
 function parseVersion(path: string): string | undefined {
-  return /(?:^|\/)(V?\d+)[^/]*$/.exec(path)?.[1];
+  return versionPattern.exec(path)?.[1];
 }
 
 /** Captures the kind (Versioned, Baseline or Repeatable), the version and the description. */
@@ -37,28 +40,30 @@ const flywayUndoName = /(?:^|\/)U\d[\d._]*__/;
 
 /** Orders the migrations as Flyway does. Returns null if no file follows Flyway's naming convention. */
 function planFlyway(paths: readonly string[]): MigrationPlan | null {
-  const flyway = paths.flatMap((path) => {
+  const migrations = paths.flatMap((path) => {
     const [, kind, version = '', description = ''] = flywayName.exec(path) ?? [];
     return kind ? [{ path, kind, version: padNumbers(version.replaceAll('_', '.')), description }] : [];
   });
-  if (flyway.length === 0) return null;
-  const byVersion = sortBy(flyway, ({ version }) => version);
+  if (migrations.length === 0) return null;
+  const byVersion = sortBy(migrations, ({ version }) => version);
   // A baseline replaces all versions up to its own.
   const baseline = byVersion.findLast(({ kind }) => kind === 'B');
-  const repeatable = flyway.filter(({ kind }) => kind === 'R');
+  const repeatable = migrations.filter(({ kind }) => kind === 'R');
   const applied = [
     ...(baseline ? [baseline] : []),
     ...byVersion.filter(({ kind, version }) => kind === 'V' && version > (baseline?.version ?? '')),
     ...sortBy(repeatable, ({ description }) => description.replaceAll('_', ' ')),
   ].map(({ path }) => path);
-  const recognizedPaths = new Set(
-    flyway.flatMap(({ path, kind, version }) => (kind === 'V' && version === '' ? [] : path)),
-  );
-  const others = paths.filter(
+  const wellNamed = migrations.filter(({ kind, version }) => kind !== 'V' || version !== '');
+  const recognizedPaths = new Set(wellNamed.map(({ path }) => path));
+  const unrecognizedPaths = paths.filter(
     (path) => !recognizedPaths.has(path) && !flywayUndoName.test(path) && !downName.test(path),
   );
   const isCallback = (path: string) => /(?:^|\/)(?:before|after)[A-Z][^/]*$/.test(path);
-  return { applied, skipped: others.map((file) => ({ file, why: isCallback(file) ? 'callback' : 'not-flyway' })) };
+  return {
+    applied,
+    skipped: unrecognizedPaths.map((file) => ({ file, why: isCallback(file) ? 'callback' : 'not-flyway' })),
+  };
 }
 
 /** Unambiguous down migration names, as used by golang-migrate, Prisma, Diesel, yoyo and Postgrator. */
@@ -77,9 +82,8 @@ function planByName(paths: readonly string[], readText: (path: string) => string
     const hasUpSuffix = /[\s._/-]up\.sql$/i.test(path);
     return { path, stem, hasDownWord: !hasUpSuffix && words.some((word) => downWords.includes(word)) };
   });
-  const upStems = new Set(
-    parsedNames.flatMap(({ path, stem, hasDownWord }) => (hasDownWord || downName.test(path) ? [] : stem)),
-  );
+  const upNames = parsedNames.filter(({ path, hasDownWord }) => !hasDownWord && !downName.test(path));
+  const upStems = new Set(upNames.map(({ stem }) => stem));
   const candidates = parsedNames.filter(
     ({ path, stem, hasDownWord }) => !downName.test(path) && !(hasDownWord && upStems.has(stem)),
   );
@@ -109,5 +113,10 @@ function padNumbers(text: string): string {
 
 function sortBy<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
   const keyed = items.map((item) => ({ item, key: keyOf(item) }));
-  return keyed.sort((one, other) => Number(one.key > other.key) - Number(one.key < other.key)).map(({ item }) => item);
+  return keyed.sort((one, other) => compareKeys(one.key, other.key)).map(({ item }) => item);
+}
+
+function compareKeys(one: string, other: string): number {
+  if (one === other) return 0;
+  return one < other ? -1 : 1;
 }

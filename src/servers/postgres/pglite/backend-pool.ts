@@ -7,6 +7,8 @@ const maxIdleBackends = 8;
 /** A backend with a larger private memory is not reused, because every switch to it would be slow. */
 const maxImageBytes = 8 * 1024 * 1024;
 
+const queryCanceled = '57014';
+
 /** Removes the state of a backend's previous session. Unlike DISCARD ALL, it keeps the cached plans. */
 export const clearSessionSql = 'CLOSE ALL; RESET ALL; DEALLOCATE ALL; UNLISTEN *; DISCARD SEQUENCES';
 
@@ -29,11 +31,12 @@ export class BackendPool {
    */
   take(): Connection | null {
     const { cluster } = this;
-    const [lowest] = this.#idle;
-    if (!lowest || cluster.nextPid < lowest.backend.pid) return cluster.isFull ? null : new Connection(cluster.fork());
+    const [lowestIdle] = this.#idle;
+    if (!lowestIdle || cluster.nextPid < lowestIdle.backend.pid)
+      return cluster.isFull ? null : new Connection(cluster.fork());
     this.#idle.shift();
-    lowest.backend.setVisible(true);
-    return lowest;
+    lowestIdle.backend.setVisible(true);
+    return lowestIdle;
   }
 
   /** Releases everything that another session could notice, as a disconnect does. */
@@ -46,7 +49,7 @@ export class BackendPool {
       return;
     }
     if (backend.isWaiting) {
-      while (backend.isWaiting) backend.resume({ code: '57014', message: 'the connection was closed' });
+      while (backend.isWaiting) backend.resume({ code: queryCanceled, message: 'the connection was closed' });
       connection.takeReply();
     }
     if (connection.status !== 'I') connection.runInternal('ROLLBACK');

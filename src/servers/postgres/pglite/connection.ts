@@ -33,7 +33,8 @@ export class Connection {
 
   /** Runs one or more statements that cannot wait for a lock. */
   script(text: string, limits: ReplyLimits | null = null): BackendReply {
-    this.send(queries.script(text, limits), false);
+    const mayWait = false;
+    this.send(queries.script(text, limits), mayWait);
     return this.takeReply();
   }
 

@@ -60,8 +60,13 @@ export class EmbeddedSession {
     // Unlike a SELECT, these statements take no snapshot.
     if (mayResetIdentity(text, tag))
       connection.runInternal(`SET search_path = ${searchPathOf(this.database)}; ${this.#roleSql()}`);
-    const changed = findChangedSetting(this.#expectedSettings, this.#readSettings(), connection.status, this.isDriver);
-    if (changed !== null) throw new EngineRefusal('setting', [this.name, changed]);
+    const changedSetting = findChangedSetting(
+      this.#expectedSettings,
+      this.#readSettings(),
+      connection.status,
+      this.isDriver,
+    );
+    if (changedSetting !== null) throw new EngineRefusal('setting', [this.name, changedSetting]);
   }
 
   /**
@@ -75,8 +80,8 @@ export class EmbeddedSession {
     const [objects, settings] = this.connection.runInternalBatch(sessionStateSql);
     const hasStatementsOrCursors = objects?.rows[0]?.[0] === 't';
     if (hasStatementsOrCursors) return null;
-    const ownSetting = this.database.readOnly ? 'default_transaction_read_only' : null;
-    return present(settings, 'settings').rows.filter(([name]) => name !== ownSetting);
+    const standbySetting = this.database.readOnly ? 'default_transaction_read_only' : null;
+    return present(settings, 'settings').rows.filter(([name]) => name !== standbySetting);
   }
 
   /** A session role has no memberships, so SET ROLE cannot leave it. */

@@ -10,7 +10,8 @@ import type { TypedResult } from '../server-ids.js';
 
 const { messages, serialize } = protocol;
 
-type Message = Parameters<Parameters<InstanceType<typeof protocol.Parser>['parse']>[1]>[0];
+type MessageCallback = Parameters<InstanceType<typeof protocol.Parser>['parse']>[1];
+type Message = Parameters<MessageCallback>[0];
 
 /** The result of an empty query, which has no command tag. */
 export const emptyResult: TypedResult = { tag: '', columns: [], types: [], rows: [] };

@@ -51,7 +51,7 @@ export class Instance {
   readonly #pool: BackendPool;
   readonly #scheduler: Scheduler;
   readonly #definer: Definer;
-  readonly #reusable: ReusableDatabases;
+  readonly #reusableDatabases: ReusableDatabases;
   readonly #savedRows: SavedRows;
   readonly #replicas: PgliteReplicas;
   #clock: Instant = scenarioStart;
@@ -69,7 +69,7 @@ export class Instance {
     this.#limits = { ...limits };
     this.#pool = new BackendPool(cluster);
     this.#definer = new Definer(cluster, admin, this.#limits);
-    this.#reusable = new ReusableDatabases(admin);
+    this.#reusableDatabases = new ReusableDatabases(admin);
     this.#savedRows = new SavedRows(admin, this.#databases);
     this.#replicas = new PgliteReplicas(admin);
     this.#scheduler = new Scheduler({
@@ -89,7 +89,7 @@ export class Instance {
     if (usesTransactionIds(definition)) this.#ids.recordLiterals(definition);
     this.#hasBeenUsed = true;
     this.#savedRows.markChanged(name);
-    const reused = this.#reusable.take(name, definition, roles);
+    const reused = this.#reusableDatabases.take(name, definition, roles);
     if (reused) {
       this.#databases.set(name, reused);
       return this.#readTables(reused);
@@ -100,19 +100,19 @@ export class Instance {
     if (definitionError) throw definitionError;
     this.#definer.define(database);
     database.tables = installCapture(this.#admin, name, roles);
-    const initial = this.#readTables(database);
-    database.reusable = createsOnlyTables(definition) && initial.every(({ rows }) => rows.length === 0);
-    return initial;
+    const initialTables = this.#readTables(database);
+    database.reusable = createsOnlyTables(definition) && initialTables.every(({ rows }) => rows.length === 0);
+    return initialTables;
   }
 
   /** A replica is a copy of the primary's schema and rows that afterwards changes only through {@link replay}. */
   createReplica(name: string, primary: string): InitialTable[] {
-    this.#reusable.drop();
-    const original = this.#database(primary);
-    original.reusable = false;
-    const replica = this.#register(name, original.definition, this.#nextRoles(), { readOnly: true });
+    this.#reusableDatabases.drop();
+    const primaryState = this.#database(primary);
+    primaryState.reusable = false;
+    const replica = this.#register(name, primaryState.definition, this.#nextRoles(), { readOnly: true });
     this.#replicas.create(replica, primary, () => this.#definer.define(replica));
-    replica.tables = original.tables.map((table) => ({
+    replica.tables = primaryState.tables.map((table) => ({
       name: table.name,
       source: table.source.replace(`${identifier(primary)}.`, `${identifier(name)}.`),
     }));
@@ -139,10 +139,12 @@ export class Instance {
     const { name } = this.#session(id).database;
     // The main thread assigns only positive ids.
     const converterId = -1 - [...this.#databases.keys()].indexOf(name);
-    if (!this.#scheduler.sessions.has(converterId)) this.openSession(converterId, name, 'conversions', false);
+    const isDriver = false;
+    if (!this.#scheduler.sessions.has(converterId)) this.openSession(converterId, name, 'conversions', isDriver);
     const connection = this.#scheduler.connect(this.#session(converterId));
     connection.backend.setClock(this.#clock);
-    connection.send(queries.statement(text, [value], null, [type]), false);
+    const mayWait = false;
+    connection.send(queries.statement(text, [value], null, [type]), mayWait);
     return toConversionResult(connection.takeReply());
   }
 
@@ -151,7 +153,7 @@ export class Instance {
     this.#restartPolicy.recordStatement(call.text);
     if (session.database.usesTransactionIds || usesTransactionIds(call.text))
       this.#ids.recordLiterals(call.text, ...call.parameters);
-    this.#reusable.drop();
+    this.#reusableDatabases.drop();
     const result = this.#scheduler.call(session, call, this.#clock);
     if (session.connection?.backend.facts.isSerializable) this.#savedRows.keepIndexesSmall();
     this.#savedRows.recordWrites(session.database.name, session.connection?.captured.takeWrittenSize() ?? 0);
@@ -235,9 +237,10 @@ export class Instance {
   #removeDatabases(): void {
     const admin = this.#admin;
     const hasExtensions = [...this.#databases.values()].some((database) => database.hasExtensions);
-    const removal = [...this.#reusable.recycle(this.#databases), ...(hasExtensions ? [dropExtensionsSql] : [])];
+    const statements = this.#reusableDatabases.recycle(this.#databases);
+    if (hasExtensions) statements.push(dropExtensionsSql);
     this.#databases.clear();
-    admin.runInternalBatch([...removal, endScenarioSql]);
+    admin.runInternalBatch([...statements, endScenarioSql]);
     const { rows } = admin.runInternal(`SELECT pg_current_wal_insert_lsn() - (pg_control_checkpoint()).redo_lsn,
       pg_stat_reset(), setval('inbox_sim.uuid', 1, false)`);
     const walBytes = Number(rows[0]?.[0]);
@@ -265,7 +268,9 @@ export class Instance {
   /** @throws EngineRefusal if reading the database would have to wait. */
   #checkReadable(database: string): void {
     if (!this.#scheduler.hasLockHolders()) return;
-    const lockHolders = this.#scheduler.namesOf(this.#admin.runInternal(exclusiveLockersQuery(database)).rows);
+    const lockHolders = this.#scheduler.sessionNamesForPids(
+      this.#admin.runInternal(exclusiveLockersQuery(database)).rows,
+    );
     if (lockHolders.length > 0) throw new EngineRefusal('locked-table', lockHolders);
   }
 

@@ -88,23 +88,23 @@ export class PgliteServer implements DatabaseServer {
   }
 
   async createDatabase(name: string, definition: string): Promise<Database> {
-    return this.#database(name, await this.#request('createDatabase', name, definition), { standby: false });
+    return this.#database(name, await this.#request('createDatabase', name, definition), { isStandby: false });
   }
 
   async createReplica(name: string, primary: string): Promise<Replica> {
     const initial = await this.#request('createReplica', name, primary);
     return {
-      ...this.#database(name, initial, { standby: true }),
+      ...this.#database(name, initial, { isStandby: true }),
       replay: (count) => this.#request('replay', name, count),
     };
   }
 
-  #database(name: string, initial: Database['initial'], { standby }: { standby: boolean }): Database {
+  #database(name: string, initial: Database['initial'], { isStandby }: { isStandby: boolean }): Database {
     return {
       name,
       initial,
-      session: (session, scope) => this.#openSession(name, session, standby, null, scope),
-      driverSession: (session) => this.#openSession(name, session, standby, new DriverSql(name, initial)),
+      session: (session, scope) => this.#openSession(name, session, isStandby, null, scope),
+      driverSession: (session) => this.#openSession(name, session, isStandby, new DriverSql(name, initial)),
       tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),
     };
   }
@@ -119,20 +119,20 @@ export class PgliteServer implements DatabaseServer {
 
   /** Applies to later requests. Omitted limits are reset to their defaults. */
   setLimits(overrides: Partial<EngineLimits>): void {
-    const before = this.#startOptions.limits;
+    const previousLimits = this.#startOptions.limits;
     const limits = { ...defaultLimits.engine, ...overrides };
-    this.#mayBeTooLarge ||= limits.residentBytes < before.residentBytes;
+    this.#mayBeTooLarge ||= limits.residentBytes < previousLimits.residentBytes;
     this.#startOptions = { ...this.#startOptions, limits };
     this.#watchdog?.setLimits(limits);
     this.#request('setLimits', limits).catch(() => {});
   }
 
   async inspect(requests: readonly InspectedSession[]): Promise<Inspection> {
-    const byId = requests.map(({ session, asksForState }) => {
+    const requestsWithIds = requests.map(({ session, asksForState }) => {
       assert(session instanceof PgliteSession, `${session.name} belongs to another server`);
       return { session: session.id, asksForState };
     });
-    const { sessions, serializable } = await this.#request('inspect', byId);
+    const { sessions, serializable } = await this.#request('inspect', requestsWithIds);
     if (!serializable) return { sessions, serializable };
     const transactions = serializable.transactions.map(({ id, session }) => ({
       id,
@@ -170,7 +170,7 @@ export class PgliteServer implements DatabaseServer {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    this.#end(new Bug('the database server is closed'));
+    this.#markEnded(new Bug('the database server is closed'));
     await this.#worker.terminate();
   }
 
@@ -184,8 +184,8 @@ export class PgliteServer implements DatabaseServer {
       { ...this.#startOptions, module: compiledModule } satisfies WorkerStart,
       {
         onMessage: (reply) => ifCurrent(() => this.#handleReply(reply as WorkerReply)),
-        onError: (error) => ifCurrent(() => this.#end(new EngineBroken(error.message, { cause: error }))),
-        onExit: () => ifCurrent(() => this.#end(new EngineBroken('the database thread exited'))),
+        onError: (error) => ifCurrent(() => this.#markEnded(new EngineBroken(error.message, { cause: error }))),
+        onExit: () => ifCurrent(() => this.#markEnded(new EngineBroken('the database thread exited'))),
       },
     );
     return worker;
@@ -207,13 +207,13 @@ export class PgliteServer implements DatabaseServer {
   #openSession(
     database: string,
     name: string,
-    standby: boolean,
+    isStandby: boolean,
     driver: DriverSql | null,
     scope?: SessionScope,
   ): DriverSession {
     const id = ++this.#lastSessionId;
     this.#request('openSession', id, database, name, driver !== null, scope).catch(() => {});
-    const session = new PgliteSession(name, id, this.#request, this.#sessionOf, standby, driver);
+    const session = new PgliteSession(name, id, this.#request, this.#sessionOf, isStandby, driver);
     this.#sessions.set(id, session);
     return session;
   }
@@ -257,11 +257,11 @@ export class PgliteServer implements DatabaseServer {
 
   /** Rejects the pending requests and terminates the thread, even in the middle of a statement. */
   abort(error: Error): void {
-    this.#end(error);
+    this.#markEnded(error);
     void this.#worker.terminate();
   }
 
-  #end(error: Error): void {
+  #markEnded(error: Error): void {
     if (!this.#endReason && !this.#isClosed) this.#onFailure?.(error);
     this.#endReason ??= error;
     for (const { reject } of this.#pending.values()) reject(this.#endReason);

@@ -20,10 +20,10 @@ export class PgliteSession extends BaseSession implements DriverSession {
     readonly id: number,
     request: SendRequest,
     sessionOf: (id: number) => Session,
-    standby: boolean,
+    isStandby: boolean,
     driver: DriverSql | null,
   ) {
-    super(name, standby, driver);
+    super(name, isStandby, driver);
     this.#request = request;
     this.#sessionOf = sessionOf;
   }
@@ -49,7 +49,7 @@ export class PgliteSession extends BaseSession implements DriverSession {
     return { ...result, resumed: this.#resolveSessions(resumed) };
   }
 
-  #resolveSessions(ended: readonly ResumedCall[]): ResumedStatement[] {
-    return ended.map(({ session, ...rest }) => ({ session: this.#sessionOf(session), ...rest }));
+  #resolveSessions(resumedCalls: readonly ResumedCall[]): ResumedStatement[] {
+    return resumedCalls.map(({ session, ...rest }) => ({ session: this.#sessionOf(session), ...rest }));
   }
 }

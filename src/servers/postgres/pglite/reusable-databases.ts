@@ -18,10 +18,10 @@ export class ReusableDatabases {
 
   /** Returns the next kept database if its name, definition and roles match; otherwise drops all kept databases. */
   take(name: string, definition: string, roles: DatabaseState['roles']): DatabaseState | null {
-    const [next] = this.#databases;
-    if (next?.name === name && next.definition === definition && next.roles === roles) {
+    const [candidate] = this.#databases;
+    if (candidate?.name === name && candidate.definition === definition && candidate.roles === roles) {
       this.#databases.shift();
-      return next;
+      return candidate;
     }
     this.drop();
     return null;
@@ -36,11 +36,13 @@ export class ReusableDatabases {
 
   /** Keeps the reusable databases. Returns the SQL that empties them and drops the others. */
   recycle(databases: ReadonlyMap<string, DatabaseState>): string[] {
-    const all = [...databases.values()];
+    const scenarioDatabases = [...databases.values()];
     // If the scenario ran no statement, the kept databases that it did not take still exist.
-    const dropped = [...this.#databases, ...all.filter(({ reusable }) => !reusable)].map(({ name }) => name);
-    this.#databases = all.filter(({ reusable }) => reusable);
-    return [...this.#truncateSql(), ...(dropped.length === 0 ? [] : [dropSchemasSql(dropped)])];
+    const namesToDrop = [...this.#databases, ...scenarioDatabases.filter(({ reusable }) => !reusable)].map(
+      ({ name }) => name,
+    );
+    this.#databases = scenarioDatabases.filter(({ reusable }) => reusable);
+    return [...this.#truncateSql(), ...(namesToDrop.length === 0 ? [] : [dropSchemasSql(namesToDrop)])];
   }
 
   #truncateSql(): string[] {

@@ -114,8 +114,9 @@ export class SavedRows {
       this.#updateSizeClass(database);
     }
     for (const { database, rows } of tables) {
-      if (staleDatabases.includes(database))
-        this.recordWrites(database, rows.join().length + rowOverhead * rows.length);
+      if (!staleDatabases.includes(database)) continue;
+      const approximateBytes = rows.join().length + rowOverhead * rows.length;
+      this.recordWrites(database, approximateBytes);
     }
   }
 
@@ -124,7 +125,7 @@ export class SavedRows {
       `SELECT c.oid::regclass::text FROM pg_catalog.pg_class c
        WHERE c.relnamespace = ${literal(identifier(database))}::regnamespace AND c.relkind = 'S' ORDER BY c.oid`,
     );
-    return rows.map(([found]) => present(found, 'sequence'));
+    return rows.map(([sequenceName]) => present(sequenceName, 'sequence'));
   }
 
   /**
@@ -144,18 +145,18 @@ export class SavedRows {
     const target = `${identifier(database)}.${identifier(table)}`;
     const columns = this.#storedColumns(target);
     // A table with only generated columns has no column list.
-    const list = columns.length > 0 ? `(${columns.map(identifier).join(', ')})` : '';
+    const columnList = columns.length > 0 ? `(${columns.map(identifier).join(', ')})` : '';
     const values = columns.map((column) => `(r::${target}).${identifier(column)}`).join(', ');
-    const rowsArrayText = `{${rows.map((row) => `"${row.replaceAll(/["\\]/g, '\\$&')}"`).join(',')}}`;
+    const rowsArrayText = `{${rows.map(quoteArrayElement).join(',')}}`;
     return [
-      `INSERT INTO ${target} ${list} OVERRIDING SYSTEM VALUE SELECT ${values} FROM unnest(${literal(rowsArrayText)}::text[]) r`,
+      `INSERT INTO ${target} ${columnList} OVERRIDING SYSTEM VALUE SELECT ${values} FROM unnest(${literal(rowsArrayText)}::text[]) r`,
     ];
   }
 
   /** Every column but the generated ones, which PostgreSQL computes again. */
   #storedColumns(target: string): readonly string[] {
-    const known = this.#columns.get(target);
-    if (known) return known;
+    const cachedColumns = this.#columns.get(target);
+    if (cachedColumns) return cachedColumns;
     const { rows } = this.admin.runInternal(
       `SELECT attname FROM pg_catalog.pg_attribute
        WHERE attrelid = ${literal(target)}::regclass
@@ -175,4 +176,8 @@ export class SavedRows {
     if (largestBytes > pageBytes) this.#largeDatabases.add(database);
     else this.#largeDatabases.delete(database);
   }
+}
+
+function quoteArrayElement(text: string): string {
+  return `"${text.replaceAll(/["\\]/g, '\\$&')}"`;
 }

@@ -68,9 +68,9 @@ export class Scheduler {
     }
     session.blocked = { call, order: ++this.#lastBlockOrder, hasWaitedAgain: false };
     // The deadlock check may have reordered a lock queue, which can end this wait too.
-    const ended = this.#resumeAll();
-    const ownResult = ended.find((result) => result.session === session.id);
-    const resumed = ended.filter((result) => result !== ownResult);
+    const finishedCalls = this.#resumeAll();
+    const ownResult = finishedCalls.find((result) => result.session === session.id);
+    const resumed = finishedCalls.filter((result) => result !== ownResult);
     if (ownResult)
       return { answer: ownResult.answer, changes: ownResult.changes, transaction: ownResult.transaction, resumed };
     return { answer: { kind: 'blocked', by: this.#findBlockers(connection) }, changes: [], transaction, resumed };
@@ -97,9 +97,11 @@ export class Scheduler {
   }
 
   /** The names of the sessions whose backends have these pids, oldest first. */
-  namesOf(pids: readonly Row[]): string[] {
-    const wanted = new Set(pids.map(([pid]) => Number(pid)));
-    const sessions = [...this.sessions.values()].filter(({ connection }) => wanted.has(connection?.backend.pid ?? 0));
+  sessionNamesForPids(pids: readonly Row[]): string[] {
+    const requestedPids = new Set(pids.map(([pid]) => Number(pid)));
+    const sessions = [...this.sessions.values()].filter(({ connection }) =>
+      requestedPids.has(connection?.backend.pid ?? 0),
+    );
     return [...new Set(sessions.map(({ name }) => name))];
   }
 
@@ -136,11 +138,11 @@ export class Scheduler {
   }
 
   #resumeAll(): ResumedCall[] {
-    const ended: ResumedCall[] = [];
+    const finishedCalls: ResumedCall[] = [];
     for (;;) {
-      const next = this.#waiters().find(({ connection }) => connection?.backend.canResume);
-      if (!next) return ended;
-      ended.push(...this.#resume(next, null));
+      const wokenSession = this.#waiters().find(({ connection }) => connection?.backend.canResume);
+      if (!wokenSession) return finishedCalls;
+      finishedCalls.push(...this.#resume(wokenSession, null));
     }
   }
 
@@ -159,7 +161,7 @@ export class Scheduler {
 
   #findBlockers({ backend: { pid } }: Connection): string[] {
     const selectSessionNames = (pids: string) =>
-      this.namesOf(this.context.admin.runInternal(`SELECT unnest(${pids})`).rows);
+      this.sessionNamesForPids(this.context.admin.runInternal(`SELECT unnest(${pids})`).rows);
     const blockers = selectSessionNames(`pg_blocking_pids(${pid}) || pg_safe_snapshot_blocking_pids(${pid})`);
     return blockers.length > 0 ? blockers : selectSessionNames(snapshotHoldersSql(String(pid)));
   }
@@ -173,7 +175,8 @@ export class Scheduler {
     const changes = onCommit(session.database, captured);
     // On a real server, reading the captured rows takes a transaction id, which `pg_current_snapshot()` can show.
     if (captured.length > 0 && status === 'I' && this.hasLockHolders(session)) connection.backend.useTransactionId();
-    session.checkSettings(call.text, failure ? '' : (results.at(-1)?.tag ?? ''));
+    const lastResult = failure ? undefined : results.at(-1);
+    session.checkSettings(call.text, lastResult?.tag ?? '');
     const missesSequenceValue = failure?.code === undefinedCurrval && /currval|lastval/.test(failure.message);
     if (session.parkedSettings && missesSequenceValue) throw new EngineRefusal('too-many', [session.name]);
     return toCallResult(reply, changes, limits, {

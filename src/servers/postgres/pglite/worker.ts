@@ -47,7 +47,7 @@ async function start({ useArchive, limits, module: compiled }: WorkerStart): Sta
   const compiling = compiled ?? compilePostgres();
   const archive = useArchive ? readArchive() : null;
   const module = await compiling;
-  const open = async (from: Uint8Array) => new Instance(await startCluster(module, from), limits);
+  const open = async (archiveBytes: Uint8Array) => new Instance(await startCluster(module, archiveBytes), limits);
   if (archive) {
     try {
       return { instance: await open(archive), fromArchive: true, module };

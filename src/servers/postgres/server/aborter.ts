@@ -1,6 +1,6 @@
 /** Aborts a run by rejecting every guarded promise. Unlike an AbortController, it can be reset. */
 export class Aborter {
-  readonly #waiting = new Set<(error: Error) => void>();
+  readonly #pendingRejects = new Set<(error: Error) => void>();
   #error: Error | null = null;
 
   /** The reason for the abort; null if there was none. */
@@ -19,16 +19,16 @@ export class Aborter {
       return Promise.reject(this.#error);
     }
     return new Promise((resolve, reject) => {
-      this.#waiting.add(reject);
-      promise.then(resolve, reject).finally(() => this.#waiting.delete(reject));
+      this.#pendingRejects.add(reject);
+      promise.then(resolve, reject).finally(() => this.#pendingRejects.delete(reject));
     });
   }
 
   /** Aborts the run. If called more than once, the first reason is kept. */
   abort(error: Error): void {
     this.#error ??= error;
-    for (const reject of this.#waiting) reject(this.#error);
-    this.#waiting.clear();
+    for (const reject of this.#pendingRejects) reject(this.#error);
+    this.#pendingRejects.clear();
   }
 
   reset(): void {

@@ -29,7 +29,8 @@ const reservedParameters = [
  * @throws ServerUnavailable with the reason `bad-url` or `certificate`. The error never quotes the URL.
  */
 export function readAddress(url: string): ServerAddress {
-  const [base = '', query = ''] = url.trim().split(/\?(.*)/s);
+  const firstQuestionMark = /\?(.*)/s;
+  const [base = '', query = ''] = url.trim().split(firstQuestionMark);
   if (!/^postgres(?:ql)?:\/\//.test(base)) throw new ServerUnavailable('bad-url', '');
   const parameters = new URLSearchParams(query);
   const options = parameters.get('options') ?? '';
@@ -48,13 +49,17 @@ export function readAddress(url: string): ServerAddress {
   }
 }
 
+/** Captures the part before the path. */
+const urlUpToQuery = /^(\w+:\/\/[^/?]*)[^?]*/;
+const pathAfterPort = /(?<=:\d+)\/.*$/s;
+
 /** Returns the address of another database with the same server and user. */
 export function inDatabase(address: ServerAddress, database: string): ServerAddress {
   return {
     ...address,
     database,
-    connectionString: address.connectionString.replace(/^(\w+:\/\/[^/?]*)[^?]*/, `$1/${encodeURIComponent(database)}`),
-    place: address.place.replace(/(?<=:\d+)\/.*$/s, () => `/${database}`),
+    connectionString: address.connectionString.replace(urlUpToQuery, `$1/${encodeURIComponent(database)}`),
+    place: address.place.replace(pathAfterPort, () => `/${database}`),
   };
 }
 

@@ -61,9 +61,9 @@ export class CallExecutor {
       uncommitted: (session) => request(() => this.uncommitted(session)),
       close: (session) => request(() => this.close(session)),
     };
-    const opened = new ServerSession(name, database, executor, driver);
-    this.sessions.push(opened);
-    return opened;
+    const newSession = new ServerSession(name, database, executor, driver);
+    this.sessions.push(newSession);
+    return newSession;
   }
 
   async #convert(
@@ -77,20 +77,21 @@ export class CallExecutor {
   }
 
   async call(session: ServerSession, call: SessionCall): Promise<SessionResult> {
-    assert(!session.closed, `session ${session.name} is closed`);
+    assert(!session.isClosed, `session ${session.name} is closed`);
     assert(session.sent === null, `session ${session.name} is blocked`);
     const { aborter } = this.run;
-    const connected = await this.#connect(session);
-    const { connection } = connected;
+    const connectedSession = await this.#connect(session);
+    const { connection } = connectedSession;
     const statusBefore = connection.status;
     if (statusBefore === 'I')
       await aborter.guard(refreshSession(session, connection, this.run.names.shared, this.run.now()));
     if (statusBefore === 'T') await aborter.guard(setLocalClock(session, connection, statementClock, this.run.now()));
-    if (!endsTransaction(call)) await this.#waitDetector.awaitDeadlockChecks(connected, this.#connectedSessions());
+    if (!endsTransaction(call))
+      await this.#waitDetector.awaitDeadlockChecks(connectedSession, this.#connectedSessions());
     const sent = this.#send(session, connection, call);
     await this.#waitDetector.settle(this.#connectedSessions());
-    if (sent.ended) {
-      const ownResult = await this.#finish(connected, await this.#takeCaptured(connected));
+    if (sent.hasEnded) {
+      const ownResult = await this.#finish(connectedSession, await this.#takeCaptured(connectedSession));
       return { ...ownResult, resumed: await this.#collectResumed() };
     }
     sent.blockOrder = ++this.#lastBlockOrder;
@@ -133,7 +134,7 @@ export class CallExecutor {
   async cancel(session: ServerSession, code: string, message: string): Promise<ResumedStatement[]> {
     assert(session.sent && session.connection, `session ${session.name} is not blocked`);
     await this.run.aborter.guard(cancelStatement(this.run.admin, session.connection.process));
-    while (!session.sent.ended) await this.run.pause();
+    while (!session.sent.hasEnded) await this.run.pause();
     await this.#waitDetector.settle(this.#connectedSessions());
     const resumed = await this.#collectResumed();
     const ownStatement = present(
@@ -147,14 +148,14 @@ export class CallExecutor {
   }
 
   async close(session: ServerSession): Promise<ResumedStatement[]> {
-    if (session.closed) return [];
-    session.closed = true;
+    if (session.isClosed) return [];
+    session.isClosed = true;
     const { connection, sent } = session;
     this.sessions.splice(this.sessions.indexOf(session), 1);
     if (!connection) return [];
     const { admin, aborter, names, pause } = this.run;
     session.sent = null;
-    if (sent && !sent.ended) await aborter.guard(terminateBackends(admin, [connection.process]));
+    if (sent && !sent.hasEnded) await aborter.guard(terminateBackends(admin, [connection.process]));
     connection.close();
     await aborter.guard(connection.ended);
     await aborter.guard(waitForExit(admin, [connection.process], pause));
@@ -193,11 +194,11 @@ export class CallExecutor {
   }
 
   #send(session: ServerSession, connection: ServerConnection, call: SessionCall): SentCall {
-    const checksBefore = connection.deadlockChecks;
+    const deadlockChecksBefore = connection.deadlockChecks;
     const sent: SentCall = {
       call,
-      ended: false,
-      checksBefore,
+      hasEnded: false,
+      deadlockChecksBefore,
       since: null,
       reply: null,
       error: null,
@@ -205,38 +206,36 @@ export class CallExecutor {
     };
     session.sent = sent;
     session.waitsFor = [];
-    const withSchemas = withSchemaNames(call.text, session.database.readable ?? []);
-    const { text, restorePosition } = withVirtualClock(withSchemas.text, this.run.names.shared);
-    sendCall(connection, { ...call, text }, this.run.limits)
+    const withSchemas = withSchemaNames(call.text, session.database.readableDatabases ?? []);
+    const withClock = withVirtualClock(withSchemas.text, this.run.names.shared);
+    sendCall(connection, { ...call, text: withClock.text }, this.run.limits)
       .then(
         (reply) => {
-          sent.reply = {
-            ...reply,
-            failure: reply.failure && withSchemas.restorePosition(restorePosition(reply.failure)),
-          };
+          const failure = reply.failure && withSchemas.restorePosition(withClock.restorePosition(reply.failure));
+          sent.reply = { ...reply, failure };
         },
         (error: Error) => {
           sent.error = error;
         },
       )
       .finally(() => {
-        sent.ended = true;
+        sent.hasEnded = true;
         this.#waitDetector.wake();
       });
     return sent;
   }
 
   async #collectResumed(): Promise<ResumedStatement[]> {
-    const ended: EndedCall[] = [];
-    const sessions = this.#connectedSessions().filter(({ sent }) => sent?.ended);
+    const endedCalls: EndedCall[] = [];
+    const sessions = this.#connectedSessions().filter(({ sent }) => sent?.hasEnded);
     for (const session of sessions) {
       const captured = await this.#takeCaptured(session);
       // Uncommitted changes also show which statement finished first.
-      const pending = sessions.length > 1 ? await this.#readUncommitted(session) : [];
-      ended.push({ session, captured, writtenRows: [...captured, ...pending] });
+      const uncommittedRows = sessions.length > 1 ? await this.#readUncommitted(session) : [];
+      endedCalls.push({ session, captured, writtenRows: [...captured, ...uncommittedRows] });
     }
     const resumed: ResumedStatement[] = [];
-    for (const { session, captured } of sortByEndOrder(ended)) {
+    for (const { session, captured } of sortByEndOrder(endedCalls)) {
       resumed.push({ session, ...(await this.#finish(session as ConnectedSession, captured)) });
     }
     return resumed;
@@ -255,19 +254,22 @@ export class CallExecutor {
       await trackTransactionIds(this.run, text, ...call.parameters);
     const changes = this.#toRowChanges(session, captured);
     await this.replicas.recordCommit(session.database, captured);
-    const tag = failure ? '' : (results.at(-1)?.tag ?? '');
+    const lastResult = failure ? undefined : results.at(-1);
+    const tag = lastResult?.tag ?? '';
     await aborter.guard(checkSettings(session, session.connection, names.shared, { text, tag }));
-    if (status === 'T' && !failure && call.kind === 'execute' && describeStatement(text).chain)
+    const hasChainedTransaction =
+      status === 'T' && !failure && call.kind === 'execute' && describeStatement(text).chain;
+    if (hasChainedTransaction)
       await aborter.guard(setLocalClock(session, session.connection, chainClock, this.run.now()));
     return toCallResult(present(reply, 'reply'), changes, limits, {
       isDriver: session.driver !== null,
       result: (result) => normalizer.result(result),
       failure: (raised) => {
-        const { name: own, readable } = session.database;
-        if (readable) return normalizer.failure(raised);
-        const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
-        const translated = translateSchemaError(text, raised, { own, others });
-        if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
+        const { name: ownName, readableDatabases } = session.database;
+        if (readableDatabases) return normalizer.failure(raised);
+        const others = [...names.databases.filter((name) => name !== ownName), 'inbox_sim'];
+        const translated = translateSchemaError(text, raised, { own: ownName, others });
+        if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, ownName]);
         const normalized = normalizer.failure(translated.failure);
         if (!session.driver || !hasErrorFields(call)) return normalized;
         return { ...normalized, fields: copyErrorFields(errorFields, (field) => names.normalize(field)) };

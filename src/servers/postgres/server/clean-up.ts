@@ -4,8 +4,8 @@ import type { ServerConnection, ServerProcess } from './connection.js';
 import { rolePattern, schemaComment, schemaPattern, sharedSchema } from './run-names.js';
 
 /** Drops a run's schemas and, if `withRoles`, its roles and everything they own. */
-export async function dropRun(admin: ServerConnection, run: string, withRoles: boolean): Promise<void> {
-  const shared = literal(sharedSchema(run));
+export async function dropRun(admin: ServerConnection, runId: string, withRoles: boolean): Promise<void> {
+  const shared = literal(sharedSchema(runId));
   const schemas = await admin.runInternal(
     `SELECT nspname FROM pg_catalog.pg_namespace WHERE nspname = ${shared} OR starts_with(nspname, ${shared} || '_')`,
   );
@@ -13,7 +13,7 @@ export async function dropRun(admin: ServerConnection, run: string, withRoles: b
   if (names.length > 0) await admin.runInternal(`DROP SCHEMA IF EXISTS ${names.join(', ')} CASCADE`);
   if (!withRoles) return;
   const roles = await admin.runInternal(
-    `SELECT rolname FROM pg_catalog.pg_roles WHERE substring(rolname FROM ${literal(rolePattern)}) = ${literal(run)}`,
+    `SELECT rolname FROM pg_catalog.pg_roles WHERE substring(rolname FROM ${literal(rolePattern)}) = ${literal(runId)}`,
   );
   for (const [role] of roles.rows) {
     const name = identifier(present(role, 'role'));
@@ -37,9 +37,9 @@ export async function dropAbandoned(admin: ServerConnection, withRoles: boolean)
      WHERE NOT EXISTS (
        SELECT FROM pg_catalog.pg_stat_activity WHERE starts_with(application_name, 'inbox_sim_' || run))`,
   );
-  for (const [run] of rows) {
+  for (const [runId] of rows) {
     // Ignore failures: another run may be cleaning up too, or a role may own objects in another database.
-    await dropRun(admin, present(run, 'run'), withRoles).catch(() => {});
+    await dropRun(admin, present(runId, 'run'), withRoles).catch(() => {});
   }
 }
 

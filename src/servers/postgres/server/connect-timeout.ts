@@ -9,6 +9,7 @@ const knownServers = new Set<string>();
 
 type ServerLocation = Pick<ServerAddress, 'place'>;
 
+/** `host:port`, without the database. */
 function serverKey({ place }: ServerLocation): string {
   return place.replace(/(:\d+)\/.*$/s, '$1');
 }

@@ -170,8 +170,8 @@ export class ServerConnection {
   }
 
   async #send(query: Query, limits: ReplyLimits | null): Promise<BackendReply> {
-    const before = this.#queue;
-    const reply = before.then(() => this.#sendNow(query, limits));
+    const previousQueries = this.#queue;
+    const reply = previousQueries.then(() => this.#sendNow(query, limits));
     this.#queue = reply.catch(() => {});
     return reply;
   }
@@ -199,7 +199,8 @@ export class ServerConnection {
   }
 
   #markLost(error: unknown): void {
-    const message = this.#currentExchange?.failure?.message ?? (error as { message?: string }).message ?? null;
+    const serverMessage = this.#currentExchange?.failure?.message;
+    const message = serverMessage ?? (error as { message?: string }).message ?? null;
     this.#lostError ??= new ServerUnavailable(
       'gone',
       this.#address.place,

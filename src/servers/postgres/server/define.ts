@@ -26,8 +26,8 @@ export async function defineDatabase(
   const { admin, names, aborter } = run;
   const { schema, roles, name } = database;
   await createSchema(run, database);
-  const refused = checkDefinition(name, definition);
-  if (refused) throw refused;
+  const definitionError = checkDefinition(name, definition);
+  if (definitionError) throw definitionError;
   await runDefinition(run, database, definition);
   const { rows } = await aborter.guard(admin.runInternal('SELECT current_user'));
   const user = rows[0]?.[0] ?? '';
@@ -47,10 +47,10 @@ export async function readInitialRows({ admin, aborter }: RunContext, database: 
   return initialTables;
 }
 
-function schemaSql(shared: string, { schema, roles }: ServerDatabase): string {
+function schemaSql(sharedSchema: string, { schema, roles }: ServerDatabase): string {
   if (!roles) return `CREATE SCHEMA ${identifier(schema)}`;
   return `${roleSql(roles)}
-    GRANT USAGE ON SCHEMA ${shared} TO ${roles.owner}, ${roles.session};
+    GRANT USAGE ON SCHEMA ${sharedSchema} TO ${roles.owner}, ${roles.session};
     CREATE SCHEMA ${identifier(schema)} AUTHORIZATION ${roles.owner}`;
 }
 

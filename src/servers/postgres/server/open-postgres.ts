@@ -24,11 +24,11 @@ async function openServer(address: ServerAddress): Promise<OpenedServer> {
   try {
     const facts = await readFacts(admin, address.place);
     const { rows } = await admin.runInternal('SELECT left(pg_catalog.gen_random_uuid()::text, 8)');
-    const run = present(rows[0]?.[0], 'id of the run');
+    const runId = present(rows[0]?.[0], 'id of the run');
     // Marks the run as alive, so that `dropAbandoned` in another run leaves it alone.
-    await admin.runInternal(`SET application_name = ${sharedSchema(run)}`);
+    await admin.runInternal(`SET application_name = ${sharedSchema(runId)}`);
     await dropAbandoned(admin, facts.hasSeparateRoles);
-    return { admin, facts, run };
+    return { admin, facts, runId };
   } catch (error) {
     admin.close();
     throw error;

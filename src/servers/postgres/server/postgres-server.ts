@@ -45,7 +45,7 @@ export interface OpenedServer {
   readonly admin: ServerConnection;
   readonly facts: ServerFacts;
   /** The run's id: eight hexadecimal digits. */
-  readonly run: string;
+  readonly runId: string;
 }
 
 const pollMilliseconds = 1;
@@ -61,9 +61,9 @@ export class PostgresServer implements DatabaseServer {
   readonly #watchdog: Watchdog;
   readonly #limits: EngineLimits;
   readonly #connections = new Set<ServerConnection>();
-  readonly #opening = new Set<Promise<unknown>>();
+  readonly #pendingConnections = new Set<Promise<unknown>>();
   readonly #databases = new Map<string, ServerDatabase>();
-  #opened: OpenedServer;
+  #openedServer: OpenedServer;
   #executor: CallExecutor;
   #clock: Instant = scenarioStart;
   /** Resolves when all queued requests have finished. */
@@ -79,14 +79,14 @@ export class PostgresServer implements DatabaseServer {
     readonly open: () => Promise<OpenedServer>,
     readonly options: ServerOptions,
   ) {
-    this.#opened = opened;
+    this.#openedServer = opened;
     this.#limits = { ...defaultLimits.engine, ...options.limits };
     this.#watchdog = new Watchdog(options.host, this.#limits, (error) => this.#abort(error));
     this.#executor = this.#newExecutor();
   }
 
   get facts(): ServerFacts {
-    return this.#opened.facts;
+    return this.#openedServer.facts;
   }
 
   createDatabase(name: string, definition: string): Promise<Database> {
@@ -130,7 +130,7 @@ export class PostgresServer implements DatabaseServer {
 
   #toDatabase(state: ServerDatabase, tables: readonly TypedTable[]): Database {
     const types = tables.map(({ result }) => keepBuiltInTypes(result.types));
-    const initial = this.#toTableRows(tables).map((rows, at) => ({ ...rows, types: types[at] ?? [] }));
+    const initial = this.#toTableRows(tables).map((rows, index) => ({ ...rows, types: types[index] ?? [] }));
     return {
       name: state.name,
       initial,
@@ -183,8 +183,8 @@ export class PostgresServer implements DatabaseServer {
     await this.#queue;
     // If the server is unreachable, the next run cleans up instead.
     await this.#cleanUp().catch(() => {});
-    this.#opened.admin.close();
-    await this.#opened.admin.ended;
+    this.#openedServer.admin.close();
+    await this.#openedServer.admin.ended;
   }
 
   /** Runs `work` after all earlier requests, even if they failed. */
@@ -211,8 +211,8 @@ export class PostgresServer implements DatabaseServer {
   }
 
   #newExecutor(): CallExecutor {
-    const { admin, facts, run } = this.#opened;
-    const names = new RunNames(run);
+    const { admin, facts, runId } = this.#openedServer;
+    const names = new RunNames(runId);
     const context: RunContext = {
       address: this.address,
       facts,
@@ -238,7 +238,11 @@ export class PostgresServer implements DatabaseServer {
     const createRole = `DROP ROLE IF EXISTS ${reader}; CREATE ROLE ${reader} NOLOGIN IN ROLE ${sessionRoles.join(', ')}`;
     // Requests run in order, and a failure shows when the session takes the role.
     if (database.roles) this.#request(() => this.#aborter.guard(run.admin.runInternal(createRole))).catch(() => {});
-    return { ...database, readable: databases, roles: database.roles && { ...database.roles, session: reader } };
+    return {
+      ...database,
+      readableDatabases: databases,
+      roles: database.roles && { ...database.roles, session: reader },
+    };
   }
 
   #newSession(name: string, database: ServerDatabase, driver: DriverSql | null): DriverSession {
@@ -278,8 +282,8 @@ export class PostgresServer implements DatabaseServer {
       void connection.ended.then(() => this.#connections.delete(connection));
       return connection;
     });
-    this.#opening.add(registered);
-    registered.catch(() => {}).finally(() => this.#opening.delete(registered));
+    this.#pendingConnections.add(registered);
+    registered.catch(() => {}).finally(() => this.#pendingConnections.delete(registered));
     return this.#aborter.guard(registered);
   }
 
@@ -290,24 +294,24 @@ export class PostgresServer implements DatabaseServer {
   }
 
   async #endConnections(): Promise<void> {
-    await Promise.allSettled(this.#opening);
+    await Promise.allSettled(this.#pendingConnections);
     const connections = [...this.#connections];
     const processes = connections.map(({ process }) => process);
-    await terminateBackends(this.#opened.admin, processes);
+    await terminateBackends(this.#openedServer.admin, processes);
     for (const connection of connections) connection.close();
     await Promise.all(connections.map(({ ended }) => ended));
-    await waitForExit(this.#opened.admin, processes, () => this.#pause());
+    await waitForExit(this.#openedServer.admin, processes, () => this.#pause());
   }
 
   /** Reconnects first if the admin connection is lost. That assigns a new run id, so the old one is read beforehand. */
   async #cleanUp(): Promise<void> {
-    const { run } = this.#opened;
-    if (this.#opened.admin.lost) this.#opened = await this.open();
+    const { runId } = this.#openedServer;
+    if (this.#openedServer.admin.lost) this.#openedServer = await this.open();
     await this.#endConnections();
     if (!this.#hasObjects) return;
-    const { admin, facts } = this.#opened;
+    const { admin, facts } = this.#openedServer;
     await admin.runInternal('ROLLBACK');
-    await dropRun(admin, run, facts.hasSeparateRoles);
+    await dropRun(admin, runId, facts.hasSeparateRoles);
     await releaseExtensions(admin, this.#databases.values());
   }
 

@@ -79,10 +79,10 @@ export class ServerReplicas {
     const replica = present(this.#replicas.get(name), `replica ${name}`);
     const { primary, schema, tables } = replica;
     const changes: RowChange[][] = [];
-    for (const { at, rows } of this.#log.after(primary.name, replica.position, count)) {
+    for (const { committedAt, rows } of this.#log.after(primary.name, replica.position, count)) {
       await this.#query(replaySql(rows, tables));
       replica.position++;
-      await this.#query(setPositionSql(schema, replica.position, at));
+      await this.#query(setPositionSql(schema, replica.position, committedAt));
       changes.push(this.#toRowChanges(primary, rows));
     }
     return changes;

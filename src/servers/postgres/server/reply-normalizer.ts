@@ -40,8 +40,8 @@ export class ReplyNormalizer {
 
   /** Returns the same array if nothing changes; {@link result} relies on that. */
   #normalizeNames(row: Row): Row {
-    const { run } = this.names;
-    if (!row.some((value) => value?.includes(run))) return row;
+    const { runId } = this.names;
+    if (!row.some((value) => value?.includes(runId))) return row;
     return row.map((value) => (value === null ? null : this.names.normalize(value)));
   }
 }

@@ -13,8 +13,8 @@ export const schemaPattern = '^inbox_sim_([0-9a-f]{8})$';
 export const rolePattern = '^inbox_sim_(?:owner|session)_[0-9]+_([0-9a-f]{8})$';
 
 /** The schema for the objects that all databases of a run share. */
-export function sharedSchema(run: string): string {
-  return `inbox_sim_${run}`;
+export function sharedSchema(runId: string): string {
+  return `inbox_sim_${runId}`;
 }
 
 /**
@@ -26,11 +26,11 @@ export class RunNames {
 
   constructor(
     /** The run's id: eight hexadecimal digits. */
-    readonly run: string,
+    readonly runId: string,
   ) {}
 
   get shared(): string {
-    return sharedSchema(this.run);
+    return sharedSchema(this.runId);
   }
 
   /**
@@ -38,8 +38,8 @@ export class RunNames {
    * keep it unique.
    */
   schemaOf(database: string): string {
-    const known = this.#schemas.get(database);
-    if (known !== undefined) return known;
+    const assignedSchema = this.#schemas.get(database);
+    if (assignedSchema !== undefined) return assignedSchema;
     const fullName = `${this.shared}_${database}`;
     const schema =
       fullName.length <= maxNameBytes
@@ -49,9 +49,12 @@ export class RunNames {
     return schema;
   }
 
-  /** Returns the role names for a database. `number` is its 1-based index. */
-  roles(number: number): DatabaseRoles {
-    return { owner: `inbox_sim_owner_${number}_${this.run}`, session: `inbox_sim_session_${number}_${this.run}` };
+  /** Returns the role names for a database. `databaseNumber` is 1-based. */
+  roles(databaseNumber: number): DatabaseRoles {
+    return {
+      owner: `inbox_sim_owner_${databaseNumber}_${this.runId}`,
+      session: `inbox_sim_session_${databaseNumber}_${this.runId}`,
+    };
   }
 
   /** The databases that have been assigned a schema. */
@@ -61,11 +64,10 @@ export class RunNames {
 
   /** Replaces the run's schema and role names in `text` with the scenario's. */
   normalize(text: string): string {
-    if (!text.includes(this.run)) return text;
+    if (!text.includes(this.runId)) return text;
     const truncated = [...this.#schemas].filter(([database, schema]) => schema !== `${this.shared}_${database}`);
-    return truncated
-      .reduce((shown, [database, schema]) => shown.replaceAll(schema, database), text)
-      .replaceAll(`${this.shared}_`, '')
-      .replaceAll(`_${this.run}`, '');
+    let normalized = text;
+    for (const [database, schema] of truncated) normalized = normalized.replaceAll(schema, database);
+    return normalized.replaceAll(`${this.shared}_`, '').replaceAll(`_${this.runId}`, '');
   }
 }

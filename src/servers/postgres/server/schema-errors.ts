@@ -5,6 +5,9 @@ import { isOperator } from '../sql/split.js';
 /** The SQLSTATEs for an undefined table, schema, function and type. */
 const undefinedNameCodes = ['42P01', '3F000', '42883', '42704'];
 
+/** Captures the `shop` of `shop.orders` or `"shop".orders`. */
+const leadingQualifier = /^"?([a-z][a-z0-9_]*)"?\./;
+
 /** Schema names as the scenario writes them. */
 export interface KnownSchemas {
   readonly own: string;
@@ -51,7 +54,7 @@ function qualifiersIn(text: string, { position }: SqlFailure): string[] {
 function qualifierAt(tokens: readonly Token[], index: number): string | null {
   const token = tokens[index];
   if (!token || isOperator(tokens[index - 1], '.')) return null;
-  if (token.kind === 'string') return /^"?([a-z][a-z0-9_]*)"?\./.exec(token.value)?.[1] ?? null;
+  if (token.kind === 'string') return leadingQualifier.exec(token.value)?.[1] ?? null;
   const isName = token.kind === 'word' || token.kind === 'identifier';
   return isName && isOperator(tokens[index + 1], '.') ? token.value : null;
 }

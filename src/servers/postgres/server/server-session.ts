@@ -27,7 +27,7 @@ export interface ServerDatabase {
   /** Null if the URL's user is not a superuser. Sessions then run as that user, who also owns the tables. */
   readonly roles: DatabaseRoles | null;
   /** Set for a session that reads all databases by their names in the scenario. */
-  readonly readable?: readonly ServerDatabase[];
+  readonly readableDatabases?: readonly ServerDatabase[];
   tables: readonly ServerTable[];
   /** The OIDs of each table's column types, in `SELECT *` order. */
   readonly columnTypes: Map<string, readonly number[]>;
@@ -57,7 +57,7 @@ export class ServerSession extends BaseSession implements DriverSession {
   connection: ServerConnection | null = null;
   sent: SentCall | null = null;
   waitsFor: readonly Waiter[] = [];
-  closed = false;
+  isClosed = false;
   /** False if the role and search path may have changed and must be set again. */
   identityIsSet = false;
   /** The virtual time last set on the connection. */

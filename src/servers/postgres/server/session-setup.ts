@@ -16,18 +16,23 @@ import {
 
 const clockIndex = checkedSettings.indexOf('inbox_sim.now');
 
-function searchPath(shared: string, { schema, extensionSchemas }: ServerDatabase): string {
-  return [identifier(schema), shared, 'pg_catalog', ...(extensionSchemas ?? [])].join(', ');
+function searchPath(sharedSchema: string, { schema, extensionSchemas }: ServerDatabase): string {
+  return [identifier(schema), sharedSchema, 'pg_catalog', ...(extensionSchemas ?? [])].join(', ');
 }
 
 /** The startup settings for a connection to `database`. */
-export function settingsFor(database: ServerDatabase, shared: string, facts: ServerFacts, now: Instant): Settings {
+export function settingsFor(
+  database: ServerDatabase,
+  sharedSchema: string,
+  facts: ServerFacts,
+  now: Instant,
+): Settings {
   return {
     ...commonSettings,
     ...(facts.majorVersion >= 17 ? version17Settings : {}),
     ...(facts.detectsLostClient ? clientCheckSettings : {}),
     ...(facts.hasLockNotices ? lockNoticeSettings : {}),
-    ...sessionSettings(searchPath(shared, database), now),
+    ...sessionSettings(searchPath(sharedSchema, database), now),
     ...(database.readOnly ? { default_transaction_read_only: 'on' } : {}),
   };
 }
@@ -41,10 +46,10 @@ export function setRoleSql(role: string | null): string {
 export async function initSession(
   session: ServerSession,
   connection: ServerConnection,
-  shared: string,
+  sharedSchema: string,
   now: Instant,
 ): Promise<void> {
-  await connection.runInternal(identitySql(session, shared));
+  await connection.runInternal(identitySql(session, sharedSchema));
   session.settings = (await readSettings(connection)) ?? [];
   session.identityIsSet = true;
   session.clock = now;
@@ -54,10 +59,10 @@ export async function initSession(
 export async function refreshSession(
   session: ServerSession,
   connection: ServerConnection,
-  shared: string,
+  sharedSchema: string,
   now: Instant,
 ): Promise<void> {
-  const statements = session.identityIsSet ? [] : [identitySql(session, shared)];
+  const statements = session.identityIsSet ? [] : [identitySql(session, sharedSchema)];
   if (!session.identityIsSet || session.clock !== now) {
     statements.push(`SET inbox_sim.now = ${literal(isoInstant(now))}`);
     session.settings = session.settings.with(clockIndex, isoInstant(now));
@@ -85,28 +90,28 @@ export async function setLocalClock(
 export async function checkSettings(
   session: ServerSession,
   connection: ServerConnection,
-  shared: string,
+  sharedSchema: string,
   { text, tag }: { readonly text: string; readonly tag: string },
 ): Promise<void> {
   const { status } = connection;
   if (mayResetIdentity(text, tag)) {
     session.identityIsSet = false;
-    if (status === 'T') await connection.runInternal(identitySql(session, shared));
+    if (status === 'T') await connection.runInternal(identitySql(session, sharedSchema));
   }
   if (session.driver && (tag === 'RESET' || tag === 'DISCARD ALL')) {
     const clock = literal(session.settings[clockIndex] ?? '');
-    await connection.runInternal(`${identitySql(session, shared)}; SET inbox_sim.now = ${clock}`);
+    await connection.runInternal(`${identitySql(session, sharedSchema)}; SET inbox_sim.now = ${clock}`);
   }
-  const current = await readSettings(connection);
-  if (current === null) return;
-  const changed = findChangedSetting(session.settings, current, status, session.driver !== null);
-  if (changed === null) return;
+  const currentSettings = await readSettings(connection);
+  if (currentSettings === null) return;
+  const changedSetting = findChangedSetting(session.settings, currentSettings, status, session.driver !== null);
+  if (changedSetting === null) return;
   session.identityIsSet = false;
-  throw new EngineRefusal('setting', [session.name, changed]);
+  throw new EngineRefusal('setting', [session.name, changedSetting]);
 }
 
-function identitySql({ database }: ServerSession, shared: string): string {
-  return `SET search_path = ${searchPath(shared, database)}; ${setRoleSql(database.roles?.session ?? null)}`;
+function identitySql({ database }: ServerSession, sharedSchema: string): string {
+  return `SET search_path = ${searchPath(sharedSchema, database)}; ${setRoleSql(database.roles?.session ?? null)}`;
 }
 
 /**

@@ -85,8 +85,8 @@ export function classifyConnectionError(error: unknown): UnavailableReason {
   const { code, message = '' } = error as { code?: unknown; message?: string };
   // Only the message distinguishes missing encryption from other 28000 errors.
   if (code === '28000' && /no pg_hba\.conf entry .*no encryption/.test(message)) return 'tls-required';
-  const known = typeof code === 'string' ? reasonByCode[code] : undefined;
-  if (known) return known;
+  const reasonForCode = typeof code === 'string' ? reasonByCode[code] : undefined;
+  if (reasonForCode) return reasonForCode;
   for (const [pattern, reason] of reasonByMessage) if (pattern.test(message)) return reason;
   return 'other';
 }

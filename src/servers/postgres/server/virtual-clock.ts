@@ -31,8 +31,8 @@ export function withVirtualClock(sql: string, schema: string, definedAt: Instant
   const edits = statements
     .flatMap(({ tokens }) => {
       const scope = { schema, storedAt: definedAt, hasOwnPath: false, depth: 0 };
-      const inBody = { ...scope, hasOwnPath: tokens.some((token) => isWord(token, 'search_path')) };
-      return [...editsIn(tokens, scope), ...findBodies(tokens).flatMap((body) => editsInString(body, inBody))];
+      const bodyScope = { ...scope, hasOwnPath: tokens.some((token) => isWord(token, 'search_path')) };
+      return [...editsIn(tokens, scope), ...findBodies(tokens).flatMap((body) => editsInString(body, bodyScope))];
     })
     .toSorted((one, other) => one.start - other.start);
   return applyEdits(sql, edits);
@@ -51,11 +51,11 @@ function editsIn(tokens: readonly Token[], scope: Scope): Edit[] {
 /** Returns the edits for code inside a string: a function body or dynamic SQL. */
 function editsInString(stringToken: Token, outer: Scope): Edit[] {
   if (outer.depth === maxCodeDepth) return [];
-  const offsetOf = createOffsetMapper(stringToken);
+  const toSourceOffset = createOffsetMapper(stringToken);
   const edits = editsIn(codeTokens(stringToken.value), { ...outer, storedAt: null, depth: outer.depth + 1 });
   return edits.map(({ start, end, text }) => ({
-    start: stringToken.start + offsetOf(start),
-    end: stringToken.start + offsetOf(end),
+    start: stringToken.start + toSourceOffset(start),
+    end: stringToken.start + toSourceOffset(end),
     text: stringToken.kind === 'string' ? text.replaceAll("'", "''") : text,
   }));
 }
@@ -83,16 +83,17 @@ function callEdit(tokens: readonly Token[], index: number, { schema, hasOwnPath 
   const bypassesSearchPath = isQualified ? qualifier?.value === 'pg_catalog' : hasOwnPath;
   if (!bypassesSearchPath) return null;
   if (token.value === 'age' && !hasOneArgument(tokens, index + 1)) return null;
-  return { start: (isQualified ? qualifier : token)?.start ?? 0, end: token.start, text: `${schema}.` };
+  const firstToken = isQualified ? qualifier : token;
+  return { start: firstToken?.start ?? 0, end: token.start, text: `${schema}.` };
 }
 
 /** Caps the search for the end of an argument, to keep the scan linear. */
 const maxArgumentTokens = 200;
 
 /** Whether the call has exactly one argument: `age(x)` reads the current date, but `age(x, y)` does not. */
-function hasOneArgument(tokens: readonly Token[], opening: number): boolean {
+function hasOneArgument(tokens: readonly Token[], openingIndex: number): boolean {
   let depth = 0;
-  for (const token of tokens.slice(opening, opening + maxArgumentTokens)) {
+  for (const token of tokens.slice(openingIndex, openingIndex + maxArgumentTokens)) {
     if (isOperator(token, '(') || isOperator(token, '[')) depth++;
     if (isOperator(token, ')') || isOperator(token, ']')) depth--;
     if (depth === 0) return true;
@@ -142,13 +143,14 @@ function isCastToTime(tokens: readonly Token[], index: number, isCastToText: boo
 
 /** The tokens of a type such as `timestamp(3) with time zone` that ends before `index`; null if there is none. */
 function typeBefore(tokens: readonly Token[], index: number): Token[] | null {
-  let at = index - 1;
-  const hasZoneClause = isWord(tokens[at], 'zone') && isWord(tokens[at - 2], 'with', 'without');
-  if (hasZoneClause) at -= 3;
-  const hasPrecision = isOperator(tokens[at], ')') && isOperator(tokens[at - 2], '(');
-  if (hasPrecision) at -= 3;
-  if (!isWord(tokens[at], ...timeTypes)) return null;
-  return tokens.slice(isOperator(tokens[at - 1], '.') ? at - 2 : at, index);
+  let typeIndex = index - 1;
+  const hasZoneClause = isWord(tokens[typeIndex], 'zone') && isWord(tokens[typeIndex - 2], 'with', 'without');
+  if (hasZoneClause) typeIndex -= 3; // Skips `with time zone`.
+  const hasPrecision = isOperator(tokens[typeIndex], ')') && isOperator(tokens[typeIndex - 2], '(');
+  if (hasPrecision) typeIndex -= 3; // Skips `(3)`.
+  if (!isWord(tokens[typeIndex], ...timeTypes)) return null;
+  const isQualified = isOperator(tokens[typeIndex - 1], '.');
+  return tokens.slice(isQualified ? typeIndex - 2 : typeIndex, index);
 }
 
 function valueAt(word: string, now: Instant): string {

@@ -18,9 +18,9 @@ const unexplainedWaitPolls = 100;
 /** A statement that has been sent and whose reply has not been processed yet. */
 export interface SentStatement {
   /** The reply has arrived, or the connection has failed. */
-  ended: boolean;
+  hasEnded: boolean;
   /** The value of {@link ServerConnection.deadlockChecks} before the statement's next wait. */
-  checksBefore: number;
+  deadlockChecksBefore: number;
   /** When the last detected wait began, by the server's clock; null if there was none. */
   since: string | null;
 }
@@ -79,13 +79,13 @@ export class WaitDetector {
   async settle(sessions: readonly Waiter[]): Promise<void> {
     for (let round = 1; ; round++) {
       this.run.aborter.throwIfAborted();
-      const running = sessions.filter(({ sent }) => sent !== null && !sent.ended);
+      const running = sessions.filter(({ sent }) => sent !== null && !sent.hasEnded);
       if (running.length === 0) return;
       await this.#pause(round);
-      const unfinished = running.filter(({ sent }) => !sent?.ended);
+      const unfinished = running.filter(({ sent }) => !sent?.hasEnded);
       if (unfinished.length === 0) continue;
       const waits = await this.#poll(unfinished, sessions, round > unexplainedWaitPolls);
-      if (unfinished.some((session) => session.sent?.ended)) continue;
+      if (unfinished.some((session) => session.sent?.hasEnded)) continue;
       if (unfinished.every((session) => this.#staysBlocked(session, waits))) {
         for (const [session, wait] of waits) recordWait(session, wait);
         return;
@@ -101,15 +101,15 @@ export class WaitDetector {
     if (this.run.facts.hasLockNotices) return;
     for (let round = 1; ; round++) {
       this.run.aborter.throwIfAborted();
-      const waiting = sessions.filter(({ sent }) => sent !== null && !sent.ended);
+      const waiting = sessions.filter(({ sent }) => sent !== null && !sent.hasEnded);
       if (waiting.length === 0) return;
       const waits = await this.#poll(waiting, sessions);
-      const unchecked = [...waits].filter(
+      const checkDoneMilliseconds = this.run.facts.deadlockMilliseconds + checkMarginMilliseconds;
+      const hasPendingCheck = [...waits].some(
         ([waiter, { milliseconds }]) =>
-          milliseconds < this.run.facts.deadlockMilliseconds + checkMarginMilliseconds &&
-          waitsTransitively(waiter, session, waits),
+          milliseconds < checkDoneMilliseconds && waitsTransitively(waiter, session, waits),
       );
-      if (unchecked.length === 0) return;
+      if (!hasPendingCheck) return;
       await this.#pause(round);
     }
   }
@@ -127,9 +127,13 @@ export class WaitDetector {
     });
   }
 
-  async #poll(polled: readonly Waiter[], all: readonly Waiter[], guessesBlockers = false): Promise<Map<Waiter, Wait>> {
-    const byPid = new Map(all.map((session) => [session.connection.process.pid, session]));
-    const pids = `{${polled.map(({ connection }) => connection.process.pid).join(',')}}`;
+  async #poll(
+    polledSessions: readonly Waiter[],
+    allSessions: readonly Waiter[],
+    guessesBlockers = false,
+  ): Promise<Map<Waiter, Wait>> {
+    const byPid = new Map(allSessions.map((session) => [session.connection.process.pid, session]));
+    const pids = `{${polledSessions.map(({ connection }) => connection.process.pid).join(',')}}`;
     const { rows } = await this.run.aborter.guard(
       this.run.admin.runInternal(waitsQuery, [pids, String(guessesBlockers)]),
     );
@@ -137,7 +141,7 @@ export class WaitDetector {
     for (const [pid, since, milliseconds, blockerPids, hasDeadlockCheck] of rows) {
       const session = byPid.get(Number(pid));
       const holders = new Set((blockerPids ?? '').split(' ').map((holder) => byPid.get(Number(holder))));
-      const waitsFor = all.filter((other) => other !== session && holders.has(other));
+      const waitsFor = allSessions.filter((other) => other !== session && holders.has(other));
       if (session && typeof since === 'string' && waitsFor.length > 0) {
         waits.set(session, {
           since,
@@ -156,8 +160,10 @@ export class WaitDetector {
     const { sent, connection } = session;
     // In a cycle, one of the sessions is about to get 40P01.
     if (!wait || !sent || waitsTransitively(session, session, waits)) return false;
-    if (!this.run.facts.hasLockNotices || !wait.isLockWait || sent.since === wait.since) return true;
-    const isChecked = connection.isStillWaiting && connection.deadlockChecks > sent.checksBefore;
+    const expectsNotice = this.run.facts.hasLockNotices && wait.isLockWait;
+    const isAlreadyRecorded = sent.since === wait.since;
+    if (!expectsNotice || isAlreadyRecorded) return true;
+    const isChecked = connection.isStillWaiting && connection.deadlockChecks > sent.deadlockChecksBefore;
     return isChecked || wait.milliseconds > noticeTimeoutMilliseconds;
   }
 }
@@ -167,22 +173,20 @@ function recordWait(session: Waiter, { since, waitsFor }: Wait): void {
   session.waitsFor = waitsFor;
   if (!sent || sent.since === since) return;
   sent.since = since;
-  sent.checksBefore = connection.deadlockChecks;
+  sent.deadlockChecksBefore = connection.deadlockChecks;
 }
 
 /** Whether `from` waits for `to` through a chain of locks. PostgreSQL detects no other kind of deadlock. */
 function waitsTransitively(from: Waiter, to: Waiter, waits: ReadonlyMap<Waiter, Wait>): boolean {
-  const seen = new Set<Waiter>();
   const holdersOf = (waiter: Waiter) => {
     const wait = waits.get(waiter);
     return wait?.isLockWait ? wait.waitsFor : [];
   };
-  const pendingHolders = [...holdersOf(from)];
-  for (let holder = pendingHolders.pop(); holder; holder = pendingHolders.pop()) {
+  // The loop also visits the holders that it adds.
+  const reachableHolders = new Set(holdersOf(from));
+  for (const holder of reachableHolders) {
     if (holder === to) return true;
-    if (seen.has(holder)) continue;
-    seen.add(holder);
-    pendingHolders.push(...holdersOf(holder));
+    for (const nextHolder of holdersOf(holder)) reachableHolders.add(nextHolder);
   }
   return false;
 }

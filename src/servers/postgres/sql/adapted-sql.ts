@@ -65,7 +65,7 @@ function withoutNotifications(text: string): string {
 function replaceInCode(text: string, pattern: RegExp, replacement: string): string {
   const code = splitStatements(text).flatMap((statement) => [...statement.tokens, ...blockTokens(statement)]);
   const wordStarts = new Set(code.filter(({ kind }) => kind === 'word').map(({ start }) => start));
-  return text.replace(pattern, (found, at: number) => (wordStarts.has(at) ? replacement : found));
+  return text.replace(pattern, (match, offset: number) => (wordStarts.has(offset) ? replacement : match));
 }
 
 /** A definition runs in a transaction, which CONCURRENTLY forbids. Without other sessions, the result is the same. */
@@ -99,7 +99,8 @@ function isServerSetup({ tokens }: StatementTokens): boolean {
   const [first, second, third] = tokens;
   if (isWord(first, 'select')) return selectsDefaultSearchPath(tokens);
   if (isWord(first, 'alter') && isWord(tokens.at(-3), 'owner') && isWord(tokens.at(-2), 'to')) {
-    return !isWord(tokens.at(-4), 'rename', 'column');
+    const renamesOwnerColumn = isWord(tokens.at(-4), 'rename', 'column');
+    return !renamesOwnerColumn;
   }
   if (isWord(first, 'alter') && isWord(second, 'default') && isWord(third, 'privileges')) return true;
   if (isWord(first, 'grant', 'revoke')) {
@@ -170,9 +171,9 @@ function findPublicQualifiers(statement: readonly Token[]): Span[] {
       // Any string of a body with dynamic SQL may become code. Other strings are data.
       const mayBeCode = index >= statement.length && (isDynamic || token.kind === 'dollar-string');
       if (!mayBeCode && !isObjectName(tokens, index)) return [];
-      return [...token.text.matchAll(publicQualifierInString)].map((found) => ({
-        start: token.start + found.index,
-        end: token.start + found.index + found[0].length,
+      return [...token.text.matchAll(publicQualifierInString)].map((match) => ({
+        start: token.start + match.index,
+        end: token.start + match.index + match[0].length,
       }));
     }
     const isName = (token.kind === 'word' || token.kind === 'identifier') && token.value === 'public';

@@ -27,10 +27,10 @@ export function createOffsetMapper({ kind, text, value }: Token): (offset: numbe
   const valueStart = openingQuoteEnd + 1;
   if (kind !== 'string' || !value.includes("'")) return (offset) => valueStart + offset;
   const offsets = [valueStart];
-  let at = valueStart;
+  let textOffset = valueStart;
   for (let index = 0; index < value.length; index++) {
-    at += text.startsWith("''", at) ? 2 : 1;
-    offsets.push(at);
+    textOffset += text.startsWith("''", textOffset) ? 2 : 1;
+    offsets.push(textOffset);
   }
   return (offset) => offsets[offset] ?? text.length;
 }
@@ -41,10 +41,10 @@ export function createOffsetMapper({ kind, text, value }: Token): (offset: numbe
  */
 export function blockTokens({ tokens }: Pick<StatementTokens, 'tokens'>): Token[] {
   return findBodies(tokens).flatMap((body) => {
-    const offsetOf = createOffsetMapper(body);
+    const toSourceOffset = createOffsetMapper(body);
     return codeTokens(body.value).map((token) => {
-      const start = offsetOf(token.start);
-      const end = offsetOf(token.end);
+      const start = toSourceOffset(token.start);
+      const end = toSourceOffset(token.end);
       return { ...token, text: body.text.slice(start, end), start: body.start + start, end: body.start + end };
     });
   });

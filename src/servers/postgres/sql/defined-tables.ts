@@ -24,13 +24,13 @@ export function findDefinedTables(definition: string): DefinedTables {
   for (const { tokens } of splitStatements(definition)) {
     // An unclosed quote hides the statements after it.
     if (!tokens.at(-1)?.closed) complete = false;
-    const words = tokens.slice(0, 4).map(({ value }) => value);
-    if (words[0] === 'create') {
+    const [verb, objectKind] = tokens.slice(0, 2).map(({ value }) => value);
+    if (verb === 'create') {
       const created = parseCreateTable(tokens);
       if (created) tables.set(created.name, created);
-    } else if (words[0] === 'drop' && words[1] === 'table') {
+    } else if (verb === 'drop' && objectKind === 'table') {
       for (const name of parseDropTable(tokens)) tables.delete(name);
-    } else if (words[0] === 'alter' && words[1] === 'table') {
+    } else if (verb === 'alter' && objectKind === 'table') {
       const isTracked = applyAlterTable(tokens, tables);
       if (!isTracked) complete = false;
     } else if (isWord(tokens[0], 'do', 'call', 'execute', 'select', 'with')) {
@@ -40,12 +40,12 @@ export function findDefinedTables(definition: string): DefinedTables {
   return { tables: [...tables.values()], complete };
 }
 
-/** Reads a name at `at`, skipping any schema qualifier. `next` is the index after the name. */
-function nameAt(tokens: readonly Token[], at: number): { token: Token; next: number } | null {
-  let last = at;
-  while (isName(tokens[last]) && isOperator(tokens[last + 1], '.')) last += 2;
-  const token = tokens[last];
-  return isName(token) ? { token, next: last + 1 } : null;
+/** Reads a name at `startIndex`, skipping any schema qualifier. `nextIndex` is the index after the name. */
+function nameAt(tokens: readonly Token[], startIndex: number): { token: Token; nextIndex: number } | null {
+  let lastPartIndex = startIndex;
+  while (isName(tokens[lastPartIndex]) && isOperator(tokens[lastPartIndex + 1], '.')) lastPartIndex += 2;
+  const token = tokens[lastPartIndex];
+  return isName(token) ? { token, nextIndex: lastPartIndex + 1 } : null;
 }
 
 export function isName(token: Token | undefined): token is Token {
@@ -53,39 +53,39 @@ export function isName(token: Token | undefined): token is Token {
 }
 
 /** Skips IF EXISTS, IF NOT EXISTS and ONLY. */
-export function skipModifiers(tokens: readonly Token[], at: number): number {
-  let next = at;
-  while (isWord(tokens[next], 'if', 'not', 'exists', 'only')) next++;
-  return next;
+export function skipModifiers(tokens: readonly Token[], startIndex: number): number {
+  let index = startIndex;
+  while (isWord(tokens[index], 'if', 'not', 'exists', 'only')) index++;
+  return index;
 }
 
 function parseCreateTable(tokens: readonly Token[]): DefinedTable | null {
-  const at = tokens.findIndex((token, index) => index > 0 && !isWord(token, 'unlogged', 'global', 'local'));
-  if (!isWord(tokens[at], 'table')) return null;
-  const name = nameAt(tokens, skipModifiers(tokens, at + 1));
-  if (!name || isWord(tokens[name.next], 'partition')) return null;
-  const { token, next } = name;
-  return { name: token.value, start: token.start, end: token.end, columns: columnsAt(tokens, next) };
+  const tableIndex = tokens.findIndex((token, index) => index > 0 && !isWord(token, 'unlogged', 'global', 'local'));
+  if (!isWord(tokens[tableIndex], 'table')) return null;
+  const name = nameAt(tokens, skipModifiers(tokens, tableIndex + 1));
+  if (!name || isWord(tokens[name.nextIndex], 'partition')) return null;
+  const { token, nextIndex } = name;
+  return { name: token.value, start: token.start, end: token.end, columns: columnsAt(tokens, nextIndex) };
 }
 
 function columnsAt(tokens: readonly Token[], openingIndex: number): string[] | null {
   if (!isOperator(tokens[openingIndex], '(')) return null;
   const columns: string[] = [];
   let depth = 0;
-  let at = openingIndex;
-  for (; at < tokens.length; at++) {
-    const token = tokens[at];
-    const next = tokens[at + 1];
+  let index = openingIndex;
+  for (; index < tokens.length; index++) {
+    const token = tokens[index];
+    const next = tokens[index + 1];
     if (isOperator(token, '(')) depth++;
     if (isOperator(token, ')')) depth--;
     if (depth === 0) break;
-    const startsElement = depth === 1 && (isOperator(token, ',') || at === openingIndex);
+    const startsElement = depth === 1 && (isOperator(token, ',') || index === openingIndex);
     if (!startsElement || !next || isOperator(next, ')')) continue;
     if (isWord(next, 'like')) return null;
     if (next.kind === 'identifier' || (next.kind === 'word' && !constraintKeywords.includes(next.value)))
       columns.push(next.value);
   }
-  return tokens.slice(at).some((token) => isWord(token, 'inherits', 'as')) ? null : columns;
+  return tokens.slice(index).some((token) => isWord(token, 'inherits', 'as')) ? null : columns;
 }
 
 function parseDropTable(tokens: readonly Token[]): string[] {
@@ -93,7 +93,7 @@ function parseDropTable(tokens: readonly Token[]): string[] {
   let name = nameAt(tokens, skipModifiers(tokens, 2));
   while (name) {
     names.push(name.token.value);
-    name = isOperator(tokens[name.next], ',') ? nameAt(tokens, name.next + 1) : null;
+    name = isOperator(tokens[name.nextIndex], ',') ? nameAt(tokens, name.nextIndex + 1) : null;
   }
   return names;
 }

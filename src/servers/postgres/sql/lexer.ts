@@ -80,58 +80,72 @@ const reservedWords: ReadonlySet<string> = new Set([
 /** Tokenizes SQL as PostgreSQL's scanner does, but keeps comments as tokens. Never throws, even on invalid SQL. */
 export function tokenize(text: string): Token[] {
   const tokens: Token[] = [];
-  let at = 0;
-  while (at < text.length) {
-    at = matchAt(spacePattern, text, at)?.end ?? at;
-    if (at >= text.length) break;
+  let offset = 0;
+  while (offset < text.length) {
+    offset = matchAt(spacePattern, text, offset)?.end ?? offset;
+    if (offset >= text.length) break;
     // The fields are copied by name, because rest and spread would dominate the run time.
-    const { kind, value, closed, end } = scan(text, at);
+    const { kind, value, closed, end } = scan(text, offset);
     const isField = kind === 'word' && tokens.at(-1)?.text === '.' && reservedWords.has(value);
-    tokens.push({ kind: isField ? 'identifier' : kind, text: text.slice(at, end), value, closed, start: at, end });
-    at = end;
+    tokens.push({
+      kind: isField ? 'identifier' : kind,
+      text: text.slice(offset, end),
+      value,
+      closed,
+      start: offset,
+      end,
+    });
+    offset = end;
   }
   return tokens;
 }
 
-function scan(text: string, at: number): ScanResult {
+function scan(text: string, offset: number): ScanResult {
   return (
-    scanComment(text, at) ??
-    scanQuoted(text, at) ??
-    scanDollarQuoted(text, at) ??
-    fromMatch('word', matchAt(wordPattern, text, at), (found) =>
-      found.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()),
-    ) ??
-    fromMatch('number', matchAt(numberPattern, text, at)) ??
-    fromMatch('parameter', matchAt(parameterPattern, text, at)) ??
-    fromMatch('expression', matchAt(expressionPattern, text, at), (found) => found.slice(2, -1)) ??
-    scanOperator(text, at)
+    scanComment(text, offset) ??
+    scanQuoted(text, offset) ??
+    scanDollarQuoted(text, offset) ??
+    fromMatch('word', matchAt(wordPattern, text, offset), lowercaseAscii) ??
+    fromMatch('number', matchAt(numberPattern, text, offset)) ??
+    fromMatch('parameter', matchAt(parameterPattern, text, offset)) ??
+    fromMatch('expression', matchAt(expressionPattern, text, offset), withoutDelimiters) ??
+    scanOperator(text, offset)
   );
 }
 
-function matchAt(pattern: RegExp, text: string, at: number): { found: string; end: number } | null {
-  pattern.lastIndex = at;
-  const [found] = pattern.exec(text) ?? [];
-  return found === undefined ? null : { found, end: at + found.length };
+function lowercaseAscii(word: string): string {
+  return word.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase());
+}
+
+/** Removes the dollar sign and the braces. */
+function withoutDelimiters(expression: string): string {
+  return expression.slice(2, -1);
+}
+
+function matchAt(pattern: RegExp, text: string, offset: number): { matchedText: string; end: number } | null {
+  pattern.lastIndex = offset;
+  const [matchedText] = pattern.exec(text) ?? [];
+  return matchedText === undefined ? null : { matchedText, end: offset + matchedText.length };
 }
 
 function fromMatch(
   kind: TokenKind,
-  match: { found: string; end: number } | null,
-  readValue: (found: string) => string = (found) => found,
+  match: { matchedText: string; end: number } | null,
+  readValue: (matchedText: string) => string = (matchedText) => matchedText,
 ): ScanResult | null {
-  return match && { kind, end: match.end, value: readValue(match.found), closed: true };
+  return match && { kind, end: match.end, value: readValue(match.matchedText), closed: true };
 }
 
-function scanComment(text: string, at: number): ScanResult | null {
-  if (text.startsWith('--', at)) {
+function scanComment(text: string, offset: number): ScanResult | null {
+  if (text.startsWith('--', offset)) {
     const line = /[^\n\r]*/y;
-    const end = matchAt(line, text, at)?.end ?? text.length;
-    return { kind: 'comment', end, value: text.slice(at + 2, end), closed: true };
+    const end = matchAt(line, text, offset)?.end ?? text.length;
+    return { kind: 'comment', end, value: text.slice(offset + 2, end), closed: true };
   }
-  if (!text.startsWith('/*', at)) return null;
+  if (!text.startsWith('/*', offset)) return null;
   // PostgreSQL's block comments nest.
   let depth = 1;
-  let end = at + 2;
+  let end = offset + 2;
   while (depth > 0 && end < text.length) {
     if (text.startsWith('/*', end)) depth++;
     else if (text.startsWith('*/', end)) depth--;
@@ -141,14 +155,14 @@ function scanComment(text: string, at: number): ScanResult | null {
     }
     end += 2;
   }
-  return { kind: 'comment', end, value: text.slice(at + 2, depth === 0 ? end - 2 : end), closed: depth === 0 };
+  return { kind: 'comment', end, value: text.slice(offset + 2, depth === 0 ? end - 2 : end), closed: depth === 0 };
 }
 
-function scanQuoted(text: string, at: number): ScanResult | null {
-  const opening = matchAt(quotePrefix, text, at);
+function scanQuoted(text: string, offset: number): ScanResult | null {
+  const opening = matchAt(quotePrefix, text, offset);
   if (!opening) return null;
-  const quote = opening.found.slice(-1);
-  const hasBackslashEscapes = /^e/i.test(opening.found);
+  const quote = opening.matchedText.slice(-1);
+  const hasBackslashEscapes = /^e/i.test(opening.matchedText);
   let end = opening.end;
   let value = '';
   while (end < text.length) {
@@ -167,23 +181,26 @@ function scanQuoted(text: string, at: number): ScanResult | null {
   return { kind: quote === '"' ? 'identifier' : 'string', end: Math.min(end + 1, text.length), value, closed };
 }
 
-function scanDollarQuoted(text: string, at: number): ScanResult | null {
-  const tag = matchAt(dollarTag, text, at);
+function scanDollarQuoted(text: string, offset: number): ScanResult | null {
+  const tag = matchAt(dollarTag, text, offset);
   if (!tag) return null;
-  const closing = text.indexOf(tag.found, tag.end);
+  const closing = text.indexOf(tag.matchedText, tag.end);
   if (closing < 0) return { kind: 'dollar-string', end: text.length, value: text.slice(tag.end), closed: false };
   const value = text.slice(tag.end, closing);
-  return { kind: 'dollar-string', end: closing + tag.found.length, value, closed: true };
+  return { kind: 'dollar-string', end: closing + tag.matchedText.length, value, closed: true };
 }
 
-function scanOperator(text: string, at: number): ScanResult {
-  let end = at;
+function scanOperator(text: string, offset: number): ScanResult {
+  let end = offset;
   while (end < text.length && operatorCharacters.includes(text.charAt(end))) {
-    if (end > at && (text.startsWith('--', end) || text.startsWith('/*', end))) break;
+    if (end > offset && (text.startsWith('--', end) || text.startsWith('/*', end))) break;
     end++;
   }
-  if (end === at) end = text.startsWith('::', at) || text.startsWith(':=', at) ? at + 2 : at + 1;
-  const found = text.slice(at, end);
-  const isKnownOperator = /^(?:[()[\],;:.]|::|:=|[-+*/<>=~!@#%^&|`?]+)$/.test(found);
-  return { kind: isKnownOperator ? 'operator' : 'other', end, value: found, closed: true };
+  if (end === offset) {
+    const hasTwoCharacters = text.startsWith('::', offset) || text.startsWith(':=', offset);
+    end += hasTwoCharacters ? 2 : 1;
+  }
+  const matchedText = text.slice(offset, end);
+  const isKnownOperator = /^(?:[()[\],;:.]|::|:=|[-+*/<>=~!@#%^&|`?]+)$/.test(matchedText);
+  return { kind: isKnownOperator ? 'operator' : 'other', end, value: matchedText, closed: true };
 }

@@ -100,9 +100,9 @@ export class MergedSchemas {
   }
 
   #qualifiersInString(token: Token, pattern: RegExp): Span[] {
-    return [...token.text.matchAll(pattern)].flatMap((found) => {
-      const [, before = '', qualifier = '', schema = ''] = found;
-      const start = token.start + found.index + before.length;
+    return [...token.text.matchAll(pattern)].flatMap((match) => {
+      const [, before = '', qualifier = '', schema = ''] = match;
+      const start = token.start + match.index + before.length;
       return this.names.has(schema) ? [{ start, end: start + qualifier.length }] : [];
     });
   }
@@ -126,8 +126,8 @@ function parseCreateSchema(tokens: readonly Token[]): string | null {
 
 function objectAfter(tokens: readonly Token[], keywordIndex: number): { schema: string; name: string } {
   const keywordCount = isWord(tokens[keywordIndex + 1], 'concurrently') ? 2 : 1;
-  const at = skipModifiers(tokens, keywordIndex + keywordCount);
-  const first = tokens[at]?.value ?? '';
-  if (!isOperator(tokens[at + 1], '.')) return { schema: 'public', name: first };
-  return { schema: first, name: tokens[at + 2]?.value ?? '' };
+  const nameIndex = skipModifiers(tokens, keywordIndex + keywordCount);
+  const first = tokens[nameIndex]?.value ?? '';
+  if (!isOperator(tokens[nameIndex + 1], '.')) return { schema: 'public', name: first };
+  return { schema: first, name: tokens[nameIndex + 2]?.value ?? '' };
 }

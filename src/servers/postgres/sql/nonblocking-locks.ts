@@ -5,21 +5,22 @@ import { codeTokens, functionNameAt } from './code.js';
 import type { Token } from './lexer.js';
 import { isOperator, isWord } from './split.js';
 
-const isTryLock = (tokens: readonly Token[], at: number) => functionNameAt(tokens, at).startsWith('pg_try_advisory_');
+const isTryLock = (tokens: readonly Token[], index: number) =>
+  functionNameAt(tokens, index).startsWith('pg_try_advisory_');
 
 /** Whether the token belongs to SKIP LOCKED or NOWAIT. */
-function isWaitPolicy(tokens: readonly Token[], at: number): boolean {
+function isWaitPolicy(tokens: readonly Token[], index: number): boolean {
   const isSkipLocked = (start: number) => isWord(tokens[start], 'skip') && isWord(tokens[start + 1], 'locked');
-  return isWord(tokens[at], 'nowait') || isSkipLocked(at) || isSkipLocked(at - 1);
+  return isWord(tokens[index], 'nowait') || isSkipLocked(index) || isSkipLocked(index - 1);
 }
 
 /** Whether the statement requests such a lock, and also reads rows that PostgreSQL does not recheck after locking. */
 export function readsBeforeNonblockingLock(tokens: readonly Token[]): boolean {
   const rowSourceCount = tokens.filter(
-    (token, at) => isWord(token, 'from', 'join', 'merge') && !isWord(tokens[at - 1], 'delete', 'distinct'),
+    (token, index) => isWord(token, 'from', 'join', 'merge') && !isWord(tokens[index - 1], 'delete', 'distinct'),
   ).length;
-  if (rowSourceCount > 0 && tokens.some((_, at) => isTryLock(tokens, at))) return true;
-  return rowSourceCount > 1 && tokens.some((_, at) => isWaitPolicy(tokens, at));
+  if (rowSourceCount > 0 && tokens.some((_, index) => isTryLock(tokens, index))) return true;
+  return rowSourceCount > 1 && tokens.some((_, index) => isWaitPolicy(tokens, index));
 }
 
 /**
@@ -29,21 +30,22 @@ export function readsBeforeNonblockingLock(tokens: readonly Token[]): boolean {
 export function withBlockingLocks(text: string): string {
   const tokens = codeTokens(text);
   const replacements = new Map<Token | undefined, string>();
-  for (const [at, token] of tokens.entries()) {
-    if (isWaitPolicy(tokens, at)) replacements.set(token, '');
-    if (token.kind === 'dollar-string' && isWord(tokens[at - 1], 'as', 'do'))
+  for (const [index, token] of tokens.entries()) {
+    if (isWaitPolicy(tokens, index)) replacements.set(token, '');
+    if (token.kind === 'dollar-string' && isWord(tokens[index - 1], 'as', 'do'))
       replacements.set(
         token,
         token.text.replace(token.value, () => withBlockingLocks(token.value)),
       );
-    if (!isTryLock(tokens, at)) continue;
+    if (!isTryLock(tokens, index)) continue;
     // The result must be true, and must still be a function call, which is also valid in FROM and after a schema.
     replacements.set(token, `booleq(true, ${token.value.replace('try_', '')}`);
-    replacements.set(findClosingParenthesis(tokens.slice(at + 1)), ') IS NOT NULL)');
+    replacements.set(findClosingParenthesis(tokens.slice(index + 1)), ') IS NOT NULL)');
   }
-  const parts = tokens.map(
-    (token, at) => text.slice(tokens[at - 1]?.end, token.start) + (replacements.get(token) ?? token.text),
-  );
+  const parts = tokens.map((token, index) => {
+    const gapBefore = text.slice(tokens[index - 1]?.end, token.start);
+    return gapBefore + (replacements.get(token) ?? token.text);
+  });
   return parts.join('') + text.slice(tokens.at(-1)?.end);
 }
 

@@ -16,9 +16,13 @@ export function findDatabaseQualifiers(sql: string, databases: readonly string[]
   const mentions = [...tokens.entries()].filter(
     ([, { kind, value }]) => (kind === 'word' || kind === 'identifier') && databases.includes(value),
   );
-  const isQualifierAt = (at: number) => isOperator(tokens[at + 1], '.') && !isOperator(tokens[at - 1], '.');
-  const otherUses = new Set(mentions.flatMap(([at, { value }]) => (isQualifierAt(at) ? [] : value)));
+  const isQualifierAt = (index: number) => isOperator(tokens[index + 1], '.') && !isOperator(tokens[index - 1], '.');
+  const otherUses = new Set(mentions.flatMap(([index, { value }]) => (isQualifierAt(index) ? [] : value)));
   return mentions
-    .filter(([at]) => isQualifierAt(at))
-    .map(([at, token]) => ({ token, member: tokens[at + 2]?.value ?? '', isAmbiguous: otherUses.has(token.value) }));
+    .filter(([index]) => isQualifierAt(index))
+    .map(([index, token]) => ({
+      token,
+      member: tokens[index + 2]?.value ?? '',
+      isAmbiguous: otherUses.has(token.value),
+    }));
 }

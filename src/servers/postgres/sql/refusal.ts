@@ -17,9 +17,9 @@ export interface Refusal extends Span {
 /** Where a statement occurs: in a scenario step, in an invariant or in a database definition. */
 export type SqlContext = 'step' | 'invariant' | 'definition';
 
-/** The codes that do not apply at `place`. */
-export function codesAllowedIn(place: SqlContext): readonly RefusalCode[] {
-  return place === 'invariant' ? [] : SESSION_STATE_CODES;
+/** The codes that do not apply in `context`. */
+export function codesAllowedIn(context: SqlContext): readonly RefusalCode[] {
+  return context === 'invariant' ? [] : SESSION_STATE_CODES;
 }
 
 const codeByFirstWord = new Map<string, RefusalCode>([
@@ -44,7 +44,7 @@ const codeByObject = new Map<string, RefusalCode>([
 ]);
 
 const lockFunctions = ['lock', 'lock_shared', 'unlock', 'unlock_shared', 'unlock_all'].map(
-  (end) => `pg_advisory_${end}`,
+  (suffix) => `pg_advisory_${suffix}`,
 );
 const fileFunctions = [
   'pg_read_file',
@@ -88,11 +88,11 @@ function pairWith(code: RefusalCode): (name: string) => [string, RefusalCode] {
   return (name) => [name, code];
 }
 
-/** Why `statement` is rejected at `place`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
-export function findRefusal(statement: StatementTokens, place: SqlContext): Refusal | null {
-  const refusal = checkCommand(statement.tokens, place);
-  if (refusal && !codesAllowedIn(place).includes(refusal.code)) return refusal;
-  return place === 'definition' ? null : checkSelectInto(statement.tokens);
+/** Why `statement` is rejected in `context`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
+export function findRefusal(statement: StatementTokens, context: SqlContext): Refusal | null {
+  const refusal = checkCommand(statement.tokens, context);
+  if (refusal && !codesAllowedIn(context).includes(refusal.code)) return refusal;
+  return context === 'definition' ? null : checkSelectInto(statement.tokens);
 }
 
 /** Finds the first call of a rejected function, or the words SESSION AUTHORIZATION, which may be inside a DO block. */
@@ -109,15 +109,17 @@ export function refusedCallIn(tokens: readonly Token[], allowed: readonly Refusa
 
 /** Why the call of the function at `index` is rejected, if it is. */
 function checkCall(name: string, tokens: readonly Token[], index: number): RefusalCode | undefined {
-  if (name === 'set_config') return checkSetConfig(tokens.slice(index + 2, index + 2 + maxArgumentTokens));
+  // The name and the opening parenthesis come first.
+  const argumentsStart = index + 2;
+  if (name === 'set_config') return checkSetConfig(tokens.slice(argumentsStart, argumentsStart + maxArgumentTokens));
   if (typedIdFunctions.includes(name)) {
-    const closingIndex = index + 2;
-    if (isOperator(tokens[closingIndex], ')') && losesIdType(tokens, index, closingIndex + 1)) return 'transaction-id';
+    const hasNoArguments = isOperator(tokens[argumentsStart], ')');
+    if (hasNoArguments && losesIdType(tokens, index, argumentsStart + 1)) return 'transaction-id';
   }
   return codeByFunction.get(name);
 }
 
-function checkCommand(tokens: readonly Token[], place: SqlContext): Refusal | null {
+function checkCommand(tokens: readonly Token[], context: SqlContext): Refusal | null {
   const [first, second] = tokens;
   if (first?.kind !== 'word') return null;
   const code = codeByFirstWord.get(first.value);
@@ -132,14 +134,14 @@ function checkCommand(tokens: readonly Token[], place: SqlContext): Refusal | nu
     const holdIndex = tokens.findIndex((token, index) => isWord(token, 'with') && isWord(tokens[index + 1], 'hold'));
     return holdIndex < 0 ? null : refuse('cursor-with-hold', tokens.slice(holdIndex, holdIndex + 2));
   }
-  if (isWord(first, 'set', 'reset')) return checkSet(tokens, place);
-  return schemaWords.includes(first.value) ? checkSchemaChange(tokens, place) : null;
+  if (isWord(first, 'set', 'reset')) return checkSet(tokens, context);
+  return schemaWords.includes(first.value) ? checkSchemaChange(tokens, context) : null;
 }
 
-function checkSchemaChange(tokens: readonly Token[], place: SqlContext): Refusal | null {
+function checkSchemaChange(tokens: readonly Token[], context: SqlContext): Refusal | null {
   const [first] = tokens;
   let words = tokens.slice(0, 2);
-  if (place === 'definition' && isWord(first, 'create') && isWord(tokens[1], 'extension')) {
+  if (context === 'definition' && isWord(first, 'create') && isWord(tokens[1], 'extension')) {
     const name = parseCreateExtension(tokens);
     // A statement without a readable name is a syntax error, which PostgreSQL reports.
     if (!name || extensionBundles.has(name.value)) return null;
@@ -157,14 +159,14 @@ function checkSchemaChange(tokens: readonly Token[], place: SqlContext): Refusal
       words = [first, target];
     }
   }
-  return place === 'definition' ? null : refuse('schema-change', words);
+  return context === 'definition' ? null : refuse('schema-change', words);
 }
 
 /**
  * A step may use SET LOCAL, SET TRANSACTION and SET CONSTRAINTS, which end with the transaction. A definition may also
  * use plain SET, because its settings are discarded afterwards.
  */
-function checkSet(tokens: readonly Token[], place: SqlContext): Refusal | null {
+function checkSet(tokens: readonly Token[], context: SqlContext): Refusal | null {
   const [first, second] = tokens;
   const targetIndex = isWord(second, 'local', 'session') && !isWord(tokens[2], 'authorization') ? 2 : 1;
   const target = tokens[targetIndex];
@@ -176,7 +178,7 @@ function checkSet(tokens: readonly Token[], place: SqlContext): Refusal | null {
     return refuse('search-path', firstTokens(targetIndex + 1));
   if (target?.value === 'inbox_sim') return refuse('session-setting', firstTokens(targetIndex + 1));
   const endsWithTransaction = isWord(first, 'set') && isWord(second, 'local', 'transaction', 'constraints');
-  return endsWithTransaction || place === 'definition' ? null : refuse('session-setting', firstTokens(2));
+  return endsWithTransaction || context === 'definition' ? null : refuse('session-setting', firstTokens(2));
 }
 
 /** Caps the scan of an argument list; otherwise nested calls would take quadratic time. */

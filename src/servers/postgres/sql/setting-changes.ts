@@ -28,11 +28,14 @@ export function settingAt(tokens: readonly Token[], index: number): number {
 
 const runsDynamicSql: Check = (tokens, index, isBody) => isDynamicSql(tokens, index) && (isBody || index === 0);
 
+/** An `E'...'` or `U&'...'` string that contains a backslash. */
+const stringWithEscapes = /^[eu].*\\/is;
+
 /** The lexer cannot read a body that is split into several strings, or that has escapes. */
 const hasUnreadableBody: Check = (tokens, index) => {
   if (index !== 0) return false;
   const bodyParts = findBodies(tokens);
-  return bodyParts.length > 1 || bodyParts.some(({ text }) => /^[eu].*\\/is.test(text));
+  return bodyParts.length > 1 || bodyParts.some(({ text }) => stringWithEscapes.test(text));
 };
 
 const mayBecomeSuperuser: Check = (tokens, index, isBody) => {
@@ -53,11 +56,11 @@ const setsCustomSetting: Check = (tokens, index, isBody) => {
     const hasPlainName = /^'\w+'$/.test(tokens[index + 2]?.text ?? '') && isOperator(tokens[index + 3], ',');
     return !hasPlainName;
   }
-  const at = settingAt(tokens, index);
-  if (at < 0) return false;
+  const nameIndex = settingAt(tokens, index);
+  if (nameIndex < 0) return false;
   // A Unicode escape in a quoted name could stand for a dot.
-  const mayContainDot = /^u&|\./i.test(tokens[at]?.text ?? '');
-  return mayContainDot || isOperator(tokens[at + 1], '.');
+  const mayContainDot = /^u&|\./i.test(tokens[nameIndex]?.text ?? '');
+  return mayContainDot || isOperator(tokens[nameIndex + 1], '.');
 };
 
 /** SQL that changes roles or privileges, which outlive the schemas of the databases. */

@@ -54,9 +54,9 @@ function splitUncached(text: string): StatementTokens[] {
 }
 
 function createsRoutine(tokens: readonly Token[]): boolean {
-  const words = tokens.slice(0, 4).map(({ value }) => value);
-  const kind = words[1] === 'or' ? words[3] : words[1];
-  return words[0] === 'create' && (kind === 'function' || kind === 'procedure');
+  const hasOrReplace = tokens[1]?.value === 'or';
+  const kind = tokens[hasOrReplace ? 3 : 1]?.value;
+  return tokens[0]?.value === 'create' && (kind === 'function' || kind === 'procedure');
 }
 
 /** Whether `token` is the operator or punctuation mark `value`. */

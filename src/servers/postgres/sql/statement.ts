@@ -35,8 +35,8 @@ export interface StatementDescription {
 }
 
 /** Analyzes the SQL of a step from its tokens alone. Syntax and names are left for PostgreSQL to check. */
-export function describeStatement(text: string, place: 'step' | 'invariant' = 'step'): StatementDescription {
-  return describe(text, place);
+export function describeStatement(text: string, context: 'step' | 'invariant' = 'step'): StatementDescription {
+  return describe(text, context);
 }
 
 /** Whether the statement is a SELECT, VALUES or TABLE without a data-modifying WITH. Functions are not inspected. */
@@ -71,23 +71,23 @@ export function describeDefinition(text: string): Pick<StatementDescription, 'co
   return describe(text, 'definition');
 }
 
-function describe(text: string, place: SqlContext): StatementDescription {
+function describe(text: string, context: SqlContext): StatementDescription {
   const statements = splitStatements(text);
   const [first, second] = statements;
   const { kind, chain } = first ? classifyTransactionControl(first.tokens) : { kind: 'empty' as const, chain: false };
   const tokensWithBodies = statements.map((statement) => [...statement.tokens, ...blockTokens(statement)]);
+  const refusals = statements.flatMap((statement, index) => {
+    const tokens = tokensWithBodies[index] ?? [];
+    const refusal = findRefusal(statement, context) ?? refusedCallIn(tokens, codesAllowedIn(context));
+    return refusal ? [refusal] : [];
+  });
   return {
     count: statements.length,
     kind,
     chain,
     isolation: kind === 'begin' && first ? parseIsolationLevel(first.tokens) : null,
     second: second ? { start: second.start, end: second.end } : null,
-    refusal: earliestRefusal(
-      statements.flatMap(
-        (statement, index) =>
-          findRefusal(statement, place) ?? refusedCallIn(tokensWithBodies[index] ?? [], codesAllowedIn(place)) ?? [],
-      ),
-    ),
+    refusal: earliestRefusal(refusals),
     unrepeatable: tokensWithBodies.flatMap(findUnrepeatable),
   };
 }
@@ -129,6 +129,6 @@ function parseIsolationLevel(tokens: readonly Token[]): IsolationLevel | null {
 
 /** The statement of `text` that holds the character at `offset`; null between statements. */
 export function statementAt(text: string, offset: number): Span | null {
-  const found = splitStatements(text).find(({ start, end }) => start <= offset && offset <= end);
-  return found ? { start: found.start, end: found.end } : null;
+  const statement = splitStatements(text).find(({ start, end }) => start <= offset && offset <= end);
+  return statement ? { start: statement.start, end: statement.end } : null;
 }

@@ -37,9 +37,9 @@ export function usesTransactionIds(text: string): boolean {
 
 /** Distinguishes a type from a column of the same name: `1::xid`, `xid '1'`, `CAST(1 AS xid)`, `(id int, seen xid)`. */
 function isTypeAt(tokens: readonly Token[], index: number): boolean {
-  const at = tokens[index - 2]?.value === 'pg_catalog' ? index - 2 : index;
-  const beforePrevious = tokens[at - 2];
-  const previous = tokens[at - 1];
+  const typeStart = tokens[index - 2]?.value === 'pg_catalog' ? index - 2 : index;
+  const beforePrevious = tokens[typeStart - 2];
+  const previous = tokens[typeStart - 1];
   const next = tokens[index + 1];
   if (isOperator(previous, '::') || isString(next) || isWord(previous, 'returns', 'setof')) return true;
   if (isWord(previous, 'as')) return isOperator(next, ')') || isOperator(next, '[') || isWord(tokens[1], 'domain');
