@@ -79,9 +79,9 @@ export class Recorder {
 
   /** Returns the event id locations of all the group's topics, for a program that decodes every record the same way. */
   eventIdPlacesOf(group: Pick<GroupInfo, 'topic' | 'topics'>): EventIdPaths | undefined {
-    const all = topicsOf(group).map((topic) => this.eventIdPlaces(topic));
-    if (all.every((places) => !places)) return undefined;
-    return [...new Set(all.flatMap((places) => places ?? defaultEventIdPath))];
+    const pathsPerTopic = topicsOf(group).map((topic) => this.eventIdPlaces(topic));
+    if (pathsPerTopic.every((places) => !places)) return undefined;
+    return [...new Set(pathsPerTopic.flatMap((places) => places ?? defaultEventIdPath))];
   }
 
   nextOperation(): number {

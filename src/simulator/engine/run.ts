@@ -113,23 +113,26 @@ export async function runBranch(
     comparesByType: Boolean(scenario.challenge),
   });
   const runner = new StepRunner(world, checker);
-  const end = await runToCompletion(scenario, branch, world, runner, onLastStepEnded).finally(() => world.close());
-  const isComplete = end !== 'stopped';
+  const completion = await runToCompletion(scenario, branch, world, runner, onLastStepEnded).finally(() =>
+    world.close(),
+  );
+  const isComplete = completion !== 'stopped';
   if (isComplete) {
     recorder.emit({ kind: 'run-ended', unfinished: world.unfinishedParticipants(), blocked: world.blockedSessions() });
-    checker.checkState(end === 'complete' ? branch.end : { ...branch.end, violates: null });
+    checker.checkState(completion === 'complete' ? branch.end : { ...branch.end, violates: null });
   }
-  const expected = expectedViolationsFor(branch.end.violates, variant);
+  const expectedViolations = expectedViolationsFor(branch.end.violates, variant);
   const isListedInViolates = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
-  const isBuggyVariant = isListedInViolates && variant !== defaultVariant && expected.length > 0;
-  // The starter code of a challenge may do almost nothing. Grading requires a solution to exercise every invariant.
+  const isBuggyVariant = isListedInViolates && variant !== defaultVariant && expectedViolations.length > 0;
+  // Scenario files call a fix challenge `mend`.
   const isFixChallenge = scenario.challenge?.kind === 'mend';
+  // The starter code of a challenge may do almost nothing. Grading requires a solution to exercise every invariant.
   const mayLeaveUnexercised = isBuggyVariant || isFixChallenge;
   const invariants = recorder.monitor
     .verdicts()
     .map((invariant) => (isComplete ? invariant : partialVerdict(invariant)))
     .map((invariant): CheckedInvariant => {
-      const isExpected = expected.includes(invariant.name);
+      const isExpected = expectedViolations.includes(invariant.name);
       return { ...invariant, needed: invariant.applies && (isExpected || !mayLeaveUnexercised), announced: isExpected };
     });
   const handlerVerdicts = isComplete ? await checkExternalHandlers(world) : [];

@@ -16,6 +16,8 @@ export interface LoggedConnection {
   readonly sessionEnded: boolean;
 }
 
+const isolationSetting = /transaction_isolation$/i;
+
 /**
  * Whether an extra query could change a run that uses this SQL: transaction ids are numbered in the order they are
  * read, and a SERIALIZABLE read takes predicate locks. If so, uncommitted rows are read only at the end of each step.
@@ -26,7 +28,8 @@ function isAffectedByExtraQueries(sql: string): boolean {
     const value = tokens[index]?.value.toLowerCase();
     if (!isString(tokens[index])) return value === 'oid' || value === 'oidvector' || value === 'serializable';
     // A string counts only as the value in `transaction_isolation = 'serializable'` or a similar `set_config` call.
-    return value === 'serializable' && /transaction_isolation$/i.test(tokens[index - 2]?.value ?? '');
+    const settingName = tokens[index - 2]?.value ?? '';
+    return value === 'serializable' && isolationSetting.test(settingName);
   });
 }
 
@@ -65,8 +68,8 @@ export class SessionLog {
     if (mayHaveWritten || mayHaveUndone()) this.setRows(connection, await connection.session.uncommitted());
   }
 
-  setRows(connection: LoggedConnection, all: readonly RowChange[]): void {
-    const rows = all.slice(0, maxUncommittedRows);
+  setRows(connection: LoggedConnection, uncommittedRows: readonly RowChange[]): void {
+    const rows = uncommittedRows.slice(0, maxUncommittedRows);
     if (JSON.stringify(rows) !== JSON.stringify(this.#rows.get(connection))) this.#rows.set(connection, rows);
   }
 
@@ -75,11 +78,12 @@ export class SessionLog {
     const changes: TransactionChange[] = [];
     for (const [connection, uncommittedRows] of this.#rows) {
       const { inTransaction, database, owner, sessionEnded } = connection;
-      const before = this.#reported.get(connection);
+      const lastReported = this.#reported.get(connection);
       const rows = inTransaction ? uncommittedRows : null;
       if (!rows) this.#rows.delete(connection);
-      if (rows === (before?.rows ?? null)) continue;
-      const session = before?.session ?? this.#freeName(connection.name);
+      const reportedRows = lastReported?.rows ?? null;
+      if (rows === reportedRows) continue;
+      const session = lastReported?.session ?? this.#freeName(connection.name);
       const change = { database: database.name, owner, session, rows, sessionEnded };
       changes.push(change);
       if (rows) this.#reported.set(connection, change);
@@ -90,9 +94,9 @@ export class SessionLog {
 
   /** Picks an unused session name. A lost session can remain open after its owner reconnects under the same name. */
   #freeName(name: string): string {
-    const taken = new Set([...this.#reported.values()].map(({ session }) => session));
-    let free = name;
-    for (let number = 2; taken.has(free); number++) free = `${name} (${number})`;
-    return free;
+    const namesInUse = new Set([...this.#reported.values()].map(({ session }) => session));
+    let candidate = name;
+    for (let number = 2; namesInUse.has(candidate); number++) candidate = `${name} (${number})`;
+    return candidate;
   }
 }

@@ -46,12 +46,12 @@ interface OpenStep {
 /** Runs a scenario's steps in order and checks their expectations. */
 export class StepRunner {
   readonly #executor: StepExecutor;
-  #step = 0;
-  #open: OpenStep[] = [];
+  #stepNumber = 0;
+  #openSteps: OpenStep[] = [];
   /** The running step; null between steps. */
-  #current: StepBegan | null = null;
+  #currentStep: StepBegan | null = null;
   /** The index of the running step's first event. */
-  #firstEvent = 0;
+  #firstEventIndex = 0;
   /** Each invalid statement is reported once, however often a process retries it. */
   readonly #reportedSql = new Set<string>();
 
@@ -85,7 +85,7 @@ export class StepRunner {
       await world.lockWaits.resumeSenders();
     });
     checkWaits(this.checker, step, recorder.events.slice(firstEvent));
-    this.#open.push({ number: this.#step, step, plan, firstEvent });
+    this.#openSteps.push({ number: this.#stepNumber, step, plan, firstEvent });
     await this.#checkFinishedSteps((open) => !this.#isWaiting(open.step));
     await this.#end();
   }
@@ -119,14 +119,14 @@ export class StepRunner {
     if (error instanceof ProgramStopped) recorder.emit(error.event);
     recorder.emit({
       kind: 'run-stopped',
-      step: this.#step,
-      line: this.#current?.line ?? null,
+      step: this.#stepNumber,
+      line: this.#currentStep?.line ?? null,
       why: stopReason(error),
       limit: error instanceof LimitExceeded ? error.value : null,
     });
     // Uncommitted rows can no longer be queried.
-    if (this.#current) recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: [] });
-    this.#current = null;
+    if (this.#currentStep) recorder.emit({ kind: 'step-ended', step: this.#stepNumber, uncommitted: [] });
+    this.#currentStep = null;
   }
 
   #subjectOf(step: Step): StepSubject {
@@ -154,7 +154,7 @@ export class StepRunner {
   /** Records the unfired faults of finished steps and checks their expectations. */
   async #checkFinishedSteps(isFinished: (open: OpenStep) => boolean): Promise<void> {
     const { recorder } = this.world;
-    for (const { number, step, plan, firstEvent } of this.#open.filter(isFinished)) {
+    for (const { number, step, plan, firstEvent } of this.#openSteps.filter(isFinished)) {
       const isExternalHandler = 'actor' in step && this.world.processes.get(step.actor)?.spec.externalHandler;
       const handlerFlag = isExternalHandler && ({ byExternalHandler: true } as const);
       for (const { line, operation, fault, occurrence } of plan.unfiredFaults()) {
@@ -176,7 +176,7 @@ export class StepRunner {
       if (!isExternalHandler) checkStep(this.checker, canCheckAll ? step : withoutViolates(step), events, operations);
       recorder.notes.push(...errorNotes(step, number, operations, recorder.serverMessages));
     }
-    this.#open = this.#open.filter((open) => !isFinished(open));
+    this.#openSteps = this.#openSteps.filter((open) => !isFinished(open));
   }
 
   /** Adds the step's position to an EngineRefusal. Records a missing value or a Kafka refusal as a skip. */
@@ -188,7 +188,7 @@ export class StepRunner {
       driverSessions.throwRefusal();
     } catch (error) {
       if (error instanceof EngineRefusal)
-        throw new StepRefused(this.#step, line, driverSessions.withTracedNames(error));
+        throw new StepRefused(this.#stepNumber, line, driverSessions.withTracedNames(error));
       const { recorder } = this.world;
       if (error instanceof NoValue) recorder.emit(error.skipEvent);
       else if (error instanceof KafkaRefusal)
@@ -207,15 +207,15 @@ export class StepRunner {
   }
 
   #begin(step: Omit<StepBegan, 'kind' | 'step'>): void {
-    this.#current = { kind: 'step-began', step: ++this.#step, ...step };
-    this.#firstEvent = this.world.recorder.events.length;
-    this.world.recorder.emit(this.#current);
+    this.#currentStep = { kind: 'step-began', step: ++this.#stepNumber, ...step };
+    this.#firstEventIndex = this.world.recorder.events.length;
+    this.world.recorder.emit(this.#currentStep);
   }
 
   /** Fails the run for invalid SQL in the running step, unless an expectation has already failed with that error. */
   #checkSql(): void {
     const { recorder, options } = this.world;
-    const events = recorder.events.slice(this.#firstEvent);
+    const events = recorder.events.slice(this.#firstEventIndex);
     for (const { operation, code, message } of findInvalidSql(events, this.world, options.branch.steps)) {
       const key = `${operation.actor} ${code} ${operation.sql?.text}`;
       const isReported = (event: TraceEvent) =>
@@ -225,11 +225,11 @@ export class StepRunner {
       const codeLine = findCodeLine(operation, options.scenario);
       // The final drain has no line of its own.
       const lastStepLine = options.branch.steps.at(-1)?.line ?? 1;
-      const stepLine = this.#current?.line ?? lastStepLine;
+      const stepLine = this.#currentStep?.line ?? lastStepLine;
       const line = codeLine ?? stepLine;
       const expectation = { line, subject: 'error', expected: ['-'], found: [code], met: false };
       recorder.emit({ kind: 'expectation', ...expectation, isInvalidSql: true });
-      const note = { step: this.#step, line, message, statement: null, position: null };
+      const note = { step: this.#stepNumber, line, message, statement: null, position: null };
       const earlierIndex = recorder.notes.findIndex((other) => other.step === note.step && other.message === message);
       if (earlierIndex < 0) recorder.notes.push(note);
       else if (codeLine !== null) recorder.notes[earlierIndex] = note;
@@ -238,8 +238,12 @@ export class StepRunner {
 
   async #end(): Promise<void> {
     this.#checkSql();
-    this.world.recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: await this.world.uncommitted() });
-    this.#current = null;
+    this.world.recorder.emit({
+      kind: 'step-ended',
+      step: this.#stepNumber,
+      uncommitted: await this.world.uncommitted(),
+    });
+    this.#currentStep = null;
   }
 }
 

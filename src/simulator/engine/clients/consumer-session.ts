@@ -179,6 +179,7 @@ export class ConsumerSession {
   #queueCommit(inBackground: boolean): void {
     this.#pendingEvents.push(...this.client.takeEvents());
     const commit = offsetCommittedEvent(this.world.broker.takeLastCommit(), this.owner);
+    // Stored traces mark a background commit as `unasked`.
     if (!inBackground) this.#pendingEvents.push(commit);
     else if (commit.previous !== commit.offset) this.#pendingEvents.push({ ...commit, unasked: true });
   }
@@ -213,15 +214,15 @@ export class ConsumerSession {
         return { kind: event.kind, partition, offset, cause, ...source };
       }
       case 'partitions-assigned': {
-        const change = event.cooperative && { added: event.added, removed: [] };
-        return { kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'assigned', ...change };
+        const delta = event.cooperative && { added: event.added, removed: [] };
+        return { kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'assigned', ...delta };
       }
       case 'partitions-discovered':
         return { kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'discovered' };
       case 'partitions-revoked': {
-        const change = event.cooperative && { added: [], removed: event.partitions };
+        const delta = event.cooperative && { added: [], removed: event.partitions };
         const cause = event.lost ? 'lost' : 'revoked';
-        return { kind: 'assignment-changed', ...source, partitions: event.kept, cause, ...change };
+        return { kind: 'assignment-changed', ...source, partitions: event.kept, cause, ...delta };
       }
       case 'pause-changed':
         return { kind: event.kind, ...source, partitions: event.partitions, cause: event.cause };

@@ -23,7 +23,7 @@ const timeoutActions = {
 export type TimeoutSetting = keyof typeof timeoutActions;
 
 /** In order of priority: if two expire at the same instant, PostgreSQL reports the one listed first. */
-const settings = Object.keys(timeoutActions) as TimeoutSetting[];
+const timeoutSettings = Object.keys(timeoutActions) as TimeoutSetting[];
 
 type Limits = Partial<Record<TimeoutSetting, number>>;
 
@@ -37,6 +37,9 @@ export interface Timeout {
 
 const settingFunctions = ['set_config', 'current_setting'];
 
+/** A statement without one of these words cannot access a timeout, and need not be tokenized. */
+const timeoutAccessHint = /_timeout|pg_settings|show/i;
+
 /** A value as SHOW prints it, such as `2s` or `0`. */
 const durationPattern = /^(\d+)(\w*)$/;
 
@@ -45,7 +48,7 @@ const durationPattern = /^(\d+)(\w*)$/;
  * settings.
  */
 function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
-  if (!/_timeout|pg_settings|show/i.test(statement)) return null;
+  if (!timeoutAccessHint.test(statement)) return null;
   const mentionsSetting = (name: string) =>
     someCodeToken(statement, (tokens, index) => {
       if (tokens[index]?.value.toLowerCase() !== name) return false;
@@ -54,10 +57,10 @@ function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
       const isCommand = isWord(tokens[index - 1], 'local', 'session', 'show', 'reset', 'set');
       return isArgument || (isCommand && !isWord(tokens[0], 'update', 'insert', 'with'));
     });
-  const mentionedSettings = settings.filter(mentionsSetting);
-  const readsAll =
+  const mentionedSettings = timeoutSettings.filter(mentionsSetting);
+  const readsAllSettings =
     mentionsSetting('all') || someCodeToken(statement, (tokens, index) => isWord(tokens[index], 'pg_settings'));
-  return mentionedSettings.length > 0 || readsAll ? mentionedSettings : null;
+  return mentionedSettings.length > 0 || readsAllSettings ? mentionedSettings : null;
 }
 
 const millisecondsPerUnit: Readonly<Record<string, number>> = {
@@ -107,13 +110,13 @@ export class SessionTimeouts {
   /** The timeout that expires first if the session stays blocked or idle. */
   nextTimeout(isBlocked: boolean): Timeout | null {
     if (!this.#inTransaction && !isBlocked) return null;
-    const inactive: readonly TimeoutSetting[] = isBlocked
+    const inapplicableSettings: readonly TimeoutSetting[] = isBlocked
       ? ['idle_in_transaction_session_timeout']
       : ['statement_timeout', 'lock_timeout'];
     let nextTimeout: Timeout | null = null;
-    for (const setting of settings) {
+    for (const setting of timeoutSettings) {
       const limit = this.#limits[setting];
-      if (limit === undefined || inactive.includes(setting)) continue;
+      if (limit === undefined || inapplicableSettings.includes(setting)) continue;
       const instant = (setting === 'transaction_timeout' ? this.#transactionStart : this.#lastActivity) + limit;
       const { ends, code, message } = timeoutActions[setting];
       if (nextTimeout && nextTimeout.instant <= instant) continue;
@@ -132,13 +135,13 @@ export class SessionTimeouts {
     const hasTrackedState = Object.keys(this.#limits).length > 0 || this.#savepoints.length > 0;
     if (!hasTrackedState && !/savepoint/i.test(statement)) return;
     const { kind, chain } = describeStatement(statement);
-    const name = splitStatements(statement)[0]?.tokens.at(-1)?.value ?? '';
+    const savepointName = splitStatements(statement)[0]?.tokens.at(-1)?.value ?? '';
     if (chain) {
       this.#clear();
       this.#transactionStart = now;
-    } else if (kind === 'savepoint') this.#savepoints.push({ name, limits: this.#limits });
+    } else if (kind === 'savepoint') this.#savepoints.push({ name: savepointName, limits: this.#limits });
     if (kind !== 'rollback-to' && kind !== 'release') return;
-    const index = this.#savepoints.findLastIndex((savepoint) => savepoint.name === name);
+    const index = this.#savepoints.findLastIndex(({ name }) => name === savepointName);
     if (index < 0) return;
     if (kind === 'rollback-to') this.#limits = this.#savepoints[index]?.limits ?? {};
     // Both discard the later savepoints. RELEASE also discards the named one.
@@ -157,11 +160,11 @@ export class SessionTimeouts {
    */
   async #readFromServer(mentionedSettings: readonly TimeoutSetting[]): Promise<Limits> {
     const limits: Limits = {};
-    for (const setting of settings) {
+    for (const setting of timeoutSettings) {
       if (!mentionedSettings.includes(setting) && this.#limits[setting] === undefined) continue;
       const { answer } = await this.session.execute(`SHOW ${setting}`);
-      const shown = answer.kind === 'done' ? answer.result.rows[0]?.[0] : null;
-      const [, number = '0', unit = 'ms'] = durationPattern.exec(shown ?? '') ?? [];
+      const durationText = answer.kind === 'done' ? answer.result.rows[0]?.[0] : null;
+      const [, number = '0', unit = 'ms'] = durationPattern.exec(durationText ?? '') ?? [];
       const milliseconds = Number(number) * (millisecondsPerUnit[unit] ?? 1);
       if (milliseconds > 0) limits[setting] = milliseconds;
     }

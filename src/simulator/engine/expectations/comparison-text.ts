@@ -51,9 +51,10 @@ function matchRows(
     }
     return false;
   };
-  const unmatched = expectedLines.flatMap((_, expectedIndex) =>
-    tryMatch(expectedIndex, new Set()) ? [] : [expectedIndex],
-  );
+  const unmatched: number[] = [];
+  for (const expectedIndex of expectedLines.keys()) {
+    if (!tryMatch(expectedIndex, new Set())) unmatched.push(expectedIndex);
+  }
   return matches.map((expectedIndex) => expectedIndex ?? unmatched.shift());
 }
 
@@ -102,8 +103,10 @@ export function printRecords(expected: readonly ExpectedRecord[], found: readonl
 
 /** Prints an actual log entry so that a transaction marker is never mistaken for a record without an event id. */
 function printLogEntry(found: ExpectedRecord, fields: readonly string[]): string {
-  if (fields.includes('marker') === Boolean(found.marker)) return printRecord(found, fields);
-  return printRecord(found, found.marker ? ['offset', 'marker'] : ['offset', 'event']);
+  const expectsMarker = fields.includes('marker');
+  const isMarker = Boolean(found.marker);
+  if (expectsMarker === isMarker) return printRecord(found, fields);
+  return printRecord(found, isMarker ? ['offset', 'marker'] : ['offset', 'event']);
 }
 
 export function printNames(names: readonly string[]): string[] {

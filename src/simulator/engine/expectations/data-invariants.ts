@@ -8,9 +8,10 @@ export function checkInvariantColumns(spec: DataInvariantSpec, databases: readon
     new ScenarioFailed(`invariants: ${spec.name}`, spec.line, problem, null);
   for (const { database, table, columns } of requiredColumns(spec)) {
     const tables = databases.find(({ name }) => name === database)?.tables ?? [];
-    const known = tables.find(({ name }) => name === table)?.columns;
-    if (!known) throw toError({ kind: 'no-table', table, known: tables.map(({ name }) => name) });
-    const column = columns.find((name) => !known.includes(name));
-    if (column !== undefined) throw toError({ kind: 'no-column', table, column, known });
+    const knownColumns = tables.find(({ name }) => name === table)?.columns;
+    if (!knownColumns) throw toError({ kind: 'no-table', table, known: tables.map(({ name }) => name) });
+    const missingColumn = columns.find((name) => !knownColumns.includes(name));
+    if (missingColumn !== undefined)
+      throw toError({ kind: 'no-column', table, column: missingColumn, known: knownColumns });
   }
 }

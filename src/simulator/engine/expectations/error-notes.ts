@@ -7,7 +7,7 @@ import { unexpectedErrors } from './step-expectations.js';
 /** Notes on the unexpected SQL errors of a finished step. A repeated message, as with `each`, gives one note. */
 export function errorNotes(
   step: Step,
-  number: number,
+  stepNumber: number,
   operations: readonly OperationDone[],
   serverMessages: ReadonlyMap<number, string>,
 ): ErrorNote[] {
@@ -16,7 +16,7 @@ export function errorNotes(
     const message = serverMessages.get(id);
     if (message === undefined || !isSqlOperation(name)) continue;
     const { line } = step;
-    notes.set(message, { step: number, line, message, statement: subject, position: error?.position ?? null });
+    notes.set(message, { step: stepNumber, line, message, statement: subject, position: error?.position ?? null });
   }
   return [...notes.values()];
 }
@@ -25,10 +25,8 @@ function failedOperations(step: Step, operations: readonly OperationDone[]): rea
   const mismatched = errorsWithOtherCode(step, operations);
   if (step.action !== 'run') return [...unexpectedErrors(step, operations), ...mismatched];
   // Programs handle their errors. Class 42 is the exception: the program's SQL does not fit the schema.
-  return operations.filter(
-    (operation) =>
-      mismatched.includes(operation) || (operation.fault === null && operation.error?.code.startsWith('42')),
-  );
+  const isSchemaMismatch = ({ fault, error }: OperationDone) => fault === null && error?.code.startsWith('42');
+  return operations.filter((operation) => mismatched.includes(operation) || isSchemaMismatch(operation));
 }
 
 /** The errors that differ from `expect.error`. For a `run` step, only the program's first error counts. */

@@ -89,8 +89,8 @@ export class ExpectationChecker {
     }
     for (const { line, group, members } of assignment) {
       const comparison = { line, subject: `members of ${group}`, ...printAssignment(group, members, world) };
-      const cause = isRebalancing(world.memberships.get(group)) ? { rebalancing: group } : {};
-      if (this.#checksAll) this.#emit({ ...comparison, ...cause });
+      const rebalanceNote = isRebalancing(world.memberships.get(group)) ? { rebalancing: group } : {};
+      if (this.#checksAll) this.#emit({ ...comparison, ...rebalanceNote });
     }
     checkKafkaState(state, world, (...comparison) => this.compare(...comparison));
     for (const { line, database, lsn: expected } of lsn) {

@@ -47,19 +47,22 @@ export function findInvalidSql(
   });
 }
 
+const leadingNamedParameter = /^:(\w+)/;
+
 /**
  * A `:name` without a value is a syntax error. If another input of the scenario has that field, the input is malformed
  * and the code is fine.
  */
 function lacksKnownField({ sql, error }: OperationDone, { options: { scenario, branch } }: World): boolean {
   const textFromError = sql && error?.position ? sql.text.slice(textOffset(sql.text, error.position)) : '';
-  const name = /^:(\w+)/.exec(textFromError)?.[1];
+  const name = leadingNamedParameter.exec(textFromError)?.[1];
   if (name === undefined) return false;
   const inputs = branch.steps.map((step) => {
     if (step.action === 'run') return step.request;
     return step.action === 'produce' || step.action === 'enqueue' ? step.record : null;
   });
-  return new RegExp(`\\b${name}\\b`, 'i').test(JSON.stringify([scenario.events, scenario.topics, inputs]));
+  const nameAsWord = new RegExp(`\\b${name}\\b`, 'i');
+  return nameAsWord.test(JSON.stringify([scenario.events, scenario.topics, inputs]));
 }
 
 /** The line in the scenario, if the statement is in a process's code. */

@@ -29,12 +29,13 @@ export function checkKafkaState(expected: KafkaExpectation, world: WorldState, c
     compare(line, `transactions of ${id}`, [state], [world.transactions.get(id)?.state ?? 'none']);
   for (const { line, topic, partition, leader, inSync, logEnds } of expected.replicas) {
     const found = world.partitions.get(topic)?.[partition]?.replicas ?? { leader: null, replicas: [] };
-    const log = `${topic}-${partition}`;
-    if (leader !== undefined) compare(line, `leader of ${log}`, [leader], [String(found.leader ?? '-')]);
-    if (inSync) compare(line, `in-sync of ${log}`, [printNumbers(inSync)], [printNumbers(inSyncBrokers(found))]);
+    const partitionName = `${topic}-${partition}`;
+    if (leader !== undefined) compare(line, `leader of ${partitionName}`, [leader], [String(found.leader ?? '-')]);
+    if (inSync)
+      compare(line, `in-sync of ${partitionName}`, [printNumbers(inSync)], [printNumbers(inSyncBrokers(found))]);
     for (const { broker, end } of logEnds) {
       const logEnd = found.replicas.find((replica) => replica.broker === broker)?.logEnd;
-      compare(line, `log-end.${broker} of ${log}`, [String(end)], [String(logEnd ?? '-')]);
+      compare(line, `log-end.${broker} of ${partitionName}`, [String(end)], [String(logEnd ?? '-')]);
     }
   }
 }

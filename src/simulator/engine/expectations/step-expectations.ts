@@ -39,7 +39,7 @@ function checkResults(
     if (expected) checker.compare(expected.line, field, [String(expected.value)], [found ?? '-']);
   };
   const results = operations.flatMap(({ result }) => (result?.kind === 'sql' ? [result] : []));
-  const last = operations.at(-1);
+  const lastOperation = operations.at(-1);
   const firstError = operations.find(({ error }) => error !== null)?.error;
   const rowCounts = results.flatMap(({ tag }) => parseRowCount(tag) ?? []);
   checkField('outcome', outcome);
@@ -48,8 +48,8 @@ function checkResults(
   checkField('count', rowCounts.length > 0 ? String(rowCounts.reduce((sum, count) => sum + count, 0)) : null);
   if (expect.error) checkExpectedErrors(checker, step, expect.error, operations);
   checkField('constraint', firstError?.constraint ?? null);
-  checkField('client', last?.client ?? null);
-  checkField('server', last?.server ?? null);
+  checkField('client', lastOperation?.client ?? null);
+  checkField('server', lastOperation?.server ?? null);
   if (expect.rows) {
     const rows = results.flatMap((result) => result.rows);
     const columns = results.at(-1)?.columns ?? [];
@@ -114,6 +114,7 @@ function checkUnexpectedErrors(checker: ExpectationChecker, step: Step, operatio
 }
 
 export function unexpectedErrors(step: Step, operations: readonly OperationDone[]): readonly OperationDone[] {
+  // `nack` fails a record on purpose.
   if (!isActorStep(step) || step.action === 'nack' || expectsErrors(step)) return [];
   return operations.filter(({ fault, error, client }) => error && fault === null && client !== 'ok');
 }

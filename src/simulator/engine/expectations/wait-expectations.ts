@@ -12,14 +12,12 @@ export function checkWaits(checker: ExpectationChecker, step: Step, events: read
   const operations = events.filter((event) => event.kind === 'operation');
   const { blocked, resumed } = step.expect;
   if (blocked) {
-    const blockers = operations.find(
+    const blockedOperation = operations.find(
       ({ actor, blockedBy }) => 'actor' in step && actor === step.actor && blockedBy,
-    )?.blockedBy;
-    // An empty list expects any blocker, and ['false'] expects none.
-    const expectedBlockers = blocked.value.join(', ') || 'yes';
-    let found = 'no';
-    if (blockers) found = expectedBlockers === 'yes' ? 'yes' : blockers.join(', ');
-    checker.compare(blocked.line, 'blocked', [expectedBlockers === 'false' ? 'no' : expectedBlockers], [found]);
+    );
+    const expected = printExpectedBlockers(blocked.value);
+    const found = printBlockers(blockedOperation?.blockedBy, expected);
+    checker.compare(blocked.line, 'blocked', [expected], [found]);
   }
   if (resumed) {
     const expectedSessions = resumed.value;
@@ -34,6 +32,19 @@ export function checkWaits(checker: ExpectationChecker, step: Step, events: read
     const expected = expectedSessions.map(({ session, rows }) => (rows === null ? session : `${session}: ${rows}`));
     checker.compare(resumed.line, 'resumed', expected, found);
   }
+}
+
+/** An empty list expects any blocker, and ['false'] expects none. */
+function printExpectedBlockers(sessions: readonly string[]): string {
+  const names = sessions.join(', ');
+  if (names === '') return 'yes';
+  return names === 'false' ? 'no' : names;
+}
+
+/** Names the blockers only if the expectation does. */
+function printBlockers(blockers: readonly string[] | undefined, expected: string): string {
+  if (!blockers) return 'no';
+  return expected === 'yes' ? 'yes' : blockers.join(', ');
 }
 
 function rowCountOrError({ result, error }: OperationDone): string {

@@ -106,7 +106,8 @@ async function computeBuiltInResults(
   const key = JSON.stringify([spec.program, schema, bindings, rows, contents]);
   const serverCache = cache.get(options.server) ?? new Map<string, ReadonlyMap<string, BuiltInResult>>();
   cache.set(options.server, serverCache);
-  const results = serverCache.get(key) ?? classify(await replayAll(spec, records, options), schema.kind === 'built-in');
+  const isBuiltInSchema = schema.kind === 'built-in';
+  const results = serverCache.get(key) ?? classify(await replayAll(spec, records, options), isBuiltInSchema);
   if (serverCache.size < maxCachedReferences) serverCache.set(key, results);
   return results;
 }
@@ -138,19 +139,19 @@ async function replayAll(
 async function replayOnce(
   externalSpec: ProcessSpec,
   records: readonly RecordAppended[],
-  { scenario, branch, server, recorder: original }: WorldOptions,
+  { scenario, branch, server, recorder: originalRecorder }: WorldOptions,
 ): Promise<ReplayedRecord[]> {
   const { externalHandler: _, ...spec } = externalSpec;
   // All records go into one partition, which keeps their order.
   const { topics: _topics, ...singleTopicGroup } = groupOf(externalSpec, branch);
   const group = { ...singleTopicGroup, reset: 'earliest', committed: [] } as const;
-  const eventId = original.eventIdPlacesOf(groupOf(externalSpec, branch));
+  const eventId = originalRecorder.eventIdPlacesOf(groupOf(externalSpec, branch));
   const initialRecords = records.map(({ record: { key, value, headers } }) => {
     return { topic: group.topic, partition: 0, key, value, headers, event: null, count: 1, timestamp: null };
   });
   const consumer = { group: group.name, partitions: [0], config: {} };
-  const invariants = { invariants: [], dataInvariants: [], customInvariants: [] };
-  const recorder = new Recorder(invariants);
+  const noInvariants = { invariants: [], dataInvariants: [], customInvariants: [] };
+  const recorder = new Recorder(noInvariants);
   const world = await World.create({
     scenario: {
       ...scenario,
@@ -163,16 +164,16 @@ async function replayOnce(
       processes: [{ ...spec, variant: programOf(spec).defaultVariant, programOptions: {}, consumer }],
       actors: [],
     },
-    branch: { ...branch, ...invariants, groups: [group] },
+    branch: { ...branch, ...noInvariants, groups: [group] },
     variant: undefined,
     server,
     recorder,
   });
   const replayed: ReplayedRecord[] = [];
   for (const appended of records) {
-    const from = recorder.events.length;
+    const firstEventIndex = recorder.events.length;
     await present(world.processes.get(spec.name), 'process').runUnit(new FaultPlan([]), null);
-    replayed.push({ appended, ...extractResult(recorder.events.slice(from), recorder) });
+    replayed.push({ appended, ...extractResult(recorder.events.slice(firstEventIndex), recorder) });
   }
   return replayed;
 }
@@ -183,19 +184,19 @@ function extractResult(
 ): Omit<ReplayedRecord, 'appended'> {
   const { outcome = 'unknown', reason } = eventsOf(events, 'concluded')[0] ?? {};
   if (isApplied(outcome)) return { outcome, rows: extractInsertedRows(events, monitor.world), error: null };
-  const failed = eventsOf(events, 'operation').find(({ error }) => error);
+  const failedOperation = eventsOf(events, 'operation').find(({ error }) => error);
   const hasSql = eventsOf(events, 'operation').some(({ sql }) => sql);
-  const text = (failed && serverMessages.get(failed.id)) ?? reason ?? '';
+  const serverMessage = failedOperation && serverMessages.get(failedOperation.id);
+  const text = serverMessage ?? reason ?? '';
   // SQLSTATE class 22 is "data exception". A handler that sent no SQL could not decode the record.
-  const isDataError = failed ? failed.error?.code.startsWith('22') === true : !hasSql;
+  const isDataError = failedOperation ? failedOperation.error?.code.startsWith('22') === true : !hasSql;
   return { outcome: 'failed', rows: [], error: { text, isDataError } };
 }
 
 /** Returns the inserted rows, without the columns set to a default or the current time, which may differ. */
 function extractInsertedRows(events: readonly TraceEvent[], world: WorldState): ReferenceRow[] {
   return eventsOf(events, 'operation').flatMap(({ sql }) => {
-    const [, table = '', names = '', values = ''] = builtInInsert.exec(sql?.text ?? '') ?? [];
-    const columns = names.split(', ').filter((_, index) => values.split(', ')[index]?.startsWith('$'));
+    const { table, columns } = parseInsert(sql?.text ?? '');
     return eventsOf(events, 'rows-committed').flatMap(({ database, changes }) => {
       const { after } = changes.findLast((change) => change.table === table) ?? {};
       const info = after && world.table(database, table).info;
@@ -208,6 +209,14 @@ function extractInsertedRows(events: readonly TraceEvent[], world: WorldState): 
 
 /** Captures the table, the column list and the value list. */
 const builtInInsert = /^INSERT INTO (\w+) ?\((.*?)\)\s+VALUES \((.*)\)/;
+
+/** Returns the table of a built-in INSERT, and the columns whose values are parameters. */
+function parseInsert(sql: string): { table: string; columns: string[] } {
+  const [, table = '', columnList = '', valueList = ''] = builtInInsert.exec(sql) ?? [];
+  const values = valueList.split(', ');
+  const columns = columnList.split(', ').filter((_, index) => values[index]?.startsWith('$'));
+  return { table, columns };
+}
 
 /**
  * Classifies records by how the built-in variant handled them. That variant defines a valid event only for the built-in

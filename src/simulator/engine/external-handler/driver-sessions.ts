@@ -52,13 +52,15 @@ export function newTransaction(): DriverTransaction {
   };
 }
 
+const migrationRefusalCodes = ['schema-change', 'role', 'schema', 'extension'];
+
 /** A program sent SQL that neither PostgreSQL engine supports, before it handled its first record. */
 export class StartupRefusal extends EngineRefusal {
   /** Whether the SQL looks like a migration. Functions are excluded, because Sequelize's `findOrCreate` creates one. */
   get isMigration(): boolean {
     // For refused SQL, `sessions` holds the session name, the refused keywords and the refusal code.
-    const [, words = '', code = ''] = this.sessions;
-    return ['schema-change', 'role', 'schema', 'extension'].includes(code) && !words.includes('FUNCTION');
+    const [, keywords = '', code = ''] = this.sessions;
+    return migrationRefusalCodes.includes(code) && !keywords.includes('FUNCTION');
   }
 }
 

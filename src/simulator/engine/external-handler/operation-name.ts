@@ -56,11 +56,11 @@ function isServerMetadataQuery(tokens: readonly Token[], tables: readonly TableI
 /** The targets of INSERT, UPDATE, DELETE and MERGE, without their schemas. */
 function writtenTables(tokens: readonly Token[]): string[] {
   return tokens.flatMap((token, index) => {
-    const before = tokens[index - 1];
+    const previousToken = tokens[index - 1];
     const precedesTarget =
-      (isWord(token, 'into') && isWord(before, 'insert', 'merge')) ||
-      (isWord(token, 'from') && isWord(before, 'delete')) ||
-      (isWord(token, 'update') && !isWord(before, 'for', 'key', 'do'));
+      (isWord(token, 'into') && isWord(previousToken, 'insert', 'merge')) ||
+      (isWord(token, 'from') && isWord(previousToken, 'delete')) ||
+      (isWord(token, 'update') && !isWord(previousToken, 'for', 'key', 'do'));
     if (!precedesTarget) return [];
     let nameIndex = isWord(tokens[index + 1], 'only') ? index + 2 : index + 1;
     // Skip each qualifier and its dot, as in `public.orders`.

@@ -8,21 +8,21 @@ export class ProgramConnections {
   /** The connection of the latest operation. */
   latest: Connection | null = null;
   /** Whether a connection has closed since the program last opened one. */
-  #hasLost = false;
+  #hasLostConnection = false;
   #sessions: QueuedSession[] = [];
 
   constructor(readonly process: string) {}
 
   add(session: QueuedSession): void {
     this.#forgetLost();
-    this.#hasLost = false;
+    this.#hasLostConnection = false;
     this.#sessions.push(session);
   }
 
   /** Whether the program lost its last connection and has not opened another. */
   get isDisconnected(): boolean {
     this.#forgetLost();
-    return this.#hasLost && this.#sessions.length === 0;
+    return this.#hasLostConnection && this.#sessions.length === 0;
   }
 
   get drivers(): DriverConnection[] {
@@ -53,9 +53,9 @@ export class ProgramConnections {
   /** Names a session after its process, or `process.2` and so on while other connections are in use. */
   nameSession(connection: Connection): void {
     if (connection.inTransaction) return;
-    const taken = this.busy.map(({ name }) => name);
+    const namesInUse = this.busy.map(({ name }) => name);
     connection.name = this.process;
-    for (let number = 2; taken.includes(connection.name); number++) {
+    for (let number = 2; namesInUse.includes(connection.name); number++) {
       connection.name = sessionName(this.process, String(number));
     }
   }
@@ -63,8 +63,8 @@ export class ProgramConnections {
   async disconnectAll(): Promise<void> {
     const open = this.drivers.map(({ connection }) => connection);
     // Close the blocked sessions first: closing the others would release locks and let the blocked statements run.
-    for (const connection of [...open.filter(({ blocked: blockedSession }) => blockedSession), ...open])
-      await connection.disconnect();
+    const blockedConnections = open.filter(({ blocked }) => blocked);
+    for (const connection of [...blockedConnections, ...open]) await connection.disconnect();
   }
 
   /**
@@ -85,7 +85,7 @@ export class ProgramConnections {
 
   #forgetLost(): void {
     const live = this.#sessions.filter(({ driver }) => !driver?.connection.lost);
-    this.#hasLost ||= live.length < this.#sessions.length;
+    this.#hasLostConnection ||= live.length < this.#sessions.length;
     this.#sessions = live;
   }
 }

@@ -35,7 +35,7 @@ export class ProgramHost implements StatementHost {
   #running: RunningProgram | null = null;
   #turn: Turn | null = null;
   #hasFailed = false;
-  #answers = 0;
+  #answerCount = 0;
   /** Set if the program leaves transactions open. Waiting for its cleanup would then only slow down every record. */
   #leavesTransactionsOpen = false;
 
@@ -127,7 +127,7 @@ export class ProgramHost implements StatementHost {
     pendingAnswer.then(queueAnswer, queueAnswer);
     while (!turn.answer) await this.#runNextTask(null);
     this.classifier.hasHandledRecord = true;
-    this.#answers++;
+    this.#answerCount++;
     for (const driver of this.connections.drivers) {
       if (driver.transaction === 'none') driver.hasOperations = false;
       // Only the BEGIN of a transaction that stays open can still belong to a later record.
@@ -216,7 +216,7 @@ export class ProgramHost implements StatementHost {
       command,
       problem,
       log,
-      answers: this.#answers,
+      answers: this.#answerCount,
     } as const;
     throw new ProgramStopped(missingTable ? { ...event, missingTable } : event);
   }

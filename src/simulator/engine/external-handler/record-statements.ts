@@ -14,23 +14,23 @@ export interface RecordValues {
   /** The event id, the topic and the key. */
   readonly identifiers: ReadonlySet<string>;
   /** Everything in `identifiers`, plus the record value and every string in it. */
-  readonly all: ReadonlySet<string>;
+  readonly allValues: ReadonlySet<string>;
 }
 
 export function recordValues({ topic, key, value }: DeliveredRecord, event: string | null): RecordValues {
   const identifiers = new Set([event, topic, key].flatMap((name) => (name ? [name] : [])));
-  const all = new Set([...identifiers, value ?? '']);
+  const allValues = new Set([...identifiers, value ?? '']);
   try {
     // The reviver visits every nested value.
     JSON.parse(value ?? '', (_, value: unknown) => {
-      if (typeof value === 'string') all.add(value);
+      if (typeof value === 'string') allValues.add(value);
       return value;
     });
   } catch {
     // The whole value is already in the set.
   }
-  all.delete('');
-  return { identifiers: event === null ? all : identifiers, all };
+  allValues.delete('');
+  return { identifiers: event === null ? allValues : identifiers, allValues };
 }
 
 /**
@@ -40,7 +40,7 @@ export function recordValues({ topic, key, value }: DeliveredRecord, event: stri
 export function relatesToRecord(
   operation: SqlOperation,
   { statement, parameters, isBetweenRecords }: DriverRequest,
-  { identifiers, all }: RecordValues,
+  { identifiers, allValues }: RecordValues,
 ): boolean {
   const tokens = tokenize(statement).filter(({ kind }) => kind !== 'comment');
   // A background job may delete old inbox rows or mark rows as published, but it never inserts them.
@@ -49,7 +49,7 @@ export function relatesToRecord(
   if (isWord(tokens[0], 'lock') || tokens.some((token) => isWord(token, ...handlerFunctions))) return true;
   const constants = tokens.flatMap(({ kind, value }) => (kind === 'string' || kind === 'dollar-string' ? value : []));
   // A metrics query may share a common value with the record, such as a status.
-  const values = isQuery(statement) ? identifiers : all;
+  const values = isQuery(statement) ? identifiers : allValues;
   return [...parameters, ...constants].some((text) => text !== null && hasValue(text, values));
 }
 

@@ -4,14 +4,18 @@ import type { EngineRefusal } from '../../../servers/postgres/database.js';
 
 export type ErrorReply = HostReply<never> & { readonly kind: 'error' };
 
+const featureNotSupported = '0A000';
+
 /** The SQL error that a program gets for a refusal. The run then stops with the full explanation. */
 export function refusalReply(refusal: EngineRefusal, language: Language = 'en'): ErrorReply {
   const message = { en: 'inbox-sim cannot run this statement', ru: 'inbox-sim не может выполнить этот запрос' };
-  const failure = { code: '0A000', constraint: null, position: null, message: message[language] };
+  const failure = { code: featureNotSupported, constraint: null, position: null, message: message[language] };
   return { kind: 'error', failure, hint: refusalHint(refusal)[language] };
 }
 
-function refusalHint({ reason, sessions: [, detail] }: EngineRefusal): LocalText {
+function refusalHint({ reason, sessions }: EngineRefusal): LocalText {
+  // For the reasons below, `sessions` holds the session name, followed by what was refused.
+  const [, detail] = sessions;
   switch (reason) {
     case 'refused-sql':
       return anyServerHint({ en: `does not support ${detail}`, ru: `не поддерживает ${detail}` });

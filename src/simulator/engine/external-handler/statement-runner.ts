@@ -43,7 +43,7 @@ export class StatementRunner {
     const classification: StatementClassification = driver.connection.lost
       ? { operation: null, role: 'hidden' }
       : await this.host.classifier.classify(request, driver);
-    this.#count(classification, request);
+    this.#countAgainstLimits(classification, request);
     if (classification.role === 'hidden') return this.#runHidden(session, request, classification);
     // Let a short background transaction finish first, so that its timing does not affect the run.
     const hasNoOtherTransactions = () => this.host.connections.backgroundTransactions(driver).length === 0;
@@ -52,12 +52,12 @@ export class StatementRunner {
     this.host.tasks.postpone(run, hasNoOtherTransactions, handlerLimits.otherTransactionMilliseconds);
   }
 
-  #count({ role }: StatementClassification, { statement }: DriverRequest): void {
+  #countAgainstLimits({ role }: StatementClassification, { statement }: DriverRequest): void {
     const turn = this.host.turn;
     const counts = role === 'hidden' ? turn.hiddenCounts : turn.handlerCounts;
-    const factor = role === 'hidden' ? handlerLimits.hiddenFactor : 1;
+    const limitMultiplier = role === 'hidden' ? handlerLimits.hiddenFactor : 1;
     const { statements, errors } = counts;
-    if (statements >= factor * handlerLimits.statements || errors >= factor * handlerLimits.errors)
+    if (statements >= limitMultiplier * handlerLimits.statements || errors >= limitMultiplier * handlerLimits.errors)
       this.host.fail({ kind: 'endless', statements, statement });
     counts.statements++;
   }
@@ -75,7 +75,10 @@ export class StatementRunner {
       call.executed = await call.apply();
       const { blocked, failure, reply } = call.executed;
       if (classification.operation && driver.usedBy === null) driver.usedBy = 'other';
-      if (blocked) return void (await this.#send(call));
+      if (blocked) {
+        await this.#send(call);
+        return;
+      }
       if (classification.operation) driver.currentTransaction.untracedCalls.push(call);
       if (!failure) return request.reply({ kind: 'done', value: reply as SqlResult });
       this.host.turn.hiddenCounts.errors++;

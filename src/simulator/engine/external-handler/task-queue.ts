@@ -5,7 +5,7 @@ export type Task = () => Promise<void>;
 interface PostponedTask {
   readonly task: Task;
   readonly isReady: () => boolean;
-  milliseconds: number;
+  remainingMilliseconds: number;
 }
 
 /** Queues a program's requests until the engine gives the program its turn. */
@@ -28,25 +28,25 @@ export class TaskQueue {
    * Defers a task until `isReady` returns true, or until the engine has read the queue for `milliseconds` of real time.
    */
   postpone(task: Task, isReady: () => boolean, milliseconds: number): void {
-    this.#postponed.push({ task, isReady, milliseconds });
+    this.#postponed.push({ task, isReady, remainingMilliseconds: milliseconds });
   }
 
   /**
    * Takes the next task. Returns undefined if none arrives within `milliseconds` of real time; null means no timeout.
    */
   async next(milliseconds: number | null): Promise<Task | undefined> {
-    const readyIndex = this.#postponed.findIndex((task) => task.milliseconds <= 0 || task.isReady());
+    const readyIndex = this.#postponed.findIndex((task) => task.remainingMilliseconds <= 0 || task.isReady());
     if (readyIndex >= 0) return this.#postponed.splice(readyIndex, 1)[0]?.task;
     const start = platform.host.milliseconds();
-    const limit = Math.min(milliseconds ?? Infinity, ...this.#postponed.map((task) => task.milliseconds));
+    const limit = Math.min(milliseconds ?? Infinity, ...this.#postponed.map((task) => task.remainingMilliseconds));
     if (this.#tasks.length === 0) await this.#waitForTask(limit);
     // An answer printed just before a statement may still be in the pipe, and it must come first.
     await platform.host.nextTurn();
-    const spent = platform.host.milliseconds() - start;
-    for (const task of this.#postponed) task.milliseconds -= spent;
+    const elapsedMilliseconds = platform.host.milliseconds() - start;
+    for (const task of this.#postponed) task.remainingMilliseconds -= elapsedMilliseconds;
     const wasFullTimeout = limit === milliseconds;
     if (this.#tasks.length > 0 || wasFullTimeout) return this.#tasks.shift();
-    return this.next(milliseconds === null ? null : Math.max(0, milliseconds - spent));
+    return this.next(milliseconds === null ? null : Math.max(0, milliseconds - elapsedMilliseconds));
   }
 
   async #waitForTask(milliseconds: number): Promise<void> {

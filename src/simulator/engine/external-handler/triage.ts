@@ -24,7 +24,7 @@ export class StatementClassifier {
   /** Whether the program has handled a record. Until then, it may still be starting up. */
   hasHandledRecord = false;
   #isBeginExpected = false;
-  #values: RecordValues = { identifiers: new Set(), all: new Set() };
+  #values: RecordValues = { identifiers: new Set(), allValues: new Set() };
 
   constructor(
     readonly program: ExternalHandler,
@@ -56,14 +56,15 @@ export class StatementClassifier {
   async #chooseRole(operation: SqlOperation, request: DriverRequest, driver: DriverConnection): Promise<StatementRole> {
     const { currentTransaction } = driver;
     if (operation === 'commit' || operation === 'rollback') return classifyTransactionEnd(operation, driver);
-    const belongsToHandler =
-      currentTransaction.belongsToHandler ||
-      (operation === 'begin'
-        ? this.#isHandlersBegin(request, driver)
-        : relatesToRecord(operation, request, this.#values));
-    if (!belongsToHandler) return 'hidden';
+    if (!this.#belongsToHandler(operation, request, driver)) return 'hidden';
     currentTransaction.triesToWrite ||= operation !== 'begin' && !isQuery(request.statement);
     return 'active';
+  }
+
+  #belongsToHandler(operation: SqlOperation, request: DriverRequest, driver: DriverConnection): boolean {
+    if (driver.currentTransaction.belongsToHandler) return true;
+    if (operation === 'begin') return this.#isHandlersBegin(request, driver);
+    return relatesToRecord(operation, request, this.#values);
   }
 
   /**

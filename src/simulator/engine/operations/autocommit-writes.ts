@@ -27,10 +27,10 @@ function analyzeStatement(statement: string, { databases }: Scenario): boolean {
   if (!isWord(verb, 'select', 'with', 'values')) return false;
   const userFunctions = schemas.flatMap(listFunctions);
   return tokens.some((token, index) => {
-    const called = functionNameAt(tokens, index);
+    const calledFunction = functionNameAt(tokens, index);
     // UPDATE and SHARE also match a locking clause.
     const writesOrLocks = isWord(token, 'insert', 'update', 'delete', 'merge', 'share');
-    return writesOrLocks || called.includes('advisory_xact') || userFunctions.includes(called);
+    return writesOrLocks || calledFunction.includes('advisory_xact') || userFunctions.includes(calledFunction);
   });
 }
 

@@ -17,8 +17,8 @@ export function fetchOne(consumer: ConsumerSession): ServerCall {
 }
 
 /** Programs commit one offset at a time, synchronously. */
-export function commitOne(consumer: ConsumerSession, committed: PartitionOffset): ServerCall {
-  return new CommitOffsetCall(consumer, committed, { metadata: '', async: false });
+export function commitOne(consumer: ConsumerSession, partitionOffset: PartitionOffset): ServerCall {
+  return new CommitOffsetCall(consumer, partitionOffset, { metadata: '', async: false });
 }
 
 /** Fetches the next records. The consumer's positions advance only when it receives the reply. */
@@ -116,14 +116,14 @@ export class CommitOffsetCall extends KafkaCall {
   override readonly client = clientWithPrepare(() => {
     const { consumer } = this;
     const { metadata } = this.options;
-    const { topic, partition, offset } = this.committed;
+    const { topic, partition, offset } = this.partitionOffset;
     if (this.options.async) this.#sent = consumer.client.commitAsync(partition, offset, metadata, topic);
     else this.#sent = consumer.client.prepareCommit(partition, offset, metadata, topic);
   });
 
   constructor(
     readonly consumer: ConsumerSession,
-    readonly committed: PartitionOffset,
+    readonly partitionOffset: PartitionOffset,
     readonly options: { readonly metadata: string; readonly async: boolean },
   ) {
     super(consumer.world);
@@ -155,16 +155,16 @@ export class CommitOffsetCall extends KafkaCall {
   execute(): ServerResult {
     const { client, group, owner } = this.consumer;
     const { world } = this;
-    const { topic, partition, offset } = this.committed;
+    const { topic, partition, offset } = this.partitionOffset;
     const now = world.now();
     const { name } = group;
-    let isNew = true;
-    if (this.options.async) isNew = client.deliver(this.#sentCommit(), now);
+    let isFirstDelivery = true;
+    if (this.options.async) isFirstDelivery = client.deliver(this.#sentCommit(), now);
     else client.sendCommit(this.#sentCommit(), now);
     this.consumer.recordEvents();
     // A later commit already delivered this one. For compatibility with stored traces, record it again unless it was
     // overwritten.
-    if (!isNew && world.broker.committed(name, topic, partition)?.offset === offset)
+    if (!isFirstDelivery && world.broker.committed(name, topic, partition)?.offset === offset)
       world.recorder.emit({
         kind: 'offset-committed',
         group: name,

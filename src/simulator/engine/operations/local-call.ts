@@ -28,7 +28,7 @@ export function beginCall(producer: ProducerSession): ServerCall {
 }
 
 function localCall(name: LocalCall, check: () => void, act: () => void): ServerCall {
-  const neverSent = () => {
+  const throwNeverSent = () => {
     throw new Bug(`${name} reaches no server`);
   };
   return {
@@ -40,8 +40,8 @@ function localCall(name: LocalCall, check: () => void, act: () => void): ServerC
       act();
       return { failure: null, summary: null, isLocal: true };
     },
-    refuse: neverSent,
-    loseConnection: neverSent,
-    setInFlight: neverSent,
+    refuse: throwNeverSent,
+    loseConnection: throwNeverSent,
+    setInFlight: throwNeverSent,
   };
 }

@@ -23,20 +23,24 @@ export function operationEvent(
   error: Error | undefined,
 ): OperationDone {
   const server = toServerView(result, client);
+  const session = call.session ?? '';
+  const { values, sql, isPassive } = call;
+  const hasValues = values !== undefined && values.length > 0;
+  // Stored traces depend on the order of the keys, so the optional ones are spread in place.
   return {
     kind: 'operation',
     id,
     arrived: timing !== 'at-once',
-    ...(result?.blocked ? { blockedBy: result.blocked.by } : {}),
-    ...(timing === 'after-waiting' ? { resumed: call.session ?? '' } : {}),
+    ...(result?.blocked && { blockedBy: result.blocked.by }),
+    ...(timing === 'after-waiting' && { resumed: session }),
     actor: sender.name,
     unit: sender.unit,
     name: call.name,
     subject: call.subject,
-    ...(call.values && call.values.length > 0 ? { values: call.values } : {}),
-    ...(call.sql ? { sql: call.sql } : {}),
-    ...(call.isPassive === undefined ? {} : { ofProgram: { session: call.session ?? '', isPassive: call.isPassive } }),
-    ...(sender.items ? itemAccessResult(sender.items, client, server, result) : {}),
+    ...(hasValues && { values }),
+    ...(sql && { sql }),
+    ...(isPassive !== undefined && { ofProgram: { session, isPassive } }),
+    ...(sender.items && itemAccessResult(sender.items, client, server, result)),
     fault,
     client,
     server,

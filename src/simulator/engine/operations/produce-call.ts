@@ -51,16 +51,16 @@ export class ProduceCall extends KafkaCall {
       if (refusal.message === injectedMessage) this.producer.client.handleSendError(this.#record(), refusal.code);
       return this.#resultWithoutAck();
     }
-    const reported = appended && { ...appended, offset: offset ?? appended.offset };
-    const record = reported && {
-      topic: reported.topic,
-      partition: reported.partition,
-      offset: reported.offset,
+    const reportedRecord = appended && { ...appended, offset: offset ?? appended.offset };
+    const record = reportedRecord && {
+      topic: reportedRecord.topic,
+      partition: reportedRecord.partition,
+      offset: reportedRecord.offset,
       event: this.eventId,
     };
     // With acks=all the broker does not reply until the followers have the record.
     const awaitsReplication = appended !== null && offset === null;
-    return { ...successResult({ kind: 'record', record }, reported), unanswered: awaitsReplication };
+    return { ...successResult({ kind: 'record', record }, reportedRecord), unanswered: awaitsReplication };
   }
 
   /** Unless `staysQueued` is set, a rejected or unreplicated record is dropped with its sequence number. */
@@ -92,10 +92,10 @@ export class ProduceCall extends KafkaCall {
   #resultWithoutAck(): ServerResult {
     const { record, createTime } = this.#record();
     const { topic, partition } = record;
-    const sent: LogRecord = { ...record, offset: unknownOffset, timestamp: createTime ?? this.world.now() };
+    const sentRecord: LogRecord = { ...record, offset: unknownOffset, timestamp: createTime ?? this.world.now() };
     return successResult(
       { kind: 'record', record: { topic, partition, offset: unknownOffset, event: this.eventId } },
-      sent,
+      sentRecord,
     );
   }
 

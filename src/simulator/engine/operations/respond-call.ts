@@ -7,17 +7,17 @@ import { type ServerCall, successResult } from './server-call.js';
  * endpoint does not notice that.
  */
 export function respondCall(response: Response): ServerCall {
-  const impossible = () => {
+  const throwUnsupportedFault = () => {
     throw new Bug('a response can only be lost');
   };
   return {
     name: 'respond',
     subject: responseText(response),
-    client: { errorFor: impossible, noReply: () => ({ value: undefined }) },
+    client: { errorFor: throwUnsupportedFault, noReply: () => ({ value: undefined }) },
     isServerDown: () => false,
     apply: async () => successResult({ kind: 'response', ...response }),
-    refuse: impossible,
+    refuse: throwUnsupportedFault,
     loseConnection: async () => {},
-    setInFlight: impossible,
+    setInFlight: throwUnsupportedFault,
   };
 }

@@ -26,7 +26,7 @@ abstract class SlotCall implements ServerCall {
     const slot = this.world.slots.slotOf(this.owner);
     if (this.stream.slot !== slot) {
       this.stream.slot = slot;
-      this.stream.position = slot.confirmed;
+      this.stream.position = slot.confirmedPosition;
     }
     return this.execute(slot);
   }
@@ -47,9 +47,9 @@ export class ReadChangesCall extends SlotCall {
   readonly name = 'read-changes';
   override readonly client: ClientLibrary = {
     ...replicationDriver,
-    receive: (found: readonly { readonly position: number }[]) => {
-      this.stream.position = found.at(-1)?.position ?? this.stream.position;
-      return found;
+    receive: (transactions: readonly { readonly position: number }[]) => {
+      this.stream.position = transactions.at(-1)?.position ?? this.stream.position;
+      return transactions;
     },
   };
 
@@ -63,9 +63,9 @@ export class ReadChangesCall extends SlotCall {
   }
 
   execute({ database }: Slot): ServerResult {
-    const found = this.world.slots.commitsAfter(database, this.stream.position, this.maxRows);
-    const position = found.at(-1)?.position ?? null;
-    return successResult({ kind: 'changes', transactions: found.length, position }, found);
+    const transactions = this.world.slots.commitsAfter(database, this.stream.position, this.maxRows);
+    const position = transactions.at(-1)?.position ?? null;
+    return successResult({ kind: 'changes', transactions: transactions.length, position }, transactions);
   }
 }
 
@@ -83,7 +83,7 @@ export class ConfirmCall extends SlotCall {
   }
 
   execute(slot: Slot): ServerResult {
-    slot.confirmed = Math.max(slot.confirmed, this.position);
-    return successResult({ kind: 'position', position: slot.confirmed });
+    slot.confirmedPosition = Math.max(slot.confirmedPosition, this.position);
+    return successResult({ kind: 'position', position: slot.confirmedPosition });
   }
 }

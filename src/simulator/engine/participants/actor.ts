@@ -36,7 +36,7 @@ interface StepInProgress {
   /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
   items: ItemAccess | undefined;
   /** Whether a request of the current iteration has failed without a fault, at once or after a lock wait. */
-  failed: boolean;
+  hasFailed: boolean;
   /** Whether the step has already stored a value under its `as` name. */
   hasStored: boolean;
 }
@@ -162,7 +162,7 @@ export class Actor extends Participant<ActorIncarnation> {
       incarnation,
       onFaultError,
       items: undefined,
-      failed: false,
+      hasFailed: false,
       hasStored: false,
     };
     await this.#sendAll(progress, this.#generateRequests(progress));
@@ -174,17 +174,18 @@ export class Actor extends Participant<ActorIncarnation> {
     const remember = (value: MemoryValue) => storeResult(progress, value);
     for (const item of incarnation.memory.iterationsOf(step)) {
       const scope = createScope(this.world, incarnation, item);
-      progress.failed = false;
+      progress.hasFailed = false;
       progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
       yield* runActorStep(step.action, step, { world: this.world, incarnation, scope, remember });
       // `concludes` does not apply to a failed iteration, unless the step expects errors.
-      if (!progress.failed || expectsErrors(step)) reportStepOutcome(progress, scope);
+      if (!progress.hasFailed || expectsErrors(step)) reportStepOutcome(progress, scope);
     }
   }
 
   async #sendAll(progress: StepInProgress, requests: Requests): Promise<void> {
     const { step, plan, incarnation } = progress;
-    const blockedSession = sessionBlockedBy(step);
+    const sessionToBlock = sessionBlockedBy(step);
+    // `for...of` would close the generator when a waiting step returns early.
     for (let next = requests.next(); !next.done; next = requests.next()) {
       await yieldIfDue();
       const request = next.value;
@@ -195,20 +196,20 @@ export class Actor extends Participant<ActorIncarnation> {
           // An error is expected if a fault hit the request.
           const hasFaultFired = plan.unfiredFaults().length !== unfiredBefore;
           if (hasFaultFired) progress.onFaultError?.();
-          else progress.failed = true;
+          else progress.hasFailed = true;
         }
         this.#handleResult(progress, request, result);
       };
       const sender = this.createSender(incarnation, { unit: 0, items: progress.items });
       const result = await sendWithFault(this.world, sender, request.call, plan, async (lateResult) => {
-        if (blockedSession !== null) incarnation.waitingSessions.delete(blockedSession);
+        if (sessionToBlock !== null) incarnation.waitingSessions.delete(sessionToBlock);
         if (this.incarnation !== incarnation) return;
         receive(lateResult);
-        if (blockedSession !== null) await this.#resume(progress, requests);
+        if (sessionToBlock !== null) await this.#resume(progress, requests);
       });
       if (result.kind === 'dead') return;
-      if (result.kind === 'waiting' && blockedSession !== null) {
-        incarnation.waitingSessions.add(blockedSession);
+      if (result.kind === 'waiting' && sessionToBlock !== null) {
+        incarnation.waitingSessions.add(sessionToBlock);
         return;
       }
       receive(result);
@@ -241,6 +242,7 @@ export class Actor extends Participant<ActorIncarnation> {
       const { columns, rows } = reply as SqlResult;
       const column = missingColumn(items.reads, columns);
       const shape = { what: 'rows', count: rows.length, columns } as const;
+      // In a stored trace, `holds` describes what the value contains.
       if (column !== null) skipStep(recorder, { why: 'no-column', subject: column, holds: shape }, origin);
     }
   }

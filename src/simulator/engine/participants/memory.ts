@@ -39,7 +39,7 @@ export class NoValue extends Error {
     super(`${expression} has no value`);
   }
 
-  /** The trace event for this error. */
+  /** The trace event for this error. Stored traces call the shape `holds`. */
   get skipEvent(): StepSkipped {
     return {
       kind: 'step-skipped',
@@ -205,9 +205,9 @@ function referencedValue(reference: Reference, scope: Scope, recipient: Recipien
     return record && scope.eventIdOf(record);
   }
   const { value, rest } = resolve(reference, scope);
-  const found = value && selectScalar(value, rest, scope, recipient);
-  if (found === undefined) throw new NoValue(referenceText(reference), describeContents(reference, scope));
-  return found;
+  const scalar = value && selectScalar(value, rest, scope, recipient);
+  if (scalar === undefined) throw new NoValue(referenceText(reference), describeContents(reference, scope));
+  return scalar;
 }
 
 function describeContents({ name }: Reference, { memory, item }: Scope): ValueShape | null {
@@ -228,10 +228,12 @@ function resolve(
   return items && index !== null ? { value: items.at(index), rest } : { value, rest: path };
 }
 
+const indexPattern = /^\d{1,6}$/;
+
 function parseIndex(segment: string): number | null {
   if (segment === 'first') return 0;
   if (segment === 'last') return -1;
-  return /^\d{1,6}$/.test(segment) ? Number(segment) : null;
+  return indexPattern.test(segment) ? Number(segment) : null;
 }
 
 function selectRow(value: Extract<MemoryValue, { kind: 'rows' }>, index: number): MemoryValue {
@@ -296,20 +298,20 @@ function readRecordPart(
 }
 
 function memberText(value: string | null, path: readonly string[]): string | null | undefined {
-  let found: unknown;
+  let member: unknown;
   try {
-    found = value === null ? undefined : JSON.parse(value);
+    member = value === null ? undefined : JSON.parse(value);
   } catch {
     return undefined;
   }
   for (const name of path) {
-    if (typeof found !== 'object' || found === null || !Object.hasOwn(found, name)) return undefined;
-    found = (found as Readonly<Record<string, unknown>>)[name];
+    if (typeof member !== 'object' || member === null || !Object.hasOwn(member, name)) return undefined;
+    member = (member as Readonly<Record<string, unknown>>)[name];
   }
-  if (found === undefined) return undefined;
-  if (found === null) return null;
+  if (member === undefined) return undefined;
+  if (member === null) return null;
   // JSON.parse rounds a 64-bit id, so parse the value again without losing digits.
-  if (Number.isInteger(found) && !Number.isSafeInteger(found))
+  if (Number.isInteger(member) && !Number.isSafeInteger(member))
     return String(path.reduce(getJsonField, parseLossless(value ?? '')));
-  return typeof found === 'string' ? found : JSON.stringify(found);
+  return typeof member === 'string' ? member : JSON.stringify(member);
 }

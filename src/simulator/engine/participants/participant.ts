@@ -26,10 +26,10 @@ export interface Incarnation {
  * The lifecycle shared by actors and processes: start, crash or stop, freeze and thaw. Reconnection is handled by
  * `Connections`.
  */
-export abstract class Participant<L extends Incarnation> {
+export abstract class Participant<State extends Incarnation> {
   readonly name: string;
   readonly #consumerSpec: ConsumerSpec | null;
-  #incarnation: L | null = null;
+  #incarnation: State | null = null;
 
   constructor(
     readonly world: ParticipantWorld,
@@ -45,7 +45,7 @@ export abstract class Participant<L extends Incarnation> {
   /** Whether the participant waits for a reply, frozen or not. */
   abstract get waiting(): boolean;
 
-  protected abstract createIncarnation(common: Incarnation): L;
+  protected abstract createIncarnation(common: Incarnation): State;
 
   protected abstract startConsumer(consumer: ConsumerSession): void;
 
@@ -117,16 +117,19 @@ export abstract class Participant<L extends Incarnation> {
     return true;
   }
 
-  protected get incarnation(): L | null {
+  protected get incarnation(): State | null {
     return this.#incarnation;
   }
 
-  protected requireIncarnation(): L {
+  protected requireIncarnation(): State {
     return present(this.#incarnation, `life of ${this.name}`);
   }
 
   /** The sender is tied to `incarnation`, so that a late reply never reaches a restarted participant. */
-  protected createSender(incarnation: L, { unit, items, onError }: Pick<Sender, 'unit' | 'items' | 'onError'>): Sender {
+  protected createSender(
+    incarnation: State,
+    { unit, items, onError }: Pick<Sender, 'unit' | 'items' | 'onError'>,
+  ): Sender {
     return {
       name: this.name,
       unit,

@@ -61,9 +61,15 @@ export function createPorts(owner: PortOwner, clients: Clients, send: Send): Omi
     producer: producerClient(owner, clients, send),
     deadLetters: deadLetter === undefined ? undefined : producerClient({ ...owner, topic: deadLetter }, clients, send),
     producerTo: (topic) => producerClient({ ...owner, topic: topic ?? owner.topic }, clients, send),
-    respond: async (response) => void (await send(respondCall(response))),
+    respond: async (response) => {
+      await send(respondCall(response));
+    },
     changes: changeStream(owner, clients, send),
-    effects: { perform: async (effect, event) => void (await send(new EffectCall(world, name, effect, event))) },
+    effects: {
+      perform: async (effect, event) => {
+        await send(new EffectCall(world, name, effect, event));
+      },
+    },
     requests: {
       next: () => {
         const { request } = clients;
@@ -89,11 +95,17 @@ function sqlClient({ world }: PortOwner, { connections }: Clients, send: Send): 
     return (await send(new SqlCall(world, connection, request))) as SqlResult;
   };
   return {
-    begin: async () => void (await sql(transactionRequest('begin'))),
+    begin: async () => {
+      await sql(transactionRequest('begin'));
+    },
     query: (statement, text, parameters) =>
       sql({ name: statement, statement: text, parameters, tracedParameters: [], source: null }),
-    commit: async () => void (await sql(transactionRequest('commit'))),
-    rollback: async () => void (await sql(transactionRequest('rollback'))),
+    commit: async () => {
+      await sql(transactionRequest('commit'));
+    },
+    rollback: async () => {
+      await sql(transactionRequest('rollback'));
+    },
   };
 }
 
@@ -106,16 +118,18 @@ function consumerClient({ name, world }: PortOwner, clients: Clients, send: Send
   return {
     eventId: clients.consumer ? world.recorder.eventIdPlacesOf(clients.consumer.group) : undefined,
     fetch: async () => (await send(fetchOne(consumer()))) as ConsumedRecord | null,
-    commitOffset: async (topic, partition, offset) =>
-      void (await send(commitOne(consumer(), { topic, partition, offset }))),
+    commitOffset: async (topic, partition, offset) => {
+      await send(commitOne(consumer(), { topic, partition, offset }));
+    },
     seek: (topic, partition, offset) => withKafkaErrors(() => consumer().seek(partition, offset, topic)),
   };
 }
 
 function producerClient({ name, world, topic }: PortOwner, clients: Clients, send: Send): ProducerClient {
   const producer = () => present(clients.producer, `producer of ${name}`);
-  const deliver = async (event: string | null, getRecord: () => EnqueuedRecord) =>
-    void (await send(new ProduceCall(world, producer(), event, getRecord)));
+  const deliver = async (event: string | null, getRecord: () => EnqueuedRecord) => {
+    await send(new ProduceCall(world, producer(), event, getRecord));
+  };
   const enqueue = (record: NewRecord) => producer().enqueue({ record, timestamp: null });
   return {
     get topic() {
@@ -135,7 +149,9 @@ function changeStream({ name, world }: PortOwner, { stream }: Clients, send: Sen
   return {
     read: async (rows) =>
       (await send(new ReadChangesCall(world, name, stream, rows))) as readonly CommittedTransaction[],
-    confirm: async (position) => void (await send(new ConfirmCall(world, name, stream, position))),
+    confirm: async (position) => {
+      await send(new ConfirmCall(world, name, stream, position));
+    },
     reconnect: () => {
       stream.slot = null;
     },

@@ -44,6 +44,9 @@ export interface VolatileState extends Pick<ProcessIncarnation, 'memory' | 'stre
 /** Why `runUnit` returned. */
 export type UnitRunResult = WorkResult | 'dead' | 'waiting' | 'paused';
 
+/** The name of a process's only database session. */
+const defaultSession = '';
+
 /** A participant that runs a program, one unit of work at a time. */
 export class Process extends Participant<ProcessIncarnation> {
   #lastUnit = 0;
@@ -57,12 +60,12 @@ export class Process extends Participant<ProcessIncarnation> {
     group: GroupSpec | null,
     database: Database | null,
   ) {
-    super(world, spec, new Map(database ? [['', database]] : []), group);
+    super(world, spec, new Map(database ? [[defaultSession, database]] : []), group);
   }
 
   protected createIncarnation({ consumer, connections, gate }: Incarnation): ProcessIncarnation {
     const { spec, world } = this;
-    const database = this.databases.get('');
+    const database = this.databases.get(defaultSession);
     const needsProducer = spec.topic !== null || spec.sendsTo.length > 0 || this.group?.deadLetter !== undefined;
     return {
       consumer,

@@ -10,15 +10,15 @@ const cache = new WeakMap<ProcessSpec, Map<string | undefined, ResolvedVariant>>
 export function processVariant(spec: ProcessSpec, override: string | undefined): ResolvedVariant {
   const byOverride = cache.get(spec) ?? new Map<string | undefined, ResolvedVariant>();
   cache.set(spec, byOverride);
-  const found = byOverride.get(override) ?? findVariant(spec, override);
-  byOverride.set(override, found);
-  return found;
+  const resolvedVariant = byOverride.get(override) ?? findVariant(spec, override);
+  byOverride.set(override, resolvedVariant);
+  return resolvedVariant;
 }
 
 function findVariant(spec: ProcessSpec, override: string | undefined): ResolvedVariant {
   const program = programOf(spec);
   if (spec.externalHandler)
     return { ...resolveVariant(program, null, spec.programOptions), variant: externalHandlerVariant };
-  const other = override === undefined ? null : switchVariant(program, override, spec.programOptions);
-  return other ?? resolveVariant(program, spec.variant, spec.programOptions);
+  const overridingVariant = override === undefined ? null : switchVariant(program, override, spec.programOptions);
+  return overridingVariant ?? resolveVariant(program, spec.variant, spec.programOptions);
 }

@@ -13,10 +13,10 @@ export async function runOneUnit(
   until: Exclude<StopCondition, 'idle'> | null,
   origin: StepOrigin,
 ): Promise<void> {
-  const onEnd = (end: UnitRunResult) => {
-    if (end === 'waiting') process.whenResumed(async (laterEnd) => onEnd(laterEnd));
+  const onEnd = (result: UnitRunResult) => {
+    if (result === 'waiting') process.whenResumed(async (laterResult) => onEnd(laterResult));
     // Record a skip if the unit ended without reaching `until`. A crash does not count: the step's fault caused it.
-    else if (until && end !== 'paused' && end !== 'dead') {
+    else if (until && result !== 'paused' && result !== 'dead') {
       const { operation: subject, occurrence } = until;
       const handlerFlag = process.spec.externalHandler && ({ byExternalHandler: true } as const);
       skipStep(process.world.recorder, { why: 'never-came', subject, occurrence, ...handlerFlag }, origin);
@@ -30,9 +30,9 @@ export async function runOneUnit(
  * reply arrives.
  */
 export async function runUntilIdle(process: Process, plan: FaultPlan, origin: StepOrigin): Promise<void> {
-  const end = await runUnits(process, plan);
+  const result = await runUnits(process, plan);
   if (process.state === 'waiting') process.whenResumed(() => runUntilIdle(process, plan, origin));
-  if (end === 'endless') skipStep(process.world.recorder, { why: 'endless', subject: process.name }, origin);
+  if (result === 'endless') skipStep(process.world.recorder, { why: 'endless', subject: process.name }, origin);
 }
 
 /**
@@ -45,18 +45,20 @@ export async function runUnits(process: Process, plan: FaultPlan): Promise<'busy
   let lastUnresolvedRecord: string | null = null;
   for (let unit = 0; unit < limits.unitsPerStep; unit++) {
     if (process.state !== 'ready') return unit > 0 ? 'busy' : 'idle';
-    const from = recorder.events.length;
-    const end = await process.runUnit(plan, null);
+    const firstEventIndex = recorder.events.length;
+    const result = await process.runUnit(plan, null);
     // A unit hit by a fault shows neither that the process is idle nor that it is stuck.
-    const hadFault = recorder.events.slice(from).some((event) => event.kind === 'operation' && event.fault !== null);
-    const mayHaveMoreWork = end === 'handled' || (end === 'idle' && hadFault);
+    const hadFault = recorder.events
+      .slice(firstEventIndex)
+      .some((event) => event.kind === 'operation' && event.fault !== null);
+    const mayHaveMoreWork = result === 'handled' || (result === 'idle' && hadFault);
     if (!mayHaveMoreWork) return unit > 0 ? 'busy' : 'idle';
-    const concluded = end === 'handled' ? recorder.lastConcluded.get(process.name) : undefined;
-    if (!concluded || isApplied(concluded.outcome) || hadFault) {
+    const lastOutcome = result === 'handled' ? recorder.lastConcluded.get(process.name) : undefined;
+    if (!lastOutcome || isApplied(lastOutcome.outcome) || hadFault) {
       lastUnresolvedRecord = null;
       continue;
     }
-    const record = recordName(concluded.record);
+    const record = recordName(lastOutcome.record);
     attempts = record === lastUnresolvedRecord ? attempts + 1 : 1;
     lastUnresolvedRecord = record;
     if (attempts >= limits.attemptsPerRecord) return 'endless';

@@ -139,13 +139,15 @@ function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
     const byTopic = info?.topics && Object.fromEntries(info.topics.map((name) => [name, partitionsOf(name)]));
     const member = { memberId, process: processOf(clientId, world), instanceId, partitions };
     if (state === 'Stable') return { ...member, ...(byTopic && { byTopic }) };
-    const former = {
+    // During a rebalance a member owns nothing, and the trace shows what it had before.
+    const formerAssignment = {
       ...(partitions.length > 0 && { formerPartitions: partitions }),
       ...(byTopic && { byTopic: {}, formerByTopic: byTopic }),
     };
-    return { ...member, partitions: [], ...former };
+    return { ...member, partitions: [], ...formerAssignment };
   });
-  const assignor = isConsumerGroup && protocolName !== null && protocolName !== 'range' && { assignor: protocolName };
+  const hasNonDefaultAssignor = isConsumerGroup && protocolName !== null && protocolName !== 'range';
+  const assignor = hasNonDefaultAssignor ? { assignor: protocolName } : {};
   return { kind: 'group-changed', group, state, generation, ...assignor, members };
 }
 

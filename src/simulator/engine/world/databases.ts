@@ -200,14 +200,14 @@ function rowAt(rows: readonly SeedRow[], schema: string, offset: number): SeedRo
 
 function checkBinding(spec: DatabaseSpec, binding: RoleBinding, tables: readonly TableRows[]): void {
   const subject = `databases: ${spec.name}: roles`;
-  const found = tables.find(({ table }) => table === binding.table);
-  if (!found) {
+  const boundTable = tables.find(({ table }) => table === binding.table);
+  if (!boundTable) {
     const known = tables.map(({ table }) => table);
     throw new ScenarioFailed(subject, spec.line, { kind: 'no-table', table: binding.table, known }, null);
   }
   for (const column of [binding.eventColumn, ...(binding.pendingColumns ?? [])]) {
-    if (found.columns.includes(column)) continue;
-    const { table, columns: known } = found;
+    if (boundTable.columns.includes(column)) continue;
+    const { table, columns: known } = boundTable;
     throw new ScenarioFailed(subject, spec.line, { kind: 'no-column', table, column, known }, null);
   }
 }

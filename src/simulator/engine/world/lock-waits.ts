@@ -48,8 +48,9 @@ export class LockWaits {
   /** Phase two: resumes their senders one by one, and then the senders that these unblock. */
   async resumeSenders(): Promise<void> {
     this.recordResults();
-    for (let next = this.#continuations.shift(); next; next = this.#continuations.shift()) {
-      await next();
+    while (this.#continuations.length > 0) {
+      const resumeSender = present(this.#continuations.shift(), 'continuation');
+      await resumeSender();
       this.recordResults();
     }
   }

@@ -35,7 +35,8 @@ function consumerInfo(
 ): Pick<ParticipantInfo, 'partitions' | 'byTopic' | 'readsCommitted'> {
   if (!consumer) return { partitions: [] };
   const { partitions, config } = consumer;
-  const isolation = config['isolation.level'] === 'read_committed' && ({ readsCommitted: true } as const);
+  const isReadCommitted = config['isolation.level'] === 'read_committed';
+  const isolation = isReadCommitted ? ({ readsCommitted: true } as const) : {};
   const groupTopics = branches[0]?.groups.find(({ name }) => name === consumer.group)?.topics;
   if (!partitions || !groupTopics) return { partitions, ...isolation };
   const partitionsIn = (topic: string | undefined) => {
@@ -50,7 +51,7 @@ function processInfo(spec: ProcessSpec, override: string | undefined, scenario: 
   const { variant, programOptions } = processVariant(spec, override);
   const topic = scenario.topics.find(({ name }) => name === spec.topic);
   const recordsPerRow = (programOptions.publishes ?? 'one-record') as RecordsPerRow;
-  return {
+  const info: ParticipantInfo = {
     name: spec.name,
     program: spec.program,
     variant: variant.name,
@@ -58,11 +59,9 @@ function processInfo(spec: ProcessSpec, override: string | undefined, scenario: 
     database: spec.database,
     ...consumerInfo(spec.consumer, scenario),
     claims: variant.claims,
-    ...(topic &&
-      recordsPerRow !== 'one-record' && {
-        publishes: { topic: topic.name, eventId: topic.eventId, records: recordsPerRow },
-      }),
   };
+  if (!topic || recordsPerRow === 'one-record') return info;
+  return { ...info, publishes: { topic: topic.name, eventId: topic.eventId, records: recordsPerRow } };
 }
 
 function actorInfo({ name, consumer, sessions, producer }: ActorSpec, scenario: Scenario): ParticipantInfo {

@@ -17,7 +17,7 @@ export async function withTypedPendingValues(
   const { table, pendingColumns = [], pendingValues } = binding;
   if (!pendingValues) return binding;
   const session = database.session('pending values');
-  const typed: SqlValue[][] = [];
+  const typedValues: SqlValue[][] = [];
   try {
     for (const [index, column] of pendingColumns.entries()) {
       const values = (pendingValues[index] ?? []).map((value) => (value === null ? 'NULL' : literal(value)));
@@ -29,10 +29,10 @@ export async function withTypedPendingValues(
         throw new ScenarioFailed(`databases: ${name}: roles: pending: ${column}`, line, problem, null);
       }
       assert(answer.kind === 'done', 'a query is blocked before the first step');
-      typed.push(answer.result.rows.map(([value = null]) => value));
+      typedValues.push(answer.result.rows.map(([value = null]) => value));
     }
   } finally {
     await session.close();
   }
-  return { ...binding, pendingValues: typed };
+  return { ...binding, pendingValues: typedValues };
 }

@@ -9,7 +9,7 @@ interface TouchedPartition {
   readonly partition: number;
   /** The leader's log end after the events so far. */
   end: number;
-  latest: ReplicasChanged | null;
+  lastEvent: ReplicasChanged | null;
 }
 
 /**
@@ -71,7 +71,12 @@ export class ReplicaEvents {
   #touch(topic: string, partition: number): TouchedPartition {
     const key = `${partition} ${topic}`;
     const log = this.world.partitions.get(topic)?.[partition];
-    const touched = this.#touched.get(key) ?? { topic, partition, end: log?.end ?? 0, latest: log?.replicas ?? null };
+    const touched = this.#touched.get(key) ?? {
+      topic,
+      partition,
+      end: log?.end ?? 0,
+      lastEvent: log?.replicas ?? null,
+    };
     this.#touched.set(key, touched);
     return touched;
   }
@@ -83,8 +88,8 @@ function toChangeEvents(
   view: ReplicationView,
   election: 'clean' | 'unclean' | null,
 ): ReplicasChanged[] {
-  const { topic, partition, end, latest } = touched;
-  const { leader, leaderEpoch, heldAt } = view;
+  const { topic, partition, end, lastEvent } = touched;
+  const { leader, leaderEpoch, heldAt: heldHighWatermark } = view;
   const replicas = view.replicas.map(({ node, end: replicaEnd, isInSync, state }) => ({
     broker: node,
     logEnd: replicaEnd ?? end,
@@ -97,13 +102,13 @@ function toChangeEvents(
     partition,
     leader,
     leaderEpoch,
-    highWatermark: heldAt ?? end,
+    highWatermark: heldHighWatermark ?? end,
     replicas,
   } as const;
-  const isUnchanged = latest && JSON.stringify({ ...state, change: latest.change }) === JSON.stringify(latest);
+  const isUnchanged = lastEvent && JSON.stringify({ ...state, change: lastEvent.change }) === JSON.stringify(lastEvent);
   if (isUnchanged) return [];
-  touched.latest = { ...state, change: classifyChange(state, latest, election) };
-  return [touched.latest];
+  touched.lastEvent = { ...state, change: classifyChange(state, lastEvent, election) };
+  return [touched.lastEvent];
 }
 
 function classifyChange(

@@ -46,10 +46,10 @@ export class Replication {
   async replayDue(): Promise<void> {
     for (;;) {
       const due = [...this.#standbys.values()].flatMap((standby) => {
-        const at = this.#nextReplayOf(standby);
-        return at !== null && at <= this.now() ? [{ standby, at }] : [];
+        const dueAt = this.#nextReplayOf(standby);
+        return dueAt !== null && dueAt <= this.now() ? [{ standby, dueAt }] : [];
       });
-      const [first] = due.toSorted((one, other) => one.at - other.at);
+      const [first] = due.toSorted((one, other) => one.dueAt - other.dueAt);
       if (!first) return;
       await this.#replayCommits(first.standby, 1);
     }
@@ -73,9 +73,9 @@ export class Replication {
 
   /** Returns the time of the replica's next replay; null if it has caught up, or if only `replay` steps advance it. */
   #nextReplayOf(standby: Standby): Instant | null {
-    const at = this.#commitsOf(standby)[standby.position];
+    const committedAt = this.#commitsOf(standby)[standby.position];
     const { lagMilliseconds } = standby.spec;
-    return at === undefined || lagMilliseconds === null ? null : at + lagMilliseconds;
+    return committedAt === undefined || lagMilliseconds === null ? null : committedAt + lagMilliseconds;
   }
 
   #commitsOf({ spec }: Standby): readonly Instant[] {

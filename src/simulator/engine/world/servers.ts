@@ -91,11 +91,7 @@ export class Servers implements ProcessWorld {
     const end = this.#clock + milliseconds;
     for (;;) {
       if (this.#clock < end) await this.lockWaits.resumeSenders();
-      // Find the earliest timer: each call looks only up to the earliest one found so far.
-      let due = this.replication.nextInstant(end);
-      due = this.inFlight.nextInstant(due ?? end) ?? due;
-      due = nextTimeout(this.#connections, due ?? end) ?? due;
-      due = this.network.nextInstant(due ?? end) ?? due;
+      const due = this.#nextTimer(end);
       if (due === null) break;
       this.#setClock(Math.max(due, this.#clock));
       this.network.tick(this.#clock);
@@ -204,6 +200,22 @@ export class Servers implements ProcessWorld {
   protected connectionsInTransaction(): Connection[] {
     for (const connection of this.#connections) if (connection.sessionEnded) this.#connections.delete(connection);
     return [...this.#connections].filter(({ inTransaction }) => inTransaction);
+  }
+
+  /** The time of the earliest timer of any kind; null if none is due by `limit`. */
+  #nextTimer(limit: Instant): Instant | null {
+    let earliest: Instant | null = null;
+    const finders = [
+      (until: Instant) => this.replication.nextInstant(until),
+      (until: Instant) => this.inFlight.nextInstant(until),
+      (until: Instant) => nextTimeout(this.#connections, until),
+      (until: Instant) => this.network.nextInstant(until),
+    ];
+    for (const findTimer of finders) {
+      const instant = findTimer(earliest ?? limit);
+      if (instant !== null) earliest = instant;
+    }
+    return earliest;
   }
 
   #setClock(instant: Instant): void {

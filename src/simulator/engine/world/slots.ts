@@ -7,7 +7,7 @@ import type { Recorder } from '../recorder.js';
 /** A logical replication slot. It retains the commits after the confirmed position. */
 export interface Slot {
   readonly database: string;
-  confirmed: number;
+  confirmedPosition: number;
 }
 
 /** A connection to a slot and how far it has read. A new connection starts after the confirmed position. */
@@ -18,7 +18,7 @@ export interface SlotStream {
 }
 
 /** Only inserts into this table are decoded. */
-const outbox = 'outbox';
+const outboxTable = 'outbox';
 
 /**
  * Simulates replication slots from the trace. Each `rows-committed` event is one transaction, and its number within its
@@ -33,23 +33,23 @@ export class Slots {
 
   /** The initial slot predates the seed rows, so it streams them too. */
   create(owner: string, database: string): void {
-    this.#slots.set(owner, { database, confirmed: 0 });
+    this.#slots.set(owner, { database, confirmedPosition: 0 });
   }
 
   /** Drops the slot and creates it again. The new slot starts at the next commit. */
   recreate(owner: string): void {
     const { database } = this.slotOf(owner);
-    this.#slots.set(owner, { database, confirmed: this.#commitsOf(database).length });
+    this.#slots.set(owner, { database, confirmedPosition: this.#commitsOf(database).length });
   }
 
   /** The confirmed position and the rows after it, for the explorer to compare; null if `owner` has no slot. */
   backlogOf(owner: string): unknown {
     const slot = this.#slots.get(owner);
     if (!slot) return null;
-    const rows = this.commitsAfter(slot.database, slot.confirmed, Number.POSITIVE_INFINITY).map(
+    const rows = this.commitsAfter(slot.database, slot.confirmedPosition, Number.POSITIVE_INFINITY).map(
       (commit) => commit.rows,
     );
-    return [slot.confirmed, rows];
+    return [slot.confirmedPosition, rows];
   }
 
   slotOf(owner: string): Slot {
@@ -58,21 +58,21 @@ export class Slots {
 
   /** Whole transactions after `position`, up to `maxRows` outbox rows. The first one may exceed that limit. */
   commitsAfter(database: string, position: number, maxRows: number): CommittedTransaction[] {
-    const found: CommittedTransaction[] = [];
+    const transactions: CommittedTransaction[] = [];
     let remainingRows = maxRows;
     for (const [index, commit] of this.#commitsOf(database).entries()) {
       if (index < position) continue;
       const inserted = this.#insertedBy(commit);
-      if (found.length > 0 && inserted.length > remainingRows) break;
+      if (transactions.length > 0 && inserted.length > remainingRows) break;
       remainingRows -= inserted.length;
-      found.push({ position: index + 1, rows: inserted });
+      transactions.push({ position: index + 1, rows: inserted });
     }
-    return found;
+    return transactions;
   }
 
   #insertedBy({ database, changes }: RowsCommitted): OutboxRow[] {
     return changes.flatMap(({ table, kind, after }): OutboxRow[] => {
-      if (table !== outbox || kind !== 'insert' || after === null) return [];
+      if (table !== outboxTable || kind !== 'insert' || after === null) return [];
       return [byColumn(this.recorder.monitor.world.table(database, table).info.columns, after)];
     });
   }

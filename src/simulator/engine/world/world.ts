@@ -82,9 +82,9 @@ export class World extends Servers {
   /** Runs the scenario's invariant queries. Records a skip and returns false if an open transaction prevents that. */
   async queryInvariants(): Promise<boolean> {
     const { customInvariants } = this.options.branch;
-    const [open] = this.connectionsInTransaction();
-    if (open && customInvariants.length > 0) {
-      this.recorder.emit({ kind: 'step-skipped', why: 'transaction-open', subject: open.name });
+    const [openConnection] = this.connectionsInTransaction();
+    if (openConnection && customInvariants.length > 0) {
+      this.recorder.emit({ kind: 'step-skipped', why: 'transaction-open', subject: openConnection.name });
       return false;
     }
     for (const invariant of customInvariants) {
@@ -104,11 +104,11 @@ export class World extends Servers {
     for (const consumer of consumers) consumer.recordEvents();
   }
 
-  /** Makes the active members of `group` rejoin, as after a subscription change. Those in `without` do not. */
-  rebalance(group: string, without: readonly string[]): void {
+  /** Makes the active members of `group` rejoin, as after a subscription change. Those in `excluded` do not. */
+  rebalance(group: string, excluded: readonly string[]): void {
     const members = this.#consumers().filter(
       ({ group: { name }, owner, frozen, hasFailed }) =>
-        name === group && !without.includes(owner) && !frozen && !hasFailed,
+        name === group && !excluded.includes(owner) && !frozen && !hasFailed,
     );
     for (const consumer of members) {
       consumer.client.changeMetadata();
