@@ -138,10 +138,13 @@ export async function explore(
   const setup = prepareSetup(base);
   const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
   const explorer = await Explorer.open(setup, cachingServer, bound);
-  const { root, space, played } = explorer;
+  const { root, space, executedCounts } = explorer;
   let hasMore = true;
   while (hasMore && space.size < limits.explore.states) {
-    if (await shouldStop({ played: played.schedules, states: space.size, foundViolation: space.foundViolation })) break;
+    if (
+      await shouldStop({ played: executedCounts.schedules, states: space.size, foundViolation: space.foundViolation })
+    )
+      break;
     hasMore = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
   }
   const states = postOrder(root);
@@ -158,7 +161,7 @@ export async function explore(
     complete: root.done && space.refused.size === 0 && space.endlessPaths === 0,
     hitStateLimit: !root.done && space.size >= limits.explore.states,
     states: space.size,
-    played: played.schedules,
+    played: executedCounts.schedules,
     queries: cachingServer.queries,
     refused: space.refused,
     skipsInnerRaces: explorer.innerRaces.found,

@@ -11,6 +11,7 @@ import { rewordedLessons } from './reworded-lessons.js';
 const version = '1';
 const hashChars = 12;
 
+/** The keys are stored in tokens. `asWritten` marks a schedule from a manual run or from `check`, not from a search. */
 interface TokenPayload extends Schedule, Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'asWritten'> {
   readonly violates: readonly string[];
   /** Set if the schedule was found with an external handler. The token never contains the handler's command. */

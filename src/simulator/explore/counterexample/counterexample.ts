@@ -31,6 +31,9 @@ export interface Violation {
   readonly reason: EvidenceCode | undefined;
 }
 
+/** In a step's list of expected errors, this marks an operation that succeeds. */
+const noError = '-';
+
 type ServerFor = (scenario: Scenario) => DatabaseServer;
 
 /**
@@ -43,7 +46,7 @@ async function isCausedByVariant(
   { invariant }: Violation,
   serverFor: ServerFor,
 ): Promise<boolean> {
-  const corrected = await loadAndRun(scheduleToYaml({ ...base, useCorrectVariants: true }, schedule, {}), serverFor);
+  const corrected = await loadAndRun(scheduleToYaml({ ...base, useCorrectVariants: true }, schedule), serverFor);
   if (!corrected || corrected === 'refused') return false;
   return !corrected.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
@@ -68,21 +71,21 @@ export async function shrink(
   const pool = new CachingServerPool(server);
   const serverFor: ServerFor = (scenario) => pool.serverFor(scenario);
   let schedule: Schedule = { steps, without: {} };
-  const tried = new Set<string>();
+  const triedTexts = new Set<string>();
   const isCounterexample = async (smaller: Schedule) => {
-    const text = scheduleToYaml(base, smaller, {});
+    const text = scheduleToYaml(base, smaller);
     // Removing a name that the YAML does not define gives the same text again.
-    if (tried.has(text)) return false;
-    tried.add(text);
+    if (triedTexts.has(text)) return false;
+    triedTexts.add(text);
     const executed = await loadAndRun(text, serverFor, setup.time);
     if (!reproduces(violation, executed)) return false;
     if (smaller !== schedule && commitsInDrain(executed.run)) return false;
     if (hasBuggyVariant) return isCausedByVariant(base, smaller, violation, serverFor);
     return !omitsNeededAdvance(setup, schedule.steps, smaller.steps, executed.run);
   };
-  const first = await loadAndRun(scheduleToYaml(base, schedule, {}), serverFor, setup.time);
-  if (first === 'refused') return null;
-  assert(reproduces(violation, first), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
+  const firstRun = await loadAndRun(scheduleToYaml(base, schedule), serverFor, setup.time);
+  if (firstRun === 'refused') return null;
+  assert(reproduces(violation, firstRun), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
   if (!(await isCounterexample(schedule))) return null;
   const findSmaller = async () => {
     for (const candidate of shrinkCandidates(schedule, setup, hasBuggyVariant)) {
@@ -96,9 +99,9 @@ export async function shrink(
     if (!smaller) break;
     schedule = smaller;
   }
-  const found = await toScenario(base, schedule, server);
-  assert(found, `a counterexample of ${base.scenario.id} is not reproducible`);
-  return found;
+  const counterexample = await toScenario(base, schedule, server);
+  assert(counterexample, `a counterexample of ${base.scenario.id} is not reproducible`);
+  return counterexample;
 }
 
 /**
@@ -186,8 +189,8 @@ function reproduces(
   if (!executed || executed === 'refused' || executed.unavoidable.includes(invariant)) return false;
   const { run } = executed;
   if (run.trace.some(({ kind }) => kind === 'step-skipped' || kind === 'fault-unfired')) return false;
-  const found = run.invariants.find(({ name }) => name === invariant);
-  return found?.verdict === 'violated' && found.evidence[0]?.code === reason;
+  const checkedInvariant = run.invariants.find(({ name }) => name === invariant);
+  return checkedInvariant?.verdict === 'violated' && checkedInvariant.evidence[0]?.code === reason;
 }
 
 /**
@@ -199,33 +202,38 @@ export async function toScenario(
   schedule: Schedule,
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
-  const first = await rerun(scheduleToYaml(base, schedule, {}), server);
+  const firstRun = await rerun(scheduleToYaml(base, schedule), server);
   // An invariant that the schedule does not exercise would make the scenario inconclusive.
-  const notExercised = first.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
+  const notExercised = firstRun.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
   const invariants = [...(schedule.without.invariants ?? []), ...notExercised.map(({ name }) => name)];
   const without = { ...schedule.without, invariants };
-  const steps = schedule.steps.map((step, index) => {
-    const outcome = 'run' in step ? findStepOutcome(first.run, index + 1) : null;
-    const errors = 'step' in step || 'yaml' in step ? findStepErrors(first.run, index + 1) : null;
-    // A step that expects its error would apply `concludes`, which this run did not.
-    const interrupted = errors && !errors.includes('-') && first.run.branch.steps[index]?.concludes;
-    return {
-      ...step,
-      ...(outcome ? { outcome } : {}),
-      ...(errors ? { errors } : {}),
-      ...(interrupted ? { interrupted: true } : {}),
-    };
-  });
+  const steps = schedule.steps.map((step, index) => withObservedResults(step, index, firstRun.run));
   // If only some items of `each` fail, `concludes` stays and now applies to all of them.
-  const failsInPart = steps.some(({ errors }) => errors?.includes('-'));
-  const { run } = failsInPart ? await rerun(scheduleToYaml(base, { steps, without }, {}), server) : first;
+  const hasPartialFailure = steps.some(({ errors }) => errors?.includes(noError));
+  const { run } = hasPartialFailure ? await rerun(scheduleToYaml(base, { steps, without }), server) : firstRun;
   const violated = run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
-  const end = { ...describeFinalState(first.run.world), violates: violated };
-  const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, first.scenario, run));
-  const second = await rerun(text, server);
-  if (second.run.verdict !== 'as-announced') return null;
+  const end = { ...describeFinalState(firstRun.run.world), violates: violated };
+  const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, firstRun.scenario, run));
+  const confirmationRun = await rerun(text, server);
+  const isAsExpected = confirmationRun.run.verdict === 'as-announced';
+  if (!isAsExpected) return null;
   const faults = steps.reduce((sum, step) => sum + countFaults(step), 0);
-  return { schedule: { steps, without }, violated, faults, text, ...second };
+  return { schedule: { steps, without }, violated, faults, text, ...confirmationRun };
+}
+
+/** Adds the outcome and the errors that the step had in `run`, as its expectations. */
+function withObservedResults(step: ScheduledStep, index: number, run: Run) {
+  const outcome = 'run' in step ? findStepOutcome(run, index + 1) : null;
+  const errors = 'step' in step || 'yaml' in step ? findStepErrors(run, index + 1) : null;
+  const failedEntirely = errors !== null && !errors.includes(noError);
+  // A step that expects its error would apply `concludes`, which this run did not.
+  const isInterrupted = failedEntirely && Boolean(run.branch.steps[index]?.concludes);
+  return {
+    ...step,
+    ...(outcome && { outcome }),
+    ...(errors && { errors }),
+    ...(isInterrupted && { interrupted: true }),
+  };
 }
 
 /** The last outcome within a step; `step` counts from 1. */
@@ -236,14 +244,14 @@ function findStepOutcome({ trace }: Run, step: number): Outcome | null {
   return last?.kind === 'concluded' ? last.outcome : null;
 }
 
-/** The errors of a step, one per operation and `-` for none. Null if the step had no unexpected error. */
+/** The errors of a step, one per operation and `noError` for none. Null if the step had no unexpected error. */
 function findStepErrors({ trace, branch }: Run, number: number): readonly string[] | null {
   const step = branch.steps[number - 1];
   if (!step || !('actor' in step)) return null;
   const events = trace.slice(trace.findIndex((event) => event.kind === 'step-began' && event.step === number));
   const sentIds = step.action === 'sql' ? findStatementIds(step, events.slice(1), branch.steps) : new Set<number>();
   const operations = findStepOperations(step, events, sentIds);
-  return unexpectedErrors(step, operations).length === 0 ? null : operations.map(({ error }) => error?.code ?? '-');
+  return unexpectedErrors(step, operations).length === 0 ? null : operations.map(({ error }) => error?.code ?? noError);
 }
 
 /**
@@ -281,15 +289,16 @@ const manualRunSuffix = '-by-hand';
 export function scheduleToYaml(
   base: BaseScenario,
   { steps, without }: Schedule,
-  end: Readonly<Record<string, unknown>>,
+  end: Readonly<Record<string, unknown>> = {},
   description?: Description,
 ): string {
   const { scenario, variant } = base;
-  const subject = variant ?? scenario.id;
+  const displayName = variant ?? scenario.id;
   const violated = Array.isArray(end.violates) ? end.violates.join(', ') : '';
   const violatedText = violated || '-';
   const script = { steps, without, end, ...description, withoutComments: description !== undefined };
-  if (base.asWritten) {
+  const isManualRun = base.asWritten;
+  if (isManualRun) {
     return generateScenarioYaml(base, {
       id: `${scenario.id.slice(0, maxIdLength - manualRunSuffix.length)}${manualRunSuffix}`,
       title: { en: `${scenario.id}, manual run`, ru: `${scenario.id}, ручной прогон` },
@@ -299,7 +308,7 @@ export function scheduleToYaml(
   }
   return generateScenarioYaml(base, {
     id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, maxIdLength),
-    title: { en: `How ${subject} breaks`, ru: `Как ломается ${subject}` },
+    title: { en: `How ${displayName} breaks`, ru: `Как ломается ${displayName}` },
     teaches: { en: `This schedule violates ${violatedText}.`, ru: `Этот прогон нарушает ${violatedText}.` },
     ...script,
   });

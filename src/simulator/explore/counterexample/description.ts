@@ -35,11 +35,12 @@ const ru: typeof en = {
 export function describeRun(base: BaseScenario, { processes }: Scenario, { branch, invariants }: Run): Description {
   const { id } = base.scenario;
   const violated = invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+  const isManualRun = base.asWritten;
   const isChecked = invariants.some(({ verdict }) => verdict === 'holds');
   return {
     title: inBothLanguages((words) => {
       const faults = branch.steps.flatMap((step) => describeFaults(step, words));
-      const title = base.asWritten ? words.manualRun(id) : words.breaks(base.variant ?? id);
+      const title = isManualRun ? words.manualRun(id) : words.breaks(base.variant ?? id);
       return faults.length === 1 ? `${title} (${faults[0]})` : title;
     }),
     teaches: inBothLanguages((words) => {

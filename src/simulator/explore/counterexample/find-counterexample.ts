@@ -34,8 +34,8 @@ export async function findCounterexample(
       if (!verdict) continue;
       cachingServer.release();
       const violation = { invariant: verdict.name, reason: verdict.evidence[0]?.code };
-      const found = await shrink(setup, steps, violation, server, signal);
-      if (found) return found;
+      const counterexample = await shrink(setup, steps, violation, server, signal);
+      if (counterexample) return counterexample;
     }
   }
   return null;
@@ -52,9 +52,9 @@ function* candidatePaths(
   targetInvariants: readonly string[],
   signal?: AbortSignal,
 ): Generator<readonly Move[]> {
-  const violated = violatedWithoutFaults(states);
+  const reachableViolations = violatedWithoutFaults(states);
   const isEnd = (state: State) => targetInvariants.some((name) => state.violated?.includes(name));
-  const leadsToEnd = (state: State) => targetInvariants.some((name) => violated.get(state)?.has(name));
+  const leadsToEnd = (state: State) => targetInvariants.some((name) => reachableViolations.get(state)?.has(name));
   let tries = 0;
   for (const moves of shortestPaths(root, runsBuggyVariant(setup) ? leadsToEnd : isEnd)) {
     yield moves;

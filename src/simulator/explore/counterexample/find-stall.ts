@@ -21,10 +21,10 @@ export async function findStall(
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
   const pollers = setup.scenario.processes.filter(({ program }) => program === 'poller').map(({ name }) => name);
-  const isPollerAt = space.transitions.participants.map(({ name }) => pollers.includes(name));
+  const isPollerByIndex = space.transitions.participants.map(({ name }) => pollers.includes(name));
   const isStalled = (end: State) =>
     end.edges?.length === 0 &&
-    (end as SearchState).globalState.locals.some(({ state }, index) => state.isWaiting && !isPollerAt[index]);
+    (end as SearchState).globalState.locals.some(({ state }, index) => state.isWaiting && !isPollerByIndex[index]);
   if (!states.some(isStalled)) return null;
   const [moves = []] = shortestPaths(root, isStalled);
   const recorder = new ScheduleRecorder(await startRun(setup, cachingServer));

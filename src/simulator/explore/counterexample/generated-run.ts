@@ -25,10 +25,10 @@ export async function runGenerated(
   const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server, {
     onEvent: (event, world) => losses.observe(event, world),
   });
-  const explained = run.invariants.filter(
+  const explainedByLosses = run.invariants.filter(
     (invariant) => invariant.verdict === 'violated' && losses.explains(invariant, run.world),
   );
-  return { scenario, run, unavoidable: explained.map(({ name }) => name) };
+  return { scenario, run, unavoidable: explainedByLosses.map(({ name }) => name) };
 }
 
 export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
@@ -45,7 +45,8 @@ export function omitsNeededAdvance(
   shorter: readonly ScheduledStep[],
   { invariants }: Run,
 ): boolean {
-  const countAdvances = (all: readonly ScheduledStep[]) => all.filter((step) => isAdvance(setup, step)).length;
+  const countAdvances = (scheduledSteps: readonly ScheduledStep[]) =>
+    scheduledSteps.filter((step) => isAdvance(setup, step)).length;
   return (
     countAdvances(shorter) < countAdvances(steps) &&
     invariants.some((invariant) => invariant.name === 'drained' && invariant.verdict === 'violated')

@@ -40,7 +40,7 @@ export class ScheduleRecorder {
   /** Delayed operations, by sender. */
   readonly #inFlight = new Map<string, DelayedOperation>();
   /** Arrivals since the last step. Their delays will end at a label on the next step. */
-  #arrived: DelayedOperation[] = [];
+  #arrivals: DelayedOperation[] = [];
   /** For each actor, the index in the original branch of its latest autocommit write. */
   readonly #writeSteps = new Map<string, number>();
   readonly #startedUnits = new Set<string>();
@@ -61,7 +61,7 @@ export class ScheduleRecorder {
     } else if (action === 'arrival') {
       const fault = this.#inFlight.get(actor);
       this.#inFlight.delete(actor);
-      if (fault) this.#arrived.push(fault);
+      if (fault) this.#arrivals.push(fault);
     } else if (uncommittedWrite) this.#addCommit(actor, uncommittedWrite);
     else if (operation) this.#addOperation(actor, operation, move.fault);
     const { firstPartition } = move;
@@ -69,7 +69,8 @@ export class ScheduleRecorder {
     const { stepFaults: faults } = await run.take(move);
     if (action === 'step' && run.uncommittedStep(actor)) this.#addBegin(actor);
     if (move.site) {
-      Object.assign(present(this.#steps.at(-1), 'step'), { faults }, isDelay(move.fault) ? {} : { interrupted: true });
+      const interruption = isDelay(move.fault) ? {} : { interrupted: true };
+      Object.assign(present(this.#steps.at(-1), 'step'), { faults }, interruption);
       if (isDelay(move.fault)) this.#inFlight.set(actor, { faults, index: 0, kind: move.fault });
     }
     for (const step of this.#steps) {
@@ -93,12 +94,12 @@ export class ScheduleRecorder {
   }
 
   #add(step: ScheduledStep | Turn): void {
-    if (this.#arrived.length > 0) {
+    if (this.#arrivals.length > 0) {
       const label = `arrives-${this.#steps.length + 1}`;
-      for (const { faults, index, kind } of this.#arrived) {
+      for (const { faults, index, kind } of this.#arrivals) {
         faults[index] = { ...present(faults[index], 'fault'), fault: { kind, until: { at: 'step', label } } };
       }
-      this.#arrived = [];
+      this.#arrivals = [];
       Object.assign(step, { label });
     }
     this.#steps.push(step);
@@ -117,7 +118,7 @@ export class ScheduleRecorder {
     const step = present(this.#writeSteps.get(actor), 'write');
     const begin = this.#steps.at(-2);
     const followsOwnBegin = begin && 'part' in begin && begin.part === 'begin' && begin.step === step;
-    if (followsOwnBegin && this.#arrived.length === 0) {
+    if (followsOwnBegin && this.#arrivals.length === 0) {
       const { part: _, ...original } = begin;
       this.#steps.splice(-2, 2, original);
     } else this.#add({ step, part: 'commit', ...(!concludes && { interrupted: true }) });
@@ -126,12 +127,12 @@ export class ScheduleRecorder {
   #addOperation(process: string, operation: Operation, kind: Move['fault']): void {
     const { unit, request } = this.run.statusOf(process);
     const last = this.#steps.at(-1);
-    const name = JSON.stringify([process, unit]);
-    const resumesUnit = this.#startedUnits.has(name);
-    this.#startedUnits.add(name);
+    const unitKey = JSON.stringify([process, unit]);
+    const resumesUnit = this.#startedUnits.has(unitKey);
+    this.#startedUnits.add(unitKey);
     const isSameUnit = last && 'operations' in last && last.process === process && last.unit === unit;
     // An arrival needs a new step to carry its label, and a wait ends the turn.
-    const continuesTurn = isSameUnit && this.#arrived.length === 0 && !last.hasWaited;
+    const continuesTurn = isSameUnit && this.#arrivals.length === 0 && !last.hasWaited;
     const turn = continuesTurn ? last : newTurn({ process, unit, resumesUnit, request: resumesUnit ? null : request });
     if (turn !== last) this.#add(turn);
     turn.operations.push(operation);

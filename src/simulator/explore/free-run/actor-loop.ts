@@ -25,7 +25,7 @@ interface Round {
   /** The remaining steps. */
   queue: readonly ScriptedStep[];
   /** What the poll found; null until it returns. */
-  found: 'work' | 'nothing' | null;
+  pollResult: 'work' | 'nothing' | null;
   /** Whether the unit's last offset commit reached the broker. */
   isCommitted: boolean;
   /** The `as` names of steps that failed or were skipped. The memory may still hold an earlier round's value. */
@@ -40,6 +40,9 @@ interface SentStep {
   readonly operations: OperationDone[];
 }
 
+/** The trace gives every operation of an actor this unit number. */
+const actorUnitNumber = 0;
+
 /** Executes an actor's plan in a free run. Add any new field to `fingerprint`. */
 export class ActorLoop {
   /** Set when a relay finds no rows. It does not poll again until another participant wakes it. */
@@ -52,7 +55,7 @@ export class ActorLoop {
   /** The relay's last batch. A relay that gets the same rows again makes no progress, so it goes idle. */
   #lastBatch = '';
   /** The step that has not finished yet. */
-  #sent: SentStep | null = null;
+  #sentStep: SentStep | null = null;
 
   constructor(
     readonly actor: Actor,
@@ -69,14 +72,14 @@ export class ActorLoop {
 
   /** False for a relay without rows, so that idle relays do not wake each other forever. */
   get mayHoldLocks(): boolean {
-    return this.#unit?.role !== 'relay' || this.#round.found === 'work';
+    return this.#unit?.role !== 'relay' || this.#round.pollResult === 'work';
   }
 
   get fingerprint(): unknown {
     const { queue, ...round } = this.#round;
-    const sent = this.#sent && [this.#sent.scripted.index, this.#sent.fault?.unfiredFaults()];
-    const isOver = this.#mustRestart || (this.plan.role !== null && !this.#unit);
-    const replies = isOver ? null : this.replies.fingerprint(this.actor.name, 0);
+    const sent = this.#sentStep && [this.#sentStep.scripted.index, this.#sentStep.fault?.unfiredFaults()];
+    const isFinished = this.#mustRestart || (this.plan.role !== null && !this.#unit);
+    const replies = isFinished ? null : this.replies.fingerprint(this.actor.name, actorUnitNumber);
     const position = [this.#unitIndex, queue.length, queue[0]?.index];
     const clients = [this.actor.openSessions, transactionFingerprint(this.actor), this.uncommittedWrite];
     return [position, round, sent, replies, clients, this.#mustRestart, this.isIdle, this.#lastBatch];
@@ -114,7 +117,7 @@ export class ActorLoop {
     this.#round.emptyNames = this.#round.emptyNames.filter((name) => name !== step.as);
     if (step.action === 'restart') this.#lastBatch = '';
     if (this.plan.role) {
-      this.#sent = { scripted, fault, positions: JSON.stringify(this.#positions), operations: [] };
+      this.#sentStep = { scripted, fault, positions: JSON.stringify(this.#positions), operations: [] };
     }
     if (!fault && isRacingWrite(step, actor, executor.world)) await this.#writeWithoutCommit(step);
     else if (!fault || !isActorStep(step)) await executor.execute(step, new FaultPlan([]));
@@ -146,7 +149,7 @@ export class ActorLoop {
   /** Chooses the next step once the current one has finished. Call after every move: any move can end a lock wait. */
   advance(events: readonly TraceEvent[]): void {
     this.uncommittedWrite &&= trackUncommitted(this.uncommittedWrite, events);
-    const sent = this.#sent;
+    const sent = this.#sentStep;
     if (!sent) return;
     const { scripted, fault } = sent;
     const operation = faultableOperation(scripted.step);
@@ -155,8 +158,9 @@ export class ActorLoop {
         sent.operations.push(event);
     }
     const hasFailed = fault && (fault.isNoticed || this.actor.state === 'dead' || operation === 'fetch');
-    if (!hasFailed && (this.actor.waiting || this.#hasRequestInFlight)) return;
-    this.#sent = null;
+    const awaitsReply = this.actor.waiting || this.#hasRequestInFlight;
+    if (!hasFailed && awaitsReply) return;
+    this.#sentStep = null;
     const isOffsetCommit = ({ step }: ScriptedStep) => commitsOffset(step, this.#unit?.steps ?? []);
     if (isOffsetCommit(scripted) && !this.#round.queue.some(isOffsetCommit))
       this.#round.isCommitted = sent.operations.at(-1)?.server === 'done';
@@ -164,7 +168,7 @@ export class ActorLoop {
     const isFenced = !scripted.expectsError && sent.operations.some(isStaleEpoch);
     const timedOut = !scripted.expectsError && sent.operations.some(isTimeout);
     const mustRecover = hasFailed || timedOut || isFenced || (lostConflict && this.plan.repeatsLastUnit);
-    if (isFenced && hasSuccessor(this.actor.name, this.#state)) this.#stop();
+    if (isFenced && hasSuccessor(this.actor.name, this.#worldState)) this.#stop();
     else if (mustRecover) this.#recover();
     else {
       const { as } = scripted.step;
@@ -186,12 +190,12 @@ export class ActorLoop {
     return this.#unitIndex === this.plan.units.length - 1;
   }
 
-  get #state(): WorldState {
+  get #worldState(): WorldState {
     return this.executor.world.recorder.monitor.world;
   }
 
   get #positions(): readonly Position[] {
-    return consumerPositions(this.#state, this.actor.name);
+    return consumerPositions(this.#worldState, this.actor.name);
   }
 
   get #hasRequestInFlight(): boolean {
@@ -206,17 +210,20 @@ export class ActorLoop {
     const poll = startsOrPolls ? unit.poll?.step : null;
     const fetch = poll?.action === 'fetch' ? poll : scripted.step;
     if (fetch.action !== 'fetch') return null;
-    const isFetched = ({ topic, partition }: Position) =>
-      (fetch.topic ?? topic) === topic && (fetch.partition ?? partition) === partition;
+    const isFetched = ({ topic, partition }: Position) => {
+      const matchesTopic = fetch.topic === null || fetch.topic === topic;
+      const matchesPartition = fetch.partition === null || fetch.partition === partition;
+      return matchesTopic && matchesPartition;
+    };
     const positions = fetch === poll ? this.#positions.filter(isFetched) : this.#positions;
     // Only the actor's own next step can end a pause.
-    return positions.length === 0 && hasPaused(this.#state, this.actor.name) ? null : positions;
+    return positions.length === 0 && hasPaused(this.#worldState, this.actor.name) ? null : positions;
   }
 
   #canTake(scripted: ScriptedStep): boolean {
     const { actor } = this;
     const { step } = scripted;
-    if (this.#hasRequestInFlight || this.#sent?.fault) return false;
+    if (this.#hasRequestInFlight || this.#sentStep?.fault) return false;
     if (this.isIdle && scripted === this.#unit?.steps[0]) return false;
     if (!this.plan.carriesState && this.#round.emptyNames.some((name) => namesReadBy(step).includes(name)))
       return false;
@@ -233,15 +240,15 @@ export class ActorLoop {
     const lastOperation = operations.at(-1);
     const round = this.#round;
     if (scripted.step.action === 'fetch') {
-      if (lastOperation && fetchedRecords(lastOperation).length > 0) round.found = 'work';
+      if (lastOperation && fetchedRecords(lastOperation).length > 0) round.pollResult = 'work';
       // The fetch only looked up the position, so the consumer still waits for its record.
       else if (positions !== JSON.stringify(this.#positions)) round.queue = [scripted, ...round.queue];
     } else if (lastOperation?.result?.kind === 'sql') {
       const { rows } = lastOperation.result;
       const batch = JSON.stringify(rows);
-      round.found = rows.length === 0 || batch === this.#lastBatch ? 'nothing' : 'work';
+      round.pollResult = rows.length === 0 || batch === this.#lastBatch ? 'nothing' : 'work';
       this.#lastBatch = rows.length > 0 && this.#isLastUnit ? batch : '';
-      if (round.found === 'work') return;
+      if (round.pollResult === 'work') return;
       // After a wait the result may be out of date.
       this.isIdle = this.#isLastUnit && !lastOperation.arrived;
       round.queue = selectTransactionEnds(round.queue);
@@ -251,7 +258,8 @@ export class ActorLoop {
   #skipEmptySteps(): void {
     const round = this.#round;
     for (const { step } of round.queue) {
-      if ((step.each === null && step.unless === undefined) || !isActorStep(step)) return;
+      const dependsOnList = step.each !== null || step.unless !== undefined;
+      if (!dependsOnList || !isActorStep(step)) return;
       const lacksInput = round.emptyNames.some((name) => name === step.each || name === step.unless);
       if (!lacksInput && this.actor.countRequests(step) > 0) return;
       if (step.as !== null) round.emptyNames = [...round.emptyNames, step.as];
@@ -260,8 +268,8 @@ export class ActorLoop {
   }
 
   #finishRound(): void {
-    const { found } = this.#round;
-    const mayPollAgain = found === 'nothing' || (found === 'work' && this.plan.repeatsLastUnit);
+    const { pollResult } = this.#round;
+    const mayPollAgain = pollResult === 'nothing' || (pollResult === 'work' && this.plan.repeatsLastUnit);
     const repeatsUnit = this.#isLastUnit && mayPollAgain;
     if (!repeatsUnit) this.#unitIndex++;
     this.#round = newRound(this.#unit);
@@ -306,5 +314,5 @@ function selectTransactionEnds(queue: readonly ScriptedStep[]): ScriptedStep[] {
 }
 
 function newRound(unit: ActorUnit | undefined): Round {
-  return { queue: unit?.steps ?? [], found: null, isCommitted: false, emptyNames: [] };
+  return { queue: unit?.steps ?? [], pollResult: null, isCommitted: false, emptyNames: [] };
 }

@@ -74,7 +74,9 @@ function planActor(script: readonly ScriptedStep[], context: ActorContext): Acto
   }
   const units = splitIntoUnits(script, polls, role);
   // A final fetch only confirms that nothing is left. In a different order, it would consume a record and drop it.
-  if (units.at(-1)?.poll && units.at(-1)?.steps.length === 1) {
+  const lastUnit = units.at(-1);
+  const endsWithLonePoll = lastUnit?.poll && lastUnit.steps.length === 1;
+  if (endsWithLonePoll) {
     const lastWorkingIndex = units.findLastIndex(({ steps }) => steps.length > 1);
     if (canLoop(units[lastWorkingIndex], context)) units.splice(lastWorkingIndex + 1);
   }
@@ -98,8 +100,8 @@ function canRecover(
 ): boolean {
   const hasStep = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
   // The script hard-codes which pass sees the duplicate, so neither pass is valid after a different crash.
-  if (script.some(isCrashOrRestart) && script.some(({ step }, index) => ignoresConflict(step, script[index + 1]?.step)))
-    return false;
+  const hasIgnoredConflict = () => script.some(({ step }, index) => ignoresConflict(step, script[index + 1]?.step));
+  if (script.some(isCrashOrRestart) && hasIgnoredConflict()) return false;
   if (role !== 'writer') return true;
   // This writer only supplies input to the programs: under any fault, that input is either fully written or absent.
   if (hasProcesses && isOneTransaction(script)) return false;
@@ -131,22 +133,22 @@ function findUnitFetches(script: readonly ScriptedStep[]): ScriptedStep[] {
 
 /** For each send, the outbox query that supplies its rows, or else the last one before it. */
 function findOutboxQueries(script: readonly ScriptedStep[], { isOutbox }: ActorContext): ScriptedStep[] {
-  const found = script.flatMap(({ step: send }, index) => {
+  const supplyingQueries = script.flatMap(({ step: send }, index) => {
     if (!isSend(send)) return [];
     const names = namesReadBy(send);
     const queries = script.slice(0, index).filter(({ step }) => !isInsertStep(step) && sqlWords(step).some(isOutbox));
     const supplier = queries.findLast(({ step }) => step.as !== null && names.includes(step.as));
     return supplier ?? queries.findLast(({ step }) => !mayWrite(step)) ?? [];
   });
-  return [...new Set(found)];
+  return [...new Set(supplyingQueries)];
 }
 
 function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly ScriptedStep[], role: ActorRole): ActorUnit[] {
   const starts = new Set(polls.map((poll) => findUnitStart(script, poll)));
   const groups: ScriptedStep[][] = [];
   for (const [index, step] of script.entries()) {
-    if (index === 0 || starts.has(index) || isCrashOrRestart(step) || isCrashOrRestart(script[index - 1]))
-      groups.push([]);
+    const bordersRestart = isCrashOrRestart(step) || isCrashOrRestart(script[index - 1]);
+    if (index === 0 || starts.has(index) || bordersRestart) groups.push([]);
     groups.at(-1)?.push(step);
   }
   return groups.map((steps) => {
@@ -166,35 +168,37 @@ const transactionVerbs = [
  * preparatory steps, such as claiming rows.
  */
 function findUnitStart(script: readonly ScriptedStep[], poll: ScriptedStep): number {
-  const before = script.slice(0, script.indexOf(poll));
-  const afterRestart =
-    before.findLastIndex((earlier) => isCrashOrRestart(earlier) || earlier.step.action === 'init-transactions') + 1;
-  const isFirstWork = before.slice(afterRestart).every(({ step }) => !isSend(step) && !isInsertStep(step));
-  if (poll.step.action === 'sql' && isFirstWork) return afterRestart;
+  const stepsBeforePoll = script.slice(0, script.indexOf(poll));
+  const indexAfterRestart =
+    stepsBeforePoll.findLastIndex(
+      (earlier) => isCrashOrRestart(earlier) || earlier.step.action === 'init-transactions',
+    ) + 1;
+  const isFirstWork = stepsBeforePoll
+    .slice(indexAfterRestart)
+    .every(({ step }) => !isSend(step) && !isInsertStep(step));
+  if (poll.step.action === 'sql' && isFirstWork) return indexAfterRestart;
   const lastIndexOf = (...verbs: string[]) =>
-    before.findLastIndex(({ step }) => verbs.includes(stepVerb(step) ?? step.action));
+    stepsBeforePoll.findLastIndex(({ step }) => verbs.includes(stepVerb(step) ?? step.action));
   const openBegins: number[] = [];
   for (const { begin, ends } of transactionVerbs) {
     const beginIndex = lastIndexOf(begin);
-    if (beginIndex >= afterRestart && beginIndex > lastIndexOf(...ends)) openBegins.push(beginIndex);
+    if (beginIndex >= indexAfterRestart && beginIndex > lastIndexOf(...ends)) openBegins.push(beginIndex);
   }
   if (openBegins.length > 0) return Math.min(...openBegins);
-  const previous = before.at(-1)?.step;
+  const previous = stepsBeforePoll.at(-1)?.step;
   const readsCursor = previous?.as && stepTable(previous) && namesReadBy(poll.step).includes(previous.as);
-  return readsCursor && !mayWrite(previous) ? before.length - 1 : before.length;
+  return readsCursor && !mayWrite(previous) ? stepsBeforePoll.length - 1 : stepsBeforePoll.length;
 }
 
 /** Whether the unit can repeat: it works for any batch and creates no new work for itself. */
 function canLoop(unit: ActorUnit | undefined, { topics, isOutbox }: ActorContext): boolean {
   if (!unit?.poll) return false;
   const steps = unit.steps.map(({ step }) => step);
-  if (!steps.flatMap(namesReadBy).includes(unit.poll.step.as ?? '')) return false;
-  return !steps.some((step) => {
-    if (unit.role === 'relay') return isInsertStep(step) && isOutbox(stepTable(step) ?? '');
-    return (
-      step.action === 'seek' || commitsFixedOffset(step) || ('record' in step && topics.includes(step.record.topic))
-    );
-  });
+  const readsPollResult = steps.flatMap(namesReadBy).includes(unit.poll.step.as ?? '');
+  if (!readsPollResult) return false;
+  if (unit.role === 'relay') return !steps.some((step) => isInsertStep(step) && isOutbox(stepTable(step) ?? ''));
+  const sendsToOwnTopic = (step: Step) => 'record' in step && topics.includes(step.record.topic);
+  return !steps.some((step) => step.action === 'seek' || commitsFixedOffset(step) || sendsToOwnTopic(step));
 }
 
 export function commitsFixedOffset(step: Step): boolean {
@@ -203,10 +207,10 @@ export function commitsFixedOffset(step: Step): boolean {
 
 function dependsOnEarlierUnit({ steps }: ActorUnit): boolean {
   // The empty name refers to the last fetched record.
-  const defined = new Set<string | null>(['']);
+  const definedNames = new Set<string | null>(['']);
   for (const { step } of steps) {
-    if (step.action === 'kill-session' || namesReadBy(step).some((name) => !defined.has(name))) return true;
-    defined.add(step.as);
+    if (step.action === 'kill-session' || namesReadBy(step).some((name) => !definedNames.has(name))) return true;
+    definedNames.add(step.as);
   }
   return false;
 }

@@ -3,14 +3,21 @@
 import type { OperationDone } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 
+export const serializationFailure = '40001';
+const deadlockDetected = '40P01';
+const lockNotAvailable = '55P03';
+/** idle_in_transaction_session_timeout, transaction_timeout and query_canceled. */
+const timeoutCodes = ['25P03', '25P04', '57014'];
+
 /** Whether the error is a serialization failure or a deadlock, which the client should retry. */
 export function isRetryableConflict({ error }: OperationDone): boolean {
-  return error?.code === '40001' || error?.code === '40P01';
+  return error?.code === serializationFailure || error?.code === deadlockDetected;
 }
 
-/** Whether the error is a timeout. 55P03 counts only after a wait; otherwise NOWAIT caused it. */
-export function isTimeout({ error, arrived }: OperationDone): boolean {
-  return ['25P03', '25P04', '57014'].includes(error?.code ?? '') || (error?.code === '55P03' && arrived);
+/** Whether the error is a timeout. `lockNotAvailable` counts only after a wait; otherwise NOWAIT caused it. */
+export function isTimeout({ error, arrived: hasWaited }: OperationDone): boolean {
+  if (error?.code === lockNotAvailable) return hasWaited;
+  return timeoutCodes.includes(error?.code ?? '');
 }
 
 /**

@@ -76,9 +76,9 @@ export class FreeRun {
   readonly participants: readonly ParticipantSessions[];
   readonly #brokerScope: FingerprintScope;
   readonly #executor: StepExecutor;
-  readonly #writtenSteps: readonly Step[];
-  readonly #loops = new Map<string, ProcessLoop>();
-  readonly #actors = new Map<string, ActorLoop>();
+  readonly #originalSteps: readonly Step[];
+  readonly #processLoops = new Map<string, ProcessLoop>();
+  readonly #actorLoops = new Map<string, ActorLoop>();
   readonly #replies = new RepliesSeen();
   /** The last unit of work in which each participant read or wrote rows. */
   readonly #lastUnitWithRows = new Map<string, number>();
@@ -91,15 +91,15 @@ export class FreeRun {
   ) {
     this.clock = new ClockLoop(world, time.isClockRead ? script.advances : [], time);
     this.#brokerScope = computeBrokerScope(script, time);
-    this.#writtenSteps = script.originalSteps;
+    this.#originalSteps = script.originalSteps;
     this.#executor = new StepExecutor(world, expectations);
     for (const [name, plan] of plans) {
       const actor = world.participant(name);
-      if (actor instanceof Actor) this.#actors.set(name, new ActorLoop(actor, plan, this.#executor, this.#replies));
+      if (actor instanceof Actor) this.#actorLoops.set(name, new ActorLoop(actor, plan, this.#executor, this.#replies));
     }
     for (const [name, process] of world.processes) {
       const requests = script.requests.get(name) ?? [];
-      this.#loops.set(
+      this.#processLoops.set(
         name,
         new ProcessLoop(
           process,
@@ -110,18 +110,18 @@ export class FreeRun {
         ),
       );
     }
-    const participants = [...this.#actors.keys(), ...this.#loops.keys()].map((name) => {
+    const participants = [...this.#actorLoops.keys(), ...this.#processLoops.keys()].map((name) => {
       const participant = world.participant(name);
       const sessions = participant instanceof Actor ? [...participant.databases.keys()] : [''];
       return { name, sessions: sessions.map((session) => sessionName(name, session)) };
     });
-    const hasClock = this.clock.advances.length + redeliverableProcesses.length > 0;
+    const hasClock = this.clock.advances.length > 0 || redeliverableProcesses.length > 0;
     this.participants = hasClock ? [...participants, { name: clockName, sessions: [] }] : participants;
   }
 
   /** Runs every process up to its first operation. */
   async begin(): Promise<void> {
-    for (const loop of this.#loops.values()) await loop.runToNextOperation();
+    for (const loop of this.#processLoops.values()) await loop.runToNextOperation();
   }
 
   get shared(): SharedState {
@@ -150,7 +150,7 @@ export class FreeRun {
     const { clock } = this;
     if (name === clockName) return clock.localState;
     const { world: state } = this.world.recorder.monitor;
-    const actor = this.#actors.get(name);
+    const actor = this.#actorLoops.get(name);
     const isGroupMember = state.processes.get(name)?.partitions === null;
     const { isIdle } = actor ?? this.#loopOf(name);
     const { waiting, consumer } = this.world.participant(name);
@@ -158,18 +158,18 @@ export class FreeRun {
     if (isGroupMember) changedBy = 'anything';
     else if (isIdle) changedBy = 'wake-up';
     else if (waiting) changedBy = 'unblocking';
-    const common = [state.fingerprintOf(name), clock.fingerprintOf(name), consumer?.client.fingerprint];
+    const commonFingerprint = [state.fingerprintOf(name), clock.fingerprintOf(name), consumer?.client.fingerprint];
     const hasTimer = clock.time.timedClients.includes(name);
     if (actor) {
       const mayStartElsewhere =
         !this.#replies.hasPolled(name) && (clock.time.kafkaDataExpires || mayStartAtOtherOffset(state, name));
-      const fingerprint = [actor.fingerprint, common, mayStartElsewhere];
+      const fingerprint = [actor.fingerprint, commonFingerprint, mayStartElsewhere];
       return { fingerprint, ...actor.nextMove, occurrence: 1, changedBy, hasTimer };
     }
     const loop = this.#loopOf(name);
     const next = nextActionOf(loop.process);
     return {
-      fingerprint: [loop.fingerprint, common],
+      fingerprint: [loop.fingerprint, commonFingerprint],
       next,
       isWaiting: loop.process.state === 'waiting',
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
@@ -184,52 +184,52 @@ export class FreeRun {
   /** @throws StepNotReady if the step cannot be taken yet. The caller must then discard this run. */
   async take(move: Move): Promise<MoveResult> {
     const { actor, action, fault, firstPartition } = move;
-    const from = this.world.recorder.events.length;
+    const firstEventIndex = this.world.recorder.events.length;
     if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
     let stepFaults: ScheduledFault[] = [];
     if (action === 'step') stepFaults = await this.#step(move);
     else if (action === 'advance') await this.clock.advance();
     else if (action === 'end') this.clock.end();
     else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
-    else if (action === 'restart') await (this.#actors.get(actor) ?? this.#loopOf(actor)).restart();
+    else if (action === 'restart') await (this.#actorLoops.get(actor) ?? this.#loopOf(actor)).restart();
     else if (action === 'redeliver') this.#loopOf(actor).redeliver();
-    else if (this.#actors.has(actor)) await this.#actors.get(actor)?.commit();
+    else if (this.#actorLoops.has(actor)) await this.#actorLoops.get(actor)?.commit();
     else await this.#loopOf(actor).sendNextOperation(fault);
     this.world.driverSessions.throwRefusal();
-    return { ...(await this.#settle(actor, from)), stepFaults };
+    return { ...(await this.#settle(actor, firstEventIndex)), stepFaults };
   }
 
   /** Advances the clock by an `advance` step's duration, outside the schedule. */
   async advanceAgain(advance: ClockAdvance): Promise<void> {
-    const from = this.world.recorder.events.length;
+    const firstEventIndex = this.world.recorder.events.length;
     await this.clock.advance(advance);
-    await this.#settle(clockName, from);
+    await this.#settle(clockName, firstEventIndex);
   }
 
   /**
-   * Advances every participant to its next move. `from` is the index of the first event in the move that `mover` just
+   * Advances every participant to its next move. `firstEventIndex` is the index of the first event in the move that `mover` just
    * made.
    */
-  async #settle(mover: string, from: number): Promise<Omit<MoveResult, 'stepFaults'>> {
+  async #settle(mover: string, firstEventIndex: number): Promise<Omit<MoveResult, 'stepFaults'>> {
     const { world } = this;
     await world.lockWaits.resumeSenders();
-    for (const event of world.recorder.events.slice(from)) {
+    for (const event of world.recorder.events.slice(firstEventIndex)) {
       if (event.kind === 'operation' && touchedRows(event)) this.#lastUnitWithRows.set(event.actor, event.unit);
     }
-    const wakesIdle = world.recorder.events.slice(from).some((event) => this.#wakesIdle(event));
-    for (const loop of this.#loops.values()) {
+    const wakesIdle = world.recorder.events.slice(firstEventIndex).some((event) => this.#wakesIdle(event));
+    for (const loop of this.#processLoops.values()) {
       if (wakesIdle && loop.process.name !== mover) loop.isIdle = false;
       await loop.runToNextOperation();
     }
-    const events = world.recorder.events.slice(from);
+    const events = world.recorder.events.slice(firstEventIndex);
     // Code that fails on every attempt changes nothing, so it could pass the search.
-    const [invalid] = findInvalidSql(events, world, this.#writtenSteps);
+    const [invalid] = findInvalidSql(events, world, this.#originalSteps);
     if (invalid) throw new InvalidSqlFound(invalid, world.options.scenario);
     for (const event of events) {
       this.#replies.record(event, world.recorder.monitor.world);
-      for (const loop of this.#loops.values()) loop.observe(event);
+      for (const loop of this.#processLoops.values()) loop.observe(event);
     }
-    for (const [name, loop] of this.#actors) {
+    for (const [name, loop] of this.#actorLoops) {
       if (wakesIdle && name !== mover) loop.isIdle = false;
       loop.advance(events);
     }
@@ -251,12 +251,12 @@ export class FreeRun {
   }
 
   get processes(): readonly string[] {
-    return [...this.#loops.keys()];
+    return [...this.#processLoops.keys()];
   }
 
   /** The actors that have an explicit `join` step. */
   get scriptedMembers(): readonly string[] {
-    return [...this.#actors].flatMap(([name, { plan }]) => (plan.hasJoinStep ? name : []));
+    return [...this.#actorLoops].flatMap(([name, { plan }]) => (plan.hasJoinStep ? name : []));
   }
 
   statusOf(name: string): ProcessStatus {
@@ -272,22 +272,22 @@ export class FreeRun {
 
   /** The index in the original branch of the next step of an actor or of the clock. */
   nextStep(actor: string): number | null {
-    const step = actor === clockName ? this.clock.next : this.#actors.get(actor)?.nextStep;
+    const step = actor === clockName ? this.clock.next : this.#actorLoops.get(actor)?.nextStep;
     return step?.index ?? null;
   }
 
   /** The step of an actor's autocommit write that has not committed yet. */
   uncommittedStep(actor: string): Step | null {
-    return this.#actors.get(actor)?.uncommittedWrite ?? null;
+    return this.#actorLoops.get(actor)?.uncommittedWrite ?? null;
   }
 
   #loopOf(name: string): ProcessLoop {
-    return present(this.#loops.get(name), `process ${name}`);
+    return present(this.#processLoops.get(name), `process ${name}`);
   }
 
   async #step(move: Move): Promise<ScheduledFault[]> {
     try {
-      return await present(this.#actors.get(move.actor), `actor ${move.actor}`).step(move);
+      return await present(this.#actorLoops.get(move.actor), `actor ${move.actor}`).step(move);
     } catch (error) {
       if (error instanceof NoValue || error instanceof KafkaRefusal) throw new StepNotReady(error.message);
       throw error;
@@ -298,7 +298,7 @@ export class FreeRun {
   #wakesIdle(event: TraceEvent): boolean {
     if (event.kind !== 'operation') return mayCreateWork(event);
     if (event.name !== 'rollback' && event.name !== 'commit') return false;
-    const actor = this.#actors.get(event.actor);
+    const actor = this.#actorLoops.get(event.actor);
     // Otherwise, idle relays that poll with an UPDATE would wake each other forever.
     if (actor?.uncommittedWrite) return false;
     if (actor?.plan.role) return actor.mayHoldLocks;

@@ -17,7 +17,7 @@ const nonKafkaCodes: readonly EvidenceCode[] = [
   'row-pending',
   'unfinished',
 ];
-/** Evidence of duplicates, which an unread record cannot cause. */
+/** Evidence of duplicates, which an unread record cannot cause. In these stored codes, a "fact" is an event. */
 const duplicateCodes: readonly EvidenceCode[] = [
   'rows-of-one-fact',
   'calls-for-one-fact',
@@ -136,10 +136,12 @@ export class KafkaLosses {
 
   /** Whether a record lies between `offset` and the offset that the group committed last, even if that has expired. */
   #skipsTo(offset: number, groupPartition: GroupPartition, world: WorldState): boolean {
-    const progress =
+    const lastCommittedOffset =
       world.committed(groupPartition.group, groupPartition.topic, groupPartition.partition) ??
       this.#expired.get(groupPartitionKey(groupPartition));
-    return world.partition(groupPartition.topic, groupPartition.partition).skipsRecord(progress ?? 0, offset);
+    return world
+      .partition(groupPartition.topic, groupPartition.partition)
+      .skipsRecord(lastCommittedOffset ?? 0, offset);
   }
 }
 

@@ -34,11 +34,13 @@ export type LogEnds = Readonly<Record<string, LogEnd>>;
 export function collectLogEnds(state: WorldState): LogEnds {
   const endOf = (log: PartitionState): LogEnd => {
     const { topic, partition, lastStableOffset, afterLastRecord, start, end } = log;
-    const last = log.records.findLast((stored) => stored.record.offset < lastStableOffset && !isAborted(stored));
+    const lastCommittedRecord = log.records.findLast(
+      (stored) => stored.record.offset < lastStableOffset && !isAborted(stored),
+    );
     const pending = state.pendingOffsets.filter((offset) => offset.topic === topic && offset.partition === partition);
     return {
       afterLast: afterLastRecord,
-      afterLastCommitted: last ? last.record.offset + 1 : start,
+      afterLastCommitted: lastCommittedRecord ? lastCommittedRecord.record.offset + 1 : start,
       end,
       pendingGroups: pending.map(({ group }) => group),
     };

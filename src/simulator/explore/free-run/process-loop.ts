@@ -8,6 +8,7 @@ import type { Process, UnitRunResult } from '../../engine/participants/process.j
 import type { Request } from '../../programs/ports.js';
 import type { RecordRef, TraceEvent } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
+import { serializationFailure } from './failures.js';
 import { createFault } from './move.js';
 import type { RepliesSeen } from './replies-seen.js';
 import { readsChanges } from './run-state.js';
@@ -26,7 +27,7 @@ export class ProcessLoop {
   /** Whether a fault has hit the current unit of work. */
   #hadFault = false;
   /** The program's memory at the start of the current unit of work, as JSON. */
-  #memory = '';
+  #memoryAtUnitStart = '';
   /**
    * How many times in a row the same record had the outcome `unknown` without a fault. Serialization failures are
    * counted separately, because a retry after one is ordinary.
@@ -52,6 +53,7 @@ export class ProcessLoop {
   get fingerprint(): unknown {
     const { process } = this;
     const { connection, stream, request, ids, memory } = process.volatileState ?? {};
+    const streamPosition = readsChanges(process) && stream?.slot && stream.position;
     const client = connection && [connection.lostInTransaction, connection.killFailure, connection.clientInTransaction];
     const status = [
       process.state,
@@ -65,10 +67,10 @@ export class ProcessLoop {
       status,
       [this.#requests, this.currentRequest, request, ids],
       // The current memory may contain a timestamp, which cannot be derived from the replies.
-      [this.#memory, JSON.stringify(memory)],
+      [this.#memoryAtUnitStart, JSON.stringify(memory)],
       this.replies.fingerprint(process.name, process.unit),
       client,
-      readsChanges(process) && stream?.slot && stream.position,
+      streamPosition,
     ];
   }
 
@@ -90,7 +92,7 @@ export class ProcessLoop {
     this.isIdle = false;
     this.#isStopped = false;
     this.#hadFault = false;
-    this.#memory = '';
+    this.#memoryAtUnitStart = '';
     this.#failedAttempts = noAttempts;
     if (this.#failedRecords) this.#failedRecords = [];
   }
@@ -100,12 +102,13 @@ export class ProcessLoop {
     const { process } = this;
     const { name } = present(process.nextCall, `operation of ${process.name}`);
     const faults = kind === null ? [] : [{ line: 0, operation: name, fault: createFault(kind, name), occurrence: 1 }];
-    const from = process.world.recorder.events.length;
+    const firstEventIndex = process.world.recorder.events.length;
     this.#hadFault ||= kind !== null;
     const pause = this.sharesDatabase ? 'next-or-implicit-commit' : 'next';
     this.#afterRun(await process.runUnit(new FaultPlan(faults), pause));
     // An empty fetch that only reset the position still waits for its record.
-    if (process.world.recorder.events.slice(from).some(({ kind }) => kind === 'position-moved')) this.isIdle = false;
+    if (process.world.recorder.events.slice(firstEventIndex).some(({ kind }) => kind === 'position-moved'))
+      this.isIdle = false;
   }
 
   async runToNextOperation(): Promise<void> {
@@ -115,7 +118,7 @@ export class ProcessLoop {
       process.submitRequest(request);
       this.currentRequest = request;
       this.#requests = requests;
-      this.#memory = JSON.stringify(process.volatileState?.memory);
+      this.#memoryAtUnitStart = JSON.stringify(process.volatileState?.memory);
       this.#afterRun(await process.runUnit(new FaultPlan([]), 'next'));
     }
   }
@@ -126,18 +129,18 @@ export class ProcessLoop {
     this.#failedRecords = event.outcome === 'unknown' ? [...others, event.record] : others;
   }
 
-  #afterRun(end: UnitRunResult): void {
-    if (end === 'waiting') this.process.whenResumed(async (laterEnd) => this.#afterRun(laterEnd));
-    if (end === 'paused' || end === 'waiting') return;
+  #afterRun(result: UnitRunResult): void {
+    if (result === 'waiting') this.process.whenResumed(async (laterResult) => this.#afterRun(laterResult));
+    if (result === 'paused' || result === 'waiting') return;
     const hadFault = this.#hadFault;
     this.#hadFault = false;
-    this.isIdle = end === 'idle' && !hadFault;
-    const failedRecord = end === 'handled' && !hadFault ? this.#unknownRecord : '';
+    this.isIdle = result === 'idle' && !hadFault;
+    const failedRecord = result === 'handled' && !hadFault ? this.#unknownRecord : '';
     this.#failedAttempts = failedRecord === '' ? noAttempts : this.#attemptsAfterFailure(failedRecord);
     const { times, conflicts } = this.#failedAttempts;
     const { failedAttempts, serializationFailures } = limits.explore;
     const givesUp = failedRecord !== '' && (times >= failedAttempts || conflicts >= serializationFailures);
-    this.#isStopped = end === 'stopped' || givesUp;
+    this.#isStopped = result === 'stopped' || givesUp;
   }
 
   #attemptsAfterFailure(record: string): typeof noAttempts {
@@ -146,16 +149,18 @@ export class ProcessLoop {
     return { record, times: times + 1, conflicts };
   }
 
-  /** Whether an operation of the last unit of work failed with 40001. */
+  /** Whether an operation of the last unit of work failed with a serialization failure. */
   get #hadSerializationFailure(): boolean {
     const { name, world } = this.process;
     const operations = eventsOf(world.recorder.events, 'operation').filter(({ actor }) => actor === name);
-    return operations.some(({ unit, error }) => unit === operations.at(-1)?.unit && error?.code === '40001');
+    return operations.some(
+      ({ unit, error }) => unit === operations.at(-1)?.unit && error?.code === serializationFailure,
+    );
   }
 
   /** The name of the last handled record if it was not applied, otherwise an empty string. */
   get #unknownRecord(): string {
-    const last = this.process.world.recorder.lastConcluded.get(this.process.name);
-    return last && !isApplied(last.outcome) ? recordName(last.record) : '';
+    const lastOutcome = this.process.world.recorder.lastConcluded.get(this.process.name);
+    return lastOutcome && !isApplied(lastOutcome.outcome) ? recordName(lastOutcome.record) : '';
   }
 }

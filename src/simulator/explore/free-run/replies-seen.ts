@@ -35,13 +35,14 @@ export class RepliesSeen {
     history.unit = unit;
     // Once a late reply arrives, the wait no longer matters.
     if (event.arrived && history.replies.at(-1)?.client === 'waiting') history.replies.pop();
-    // A waiting client cannot see whether the server received its request, but later states depend on it.
     // The result names a record only by its offset and event id, which another schedule may give to other content.
     const fetched = fetchedRecords(event).map((record) => {
       const { key, value, headers } = world.stored(record)?.record ?? {};
       return [key, value, headers];
     });
-    history.replies.push({ name, client, content: [result, fetched, error?.code, client === 'waiting' && server] });
+    // A waiting client cannot see whether the server received its request, but later states depend on it.
+    const serverViewWhileWaiting = client === 'waiting' && server;
+    history.replies.push({ name, client, content: [result, fetched, error?.code, serverViewWhileWaiting] });
     history.hasPolled ||= name === 'fetch' && server === 'done';
     const last = fetchedRecords(event).at(-1);
     if (last) history.partition = `${last.topic}-${last.partition}`;

@@ -62,12 +62,12 @@ export interface LocalState {
 /** The parts of the broker's state that can affect this run. */
 export function computeBrokerScope({ steps }: Script, time: TimeDependence): FingerprintScope {
   // Only `ack` sends a record with a previously assigned sequence number. Any other send uses the next number.
-  const retrying = [...steps].filter(([, actorSteps]) => actorSteps.some(({ step }) => step.action === 'ack'));
+  const retryingActors = [...steps].filter(([, actorSteps]) => actorSteps.some(({ step }) => step.action === 'ack'));
   return {
     timestamps: time.inRecords,
     timers: time.isClockRead,
     commitTimes: time.kafkaDataExpires && time.offsetsExpire,
-    retryingProducers: retrying.map(([actor]) => actor),
+    retryingProducers: retryingActors.map(([actor]) => actor),
   };
 }
 

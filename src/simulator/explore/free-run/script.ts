@@ -83,13 +83,13 @@ function findGroupMembers(steps: readonly Step[]): ReadonlyMap<string, boolean> 
   const storingActors = new Set(
     steps.flatMap((step) => (step.action === 'fetch' && step.as !== null ? step.actor : [])),
   );
-  return new Map(
-    steps.flatMap((step) => (step.action === 'join' ? [[step.actor, storingActors.has(step.actor)]] : [])),
-  );
+  const members = steps.flatMap((step) => (step.action === 'join' ? step.actor : []));
+  return new Map(members.map((member) => [member, storingActors.has(member)]));
 }
 
 function onlyPolls(step: Step, members: ReadonlyMap<string, boolean>): boolean {
   if (step.action !== 'fetch' || !members.has(step.actor)) return false;
   if (step.expect?.records) return step.expect.records.value.length === 0;
-  return step.as === null && members.get(step.actor) === true;
+  const storesOtherFetches = members.get(step.actor) === true;
+  return step.as === null && storesOtherFetches;
 }

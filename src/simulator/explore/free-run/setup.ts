@@ -44,9 +44,9 @@ export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[
 
 /** Reduces the branch to actors' steps and clients' requests, and loads the result as an ordinary scenario. */
 export function prepareSetup(base: BaseScenario): RunSetup {
-  const original = buildScript(base.scenario, selectedBranch(base));
-  const scripted = [...original.steps.values()].flat().toSorted((one, other) => one.index - other.index);
-  const requestSteps = [...original.requests].flatMap(([name, requests]) => {
+  const originalScript = buildScript(base.scenario, selectedBranch(base));
+  const scriptedSteps = [...originalScript.steps.values()].flat().toSorted((one, other) => one.index - other.index);
+  const requestSteps = [...originalScript.requests].flatMap(([name, requests]) => {
     const spec = present(
       base.scenario.processes.find((process) => process.name === name),
       `process ${name}`,
@@ -55,7 +55,7 @@ export function prepareSetup(base: BaseScenario): RunSetup {
     // Distribute the requests round-robin.
     return requests.map((request, index) => ({ run: instances[index % instances.length] ?? name, request }));
   });
-  const steps = [...scripted.map(({ index }) => ({ step: index })), ...requestSteps];
+  const steps = [...scriptedSteps.map(({ index }) => ({ step: index })), ...requestSteps];
   const { id } = base.scenario;
   const title = { en: id, ru: id };
   const text = generateScenarioYaml(base, {
@@ -71,15 +71,15 @@ export function prepareSetup(base: BaseScenario): RunSetup {
   assert(loaded.kind === 'scenario', `the scenario generated for a free run of ${id} is invalid`);
   const { scenario } = loaded;
   const branch = present(scenario.branches[0], 'branch');
-  const reloaded = buildScript(scenario, branch);
+  const reloadedScript = buildScript(scenario, branch);
   // Schedules refer to steps by their index in the original branch.
-  const reindexed = new Map(
-    [...reloaded.steps].map(([actor, actorSteps]) => [
+  const stepsWithOriginalIndexes = new Map(
+    [...reloadedScript.steps].map(([actor, actorSteps]) => [
       actor,
-      actorSteps.map(({ index, step }) => ({ ...present(scripted[index], 'step'), step })),
+      actorSteps.map(({ index, step }) => ({ ...present(scriptedSteps[index], 'step'), step })),
     ]),
   );
-  const script = { ...original, requests: reloaded.requests, steps: reindexed };
+  const script = { ...originalScript, requests: reloadedScript.requests, steps: stepsWithOriginalIndexes };
   const time = analyzeTimeDependence(scenario, branch, script.advances, text);
   return {
     base,

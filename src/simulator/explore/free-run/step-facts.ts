@@ -40,9 +40,9 @@ export function faultableOperation(step: Step): Operation | null {
 
 /** Returns the variable names that the step reads. An empty name means the last fetched record. */
 export function namesReadBy(step: Step): string[] {
-  const queued = step.action === 'ack' || step.action === 'nack' ? step.name.split('.', 1) : [];
+  const queuedRecordNames = step.action === 'ack' || step.action === 'nack' ? step.name.split('.', 1) : [];
   const listNames = [step.each, step.unless].filter((name) => name !== null && name !== undefined);
-  return [...findReferences(step), ...queued, ...listNames].filter((name) => name !== eachName);
+  return [...findReferences(step), ...queuedRecordNames, ...listNames].filter((name) => name !== eachName);
 }
 
 /** Finds references by their structure, because each step type stores its templates in different fields. */

@@ -12,14 +12,14 @@ export class StepFault extends FaultPlan {
   readonly fired: ScheduledFault[] = [];
   /** Whether the actor got an error from the fault. With `acks=0`, for example, it does not. */
   isNoticed = false;
-  #sent = 0;
+  #sentCount = 0;
 
   constructor(planned: ScheduledFault) {
     super([{ line: 0, ...planned }]);
   }
 
   override take(operation: Operation): Fault | null {
-    const occurrence = ++this.#sent;
+    const occurrence = ++this.#sentCount;
     const fault: Fault | null = this.isNoticed ? { kind: 'crash-before' } : super.take(operation);
     if (fault) this.fired.push({ operation, occurrence, fault });
     return fault;

@@ -30,6 +30,8 @@ export interface TimeDependence {
 const clockReadPattern =
   /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep/i;
 
+const timestampKeyPattern = /\btimestamp["']?\s*:/;
+
 /** Analyzes how a scenario depends on time. `text` is the scenario's YAML with its schemas inline. */
 export function analyzeTimeDependence(
   scenario: Scenario,
@@ -39,24 +41,26 @@ export function analyzeTimeDependence(
 ): TimeDependence {
   const hasAdvances = advances.length > 0;
   const totalMilliseconds = advances.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
-  const resetByTime = groups.filter(({ reset }) => reset.startsWith('by_duration')).map(({ name }) => name);
+  const groupsResetByTime = groups.filter(({ reset }) => reset.startsWith('by_duration')).map(({ name }) => name);
   const hasTimers = ({ consumer, producer }: ActorSpec | ProcessSpec) => {
     if (producer['partitioner.class'] === 'crc32') return true;
     if (consumer === null) return false;
     const isGroupMember = !consumer.partitions;
-    return isGroupMember || consumer.config['enable.auto.commit'] === true || resetByTime.includes(consumer.group);
+    return (
+      isGroupMember || consumer.config['enable.auto.commit'] === true || groupsResetByTime.includes(consumer.group)
+    );
   };
   const timedClients = hasAdvances
     ? [...scenario.actors, ...scenario.processes].filter(hasTimers).map(({ name }) => name)
     : [];
   // Relays and services compare and store timestamps themselves.
   const inSql = clockReadPattern.test(text) || scenario.processes.some(({ consumer }) => !consumer);
-  const offsetsExpire =
-    totalMilliseconds >= configure(brokerSettings, scenario.broker)['offsets.retention.minutes'] * 60_000;
+  const offsetRetentionMinutes = configure(brokerSettings, scenario.broker)['offsets.retention.minutes'];
+  const offsetsExpire = totalMilliseconds >= offsetRetentionMinutes * 60_000;
   // A record with an explicit timestamp may already be old when the run starts.
-  const hasTimestampKey = /\btimestamp["']?\s*:/.test(text);
+  const hasTimestampKey = timestampKeyPattern.test(text);
   const recordAgeMatters =
-    resetByTime.length > 0 || totalMilliseconds >= shortestRetention(scenario) || hasTimestampKey;
+    groupsResetByTime.length > 0 || totalMilliseconds >= shortestRetention(scenario) || hasTimestampKey;
   const kafkaDataExpires = hasAdvances && (offsetsExpire || recordAgeMatters);
   const mayCompact =
     hasAdvances &&

@@ -43,7 +43,7 @@ function isInterruption({ kind }: Query): boolean {
  * queries since. Cache hits do not reach it, so it lags behind the run and catches up on the next miss.
  */
 export class BackingServer {
-  readonly #defined: DefinedDatabase[] = [];
+  readonly #definedDatabases: DefinedDatabase[] = [];
   readonly #sessions = new Map<string, Session>();
   /** Whether rows may contain values from counters: sequences, generated UUIDs, transaction ids. */
   hasCounters = false;
@@ -59,23 +59,25 @@ export class BackingServer {
   ) {}
 
   get databases(): readonly { readonly name: string; readonly initial: readonly TableRows[] }[] {
-    return this.#defined.map(({ database }) => database);
+    return this.#definedDatabases.map(({ database }) => database);
   }
 
   async define(name: string, definition: string): Promise<Database> {
-    if (this.#defined.length === 0) await this.server.reset();
+    if (this.#definedDatabases.length === 0) await this.server.reset();
     const database = await this.server.createDatabase(name, definition);
     // Initial rows reach the trace with their real keys.
     const hasHiddenKey = (table: string) => this.hiddenKeys.some((key) => key.table === table);
     if (database.initial.some(({ table, rows }) => rows.length > 0 && hasHiddenKey(table))) this.hiddenKeys = [];
-    this.#defined.push({ name, definition, hasCode: definesCode(definition), database });
+    this.#definedDatabases.push({ name, definition, hasCode: definesCode(definition), database });
     return database;
   }
 
   /** The database at `index`, if its name and definition match. */
   findDatabase(index: number, name: string, definition: string): Database | null {
-    const found = this.#defined[index];
-    return found?.name === name && found.definition === definition ? found.database : null;
+    const definedDatabase = this.#definedDatabases[index];
+    return definedDatabase?.name === name && definedDatabase.definition === definition
+      ? definedDatabase.database
+      : null;
   }
 
   /** Hands the server over to other code, which may drop its databases and sessions. */
@@ -87,7 +89,7 @@ export class BackingServer {
 
   async #recreateDatabases(): Promise<void> {
     await this.server.reset();
-    for (const defined of this.#defined)
+    for (const defined of this.#definedDatabases)
       defined.database = await this.server.createDatabase(defined.name, defined.definition);
     this.#isReleased = false;
   }
@@ -98,7 +100,7 @@ export class BackingServer {
     if (this.hiddenKeys.length > 0) return saved;
     // One sequence always exists: the one that generates UUIDs.
     this.hasCounters ||=
-      saved.sequences.length > 1 || this.#defined.some(({ definition }) => counterPattern.test(definition));
+      saved.sequences.length > 1 || this.#definedDatabases.some(({ definition }) => counterPattern.test(definition));
     return saved;
   }
 
@@ -125,8 +127,8 @@ export class BackingServer {
       this.#sessions.delete(key);
     }
     for (const query of route ? route.queries : queriesSince) {
-      const mayWait = contendedQueries.includes(query);
-      inFlight.push(...(isInterruption(query) ? [this.#interrupt(query)] : this.#execute(query, { mayWait })));
+      if (isInterruption(query)) inFlight.push(this.#interrupt(query));
+      else inFlight.push(...this.#execute(query, { mayWait: contendedQueries.includes(query) }));
     }
     await Promise.all(inFlight);
     this.markAt(state);
@@ -136,7 +138,8 @@ export class BackingServer {
   #routeTo(state: ServerState): Route | null {
     const route = this.#current && routeBetween(this.#current, state);
     // A rollback does not reset counters.
-    return this.hasCounters && route?.sessionsToClose.length ? null : route;
+    const needsRollback = route !== null && route.sessionsToClose.length > 0;
+    return this.hasCounters && needsRollback ? null : route;
   }
 
   /** Runs a query. The server must be in `state`. */
@@ -151,8 +154,8 @@ export class BackingServer {
     };
     const uncommitted = [await this.#readWrites(query, reply)];
     for (const resumed of reply.resumed) {
-      const blocked = open.find(({ session }) => session === resumed.session)?.blockedQuery;
-      uncommitted.push(await this.#readWrites(blocked ?? query, resumed));
+      const blockedQuery = open.find(({ session }) => session === resumed.session)?.blockedQuery;
+      uncommitted.push(await this.#readWrites(blockedQuery ?? query, resumed));
     }
     const { hasCode, definition } = this.#definitionOf(query.database);
     const inspected = {
@@ -243,8 +246,8 @@ export class BackingServer {
   }
 
   #definitionOf(database: string): DefinedDatabase {
-    const found = this.#defined.find(({ name }) => name === database);
-    return present(found, `database ${database}`);
+    const definedDatabase = this.#definedDatabases.find(({ name }) => name === database);
+    return present(definedDatabase, `database ${database}`);
   }
 
   #withSessionKeys(resumed: readonly ResumedStatement[]): Reply['resumed'] {

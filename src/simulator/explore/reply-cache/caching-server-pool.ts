@@ -20,11 +20,11 @@ export class CachingServerPool {
     const traits = findSqlTraits(scenario);
     const key = JSON.stringify([definitions, traits]);
     // A replica cannot be restored, so a scenario with one runs uncached.
-    const found = definitions && (this.#byDefinitions.get(key) ?? new CachingServer(this.server));
-    found?.setSqlTraits(traits);
-    if (found) this.#byDefinitions.set(key, found);
-    if (found !== this.#active) this.#active?.release();
-    this.#active = found;
-    return found ?? this.server;
+    const cachingServer = definitions && (this.#byDefinitions.get(key) ?? new CachingServer(this.server));
+    cachingServer?.setSqlTraits(traits);
+    if (cachingServer) this.#byDefinitions.set(key, cachingServer);
+    if (cachingServer !== this.#active) this.#active?.release();
+    this.#active = cachingServer;
+    return cachingServer ?? this.server;
   }
 }

@@ -187,8 +187,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
 
   async #reply(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<CachedResult> {
     const current = await this.#currentState();
-    const handled = this.#handleEmptyTransaction(session, request, current);
-    if (handled) return handled;
+    const localReply = this.#handleEmptyTransaction(session, request, current);
+    if (localReply) return localReply;
     const { key, database, scope, deferredBegin, hasQueried } = session;
     let begin = deferredBegin;
     // Replay a query first, so that PostgreSQL rejects a change of the transaction's modes as it normally would.
@@ -196,23 +196,26 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       begin = { ...begin, statements: [...begin.statements, 'SELECT'] };
     const query = { ...request, session: key, database, begin, clock: this.#clock, ...(scope && { scope }) };
     this.#recentQueries.push(query);
-    const found = this.#cache.find(current, query) ?? (await this.#cache.load(current, query));
-    if ('refusal' in found) throw found.refusal;
-    this.#current = found.to;
-    if (!found.holdsNothing) session.deferredBegin = null;
-    session.hasQueried = found.holdsNothing;
-    const resumed = found.reply.resumed.map(({ session: other, database: _, ...rest }) => ({
+    const entry = this.#cache.find(current, query) ?? (await this.#cache.load(current, query));
+    if ('refusal' in entry) throw entry.refusal;
+    this.#current = entry.to;
+    if (!entry.holdsNothing) session.deferredBegin = null;
+    session.hasQueried = entry.holdsNothing;
+    const resumed = entry.reply.resumed.map(({ session: other, database: _, ...rest }) => ({
       ...(rest as Omit<ResumedStatement, 'session'>),
       session: present(this.#sessions.get(other), `session ${other}`),
     }));
-    return { ...found.reply, answer: this.#sortBlockers(found.reply.answer), resumed };
+    return { ...entry.reply, answer: this.#sortBlockers(entry.reply.answer), resumed };
   }
 
   /** Lists blocking sessions in the order this run opened them. The backing server may have used another order. */
   #sortBlockers(answer: Answer): Answer {
     if (answer.kind !== 'blocked' || answer.by.length < 2) return answer;
-    const opened = [...this.#sessions.values()].map(({ name }) => name);
-    return { ...answer, by: answer.by.toSorted((one, other) => opened.indexOf(one) - opened.indexOf(other)) };
+    const namesInOpeningOrder = [...this.#sessions.values()].map(({ name }) => name);
+    return {
+      ...answer,
+      by: answer.by.toSorted((one, other) => namesInOpeningOrder.indexOf(one) - namesInOpeningOrder.indexOf(other)),
+    };
   }
 
   /** Closes a session. This takes a query only if the server has a transaction or session state for it. */

@@ -12,6 +12,8 @@ export interface SessionHost {
   uncommitted(session: CachingSession): Promise<readonly RowChange[]>;
 }
 
+const andChainPattern = /\band\s+chain\b/i;
+
 export class CachingSession implements Session {
   readonly key: string;
   /** A BEGIN that is held back while the transaction holds no snapshot, locks or writes; otherwise null. */
@@ -36,7 +38,7 @@ export class CachingSession implements Session {
   noteActivity(text: string, { answer, transaction }: Omit<SessionResult, 'resumed'>, now: Instant): void {
     const usesTimeouts = this.times.usesTimeouts || /_timeout/i.test(text);
     const isOpen = transaction !== 'none' || answer.kind === 'blocked';
-    const startsChainedTransaction = /\band\s+chain\b/i.test(text);
+    const startsChainedTransaction = andChainPattern.test(text);
     const beganAt = startsChainedTransaction ? now : (this.times.beganAt ?? now);
     this.times = { beganAt: isOpen ? beganAt : null, activeAt: isOpen && usesTimeouts ? now : null, usesTimeouts };
   }

@@ -23,14 +23,14 @@ export class EquivalentReplies {
     const recorded = this.#get(this.#queryKey(state, query));
     if (!recorded || !endsOwnTransaction(state, query)) return recorded;
     if (!state.conflicts) return { ...recorded, conflicts: null };
-    const abort = this.#get(this.#abortKey(state, query));
-    return abort && { ...recorded, conflicts: abort.conflicts };
+    const abortReply = this.#get(this.#abortKey(state, query));
+    return abortReply && { ...recorded, conflicts: abortReply.conflicts };
   }
 
   add(state: ServerState, query: Query, recorded: RecordedReply): void {
     const isAbort = endsOwnTransaction(state, query);
-    const stateless = isAbort ? { ...recorded, baseline: null, conflicts: null } : recorded;
-    this.#set(this.#queryKey(state, query), stateless);
+    const stateIndependentReply = isAbort ? { ...recorded, baseline: null, conflicts: null } : recorded;
+    this.#set(this.#queryKey(state, query), stateIndependentReply);
     if (isAbort && state.conflicts) this.#set(this.#abortKey(state, query), recorded);
   }
 

@@ -22,7 +22,8 @@ export function historyAfter(
   query: Query,
   { sessions, open, conflicts }: Pick<NewState, 'sessions' | 'open' | 'conflicts'>,
 ): History | null {
-  const hasHiddenState = [...sessions.values()].some(({ hidden }) => hidden) || conflicts?.transactions.includes(null);
+  const hasUnknownTransaction = conflicts?.transactions.includes(null);
+  const hasHiddenState = [...sessions.values()].some(({ hidden }) => hidden) || hasUnknownTransaction;
   const continuesHistory = before.history && (conflicts || open.some(({ snapshot }) => snapshot));
   if (!hasHiddenState && !continuesHistory) return null;
   const history = before.history ?? { start: before, events: [] };

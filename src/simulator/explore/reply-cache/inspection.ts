@@ -24,7 +24,9 @@ export async function inspectAfter(
   earlier: Inspection | null,
 ): Promise<QueryEffects> {
   const runsCode = code !== null && query.kind === 'execute' && mayRunFunctions(query.text);
-  const effects = [query.kind === 'execute' ? query.text : '', runsCode ? code : ''].map(effectsOf);
+  const statementEffects = effectsOf(query.kind === 'execute' ? query.text : '');
+  const codeEffects = effectsOf(runsCode ? code : '');
+  const effects = [statementEffects, codeEffects];
   const leavesState =
     observesSessions ||
     effects.some(({ mayLeaveSessionState }) => mayLeaveSessionState) ||

@@ -47,8 +47,8 @@ export class ReplyCache {
     const cached = state.replies.get(text);
     if (cached) return cached;
     const part = this.partFor(state, query.database);
-    const found = part === state ? this.#findEquivalent(state, query) : this.find(part, query);
-    return found && this.#store(state, query, found);
+    const cacheEntry = part === state ? this.#findEquivalent(state, query) : this.find(part, query);
+    return cacheEntry && this.#store(state, query, cacheEntry);
   }
 
   #findEquivalent(state: ServerState, query: Query): CacheEntry | null {
@@ -75,7 +75,7 @@ export class ReplyCache {
     const part = this.partFor(state, query.database);
     if (part !== state) return this.#store(state, query, await this.load(part, query));
     this.misses++;
-    let found: CacheEntry;
+    let cacheEntry: CacheEntry;
     try {
       await this.backing.moveTo(state);
       const result = await this.backing.run(query, state);
@@ -83,21 +83,21 @@ export class ReplyCache {
       const entry = this.#createEntry(state, query, recorded);
       this.backing.markAt(entry.to);
       this.#equivalent.add(state, query, recorded);
-      found = entry;
+      cacheEntry = entry;
     } catch (error) {
       this.backing.forgetState();
       if (!(error instanceof EngineRefusal)) throw error;
-      found = { refusal: error };
+      cacheEntry = { refusal: error };
     }
-    return this.#store(state, query, found);
+    return this.#store(state, query, cacheEntry);
   }
 
   /** Like `find`, but by state id and reduced to the data that the search needs. */
   cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null {
-    const found = this.find(this.#stateById(state), query);
-    if (!found) return null;
-    if ('refusal' in found) return found.refusal.reason;
-    const { reply, to, holdsNothing } = found;
+    const cacheEntry = this.find(this.#stateById(state), query);
+    if (!cacheEntry) return null;
+    if ('refusal' in cacheEntry) return cacheEntry.refusal.reason;
+    const { reply, to, holdsNothing } = cacheEntry;
     return {
       fingerprint: `${fingerprintReply(reply)} ${holdsNothing}`,
       to: to.id,
@@ -107,11 +107,11 @@ export class ReplyCache {
 
   /** Loads the missing replies, in an order that keeps the routes between their states short. */
   async loadReplies(pending: readonly PendingQuery[]): Promise<void> {
-    const all = pending.map(({ serverStateId, query }) => ({
+    const queriesInState = pending.map(({ serverStateId, query }) => ({
       state: this.partFor(this.#stateById(serverStateId), query.database),
       query,
     }));
-    for (const { state, query } of all.toSorted(compareByRoute)) {
+    for (const { state, query } of queriesInState.toSorted(compareByRoute)) {
       // An earlier query of this batch may have been equivalent to this one.
       if (this.find(state, query)) continue;
       await this.load(state, query);
@@ -142,9 +142,9 @@ export class ReplyCache {
 
   #createEntry(state: ServerState, query: Query, recorded: RecordedReply): Exclude<CacheEntry, { refusal: unknown }> {
     const { reply, holdsNothing, baseline } = recorded;
-    const next = holdsNothing ? null : stateAfter(state, query, recorded);
-    let to = state;
-    if (next) to = this.intern(baseline ? { ...next, baseline, counterUses: [] } : next);
+    if (holdsNothing) return { reply, to: state, holdsNothing };
+    const next = stateAfter(state, query, recorded);
+    const to = this.intern(baseline ? { ...next, baseline, counterUses: [] } : next);
     return { reply, to, holdsNothing };
   }
 

@@ -12,8 +12,8 @@ export interface Route {
 /**
  * Finds a route between two states with the same baseline: roll back to their last common query, then run the target's
  * remaining queries. Returns null if closing sessions cannot undo the difference, because a transaction has already
- * ended or began before that common point, or because session state or a SERIALIZABLE transaction may have left a
- * trace in others.
+ * ended or began before that common point, or because session state or a SERIALIZABLE transaction may have affected
+ * other sessions.
  */
 export function routeBetween(from: ServerState, to: ServerState): Route | null {
   if (from.baseline.saved !== to.baseline.saved) return null;
@@ -21,12 +21,13 @@ export function routeBetween(from: ServerState, to: ServerState): Route | null {
   const target = to.baseline.queriesSince;
   let commonLength = 0;
   while (commonLength < current.length && current[commonLength] === target[commonLength]) commonLength++;
-  const toUndo = current.slice(commonLength);
-  if (toUndo.length > 0 && (from.history || from.conflicts || from.sessions.size > 0)) return null;
-  const sessions = [...new Set(toUndo.map(({ session }) => session))];
+  const queriesToUndo = current.slice(commonLength);
+  const mayHaveLastingEffects = from.history || from.conflicts || from.sessions.size > 0;
+  if (queriesToUndo.length > 0 && mayHaveLastingEffects) return null;
+  const sessions = [...new Set(queriesToUndo.map(({ session }) => session))];
   const earlierSessions = new Set(current.slice(0, commonLength).map(({ session }) => session));
   const canUndo = sessions.every((session) => {
-    const first = toUndo.find((query) => query.session === session);
+    const first = queriesToUndo.find((query) => query.session === session);
     const transaction = from.open.find((candidate) => candidate.session === session);
     // An aborted transaction has released its locks, which may have let another statement finish.
     return transaction && transaction.firstQuery === first && !transaction.isAborted && !earlierSessions.has(session);
@@ -45,15 +46,16 @@ interface QueryInState {
  * Within one state, queries that begin a transaction come first, because a rollback undoes them.
  */
 export function compareByRoute(one: QueryInState, other: QueryInState): number {
-  const left = one.state.baseline;
-  const right = other.state.baseline;
-  if (left.saved !== right.saved) return compareStrings(baselineKey(left.saved), baselineKey(right.saved));
+  const oneBaseline = one.state.baseline;
+  const otherBaseline = other.state.baseline;
+  if (oneBaseline.saved !== otherBaseline.saved)
+    return compareStrings(baselineKey(oneBaseline.saved), baselineKey(otherBaseline.saved));
   for (let index = 0; ; index++) {
-    const leftQuery = left.queriesSince[index];
-    const rightQuery = right.queriesSince[index];
-    if (!leftQuery && !rightQuery) return Number(one.query.begin === null) - Number(other.query.begin === null);
-    if (!leftQuery || !rightQuery) return leftQuery ? 1 : -1;
-    const order = leftQuery === rightQuery ? 0 : compareStrings(JSON.stringify(leftQuery), JSON.stringify(rightQuery));
+    const oneQuery = oneBaseline.queriesSince[index];
+    const otherQuery = otherBaseline.queriesSince[index];
+    if (!oneQuery && !otherQuery) return Number(one.query.begin === null) - Number(other.query.begin === null);
+    if (!oneQuery || !otherQuery) return oneQuery ? 1 : -1;
+    const order = oneQuery === otherQuery ? 0 : compareStrings(JSON.stringify(oneQuery), JSON.stringify(otherQuery));
     if (order !== 0) return order;
   }
 }

@@ -4,6 +4,7 @@ import type { SqlTraits } from './server-state.js';
 
 /** Handler code is not SQL, so these match words anywhere. A false match only makes the search slower. */
 const sessionObservers = /\b(?:currval|lastval|pg_(?:locks|lock_status|\w*blocking_pids|backend_pid|stat_\w+))\b/i;
+/** A sequence with CACHE above 1 reserves values for each session. */
 const cachedSequence = /\bcache\s+(?!1\b)\d/i;
 const tableLock = /\b(?:lock|truncate)\s/i;
 

@@ -91,22 +91,23 @@ class StateChange {
     const { session, database, text } = query;
     const { reply, sessions } = this.result;
     const { rowsId } = this.before;
-    const earlier = this.#transactionOf(session);
+    const earlierTransaction = this.#transactionOf(session);
     const keepsSnapshot = sessions.some((report) => report.session === session && report.keepsSnapshot);
     const transaction = {
       session,
       database,
       // After COMMIT AND CHAIN, closing the session no longer undoes the earlier queries.
-      firstQuery: earlier && reply.changes.length === 0 ? earlier.firstQuery : query,
-      statements: earlier?.statements ?? [],
-      hasSavepoint: earlier?.hasSavepoint || (effectsOf(text).setsSavepoint && reply.answer.kind === 'done'),
-      snapshot: earlier?.snapshot ?? (keepsSnapshot ? { rowsId, commits: [], isTaken: false } : null),
+      firstQuery: earlierTransaction && reply.changes.length === 0 ? earlierTransaction.firstQuery : query,
+      statements: earlierTransaction?.statements ?? [],
+      hasSavepoint: earlierTransaction?.hasSavepoint || (effectsOf(text).setsSavepoint && reply.answer.kind === 'done'),
+      snapshot: earlierTransaction?.snapshot ?? (keepsSnapshot ? { rowsId, commits: [], isTaken: false } : null),
       isAborted: false,
     };
     const isBlocked = reply.answer.kind === 'blocked';
     if (isBlocked) this.waiting = [...this.waiting, session];
     // A blocked statement keeps the snapshot that it started with.
-    this.#record(transaction, query, reply, [query.clock, isBlocked ? rowsId : uncommitted]);
+    const context = [query.clock, isBlocked ? rowsId : uncommitted];
+    this.#record(transaction, query, reply, context);
   }
 
   resume(resumed: Reply['resumed'][number], { clock }: Query, uncommitted: unknown): void {
@@ -122,11 +123,11 @@ class StateChange {
   sessionsAfter({ session: sender }: Query): NewState['sessions'] {
     for (const { session, hidden, holdsLocks } of this.result.sessions) {
       const { lockCalls, settings } = this.#sessions.get(session) ?? noSessionState;
-      const added = session === sender ? this.result.localSettings : [];
+      const addedSettings = session === sender ? this.result.localSettings : [];
       const state = {
         hidden,
         lockCalls: holdsLocks ? lockCalls : [],
-        settings: [...new Set([...settings, ...added])].sort(),
+        settings: [...new Set([...settings, ...addedSettings])].sort(),
       };
       if (hidden || state.lockCalls.length > 0 || state.settings.length > 0) this.#sessions.set(session, state);
       else this.#sessions.delete(session);
@@ -139,9 +140,9 @@ class StateChange {
     if (!conflicts) return null;
     const transactions = conflicts.transactions.map(({ earlierIndex, session }) => {
       if (session !== null) return this.#transactionOf(session)?.snapshot ? { session } : null;
-      const earlier = this.before.conflicts?.transactions[earlierIndex] ?? null;
-      if (!earlier || 'committed' in earlier) return earlier;
-      const committed = this.#ended.get(earlier.session);
+      const earlierTransaction = this.before.conflicts?.transactions[earlierIndex] ?? null;
+      if (!earlierTransaction || 'committed' in earlierTransaction) return earlierTransaction;
+      const committed = this.#ended.get(earlierTransaction.session);
       return committed === undefined ? null : { committed };
     });
     return { ...conflicts, transactions };

@@ -15,8 +15,10 @@ export function serverStateKey(state: NewState, hasCounters: boolean): string {
     const aborted = open.filter(({ isAborted }) => isAborted).map(({ session }) => session);
     return JSON.stringify([history.start.id, history.events, aborted.sort(), sessions]);
   }
-  const inOrder = hasCounters ? open : open.toSorted((one, other) => compareStrings(one.database, other.database));
-  const transactions = inOrder.map(({ session, statements, snapshot }) => [session, statements, snapshot]);
+  const orderedTransactions = hasCounters
+    ? open
+    : open.toSorted((one, other) => compareStrings(one.database, other.database));
+  const transactions = orderedTransactions.map(({ session, statements, snapshot }) => [session, statements, snapshot]);
   const counters = hasCounters ? [baseline.saved.sequences, counterUses] : null;
   return JSON.stringify([[...rows], transactions, waiting, sessions, conflicts, counters]);
 }

@@ -50,8 +50,10 @@ export function effectsOf(text: string): StatementEffects {
 
 function analyze(text: string): StatementEffects {
   const firstWord = splitStatements(text)[0]?.tokens.find((token) => !isOperator(token, '('));
-  const hasWord = (...words: string[]) => someCodeToken(text, (tokens, at) => isWord(tokens[at], ...words));
-  const callsFunction = (name: RegExp) => someCodeToken(text, (tokens, at) => name.test(functionNameAt(tokens, at)));
+  const hasWord = (...words: string[]) =>
+    someCodeToken(text, (tokens, tokenIndex) => isWord(tokens[tokenIndex], ...words));
+  const callsFunction = (name: RegExp) =>
+    someCodeToken(text, (tokens, tokenIndex) => name.test(functionNameAt(tokens, tokenIndex)));
   const runsCode = isWord(firstWord, 'do', 'call', 'execute', 'fetch', 'move', 'explain');
   const isLoneLockCall = isLoneSessionLockCall(text);
   const isControl = isWord(firstWord, 'begin', 'start', 'set', 'commit', 'end', 'rollback', 'abort');
@@ -75,8 +77,8 @@ function analyze(text: string): StatementEffects {
 /** A custom setting has a dot in its name. */
 function listCustomLocalSettings(text: string): string[] {
   const names = new Set<string>();
-  someCodeToken(text, (tokens, at) => {
-    const name = localSettingAt(tokens, at);
+  someCodeToken(text, (tokens, tokenIndex) => {
+    const name = localSettingAt(tokens, tokenIndex);
     if (name?.includes('.')) names.add(name);
     // Visit every token.
     return false;
@@ -93,41 +95,45 @@ function isLoneInsertOrLock(text: string): boolean {
 
 /** `SELECT pg_advisory_lock(...)`, whose arguments use only values and hash functions. */
 function isLoneSessionLockCall(text: string): boolean {
-  const [statement, second] = splitStatements(text);
+  const [statement, secondStatement] = splitStatements(text);
   const tokens = statement?.tokens ?? [];
-  const [call, ...inner] = tokens.flatMap((_, at) => functionNameAt(tokens, at) || []);
-  if (second || !isWord(tokens[0], 'select') || call !== tokens[1]?.value) return false;
+  const [call, ...innerCalls] = tokens.flatMap((_, tokenIndex) => functionNameAt(tokens, tokenIndex) || []);
+  if (secondStatement || !isWord(tokens[0], 'select') || call !== tokens[1]?.value) return false;
   const hasQuery = tokens.slice(1).some((token) => isWord(token, 'select', 'from', 'where', 'table', 'case', 'limit'));
-  return sessionLockFunction.test(call ?? '') && !hasQuery && inner.every((name) => hashFunction.test(name));
+  return sessionLockFunction.test(call ?? '') && !hasQuery && innerCalls.every((name) => hashFunction.test(name));
 }
 
-function leavesSessionState(tokens: readonly Token[], at: number, isBody: boolean): boolean {
-  if (isBody && (isDynamicSql(tokens, at) || isWord(tokens[at], 'open', 'prepare'))) return true;
-  if (!isBody && at === 0 && isWord(tokens[at], ...sessionKeywords)) return true;
-  const called = functionNameAt(tokens, at);
-  if (sessionLockFunction.test(called) || called === 'setseed') return true;
-  if (called === 'set_config') return localSettingAt(tokens, at) === null;
-  if (settingAt(tokens, at) < 0) return false;
+function leavesSessionState(tokens: readonly Token[], tokenIndex: number, isBody: boolean): boolean {
+  if (isBody && (isDynamicSql(tokens, tokenIndex) || isWord(tokens[tokenIndex], 'open', 'prepare'))) return true;
+  if (!isBody && tokenIndex === 0 && isWord(tokens[tokenIndex], ...sessionKeywords)) return true;
+  const calledFunction = functionNameAt(tokens, tokenIndex);
+  if (sessionLockFunction.test(calledFunction) || calledFunction === 'setseed') return true;
+  if (calledFunction === 'set_config') return localSettingAt(tokens, tokenIndex) === null;
+  if (settingAt(tokens, tokenIndex) < 0) return false;
   // A function's SET clause ends with the call. In a body, SET TRANSACTION follows a COMMIT that no reply shows.
-  if (!isBody && at > 0) return isOperator(tokens[at + 2], '.');
-  return !isWord(tokens[at + 1], 'local', 'constraints') && (isBody || !isWord(tokens[at + 1], 'transaction'));
+  const [wordAfterSet, nextToken] = tokens.slice(tokenIndex + 1, tokenIndex + 3);
+  const isSetClause = !isBody && tokenIndex > 0;
+  if (isSetClause) return isOperator(nextToken, '.');
+  if (isWord(wordAfterSet, 'local', 'constraints')) return false;
+  return isBody || !isWord(wordAfterSet, 'transaction');
 }
 
-/** The name in `SET LOCAL name` or `set_config('name', ..., true)`, if one starts at `at`. */
-function localSettingAt(tokens: readonly Token[], at: number): string | null {
-  const isSetLocal = settingAt(tokens, at) === at + 2 && isWord(tokens[at + 1], 'local');
+/** The name in `SET LOCAL name` or `set_config('name', ..., true)`, if one starts at `tokenIndex`. */
+function localSettingAt(tokens: readonly Token[], tokenIndex: number): string | null {
+  // Two tokens precede the name in both forms: SET and LOCAL, or the function and its parenthesis.
+  const nameStart = tokenIndex + 2;
+  const isSetLocal = settingAt(tokens, tokenIndex) === nameStart && isWord(tokens[tokenIndex + 1], 'local');
   if (isSetLocal) {
-    const nameStart = at + 2;
     const assignment = tokens.findIndex(
-      (token, index) => index > at && (isWord(token, 'to') || isOperator(token, '=')),
+      (token, index) => index > tokenIndex && (isWord(token, 'to') || isOperator(token, '=')),
     );
     const nameParts = tokens.slice(nameStart, assignment < 0 ? nameStart + 1 : assignment);
     return nameParts.map(({ value }) => value.toLowerCase()).join('');
   }
-  if (functionNameAt(tokens, at) !== 'set_config') return null;
-  const [firstArgument, afterFirstArgument] = tokens.slice(at + 2);
+  if (functionNameAt(tokens, tokenIndex) !== 'set_config') return null;
+  const [firstArgument, afterFirstArgument] = tokens.slice(nameStart);
   if (firstArgument?.kind !== 'string' || !isOperator(afterFirstArgument, ',')) return null;
-  const closing = findClosingParenthesis(tokens, at + 1);
+  const closing = findClosingParenthesis(tokens, tokenIndex + 1);
   const endsWithTrue = isOperator(tokens[closing - 2], ',') && isWord(tokens[closing - 1], 'true');
   return endsWithTrue ? firstArgument.value.toLowerCase() : null;
 }
@@ -155,20 +161,21 @@ export function definesCode(definition: string): boolean {
 
 /** The words of a statement that consists only of keywords and commas; empty for any other statement. */
 function keywordsOf(text: string): string {
-  const [statement, second] = splitStatements(text);
-  if (!statement || second || statement.tokens.some((token) => token.kind !== 'word' && token.text !== ',')) return '';
+  const [statement, secondStatement] = splitStatements(text);
+  if (!statement || secondStatement || statement.tokens.some((token) => token.kind !== 'word' && token.text !== ','))
+    return '';
   return statement.tokens.map(({ value }) => value).join(' ');
 }
 
-const mode =
+const modePattern =
   '(?:isolation level (?:serializable|repeatable read|read (?:un)?committed)|read (?:only|write)|(?:not )?deferrable)';
-const modes = `${mode}(?:(?: ,)? ${mode})*`;
+const modeListPattern = `${modePattern}(?:(?: ,)? ${modePattern})*`;
 
 /** The statements whose reply is known without PostgreSQL if the transaction has done nothing, by command tag. */
 const emptyTransactionCommands = Object.entries({
-  BEGIN: new RegExp(`^begin(?: work| transaction)?(?: ${modes})?$`),
-  'START TRANSACTION': new RegExp(`^start transaction(?: ${modes})?$`),
-  SET: new RegExp(`^set transaction ${modes}$`),
+  BEGIN: new RegExp(`^begin(?: work| transaction)?(?: ${modeListPattern})?$`),
+  'START TRANSACTION': new RegExp(`^start transaction(?: ${modeListPattern})?$`),
+  SET: new RegExp(`^set transaction ${modeListPattern}$`),
   COMMIT: /^(?:commit|end)(?: work| transaction)?$/,
   ROLLBACK: /^(?:rollback|abort)(?: work| transaction)?$/,
 });

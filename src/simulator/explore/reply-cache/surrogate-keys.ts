@@ -16,10 +16,11 @@ export interface SurrogateKey {
 }
 
 const generatedValue = /\b(?:\w*serial\d?|as identity|default gen_random_uuid)\b/;
+const leadingSelectStar = /^select\s+\*/i;
 const plainColumnName = /^[a-z_\d]+$/;
 const constraintOrArguments = /check|references|\( \w/;
 /** Any other counter, and the ways to use a column without naming it. */
-const mayObserveKeys =
+const keyObserverPattern =
   /serial\d?\b|identity|sequence|nextval|currval|lastval|uuid|xid|snapshot|to_json|\b(?:natural|like|inherits|partition|alter|view|execute)\b|(?<!count \( )\*/;
 
 const toText = (tokens: readonly Token[]) => tokens.map(({ value }) => value).join(' ');
@@ -40,14 +41,14 @@ export function findUnusedSurrogateKeys({ databases, processes, branches }: Scen
     .flatMap(({ programOptions }) => listInstructions(parseCode(programOptions.code ?? '', 'handler')))
     .filter((instruction) => instruction.kind === 'sql');
   // A handler can use a column of its query's result only by name.
-  const code = statements.map(({ text }) => text.replace(/^select\s+\*/i, 'SELECT'));
+  const code = statements.map(({ text }) => text.replace(leadingSelectStar, 'SELECT'));
   const queries = branches.flatMap(({ customInvariants }) => customInvariants.map(({ sql }) => sql));
   const tokens = [...rest, ...codeTokens([...code, ...queries].join('\n'))];
   const text = toText(tokens).toLowerCase();
   const checks = JSON.stringify([database.bindings, branches.map(({ dataInvariants }) => dataInvariants)]);
   const words = new Set(`${text} ${checks}`.split(/\W+/));
   const isUsed = (key: SurrogateKey) => words.has(key.column) || mayInsertByPosition(key, tokens);
-  return mayObserveKeys.test(text) || keys.some(isUsed) ? [] : keys;
+  return keyObserverPattern.test(text) || keys.some(isUsed) ? [] : keys;
 }
 
 /** Separates the definitions of generated keys from the schema's other tokens, including those in function bodies. */
@@ -58,7 +59,7 @@ function splitSchema(sql: string): { keys: SurrogateKey[]; rest: Token[] } {
     const openingIndex = tokens.findIndex((token) => isOperator(token, '('));
     const isTable = isWord(tokens[0], 'create') && isWord(tokens[1], 'table');
     const definitions = (isTable ? splitList(tokens, openingIndex) : []).filter(([first]) => !isTableConstraint(first));
-    const hidden = definitions.flatMap((definition, index) => {
+    const keyTokens = definitions.flatMap((definition, index) => {
       const column = definition[0]?.value ?? '';
       const table = tokens[openingIndex - 1]?.value ?? '';
       const type = toText(definition.slice(1));
@@ -66,7 +67,7 @@ function splitSchema(sql: string): { keys: SurrogateKey[]; rest: Token[] } {
       keys.push({ table, column, index });
       return definition;
     });
-    rest.push(...tokens.filter((token) => !hidden.includes(token)), ...blockTokens({ tokens }));
+    rest.push(...tokens.filter((token) => !keyTokens.includes(token)), ...blockTokens({ tokens }));
   }
   return { keys, rest };
 }
@@ -77,9 +78,9 @@ function isTableConstraint(first: Token | undefined): boolean {
 
 /** Whether an INSERT without a column list may set the key. The INSERT of a MERGE names no table, so it always may. */
 function mayInsertByPosition({ table, index }: SurrogateKey, tokens: readonly Token[]): boolean {
-  return tokens.some((token, at) => {
+  return tokens.some((token, position) => {
     if (!isWord(token, 'insert')) return false;
-    const [afterInsert, target, afterTarget, firstInParentheses] = tokens.slice(at + 1);
+    const [afterInsert, target, afterTarget, firstInParentheses] = tokens.slice(position + 1);
     if (!isWord(afterInsert, 'into')) return isWord(afterInsert, 'values', 'overriding');
     // A schema-qualified name may refer to the same table.
     if (target?.value !== table) return isOperator(afterTarget, '.');
@@ -87,8 +88,9 @@ function mayInsertByPosition({ table, index }: SurrogateKey, tokens: readonly To
       const hasColumnList = isOperator(afterTarget, '(') && !isWord(firstInParentheses, 'select');
       return !hasColumnList;
     }
-    const valuesStart = at + 4;
-    const value = splitList(tokens, valuesStart)[index];
+    // The parenthesis follows the four tokens of INSERT INTO table VALUES.
+    const openingIndex = position + 4;
+    const value = splitList(tokens, openingIndex)[index];
     return value !== undefined && !isWord(value[0], 'default');
   });
 }
@@ -109,5 +111,7 @@ function splitList(tokens: readonly Token[], openingIndex: number): Token[][] {
 
 /** Replaces the keys in a row of `table` with NULL. */
 export function hideKeys(keys: readonly SurrogateKey[], table: string, row: Row): Row {
-  return row.map((value, at) => (keys.some((key) => key.table === table && key.index === at) ? null : value));
+  return row.map((value, position) =>
+    keys.some((key) => key.table === table && key.index === position) ? null : value,
+  );
 }

@@ -22,7 +22,7 @@ import { type MoveFailure, TransitionCache } from './transition-cache.js';
  */
 export class Explorer {
   /** Counts only schedules and moves that were actually run. */
-  readonly played = { schedules: 0, moves: 0 };
+  readonly executedCounts = { schedules: 0, moves: 0 };
   readonly space: StateSpace;
   readonly root: SearchState;
   readonly innerRaces: InnerRaceDetector;
@@ -114,14 +114,14 @@ export class Explorer {
   async #startRun(): Promise<FreeRun> {
     const run = this.#unusedRun ?? (await startRun(this.setup, this.server));
     this.#unusedRun = null;
-    this.played.schedules++;
+    this.executedCounts.schedules++;
     return run;
   }
 
   /** Runs the edge's move and returns the next state, or null if the move is impossible or PostgreSQL rejects it. */
   async #take(run: FreeRun, state: SearchState, edge: SearchEdge): Promise<SearchState | null> {
     const { move, to } = edge;
-    this.played.moves++;
+    this.executedCounts.moves++;
     if (to) {
       await run.take(move);
       return to;

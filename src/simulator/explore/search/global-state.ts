@@ -55,14 +55,18 @@ export class StateInterner {
           hasTimer: state.hasTimer || ownSessions.some(({ times }) => times.activeAt !== null),
         };
         // Session number 0 outside a transaction behaves like a session not yet opened, so leave it out.
-        const open = ownSessions.flatMap(({ key, inTransaction, times, modes }) => {
-          const isTimed = times.usesTimeouts || (times.beganAt ?? scenarioStart) !== scenarioStart;
+        const sessionFingerprints = ownSessions.flatMap(({ key, inTransaction, times, modes }) => {
+          const beganAfterAdvance = times.beganAt !== null && times.beganAt !== scenarioStart;
+          const isTimed = times.usesTimeouts || beganAfterAdvance;
           const isLikeUnopened = !inTransaction && !isTimed && modes.length === 0 && numberOfKey(key) === 0;
           if (isLikeUnopened) return [];
           const anonymousKey = [databaseOfKey(key), sessions.indexOf(nameOfKey(key)), numberOfKey(key)];
           return [[anonymousKey, inTransaction, times, modes]];
         });
-        return this.#locals.intern(canonicalJson([this.#symmetryClassOf(run, name), local, open]), local);
+        return this.#locals.intern(
+          canonicalJson([this.#symmetryClassOf(run, name), local, sessionFingerprints]),
+          local,
+        );
       }),
       invariants: run.world.recorder.monitor
         .fingerprints()
@@ -75,11 +79,11 @@ export class StateInterner {
    * local states. Each actor has a separate class.
    */
   #symmetryClassOf({ world }: FreeRun, actor: string): number {
-    const known = this.#symmetryClassIds.get(actor);
-    if (known !== undefined) return known;
+    const existing = this.#symmetryClassIds.get(actor);
+    if (existing !== undefined) return existing;
     const spec = world.processes.get(actor)?.spec;
-    const kind = spec ? { ...spec, name: null, codeLines: null } : { actor };
-    const { id } = this.#symmetryClasses.intern(canonicalJson(kind), null);
+    const classKey = spec ? { ...spec, name: null, codeLines: null } : { actor };
+    const { id } = this.#symmetryClasses.intern(canonicalJson(classKey), null);
     this.#symmetryClassIds.set(actor, id);
     return id;
   }
@@ -89,9 +93,9 @@ class PartInterner<State> {
   readonly #parts = new Map<string, StatePart<State>>();
 
   intern(text: string, state: State): StatePart<State> {
-    const known = this.#parts.get(text) ?? { id: this.#parts.size, state };
-    this.#parts.set(text, known);
-    return known;
+    const existing = this.#parts.get(text) ?? { id: this.#parts.size, state };
+    this.#parts.set(text, existing);
+    return existing;
   }
 }
 

@@ -36,8 +36,8 @@ export class InnerRaceDetector {
     const tokens = codeTokens(statement);
     const isWrite = tokens.some((token) => isWord(token, 'insert', 'update', 'delete'));
     const runsCode = tokens.some(
-      ({ value }, at) =>
-        this.#functions.includes(functionNameAt(tokens, at)) || (isWrite && this.#triggerTables.includes(value)),
+      ({ value }, index) =>
+        this.#functions.includes(functionNameAt(tokens, index)) || (isWrite && this.#triggerTables.includes(value)),
     );
     return runsCode || isWord(tokens[0], 'call', 'do') || readsBeforeNonblockingLock(tokens);
   }

@@ -36,7 +36,8 @@ export function postOrder(root: State): State[] {
   const ordered: State[] = [];
   const seen = new Set([root]);
   const stack: { readonly state: State; nextEdge: number }[] = [{ state: root, nextEdge: 0 }];
-  for (let top = stack.at(-1); top; top = stack.at(-1)) {
+  while (stack.length > 0) {
+    const top = present(stack.at(-1), 'stack frame');
     const edge = top.state.edges?.[top.nextEdge];
     top.nextEdge++;
     if (!edge) {
@@ -61,8 +62,8 @@ export function countSchedules(root: State, states = postOrder(root)): ScheduleC
     if (state.violated) counts.set(state.violated.join(' '), { violated: state.violated, count: 1n });
     for (const { to } of state.edges ?? []) {
       for (const [name, { violated, count }] of (to && countsByState.get(to)) ?? []) {
-        const known = counts.get(name);
-        if (known) known.count += count;
+        const existingCount = counts.get(name);
+        if (existingCount) existingCount.count += count;
         else counts.set(name, { violated, count });
       }
     }
@@ -105,20 +106,20 @@ export interface Cell {
 
 /** For each state, the invariants that can be violated without a further fault. `states` must be in post-order. */
 export function violatedWithoutFaults(states: readonly State[]): Map<State, ReadonlySet<string>> {
-  const found = new Map<State, ReadonlySet<string>>();
+  const violationsByState = new Map<State, ReadonlySet<string>>();
   const empty: ReadonlySet<string> = new Set();
   for (const state of states) {
     let reachable = state.violated && state.violated.length > 0 ? new Set(state.violated) : null;
     for (const { move, to } of state.edges ?? []) {
       if (!to || move.fault !== null) continue;
-      for (const invariant of found.get(to) ?? empty) {
+      for (const invariant of violationsByState.get(to) ?? empty) {
         reachable ??= new Set();
         reachable.add(invariant);
       }
     }
-    found.set(state, reachable ?? empty);
+    violationsByState.set(state, reachable ?? empty);
   }
-  return found;
+  return violationsByState;
 }
 
 /** A call site in a program: the nth operation of that name in a unit of work. `occurrence` is 1-based. */
@@ -153,12 +154,12 @@ export function buildFaultMatrix(
     results.isIncomplete ||= !to.done;
     cells.set(key, results);
   };
-  const reached = new Set([root]);
+  const reachedWithoutFaults = new Set([root]);
   for (const state of states.toReversed()) {
-    if (!reached.has(state)) continue;
+    if (!reachedWithoutFaults.has(state)) continue;
     for (const { move, to } of state.edges ?? []) {
       if (!to) continue;
-      if (move.fault === null) reached.add(to);
+      if (move.fault === null) reachedWithoutFaults.add(to);
       else {
         const key = `${move.site?.operation ?? move.action} ${move.fault}`;
         add(byOperation, key, move, to);

@@ -29,7 +29,7 @@ export class StateSpace {
   readonly #states = new Map<string, SearchState>();
   readonly #endVerdicts = new Map<string, EndVerdict>();
   readonly #enabled: EnabledMoves;
-  #searches = 0;
+  #searchCount = 0;
   /** Queries whose replies are needed to resolve edges, keyed by their JSON. */
   readonly pendingQueries = new Map<string, PendingQuery>();
   foundViolation = false;
@@ -51,7 +51,7 @@ export class StateSpace {
 
   internState(globalState: GlobalState, faultsUsed: FaultsUsed): SearchState {
     const key = `${globalStateKey(globalState)} ${faultsUsed.faults} ${faultsUsed.crashes}`;
-    const known = this.#states.get(key) ?? {
+    const state = this.#states.get(key) ?? {
       edges: null,
       violated: null,
       done: false,
@@ -59,8 +59,8 @@ export class StateSpace {
       faultsUsed,
       lastSearch: 0,
     };
-    this.#states.set(key, known);
-    return known;
+    this.#states.set(key, state);
+    return state;
   }
 
   /**
@@ -69,14 +69,14 @@ export class StateSpace {
    * collects pending queries and marks fully explored states as done.
    */
   findPathToUnexplored(start: SearchState, depth: number): SearchEdge[] | null {
-    const search = ++this.#searches;
+    const searchNumber = ++this.#searchCount;
     const states = [start];
     const path: SearchEdge[] = [];
     for (let visits = 0; visits < limits.explore.statesPerSearch; visits++) {
       const state = states.at(-1);
       if (!state) return null;
-      if (state.lastSearch !== search) {
-        state.lastSearch = search;
+      if (state.lastSearch !== searchNumber) {
+        state.lastSearch = searchNumber;
         const uncached = this.#resolveEdges(state);
         if (uncached) return [...path, uncached];
         // An edge back into the current path is a cycle.
@@ -84,9 +84,9 @@ export class StateSpace {
       }
       // A state also becomes an end if all its moves turn out to be impossible.
       if (state.edges?.length === 0 && !state.done && !this.#reuseVerdict(state)) return path;
-      const next = state.edges?.find(({ to, pruned }) => to && !pruned && !to.done && to.lastSearch !== search);
+      const next = state.edges?.find(({ to, pruned }) => to && !pruned && !to.done && to.lastSearch !== searchNumber);
       if (!next?.to) {
-        state.done ||= state.edges?.every(({ to, pruned }) => pruned || to?.done) ?? false;
+        state.done ||= state.edges?.every(isExplored) ?? false;
         states.pop();
         path.pop();
       } else if (depth + states.length > limits.explore.moves) this.markEndless(next);
@@ -118,8 +118,7 @@ export class StateSpace {
   /** Walks back along a path and marks each state as done if all its successors are. */
   markDone(path: readonly SearchState[]): void {
     for (const state of path.toReversed()) {
-      state.done ||=
-        this.expandEdges(state).length > 0 && this.expandEdges(state).every(({ to, pruned }) => pruned || to?.done);
+      state.done ||= this.expandEdges(state).length > 0 && this.expandEdges(state).every(isExplored);
       if (!state.done) return;
     }
   }
@@ -129,48 +128,53 @@ export class StateSpace {
     this.#connect(state, edge, executed.to);
   }
 
-  recordVerdict(state: SearchState, found: EndVerdict): void {
-    this.#endVerdicts.set(globalStateKey(state.globalState), found);
+  recordVerdict(state: SearchState, verdict: EndVerdict): void {
+    this.#endVerdicts.set(globalStateKey(state.globalState), verdict);
     state.done = true;
-    if (typeof found === 'string') this.#countRefusal(found);
+    if (typeof verdict === 'string') this.#countRefusal(verdict);
     else {
-      Object.assign(state, found);
-      this.foundViolation ||= found.violated.length > 0;
+      Object.assign(state, verdict);
+      this.foundViolation ||= verdict.violated.length > 0;
     }
   }
 
   /** Applies a cached verdict, if there is one. A verdict does not depend on the number of faults used. */
   #reuseVerdict(state: SearchState): boolean {
-    const found = this.#endVerdicts.get(globalStateKey(state.globalState));
-    if (found !== undefined) this.recordVerdict(state, found);
-    return found !== undefined;
+    const verdict = this.#endVerdicts.get(globalStateKey(state.globalState));
+    if (verdict !== undefined) this.recordVerdict(state, verdict);
+    return verdict !== undefined;
   }
 
   /** Resolves the state's edges from the transition cache. Stops at the first edge that must be run and returns it. */
   #resolveEdges(state: SearchState): SearchEdge | undefined {
     for (const edge of [...this.expandEdges(state)]) {
       if (edge.to || edge.pruned) continue;
-      const found = this.transitions.lookUp(state.globalState, edge.move);
-      if (found === null) return edge;
-      if (typeof found === 'object' && 'query' in found) this.pendingQueries.set(JSON.stringify(found), found);
-      else this.#connect(state, edge, found);
+      const lookupResult = this.transitions.lookUp(state.globalState, edge.move);
+      if (lookupResult === null) return edge;
+      if (typeof lookupResult === 'object' && 'query' in lookupResult)
+        this.pendingQueries.set(JSON.stringify(lookupResult), lookupResult);
+      else this.#connect(state, edge, lookupResult);
     }
     return undefined;
   }
 
-  #connect(state: SearchState, edge: SearchEdge, found: GlobalState | MoveFailure): void {
-    if (found === 'impossible') {
+  #connect(state: SearchState, edge: SearchEdge, target: GlobalState | MoveFailure): void {
+    if (target === 'impossible') {
       edge.pruned = true;
       state.edges = this.expandEdges(state).filter((otherEdge) => otherEdge !== edge);
-    } else if (typeof found === 'string') {
+    } else if (typeof target === 'string') {
       edge.pruned = true;
-      this.#countRefusal(found);
-    } else edge.to = this.internState(found, countFault(state.faultsUsed, edge.move));
+      this.#countRefusal(target);
+    } else edge.to = this.internState(target, countFault(state.faultsUsed, edge.move));
   }
 
   #countRefusal(reason: EngineRefusal['reason']): void {
     this.refused.set(reason, (this.refused.get(reason) ?? 0) + 1);
   }
+}
+
+function isExplored({ to, pruned }: SearchEdge): boolean {
+  return pruned || to?.done === true;
 }
 
 function globalStateKey({ serverStateId, shared, locals, invariants }: GlobalState): string {

@@ -59,10 +59,11 @@ export class TransitionCache {
     const mover = this.#moverIndex(move);
     let pending: PendingQuery | null = null;
     for (const key of mayBeLocal(from, mover) ? localKeys(from, mover, move) : []) {
-      const found = this.#local.lookUp(key, this.#sessionsOf(mover), from.serverStateId);
-      if (found.kind === 'refused') return found.reason;
-      if (found.kind === 'pending') pending ??= found;
-      if (found.kind === 'hit') return this.#applyLocal(found.transition, found.serverStateId, from, move);
+      const lookupResult = this.#local.lookUp(key, this.#sessionsOf(mover), from.serverStateId);
+      if (lookupResult.kind === 'refused') return lookupResult.reason;
+      if (lookupResult.kind === 'pending') pending ??= lookupResult;
+      if (lookupResult.kind === 'hit')
+        return this.#applyLocal(lookupResult.transition, lookupResult.serverStateId, from, move);
     }
     const joint = this.#joint.get(this.#jointKey(from, mover, move));
     if (typeof joint === 'string') return joint;
@@ -140,8 +141,8 @@ export class TransitionCache {
 
   #recordJoint(from: GlobalState, mover: number, move: Move, to: GlobalState): JointTransition {
     const key = this.#jointKey(from, mover, move);
-    const known = this.#joint.get(key);
-    if (typeof known === 'object') return known;
+    const cachedTransition = this.#joint.get(key);
+    if (typeof cachedTransition === 'object') return cachedTransition;
     const locals = new Map([...to.locals.entries()].filter(([index, part]) => part !== from.locals[index]));
     for (const index of locals.keys())
       assert(mayAffect(from, mover, index), `${moveText(move)} has changed an unrelated participant`);
@@ -201,10 +202,10 @@ function mayAffect({ locals }: GlobalState, mover: number, index: number): boole
 
 /** Whether the move can change participant `index` in any way, by firing its timer or by rebalancing its group. */
 function mayChangeFreely(locals: GlobalState['locals'], mover: number, index: number): boolean {
-  const moving = locals[mover]?.state;
-  const other = locals[index]?.state;
-  if (moving?.next === 'advance') return other?.hasTimer === true;
-  return moving?.changedBy === 'anything' && other?.changedBy === 'anything';
+  const moverState = locals[mover]?.state;
+  const otherState = locals[index]?.state;
+  if (moverState?.next === 'advance') return otherState?.hasTimer === true;
+  return moverState?.changedBy === 'anything' && otherState?.changedBy === 'anything';
 }
 
 /** Whether the move can affect other participants only by waking or unblocking them. */

@@ -7,7 +7,7 @@ import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
 import { groupByImpact } from '../counterexample/impact.js';
-import { type Exploration, type ExploreOptions, summarizeGraph } from '../explore.js';
+import { type Exploration, type ExploreOptions, type Progress, summarizeGraph } from '../explore.js';
 import type { Move } from '../free-run/move.js';
 import { type CallSiteCell, countSchedules, postOrder } from '../search/state-graph.js';
 import { type ExternalHandlers, setupWithPrograms } from './program-setup.js';
@@ -34,8 +34,13 @@ export async function exploreStateless(
     [...violations.values()].some((violation) => !violation.faults && violation.violated[0] === programFailed);
   let hasMore = true;
   while (hasMore && tree.size < limits.explore.states && !cannotRun()) {
-    const progress = { played: search.executedSchedules, states: tree.size, foundViolation: violations.size > 0 };
-    if (await shouldStop({ ...progress, queued: chooser ? null : tree.queued })) break;
+    const progress: Progress = {
+      played: search.executedSchedules,
+      states: tree.size,
+      foundViolation: violations.size > 0,
+      queued: chooser ? null : tree.queued,
+    };
+    if (await shouldStop(progress)) break;
     hasMore = await search.runNext();
   }
   const uncoveredPaths = tree.queued + refused.size + search.endlessPaths + divergences.length;
@@ -49,12 +54,12 @@ export async function exploreStateless(
   for (const state of states) state.edges = state.edges?.filter(({ to }) => to?.violated || to?.edges?.length) ?? null;
   const executed = summarizeGraph(setup, bound, tree.root, states, summary.ends, counterexample).callSites;
   const executedCells = new Set(executed.map((cell) => JSON.stringify(cell)));
+  const markIfHeldSoFar = (cell: CallSiteCell): CallSiteCell =>
+    cell.verdict === 'unknown' && executedCells.has(JSON.stringify(cell)) ? { ...cell, heldSoFar: true } : cell;
   return {
     ...summary,
     ...(programs.size > 0 && { expected: 'holds' }),
-    callSites: (cannotRun() ? [] : inProgramOrder(summary.callSites, search)).map((cell) =>
-      cell.verdict === 'unknown' && executedCells.has(JSON.stringify(cell)) ? { ...cell, heldSoFar: true } : cell,
-    ),
+    callSites: cannotRun() ? [] : inProgramOrder(summary.callSites, search).map(markIfHeldSoFar),
     complete,
     hitStateLimit: tree.queued > 0 && tree.size >= limits.explore.states,
     states: tree.size,
@@ -115,8 +120,8 @@ async function rankViolations(
     setup,
     candidates.flatMap(({ violated }) => violated),
   );
-  const rankOf = ({ avoidable, violated }: Candidate) =>
-    groups.findIndex((group) => group.includes(avoidable ?? violated[0] ?? ''));
+  const rankOf = ({ avoidable, violated: [clearestViolation = ''] }: Candidate) =>
+    groups.findIndex((group) => group.includes(avoidable ?? clearestViolation));
   return candidates.sort(
     (one, other) =>
       Number(!one.avoidable) - Number(!other.avoidable) ||
@@ -133,8 +138,8 @@ async function findCounterexample(
 ): Promise<Counterexample | null> {
   for (const { steps, avoidable, violated } of candidates) {
     onShorten?.();
-    const found = await shorten(setup, steps, avoidable ?? present(violated[0], 'invariant'), server, signal);
-    if (found || signal?.aborted) return found;
+    const counterexample = await shorten(setup, steps, avoidable ?? present(violated[0], 'invariant'), server, signal);
+    if (counterexample || signal?.aborted) return counterexample;
   }
   return null;
 }

@@ -39,20 +39,23 @@ const writeFootprint = (...writes: string[]): Resources => ({ reads: [], writes 
 export async function measureFootprint(run: FreeRun, move: Move, take: () => Promise<void>): Promise<Footprint> {
   const { world } = run;
   const { idCount, recorder } = world;
-  const from = recorder.events.length;
-  const before = run.participants.map(({ name }) => [name, run.localStateOf(name)] as const);
+  const firstEventIndex = recorder.events.length;
+  const statesBefore = run.participants.map(({ name }) => ({ name, stateBefore: run.localStateOf(name) }));
   const planned = footprintBefore(run, move);
   const waitsFor = awaitedResources(run, move);
   await take();
-  const footprint = union([planned, ...recorder.events.slice(from).map((event) => eventFootprint(event, run))]);
+  const footprint = union([
+    planned,
+    ...recorder.events.slice(firstEventIndex).map((event) => eventFootprint(event, run)),
+  ]);
   if (footprint === 'everything' || world.idCount !== idCount || world.inFlight.size > 0) return 'everything';
-  const isUnexplained = ([name, stateBefore]: readonly [string, LocalState]) => {
+  const isUnexplained = ({ name, stateBefore }: { name: string; stateBefore: LocalState }) => {
     const { next, changedBy } = run.localStateOf(name);
     // Almost any move wakes an idle participant, so it matters when the participant becomes idle.
     if (footprint.writes.includes(`participant ${name}`)) return changedBy === 'wake-up';
     return changedBy === 'anything' || next !== stateBefore.next;
   };
-  return before.some(isUnexplained) ? 'everything' : { ...footprint, waitsFor };
+  return statesBefore.some(isUnexplained) ? 'everything' : { ...footprint, waitsFor };
 }
 
 function awaitedResources(run: FreeRun, { actor }: Move): string[] {
@@ -68,8 +71,8 @@ function awaitedResources(run: FreeRun, { actor }: Move): string[] {
  */
 function recordAt({ log, offset }: Pick<Position, 'log' | 'offset'>, { world }: FreeRun): string {
   const logs = [...world.recorder.monitor.world.partitions.values()].flat();
-  const found = logs.find(({ topic, partition }) => `${topic}-${partition}` === log);
-  return `record ${log} ${offset === null ? null : found?.between(0, offset).length}`;
+  const partitionState = logs.find(({ topic, partition }) => `${topic}-${partition}` === log);
+  return `record ${log} ${offset === null ? null : partitionState?.between(0, offset).length}`;
 }
 
 function union(parts: readonly Footprint[]): Footprint {

@@ -77,8 +77,8 @@ export class ScheduleTree {
   }
 
   getOrAddEdge(from: TreeNode, move: Move): TreeEdge {
-    const known = from.edges.find((edge) => edge.move === move);
-    if (known) return known;
+    const existingEdge = from.edges.find((edge) => edge.move === move);
+    if (existingEdge) return existingEdge;
     const edge: TreeEdge = { from, move, to: from, pruned: false, footprint: null };
     edge.to = newNode(edge);
     from.edges.push(edge);

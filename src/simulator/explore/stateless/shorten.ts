@@ -146,12 +146,16 @@ export async function violatedByCorrectVariants(
 /** Removes a step. The next step of the same process takes over the removed step's operations. */
 function withoutStep(steps: readonly ScheduledStep[], index: number): ScheduledStep[] {
   const [step, next] = steps.slice(index);
-  if (!step || !next || !('run' in step && 'run' in next) || step.run !== next.run) return steps.toSpliced(index, 1);
-  const first = step.until;
-  const second = next.until;
-  if (typeof first !== 'object' || typeof second !== 'object' || first.operation !== second.operation)
-    return steps.toSpliced(index, 1);
-  return steps.toSpliced(index, 2, { ...next, until: { ...second, occurrence: first.occurrence + second.occurrence } });
+  const remainingSteps = steps.toSpliced(index, 1);
+  if (!step || !next) return remainingSteps;
+  const continuesProcess = 'run' in step && 'run' in next && step.run === next.run;
+  if (!continuesProcess) return remainingSteps;
+  const removedPause = step.until;
+  const nextPause = next.until;
+  if (typeof removedPause !== 'object' || typeof nextPause !== 'object') return remainingSteps;
+  if (removedPause.operation !== nextPause.operation) return remainingSteps;
+  const occurrence = removedPause.occurrence + nextPause.occurrence;
+  return remainingSteps.with(index, { ...next, until: { ...nextPause, occurrence } });
 }
 
 function participantOf(step: ScheduledStep): string | null {
@@ -171,7 +175,7 @@ async function runSchedule(
   server: DatabaseServer,
   adapt = (scenario: Scenario) => scenario,
 ): Promise<Counterexample | null> {
-  const text = scheduleToYaml(base, schedule, {});
+  const text = scheduleToYaml(base, schedule);
   const loaded = loadScenario(text);
   if (loaded.kind !== 'scenario') return null;
   const scenario = adapt(attachPrograms(loaded.scenario, (name) => programs.get(name)));

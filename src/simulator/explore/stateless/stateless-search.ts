@@ -140,8 +140,8 @@ export class StatelessSearch {
       ...comparisonVerdicts.flatMap(({ name, verdict }) => (verdict === 'violated' ? name : [])),
     ];
     if (evaluation.violated.length === 0 || !canBuiltInRun(comparisonVerdicts)) return violated;
-    const reference = await violatedByReference(setup, moves, this.#enabled, this.server);
-    const violatedByBoth = violated.filter((name) => reference.includes(name));
+    const referenceViolations = await violatedByReference(setup, moves, this.#enabled, this.server);
+    const violatedByBoth = violated.filter((name) => referenceViolations.includes(name));
     // Sampling can reach the same end twice.
     if (violatedByBoth.length > 0 && !node.violated) unavoidable.schedules++;
     for (const name of violatedByBoth) unavoidable.violated.add(name);
@@ -201,8 +201,9 @@ export class StatelessSearch {
     if (violated.length === 0) return;
     const { faults } = moves.reduce(countFault, noFaultsUsed);
     const key = `${faults} ${violated}`;
-    const known = this.violations.get(key);
-    if (!known || steps.length < known.steps.length) this.violations.set(key, { steps, faults, violated });
+    const shortestSoFar = this.violations.get(key);
+    if (!shortestSoFar || steps.length < shortestSoFar.steps.length)
+      this.violations.set(key, { steps, faults, violated });
   }
 }
 

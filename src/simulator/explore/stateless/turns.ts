@@ -7,17 +7,21 @@ const ranks = { clockAfterFault: -3, actor: -2, actorAfterFault: -1 };
 /** Orders the participants by who should move next after `moves`. This affects only which schedules run first. */
 export function prioritizeParticipants(run: FreeRun, moves: readonly Move[]): string[] {
   const { clock, processes } = run;
-  const lastFaulted = clock.advances.length > 0 ? moves.findLast(({ fault }) => fault)?.actor : undefined;
+  const rankAfterProcesses = moves.length;
+  const lastFaultedName = clock.advances.length > 0 ? moves.findLast(({ fault }) => fault)?.actor : undefined;
   // Advance the clock last, or right after a fault to model an outage, unless retention would then delete the records
   // needed for recovery.
-  const clockRank = lastFaulted === undefined || clock.time.kafkaDataExpires ? moves.length : ranks.clockAfterFault;
+  const clockRank =
+    lastFaultedName === undefined || clock.time.kafkaDataExpires ? rankAfterProcesses : ranks.clockAfterFault;
   const rankOf = (name: string) => {
     if (name === clockName) return clockRank;
     // Processes take turns, because most races need overlapping transactions.
     if (processes.includes(name)) return moves.findLastIndex(({ actor }) => actor === name);
     // Actors supply the records first, but a step such as a cleanup waits for the `advance` before it.
-    if (clock.next && (run.nextStep(name) ?? -1) > clock.next.index) return moves.length + 1;
-    return name === lastFaulted ? ranks.actorAfterFault : ranks.actor;
+    const nextStepIndex = run.nextStep(name) ?? -1;
+    const followsNextAdvance = clock.next !== undefined && nextStepIndex > clock.next.index;
+    if (followsNextAdvance) return rankAfterProcesses + 1;
+    return name === lastFaultedName ? ranks.actorAfterFault : ranks.actor;
   };
   return run.participants.map(({ name }) => name).sort((one, other) => rankOf(one) - rankOf(other));
 }

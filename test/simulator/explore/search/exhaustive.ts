@@ -43,7 +43,7 @@ export async function explored(source: string, bound: FaultBound, on: DatabaseSe
   return {
     ends: countSchedules(explorer.root),
     unavoidable,
-    played: explorer.played.schedules,
+    played: explorer.executedCounts.schedules,
     states,
     refused,
     endless: endlessPaths,
