@@ -16,6 +16,7 @@ export function toCatalogEntry({ id, title, teaches, processes, actors, branches
     variants: [...new Set([...defaults, ...programVariants.map(({ name }) => name)])],
     questions: courseQuestions(id, collectAuthoredQuestions(branches), (text) => withFormerNames(text, { actors })),
     ...(challenge && { challenge: challenge.kind }),
+    // Scenario files call a fix challenge `mend`.
     ...(challenge?.kind === 'mend' && { testedPrograms: listTestedPrograms({ processes, challenge }) }),
   };
 }
@@ -25,18 +26,19 @@ export function listTestedPrograms({
   challenge,
 }: Pick<Scenario, 'processes' | 'challenge'>): TestedProgram[] {
   if (challenge?.kind !== 'mend') return [];
-  const editable = challenge.parts.flatMap(({ id, solution }) => (solution === null ? [] : id));
-  const tested = processes.filter(
-    ({ name, database }) => editable.includes(`code:${name}`) || editable.includes(`schema:${database}`),
+  const editablePartIds = challenge.parts.flatMap(({ id, solution }) => (solution === null ? [] : id));
+  const testedProcesses = processes.filter(
+    ({ name, database }) => editablePartIds.includes(`code:${name}`) || editablePartIds.includes(`schema:${database}`),
   );
-  return tested.map(({ name: process, program, database, consumer }) => {
-    const peers = tested.filter(
+  return testedProcesses.map(({ name: process, program, database, consumer }) => {
+    const peers = testedProcesses.filter(
       (other) => other.program === program && other.database === database && other.consumer?.group === consumer?.group,
     );
     // `copies` adds no instances of a program that handles requests.
     const takesRequests = programs.some(({ name, request }) => name === program && request);
     const instancesPerSearch = challenge.searches.map(({ instances }) => new Map(instances).get(process) ?? 1);
-    return { program, instances: Math.max(peers.length, takesRequests ? 1 : challenge.copies, ...instancesPerSearch) };
+    const defaultInstances = takesRequests ? 1 : challenge.copies;
+    return { program, instances: Math.max(peers.length, defaultInstances, ...instancesPerSearch) };
   });
 }
 

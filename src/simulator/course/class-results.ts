@@ -10,6 +10,7 @@ interface LessonResult extends Score {
 }
 
 export interface CourseResult extends Score {
+  /** The number of counted lessons that the student finished. */
   readonly read: number;
   /** One result per lesson, in course order. */
   readonly lessons: readonly LessonResult[];
@@ -54,23 +55,25 @@ export function scoreCourse(
   course: Course,
   progress: CourseProgress,
   challenges: readonly string[],
-  counted: readonly CatalogEntry[] = findCountedLessons(course, [[progress]]),
+  countedLessons: readonly CatalogEntry[] = findCountedLessons(course, [[progress]]),
 ): CourseResult {
   const done = new Set(progress.done);
   const lessons = courseLessons(course).map(({ id, questions }) => ({
     id,
     isRead: done.has(id),
-    isCounted: counted.some((lesson) => lesson.id === id),
+    isCounted: countedLessons.some((lesson) => lesson.id === id),
     ...computeScore(progress, questions),
   }));
   const score = computeScore(
     progress,
-    counted.flatMap(({ questions }) => questions),
+    countedLessons.flatMap(({ questions }) => questions),
   );
+  const storedAnswerCount = Object.keys(progress.answers ?? {}).length;
+  const currentAnswerCount = lessons.reduce((sum, { answered }) => sum + answered, 0);
   return {
     read: lessons.filter(({ isRead, isCounted }) => isRead && isCounted).length,
     ...score,
-    outdated: Object.keys(progress.answers ?? {}).length - lessons.reduce((sum, { answered }) => sum + answered, 0),
+    outdated: storedAnswerCount - currentAnswerCount,
     lessons,
     challenges: challenges.length,
     wins: challenges.filter((id) => progress.wins?.includes(id)),
@@ -85,11 +88,11 @@ export function scoreClass(
   challenges: readonly string[],
 ): StudentResult[] {
   const students = groupByStudent(files);
-  const counted = findCountedLessons(
+  const countedLessons = findCountedLessons(
     course,
     students.map((submissions) => submissions.map(({ results }) => results)),
   );
-  return students.map((submissions) => scoreStudent(course, submissions, challenges, counted));
+  return students.map((submissions) => scoreStudent(course, submissions, challenges, countedLessons));
 }
 
 /** Returns each student's answers, merged across that student's files. */
@@ -125,7 +128,12 @@ export function outdatedLessons(course: Course, files: readonly Submission[]): s
   const outdated = files
     .flatMap(({ results }) => Object.keys(results.answers ?? {}))
     .filter((key) => !current.has(key));
-  return [...new Set(outdated.map((key) => key.slice(0, key.indexOf('/'))))].sort();
+  return [...new Set(outdated.map(lessonOfKey))].sort();
+}
+
+/** A question's key has the form `lesson/hash`. */
+function lessonOfKey(key: string): string {
+  return key.slice(0, key.indexOf('/'));
 }
 
 /** Whether `newer` is from the same student and course, and has everything that `older` has. */
@@ -136,7 +144,7 @@ export function supersedes(newer: Results, older: Results): boolean {
     older.done.every((id) => newer.done.includes(id)) &&
     (older.wins ?? []).every((id) => newer.wins?.includes(id)) &&
     (older.check === undefined || newer.check !== undefined) &&
-    Object.entries(older.answers ?? {}).every(([key, given]) => newer.answers?.[key] === given)
+    Object.entries(older.answers ?? {}).every(([key, answerNumber]) => newer.answers?.[key] === answerNumber)
   );
 }
 
@@ -155,9 +163,9 @@ const conflictingAnswer = -1;
 
 function mergeAnswers(files: readonly Submission[]): Map<string, number> {
   const answers = new Map<string, number>();
-  for (const [key, given] of files.flatMap(({ results }) => Object.entries(results.answers ?? {}))) {
-    const isConflict = answers.has(key) && answers.get(key) !== given;
-    answers.set(key, isConflict ? conflictingAnswer : given);
+  for (const [key, answerNumber] of files.flatMap(({ results }) => Object.entries(results.answers ?? {}))) {
+    const isConflict = answers.has(key) && answers.get(key) !== answerNumber;
+    answers.set(key, isConflict ? conflictingAnswer : answerNumber);
   }
   return answers;
 }
@@ -174,7 +182,7 @@ function scoreStudent(
   course: Course,
   files: readonly Submission[],
   challenges: readonly string[],
-  counted: readonly CatalogEntry[],
+  countedLessons: readonly CatalogEntry[],
 ): StudentResult {
   const answers = mergeAnswers(files);
   const check = bestCheck(files);
@@ -189,6 +197,6 @@ function scoreStudent(
     name: files[0]?.results.name ?? '',
     files: files.map(({ file }) => file),
     conflicts: questions.filter(({ key }) => answers.get(key) === conflictingAnswer).length,
-    ...scoreCourse(course, progress, challenges, counted),
+    ...scoreCourse(course, progress, challenges, countedLessons),
   };
 }

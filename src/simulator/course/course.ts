@@ -116,15 +116,15 @@ export function isChallenge(entry: CatalogEntry): entry is ChallengeEntry {
 
 /** Returns the number of the first later lesson whose challenge runs several instances of the same kind of program. */
 export function findConcurrencyLesson({ path = [] }: Pick<Course, 'path'>, challengeId: string): number | null {
-  const tested = path.flatMap(({ challenges }, index) =>
+  const programsOnPath = path.flatMap(({ challenges }, index) =>
     challenges.flatMap(({ id, testedPrograms = [] }) =>
       testedPrograms.map((program) => ({ ...program, id, lesson: index + 1 })),
     ),
   );
-  const testedByChallenge = tested.filter(({ id }) => id === challengeId);
-  const later = tested.find(
+  const testedByChallenge = programsOnPath.filter(({ id }) => id === challengeId);
+  const laterProgram = programsOnPath.find(
     ({ program, instances, lesson }) =>
       instances > 1 && testedByChallenge.some((process) => process.program === program && process.lesson < lesson),
   );
-  return later?.lesson ?? null;
+  return laterProgram?.lesson ?? null;
 }

@@ -10,7 +10,9 @@ const requiredKey = <T>(description: string, rule: Rule<T>) => required(describe
 
 const singleLine = /^.{1,500}$/;
 
-const id = textMatching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id');
+const idPattern = /^[a-z0-9][a-z0-9-]{0,63}$/;
+
+const id = textMatching(idPattern, 'scenario-id');
 
 const lesson = textMatching(singleLine, expected.lesson);
 

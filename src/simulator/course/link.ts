@@ -21,6 +21,8 @@ import { expected, lessonProblems } from './texts.js';
 
 export type LessonProblem = FileProblem | 'not-lesson' | 'invalid';
 
+const slashOrYamlExtension = /[/\\]|\.ya?ml$/i;
+
 type EntryKind = 'lesson' | 'challenge';
 
 /** Where a course finds its lessons and challenges. */
@@ -45,7 +47,7 @@ export class CourseLinker {
   ) {}
 
   link(parsed: ParsedCourse): Course | undefined {
-    const { id, title, about, path, final, recap, chapters, twins = [], homework } = parsed;
+    const { id, title, about, path, final, recap, chapters, twins: lessonPairs = [], homework } = parsed;
     const { reader } = this;
     if (!this.#checkSizes(parsed)) return undefined;
     for (const key of ['final', 'recap'] as const) {
@@ -67,7 +69,7 @@ export class CourseLinker {
       ...(final && { final: this.#linkFinal(final) }),
       chapters: chapters.value.map((chapter, index) => this.#linkChapter(chapter, index + 1)),
       ...(recap && { recap: this.#linkRecap(recap) }),
-      twins: twins.map((pair) => this.#linkLessonPair(pair)),
+      twins: lessonPairs.map((pair) => this.#linkLessonPair(pair)),
       homework: tasks.map((task) => ({
         title: toLocalText(task.title),
         text: toLocalText(task.text),
@@ -172,7 +174,7 @@ export class CourseLinker {
   }
 
   #resolveEntry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {
-    const isFilePath = /[/\\]|\.ya?ml$/i.test(name.value);
+    const isFilePath = slashOrYamlExtension.test(name.value);
     return isFilePath ? this.#customEntry(name, kind) : this.#bundledEntry(name, kind);
   }
 
@@ -211,8 +213,8 @@ export class CourseLinker {
 
   #linkLessonPair({ value: pair, span }: Located<readonly Located<string>[]>): string[] {
     const ids = pair.map(({ value }) => value);
-    if ((ids.length !== 2 || ids[0] === ids[1]) && !this.reader.hasReportedIn(span))
-      this.reader.wrongValue(span, expected.pair);
+    const isValidPair = ids.length === 2 && ids[0] !== ids[1];
+    if (!isValidPair && !this.reader.hasReportedIn(span)) this.reader.wrongValue(span, expected.pair);
     this.#checkLessonIds(pair);
     return ids;
   }

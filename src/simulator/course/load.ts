@@ -13,10 +13,10 @@ export type LoadedCourse =
 export function loadCourse(source: string, sources: LessonSources): LoadedCourse {
   const opened = openDocument(source);
   if (opened.kind === 'diagnostics') return { ...opened, diagnostics: opened.diagnostics.map(adaptToCourse) };
-  const { root, reader, lost } = opened;
+  const { root, reader, lost: parserWarnings } = opened;
   const parsed = courseFileGrammar.read(root, reader);
   const course = parsed && new CourseLinker(reader, sources).link(parsed);
-  reader.diagnostics.push(...lost);
+  reader.diagnostics.push(...parserWarnings);
   if (reader.errorCount > 0) reportOddCharacters(reader.text, reader);
   const diagnostics = sortAndDeduplicate(reader.diagnostics);
   return course && diagnostics.every(({ code }) => isWarning(code))

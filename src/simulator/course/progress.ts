@@ -29,11 +29,11 @@ export interface Score {
 export function toProgress(stored: unknown): CourseProgress {
   const { done, answers, wins, check }: Readonly<Record<string, unknown>> = isObject(stored) ? stored : {};
   const validAnswers = Object.entries(isObject(answers) ? answers : {}).filter(isAnswerEntry);
-  const won = toIds(wins);
+  const wonIds = toIds(wins);
   return {
     done: toIds(done),
     ...(validAnswers.length > 0 && { answers: Object.fromEntries(validAnswers) }),
-    ...(won.length > 0 && { wins: won }),
+    ...(wonIds.length > 0 && { wins: wonIds }),
     ...(isCheckScore(check) && { check: { passed: check.passed, total: check.total } }),
   };
 }
@@ -64,8 +64,12 @@ export function withDone<Progress extends CourseProgress>(progress: Progress, le
 }
 
 /** Records only the first answer to a question, because the student then sees the correct one. */
-export function withAnswer<Progress extends CourseProgress>(progress: Progress, key: string, given: number): Progress {
-  return progress.answers?.[key] ? progress : { ...progress, answers: { ...progress.answers, [key]: given } };
+export function withAnswer<Progress extends CourseProgress>(
+  progress: Progress,
+  key: string,
+  answerNumber: number,
+): Progress {
+  return progress.answers?.[key] ? progress : { ...progress, answers: { ...progress.answers, [key]: answerNumber } };
 }
 
 export function withWin<Progress extends CourseProgress>(progress: Progress, id: string): Progress {

@@ -22,16 +22,18 @@ export function commonWrongAnswers(
 ): WrongAnswer[] {
   const students = classAnswers(files);
   return courseLessons(course).flatMap(({ id, questions }) => {
-    const missedQuestions = questions.filter(({ key, right }) =>
-      students.some((answers) => (answers.get(key) ?? right) !== right),
+    const missedQuestions = questions.filter(({ key, right: correctNumber }) =>
+      students.some((answers) => answers.has(key) && answers.get(key) !== correctNumber),
     );
     const authoredQuestions = missedQuestions.length > 0 ? questionsOf(id) : [];
-    const wrongAnswers = missedQuestions.flatMap(({ key, signature, right }) => {
+    const wrongAnswers = missedQuestions.flatMap(({ key, signature, right: correctNumber }) => {
       const question = authoredQuestions.find((candidate) => questionSignature(candidate) === signature);
       if (!question) return [];
       return question.answers.flatMap((answer, index) => {
-        const chosenBy = students.filter((answers) => answers.get(key) === index + 1).length;
-        return index + 1 === right || chosenBy === 0 ? [] : { lesson: id, question: question.text, answer, chosenBy };
+        const answerNumber = index + 1;
+        const chosenBy = students.filter((answers) => answers.get(key) === answerNumber).length;
+        if (answerNumber === correctNumber || chosenBy === 0) return [];
+        return { lesson: id, question: question.text, answer, chosenBy };
       });
     });
     return wrongAnswers.sort((one, other) => other.chosenBy - one.chosenBy).slice(0, 1);

@@ -30,7 +30,10 @@ export interface AppliedEdit {
   readonly operation: OperationDone | null;
   /** The injected fault. Object identity is used to find it again after its step is split. */
   readonly fault: Fault | null;
-  /** Why the edit was skipped; null if it was applied. */
+  /**
+   * Why the edit was skipped; null if it was applied. `follows-left-out` means that an earlier skipped edit may have
+   * moved its point.
+   */
   readonly skipReason: 'no-point' | 'impossible' | 'follows-left-out' | ManualRunFailure | null;
 }
 
@@ -68,11 +71,13 @@ export async function withEdit(before: EditedRun, edit: Edit, server: DatabaseSe
   if (!point) return withEditResult('no-point');
   if (edits.some((earlier) => mayShiftPoint(earlier, edit, selectedBranch(base))))
     return withEditResult('follows-left-out');
-  const changed = edit.kind === 'fault' ? changeFault(before, point, edit, fault) : insertStep(before, point, edit);
-  if (!changed) return withEditResult('impossible');
+  const changedSteps =
+    edit.kind === 'fault' ? changeFault(before, point, edit, fault) : insertStep(before, point, edit);
+  if (!changedSteps) return withEditResult('impossible');
   // Even an early remark may describe the original ending.
-  const steps = withoutNarration(changed, selectedBranch(base));
-  const result = await runManually(base, steps, server, undefined, true);
+  const steps = withoutNarration(changedSteps, selectedBranch(base));
+  const withPicture = true;
+  const result = await runManually(base, steps, server, undefined, withPicture);
   if ('problems' in result) return withEditResult(result);
   const executed = { scenario: result.scenario, steps, run: result.run };
   return { ...withEditResult(null), ...executed, points: findEditPoints(executed) };
@@ -95,10 +100,10 @@ export function operationsIn({ points }: EditedRun, step: number): OperationDone
   return points.filter((point) => point.step === step).flatMap(({ operation }) => operation ?? []);
 }
 
-function occurrenceOf(operation: OperationDone, all: readonly OperationDone[]) {
+function occurrenceOf(operation: OperationDone, stepOperations: readonly OperationDone[]) {
   return {
     operation: operation.name,
-    occurrence: all.filter(({ name }) => name === operation.name).indexOf(operation) + 1,
+    occurrence: stepOperations.filter(({ name }) => name === operation.name).indexOf(operation) + 1,
   };
 }
 
@@ -111,15 +116,15 @@ function changeFault(
   if (!operation) return null;
   const isPossible = kind ? possibleFaults(operation.name).includes(kind) : Boolean(operation.fault);
   if (!isPossible) return null;
-  const sent = operationsIn(edited, step);
+  const sentOperations = operationsIn(edited, step);
   const steps = withFault(
     edited.steps,
     selectedBranch(edited.base),
-    { step, next: occurrenceOf(operation, sent) },
+    { step, next: occurrenceOf(operation, sentOperations) },
     fault,
   );
   // Otherwise the actor would report the scripted outcome even though its only request failed.
-  const interrupted = sent.length === 1 && kind !== null && !isDelay(kind) && !reportsUnknown(edited, step);
+  const interrupted = sentOperations.length === 1 && kind !== null && !isDelay(kind) && !reportsUnknown(edited, step);
   return steps.with(step, { ...present(steps[step], 'step'), interrupted });
 }
 
@@ -156,24 +161,24 @@ function insertStep(edited: EditedRun, point: RunPoint, edit: StepEdit): EditedS
 function splitAround(edited: EditedRun, index: number, next: OperationDone, inserted: EditedStep): EditedStep[] {
   const branch = selectedBranch(edited.base);
   const step = toEditable(present(edited.steps[index], 'step'), branch) as Extract<EditedStep, { run: string }>;
-  const sent = operationsIn(edited, index);
+  const sentOperations = operationsIn(edited, index);
   const operationsBeforeSplit = (unit: number) =>
-    sent.filter((operation) => operation.unit === unit && operation.id < next.id).map(({ name }) => name);
+    sentOperations.filter((operation) => operation.unit === unit && operation.id < next.id).map(({ name }) => name);
   const { until, ...oneUnit } = step;
   const parts: EditedStep[] = [];
   let current = until === 'idle' ? oneUnit : step;
-  for (let unit = sent[0]?.unit ?? next.unit; unit < next.unit; unit++) {
+  for (let unit = sentOperations[0]?.unit ?? next.unit; unit < next.unit; unit++) {
     const [faults, laterFaults] = splitFaults(current.faults ?? [], operationsBeforeSplit(unit));
     parts.push({ ...current, faults });
-    const { label, request, ...repeated } = current;
-    current = { ...repeated, faults: laterFaults };
+    const { label, request, ...repeatableFields } = current;
+    current = { ...repeatableFields, faults: laterFaults };
   }
   const resumesUnit = edited.points.some(
     ({ step, operation }) => step < index && operation?.actor === next.actor && operation.unit === next.unit,
   );
   const stop = {
     step: 0,
-    next: occurrenceOf(next, sent),
+    next: occurrenceOf(next, sentOperations),
     sentOperations: operationsBeforeSplit(next.unit),
     resumesUnit,
   };

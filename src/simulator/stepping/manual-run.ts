@@ -74,43 +74,45 @@ function isAt({ operation, occurrence }: OperationOccurrence, target: OperationO
 }
 
 /**
- * Inserts `other` at `stop`, splitting a `run` step in two if the stop is inside it. Returns null if that step cannot
+ * Inserts `insertedStep` at `stop`, splitting a `run` step in two if the stop is inside it. Returns null if that step cannot
  * be split because it runs until idle.
  */
 export function insertBefore(
   steps: readonly ScheduledStep[],
   branch: BranchSpec,
   stop: Omit<Stop, 'at' | 'actor'>,
-  other: ScheduledStep,
+  insertedStep: ScheduledStep,
 ): ScheduledStep[] | null {
   const { step: index, next, sentOperations } = stop;
   const step = toEditable(present(steps[index], 'step'), branch);
-  if (sentOperations.length === 0 || !next) return steps.toSpliced(index, 0, other);
+  if (sentOperations.length === 0 || !next) return steps.toSpliced(index, 0, insertedStep);
   if (!('run' in step) || step.until === 'idle') return null;
   const timesSent = (operation: Operation) => sentOperations.filter((name) => name === operation).length;
   const { run, until, faults = [] } = step;
   const [earlierFaults, laterFaults] = splitFaults(faults, sentOperations);
   // When a step resumes a paused unit of work, `until` does not count the step's first operation.
-  const countedByUntil = (operation: Operation) =>
-    timesSent(operation) - (stop.resumesUnit && sentOperations[0] === operation ? 1 : 0);
+  const uncountedOperation = stop.resumesUnit ? sentOperations[0] : null;
+  const countedByUntil = (operation: Operation) => timesSent(operation) - (operation === uncountedOperation ? 1 : 0);
   const pause = { operation: next.operation, occurrence: countedByUntil(next.operation) + 1 };
-  const remaining =
-    until && until.occurrence - countedByUntil(until.operation) - (until.operation === next.operation ? 1 : 0);
-  const rest: ScheduledStep = {
+  // The second part resumes the unit with `next`, so its `until` does not count that operation either.
+  const countedBeforeSecondPart = (operation: Operation) =>
+    countedByUntil(operation) + (operation === next.operation ? 1 : 0);
+  const remaining = until && until.occurrence - countedBeforeSecondPart(until.operation);
+  const secondPart: ScheduledStep = {
     run,
     ...(until && remaining ? { until: { ...until, occurrence: remaining } } : {}),
     faults: laterFaults,
   };
-  return steps.toSpliced(index, 1, { ...step, until: pause, faults: earlierFaults }, other, rest);
+  return steps.toSpliced(index, 1, { ...step, until: pause, faults: earlierFaults }, insertedStep, secondPart);
 }
 
-/** The faults of the operations in `done`, and the others, renumbered for a step that starts after `done`. */
+/** The faults of the operations in `sentOperations`, and the others, renumbered for a step that starts after them. */
 export function splitFaults(
   faults: readonly ScheduledFault[],
-  done: readonly Operation[],
+  sentOperations: readonly Operation[],
 ): [earlier: ScheduledFault[], later: ScheduledFault[]] {
   const remaining = ({ operation, occurrence }: ScheduledFault) =>
-    occurrence - done.filter((name) => name === operation).length;
+    occurrence - sentOperations.filter((name) => name === operation).length;
   const renumbered = faults.map((fault) => ({ ...fault, occurrence: remaining(fault) }));
   return [faults.filter((fault) => remaining(fault) <= 0), renumbered.filter(({ occurrence }) => occurrence > 0)];
 }
@@ -123,9 +125,9 @@ export function stepsUpTo(
 ): readonly ScheduledStep[] | null {
   if (!stop) return steps;
   // Insert a placeholder at the stop, and cut the list there.
-  const end: ScheduledStep = { yaml: '' };
-  const split = insertBefore(steps, branch, stop, end);
-  return split?.slice(0, split.indexOf(end)) ?? null;
+  const placeholder: ScheduledStep = { yaml: '' };
+  const split = insertBefore(steps, branch, stop, placeholder);
+  return split?.slice(0, split.indexOf(placeholder)) ?? null;
 }
 
 /** `at` is the length of the trace when the statement was sent. */
@@ -213,7 +215,7 @@ export function guestStep(sql: string): ScheduledStep {
 }
 
 export function loadManualRun(base: BaseScenario, steps: readonly ScheduledStep[]): Scenario | ManualRunFailure {
-  const loaded = loadScenario(scheduleToYaml({ ...base, asWritten: true }, { steps, without: {} }, {}));
+  const loaded = loadScenario(scheduleToYaml({ ...base, asWritten: true }, { steps, without: {} }));
   if (loaded.kind === 'scenario') return withExternalHandlers(loaded.scenario, listExternalHandlers(base.scenario));
   return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
 }
@@ -233,7 +235,9 @@ export async function runManually(
   const onEvent = ({ kind }: TraceEvent) => {
     if (kind !== 'expectation') traceLength++;
   };
-  const onStatement = (statement: Statement) => void statements.push({ at: traceLength, ...statement });
+  const onStatement = (statement: Statement) => {
+    statements.push({ at: traceLength, ...statement });
+  };
   const branch = present(scenario.branches[0], 'branch');
   let messages: ManualRun['messages'] = new Map();
   const atEnd = (world: World) => {

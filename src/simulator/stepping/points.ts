@@ -95,20 +95,21 @@ class Participants {
   apply(event: TraceEvent): void {
     if (event.kind === 'process') {
       for (const names of [this.#frozen, this.#waiting, this.#paused]) names.delete(event.name);
-      toggle(this.#dead, event.name, event.state !== 'started');
-    } else if (event.kind === 'operation') toggle(this.#waiting, event.actor, event.client === 'waiting');
+      setMembership(this.#dead, event.name, event.state !== 'started');
+    } else if (event.kind === 'operation') setMembership(this.#waiting, event.actor, event.client === 'waiting');
     else if (event.kind === 'step-began' && event.actor !== null) {
       const { actor, action, subject } = event;
-      if (action === 'freeze' || action === 'thaw') toggle(this.#frozen, actor, action === 'freeze');
-      if (action === 'run') toggle(this.#paused, actor, (subject.until ?? 'idle') !== 'idle');
+      const pausesMidUnit = subject.until !== undefined && subject.until !== 'idle';
+      if (action === 'freeze' || action === 'thaw') setMembership(this.#frozen, actor, action === 'freeze');
+      if (action === 'run') setMembership(this.#paused, actor, pausesMidUnit);
     }
   }
 
   /**
-   * Lists the actions that can be inserted before a step. Running `next` is not offered, because it acts in that step
+   * Lists the actions that can be inserted before a step. Running `nextActor` is not offered, because it acts in that step
    * anyway.
    */
-  actions(step: number, next: string | null): Action[] {
+  actions(step: number, nextActor: string | null): Action[] {
     const { scenario, run } = this.executed;
     const upcoming = run.branch.steps[step];
     const isWorkStep = upcoming && (upcoming.action === 'run' || isActorStep(upcoming));
@@ -119,11 +120,11 @@ class Participants {
     }));
     const actors = scenario.actors
       .filter(({ name }) => this.#lastSteps.has(name))
-      .map(({ name }) => ({ name, hasWork: (this.#lastSteps.get(name) ?? 0) > step && name !== next }));
+      .map(({ name }) => ({ name, hasWork: (this.#lastSteps.get(name) ?? 0) > step && name !== nextActor }));
     const actions: Action[] = [];
     for (const { name: process, hasWork } of [...processes, ...actors]) {
       if (!this.#dead.has(process)) {
-        const runsAnyway = isWorkStep && process === next;
+        const runsAnyway = isWorkStep && process === nextActor;
         const isBlocked = this.#frozen.has(process) || this.#waiting.has(process);
         if (hasWork && !runsAnyway && !isBlocked) actions.push({ kind: 'run', process });
         actions.push({ kind: 'crash', process });
@@ -134,7 +135,7 @@ class Participants {
   }
 }
 
-function toggle(names: Set<string>, name: string, isIn: boolean): void {
-  if (isIn) names.add(name);
+function setMembership(names: Set<string>, name: string, isMember: boolean): void {
+  if (isMember) names.add(name);
   else names.delete(name);
 }

@@ -22,7 +22,7 @@ export interface Answer {
 }
 
 /** Diagnostics that are not shown here, because their messages give advice about a scenario file. */
-const notOneStatement = ['several-statements', 'actor-lacks'];
+const hiddenDiagnosticCodes = ['several-statements', 'actor-lacks'];
 
 /** No scenario can use this name. */
 const readerName = '(reader)';
@@ -39,7 +39,7 @@ export async function queryAt(
   const { base, scenario, run } = edited;
   const guestScenario = loadManualRun({ ...base, guest: database }, [guestStep(sql)]);
   if ('problems' in guestScenario)
-    return guestScenario.problems.some(({ code }) => notOneStatement.includes(code)) ? null : guestScenario;
+    return guestScenario.problems.some(({ code }) => hiddenDiagnosticCodes.includes(code)) ? null : guestScenario;
   const step = guestScenario.branches[0]?.steps[0];
   if (step?.action !== 'sql') return null;
   const reader = {
@@ -49,13 +49,12 @@ export async function queryAt(
     ),
     name: readerName,
   };
-  const executed = run.trace.slice(0, length);
-  let remainingEvents = executed
-    .slice(executed.findIndex(({ kind }) => kind === 'step-began'))
-    .filter(isCounted).length;
+  const tracePrefix = run.trace.slice(0, length);
+  const firstStepIndex = tracePrefix.findIndex(({ kind }) => kind === 'step-began');
+  let remainingEvents = tracePrefix.slice(firstStepIndex).filter(isCounted).length;
   let startedWorld: World | undefined;
   const stopSignal = new Error('the run has reached the query');
-  await runBranch({ ...scenario, actors: [...scenario.actors, reader] }, branchUpTo(run.branch, executed), server, {
+  await runBranch({ ...scenario, actors: [...scenario.actors, reader] }, branchUpTo(run.branch, tracePrefix), server, {
     variant: base.variant ?? undefined,
     onStart: (world) => {
       startedWorld = world;
@@ -94,8 +93,8 @@ function isCounted({ kind }: TraceEvent): boolean {
  * Truncates a branch to match a trace prefix. A `replay` step applies all its commits before reporting the first, so it
  * must be shortened too.
  */
-function branchUpTo({ byVariant, ...branch }: BranchSpec, executed: readonly TraceEvent[]): BranchSpec {
-  const steps = groupBySteps(executed);
+function branchUpTo({ byVariant, ...branch }: BranchSpec, tracePrefix: readonly TraceEvent[]): BranchSpec {
+  const steps = groupBySteps(tracePrefix);
   const last = branch.steps[steps.length - 1];
   if (last?.action !== 'replay') return branch;
   const commits = eventsOf(steps.at(-1)?.events ?? [], 'rows-committed').filter(

@@ -25,14 +25,16 @@ export function findStops(trace: readonly TraceEvent[]): Stop[] {
   for (const [index, began] of trace.entries()) {
     if (began.kind !== 'step-began' || began.line === null) continue;
     const { actor, action, step } = began;
-    const end = trace.findIndex((event, at) => at > index && event.kind === 'step-ended');
-    const sent = trace
+    const end = trace.findIndex((event, eventIndex) => eventIndex > index && event.kind === 'step-ended');
+    const sentRequests = trace
       .slice(index, end < 0 ? trace.length : end)
       .flatMap((event, offset) =>
         isSentBy(event, actor) ? [{ name: event.name, unit: event.unit, at: index + offset }] : [],
       );
-    const names = sent.map(({ name }) => name);
-    const resumesUnit = trace.slice(0, index).some((event) => isSentBy(event, actor) && event.unit === sent[0]?.unit);
+    const names = sentRequests.map(({ name }) => name);
+    const resumesUnit = trace
+      .slice(0, index)
+      .some((event) => isSentBy(event, actor) && event.unit === sentRequests[0]?.unit);
     const addStop = (sentCount: number, at: number) => {
       const operation = names[sentCount];
       const sentOperations = names.slice(0, sentCount);
@@ -45,7 +47,7 @@ export function findStops(trace: readonly TraceEvent[]): Stop[] {
     addStop(0, index);
     if (action !== 'run') continue;
     // There is a stop right after each operation except the last.
-    for (const [sentIndex, { at }] of sent.slice(0, -1).entries()) addStop(sentIndex + 1, at + 1);
+    for (const [sentIndex, { at }] of sentRequests.slice(0, -1).entries()) addStop(sentIndex + 1, at + 1);
   }
   return stops;
 }

@@ -13,9 +13,9 @@ export interface SuiteCase {
 
 /** One case for the scenario as written, and one for each other variant named in its `violates`. */
 export function declaredCases(scenario: Scenario): SuiteCase[] {
-  const named = scenario.branches.flatMap(({ end }) => Object.keys(end.violates?.byVariant ?? {}));
-  const others = [...new Set(named)].filter((variant) => !isConfiguredVariant(scenario, variant));
-  return [createCase(scenario, null), ...others.map((variant) => createCase(scenario, variant))];
+  const namedVariants = scenario.branches.flatMap(({ end }) => Object.keys(end.violates?.byVariant ?? {}));
+  const otherVariants = [...new Set(namedVariants)].filter((variant) => !isConfiguredVariant(scenario, variant));
+  return [createCase(scenario, null), ...otherVariants.map((variant) => createCase(scenario, variant))];
 }
 
 /** Returns the test case for a variant, or null if neither the scenario nor its programs define it. */

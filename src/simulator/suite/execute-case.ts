@@ -51,15 +51,15 @@ export async function executeCase(
     const difference = textDifference ?? firstDifference(serializeRuns(runs), serializeRuns(repeatedRuns));
     mismatch = difference && { ...difference, run, line: textDifference?.line ?? null };
   }
-  const accepted = runs.map(acceptingInvalidSql);
-  const acceptedFailures = runs.filter((run) => !accepted.includes(run));
+  const runsAcceptingSql = runs.map(acceptingInvalidSql);
+  const acceptedFailures = runs.filter((run) => !runsAcceptingSql.includes(run));
   if (acceptedFailures.length > 0) {
     // Someone has reviewed the stored snapshot, so its errors may be deliberate.
-    const acceptedText = await render(suiteCase, accepted);
+    const acceptedText = await render(suiteCase, runsAcceptingSql);
     const mayWrite = false;
     const snapshot = await compareSnapshot(acceptedText, snapshotFile, policy, mayWrite);
     if (snapshot.kind === 'matched')
-      return { runs: accepted, text: acceptedText, mismatch, snapshot, acceptedFailures };
+      return { runs: runsAcceptingSql, text: acceptedText, mismatch, snapshot, acceptedFailures };
   }
   const isAsExpected = overallVerdict(runs) === 'as-announced' && mismatch === null;
   return { runs, text, mismatch, snapshot: await compareSnapshot(text, snapshotFile, policy, isAsExpected) };

@@ -15,7 +15,7 @@ export async function runInOrder<Item, Worker, Result>(
 ): Promise<number> {
   const undelivered = new Map<number, Result>();
   let nextIndex = 0;
-  let delivered = 0;
+  let deliveredCount = 0;
   let isRunning = !signal.aborted;
   const aborted = new Promise<void>((resolve) => {
     signal.addEventListener('abort', () => {
@@ -27,9 +27,10 @@ export async function runInOrder<Item, Worker, Result>(
     while (isRunning && nextIndex < end) {
       const index = nextIndex++;
       undelivered.set(index, await work(items[index] as Item, worker));
-      for (; isRunning && undelivered.has(delivered); delivered++) {
-        isRunning = deliver(undelivered.get(delivered) as Result);
-        undelivered.delete(delivered);
+      while (isRunning && undelivered.has(deliveredCount)) {
+        isRunning = deliver(undelivered.get(deliveredCount) as Result);
+        undelivered.delete(deliveredCount);
+        deliveredCount++;
       }
     }
   };
@@ -41,5 +42,5 @@ export async function runInOrder<Item, Worker, Result>(
     }
   };
   if (isRunning) await Promise.race([runAll(), aborted]);
-  return delivered;
+  return deliveredCount;
 }

@@ -16,7 +16,8 @@ export async function runBranchWithReference(
   options: RunOptions,
 ): Promise<Run> {
   const run = await runBranch(scenario, branch, server, options);
-  if (run.verdict === 'as-announced' || listExternalHandlers(scenario).size === 0 || isStopped(run)) return run;
+  const isAsExpected = run.verdict === 'as-announced';
+  if (isAsExpected || listExternalHandlers(scenario).size === 0 || isStopped(run)) return run;
   if (!canBuiltInRun(run.invariants)) return run;
   const reference = await runBuiltIn(scenario, branch, server, options.variant);
   if (!reference || isStopped(reference)) return run;
@@ -25,6 +26,7 @@ export async function runBranchWithReference(
     const isViolatedByReference = reference.invariants.some(
       (checked) => checked.name === name && checked.verdict === 'violated',
     );
+    // `announced` is the stored key for an expected violation.
     return verdict === 'violated' && isViolatedByReference ? { ...invariant, announced: true } : invariant;
   });
   return { ...run, invariants, verdict: runVerdict(run.trace, invariants) };

@@ -36,16 +36,16 @@ export async function compareSnapshot(
 ): Promise<SnapshotResult> {
   if (policy === 'ignore') return { kind: 'ignored' };
   const mayUpdate = policy === 'update' && isAsExpected;
-  const found = file.read();
-  if (found === null) {
+  const contents = file.read();
+  if (contents === null) {
     if (!isAsExpected) return { kind: 'none' };
     return policy === 'compare' ? { kind: 'missing' } : writeSnapshot(text, file, 'written');
   }
-  if ('reason' in found) return { kind: 'unreadable', reason: found.reason };
-  if (found.text === text) return { kind: 'matched' };
+  if ('reason' in contents) return { kind: 'unreadable', reason: contents.reason };
+  if (contents.text === text) return { kind: 'matched' };
   if (mayUpdate) return writeSnapshot(text, file, 'updated');
-  const line = conflictLine(found.text);
-  return line === null ? { kind: 'differs', stored: found.text } : { kind: 'conflict', line };
+  const line = conflictLine(contents.text);
+  return line === null ? { kind: 'differs', stored: contents.text } : { kind: 'conflict', line };
 }
 
 async function writeSnapshot(text: string, file: SnapshotFile, kind: 'written' | 'updated'): Promise<SnapshotResult> {

@@ -39,13 +39,13 @@ export class DeadLetters {
     const originals = this.#originals.get(stored.record.topic);
     originals?.push(stored);
     if (originals && stored.event !== null) this.#ids.add(JSON.stringify([stored.record.topic, stored.event]));
-    const index = this.#copies.get(stored.record.topic);
-    if (!index) return;
+    const copiesByKey = this.#copies.get(stored.record.topic);
+    if (!copiesByKey) return;
     const copy: Copy = { ...stored, group: null };
     for (const key of [contentKey(stored), idKey(stored)]) {
-      const copies = index.get(key);
+      const copies = copiesByKey.get(key);
       if (copies) copies.push(copy);
-      else index.set(key, [copy]);
+      else copiesByKey.set(key, [copy]);
     }
     this.#unclaimed = isInitial ? null : copy;
   }
@@ -67,8 +67,8 @@ export class DeadLetters {
     const survives = ({ record }: StoredRecord) => record.partition !== partition || record.offset < end;
     const originals = this.#originals.get(topic);
     if (originals) this.#originals.set(topic, originals.filter(survives));
-    const index = this.#copies.get(topic);
-    for (const [key, copies] of index ?? []) index?.set(key, copies.filter(survives));
+    const copiesByKey = this.#copies.get(topic);
+    for (const [key, copies] of copiesByKey ?? []) copiesByKey?.set(key, copies.filter(survives));
   }
 
   /** Every record that the group's topics have had; empty if the group has no dead-letter topic. */
@@ -81,17 +81,17 @@ export class DeadLetters {
    * else by key and value, unless its id belongs to another record.
    */
   findCopy({ name, deadLetter }: GroupInfo, original: IdentifiedRecord | undefined): LogRecord | undefined {
-    const index = deadLetter === undefined ? undefined : this.#copies.get(deadLetter);
-    if (!index || !original) return undefined;
+    const copiesByKey = deadLetter === undefined ? undefined : this.#copies.get(deadLetter);
+    if (!copiesByKey || !original) return undefined;
     const { topic } = original.record;
     const isCommittedForGroup = (copy: Copy) =>
       (copy.group === null || copy.group === name) && this.transactions.outcomeOf(copy) === 'committed';
     const hasId = original.event !== null;
-    const byId = hasId ? index.get(idKey(original))?.findLast(isCommittedForGroup) : undefined;
+    const byId = hasId ? copiesByKey.get(idKey(original))?.findLast(isCommittedForGroup) : undefined;
     const belongsToOtherRecord = (copy: Copy) => hasId && this.#ids.has(JSON.stringify([topic, copy.event]));
     const matchesByContent = (copy: Copy) => isCommittedForGroup(copy) && !belongsToOtherRecord(copy);
-    const found = byId ?? index.get(contentKey(original))?.findLast(matchesByContent);
-    return found?.record;
+    const matchingCopy = byId ?? copiesByKey.get(contentKey(original))?.findLast(matchesByContent);
+    return matchingCopy?.record;
   }
 
   /** The part of the state that the logs do not show. */

@@ -101,7 +101,9 @@ export interface GroupChanged {
  * member id distinguishes the two.
  */
 export function memberName({ memberId, process }: GroupMember, { members }: GroupChanged): string {
-  return process === null || members.filter((other) => other.process === process).length > 1 ? memberId : process;
+  if (process === null) return memberId;
+  const isAmbiguous = members.filter((other) => other.process === process).length > 1;
+  return isAmbiguous ? memberId : process;
 }
 
 export function isRebalancing(group: GroupChanged | undefined): boolean {

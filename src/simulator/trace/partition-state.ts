@@ -53,8 +53,8 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   replicas: ReplicasChanged | null = null;
   #markers: StoredMarker[] = [];
   /** The open transactions, by `transactional.id`. */
-  readonly #open = new Map<string, RecordTransaction>();
-  readonly #ended: EndedTransaction[] = [];
+  readonly #openTransactions = new Map<string, RecordTransaction>();
+  readonly #endedTransactions: EndedTransaction[] = [];
   /** The records that retention or compaction removed, by offset. */
   readonly #removed = new Map<number, StoredRecord>();
   readonly #compacted: StoredRecord[] = [];
@@ -83,7 +83,7 @@ export class PartitionState extends OffsetLog<StoredRecord> {
 
   /** Whether a transaction has ever written to the partition. */
   get hasTransactions(): boolean {
-    return this.#open.size + this.#ended.length + this.#markers.length > 0;
+    return this.#openTransactions.size + this.#endedTransactions.length + this.#markers.length > 0;
   }
 
   /** The records that compaction removed, in the order of their removal. */
@@ -97,17 +97,19 @@ export class PartitionState extends OffsetLog<StoredRecord> {
 
   /** A `read_committed` consumer reads only below this offset. */
   get lastStableOffset(): number {
-    let stable = this.highWatermark;
-    for (const { firstOffset } of this.#open.values()) stable = Math.min(stable, Math.max(firstOffset, this.start));
+    let stableOffset = this.highWatermark;
+    for (const { firstOffset } of this.#openTransactions.values())
+      stableOffset = Math.min(stableOffset, Math.max(firstOffset, this.start));
     // A transaction also blocks `read_committed` consumers until its marker is replicated.
     for (const { transaction } of this.#endedAbove(this.highWatermark))
-      stable = Math.min(stable, Math.max(transaction.firstOffset, this.start));
-    return stable;
+      stableOffset = Math.min(stableOffset, Math.max(transaction.firstOffset, this.start));
+    return stableOffset;
   }
 
   /** The lowest position from which a consumer has nothing more to read. */
   get afterLastRecord(): number {
-    return Math.max(this.start, (this.entries.at(-1)?.record.offset ?? -1) + 1);
+    const lastOffset = this.entries.at(-1)?.record.offset ?? -1;
+    return Math.max(this.start, lastOffset + 1);
   }
 
   /** The last `count` of the records and transaction markers, oldest first. `count` is above 0. */
@@ -123,8 +125,8 @@ export class PartitionState extends OffsetLog<StoredRecord> {
 
   /** The open transaction of `id` in this partition. It begins at `offset` if there is none yet. */
   getOrBeginTransaction(id: string, offset: number): RecordTransaction {
-    const transaction = this.#open.get(id) ?? { id, firstOffset: offset, state: 'open' };
-    this.#open.set(id, transaction);
+    const transaction = this.#openTransactions.get(id) ?? { id, firstOffset: offset, state: 'open' };
+    this.#openTransactions.set(id, transaction);
     return transaction;
   }
 
@@ -136,11 +138,11 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   }
 
   #appendMarker(marker: StoredMarker): void {
-    const transaction = this.#open.get(marker.transactionalId);
-    this.#open.delete(marker.transactionalId);
+    const transaction = this.#openTransactions.get(marker.transactionalId);
+    this.#openTransactions.delete(marker.transactionalId);
     if (transaction) {
       transaction.state = marker.outcome;
-      this.#ended.push({ markerOffset: marker.offset, transaction });
+      this.#endedTransactions.push({ markerOffset: marker.offset, transaction });
     }
     this.#markers.push(marker);
     this.extendTo(marker.offset + 1);
@@ -166,12 +168,13 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   /** Truncates the log. A transaction that loses its marker but keeps some records becomes open again. */
   override truncate(end: number): StoredRecord[] {
     this.#markers = this.#markers.filter(({ offset }) => offset < end);
-    const keptCount = this.#ended.length - this.#endedAbove(end).length;
-    const withLostMarker = this.#ended.splice(keptCount);
-    for (const [id, { firstOffset }] of this.#open) if (firstOffset >= end) this.#open.delete(id);
+    const keptCount = this.#endedTransactions.length - this.#endedAbove(end).length;
+    const withLostMarker = this.#endedTransactions.splice(keptCount);
+    for (const [id, { firstOffset }] of this.#openTransactions)
+      if (firstOffset >= end) this.#openTransactions.delete(id);
     for (const { transaction } of withLostMarker.filter(({ transaction }) => transaction.firstOffset < end)) {
       transaction.state = 'open';
-      this.#open.set(transaction.id, transaction);
+      this.#openTransactions.set(transaction.id, transaction);
     }
     for (const offset of this.#removed.keys()) if (offset >= end) this.#removed.delete(offset);
     return super.truncate(end);
@@ -184,7 +187,7 @@ export class PartitionState extends OffsetLog<StoredRecord> {
 
   /** The transactions whose markers are at or above `offset`. */
   #endedAbove(offset: number): readonly EndedTransaction[] {
-    const lastBelow = this.#ended.findLastIndex(({ markerOffset }) => markerOffset < offset);
-    return this.#ended.slice(lastBelow + 1);
+    const lastBelow = this.#endedTransactions.findLastIndex(({ markerOffset }) => markerOffset < offset);
+    return this.#endedTransactions.slice(lastBelow + 1);
   }
 }

@@ -16,17 +16,17 @@ import type { WorldState } from './world-state.js';
  * Picks the first `limit` units of work, plus up to `limit` later ones with a fault, a failure or an unknown outcome.
  */
 export function unitsToShow(events: readonly TraceEvent[], unitOf: UnitLookup, limit: number): ReadonlySet<string> {
-  const all = new Set<string>();
-  const notable = new Set<string>();
+  const allUnits = new Set<string>();
+  const notableUnits = new Set<string>();
   for (const event of events) {
     const unit = unitOf(event);
     if (unit === null) continue;
-    all.add(unit);
+    allUnits.add(unit);
     const failed = event.kind === 'operation' && (event.fault !== null || event.client !== 'ok');
-    if (failed || (event.kind === 'concluded' && !isApplied(event.outcome))) notable.add(unit);
+    if (failed || (event.kind === 'concluded' && !isApplied(event.outcome))) notableUnits.add(unit);
   }
-  const first = [...all].slice(0, limit);
-  const others = [...notable].filter((unit) => !first.includes(unit)).slice(0, limit);
+  const first = [...allUnits].slice(0, limit);
+  const others = [...notableUnits].filter((unit) => !first.includes(unit)).slice(0, limit);
   return new Set([...first, ...others]);
 }
 
@@ -37,6 +37,7 @@ export function isEmptyPoll(event: TraceEvent): boolean {
   );
 }
 
+/** Stored traces call this reason `obstacle`. */
 export function emptyFetchReason(event: TraceEvent): EmptyFetchReason | undefined {
   return event.kind === 'operation' && event.result && 'obstacle' in event.result ? event.result.obstacle : undefined;
 }
@@ -70,10 +71,8 @@ export function createUnitLookup(events: readonly TraceEvent[]): UnitLookup {
       units.set(event, unit);
       lastUnits.set(event.actor, unit);
     } else if (event.kind === 'concluded') {
-      units.set(
-        event,
-        event.unit > 0 ? `${event.process} ${event.unit}` : (lastUnits.get(event.process) ?? event.process),
-      );
+      const latestUnit = lastUnits.get(event.process) ?? event.process;
+      units.set(event, event.unit > 0 ? `${event.process} ${event.unit}` : latestUnit);
     }
   }
   return (event) => units.get(event) ?? null;

@@ -112,9 +112,9 @@ export class TableRows {
     const event = values[this.#eventIndex];
     if (event != null) {
       const eventKey = canonicalValue(this.eventType, event);
-      const ofEvent = this.#idsByEvent.get(eventKey)?.ids;
-      ofEvent?.delete(id);
-      if (ofEvent?.size === 0) this.#idsByEvent.delete(eventKey);
+      const rowIdsOfEvent = this.#idsByEvent.get(eventKey)?.ids;
+      rowIdsOfEvent?.delete(id);
+      if (rowIdsOfEvent?.size === 0) this.#idsByEvent.delete(eventKey);
     }
     return id;
   }

@@ -230,11 +230,11 @@ export class WorldState {
     for (const member of members) {
       const name = member.process ?? member.memberId;
       const alive = this.processes.get(name)?.alive === true;
-      let owned: readonly number[] = [];
-      if (state === 'Stable') owned = memberPartitions(member, topic);
-      else if (alive) owned = this.partitionsOf(name, topic);
+      let ownedPartitions: readonly number[] = [];
+      if (state === 'Stable') ownedPartitions = memberPartitions(member, topic);
+      else if (alive) ownedPartitions = this.partitionsOf(name, topic);
       // A restarted participant can have two members, because the crashed one stays until its session expires.
-      assignment.set(name, [...new Set([...(assignment.get(name) ?? []), ...owned])]);
+      assignment.set(name, [...new Set([...(assignment.get(name) ?? []), ...ownedPartitions])]);
     }
     return assignment;
   }
@@ -254,8 +254,8 @@ export class WorldState {
   /** The consumer's partitions in one of its group's topics, whether assigned manually or by the group. */
   partitionsOf(process: string, topic = this.groupOf(process)?.topic ?? ''): readonly number[] {
     const info = this.processes.get(process);
-    const manual = info?.partitions ? memberPartitions({ ...info, partitions: info.partitions }, topic) : [];
-    return this.#consumers.assigned(process, topic) ?? manual;
+    const manualPartitions = info?.partitions ? memberPartitions({ ...info, partitions: info.partitions }, topic) : [];
+    return this.#consumers.assigned(process, topic) ?? manualPartitions;
   }
 
   pausedPartitions(process: string, topic: string): readonly number[] {
@@ -290,8 +290,8 @@ export class WorldState {
 
   #append({ record, event, initial, logEnd = 0, transactionalId: id }: RecordAppended): void {
     const partition = this.partition(record.topic, record.partition);
-    const transaction = id !== undefined && { transaction: partition.getOrBeginTransaction(id, record.offset) };
-    const stored = { record, event, step: this.step, ...transaction };
+    const transaction = id === undefined ? null : partition.getOrBeginTransaction(id, record.offset);
+    const stored = { record, event, step: this.step, ...(transaction && { transaction }) };
     partition.append(stored);
     partition.extendTo(logEnd);
     this.deadLetters.append(stored, initial === true);

@@ -69,7 +69,9 @@ export function canonicalValue(type: ValueType, text: string): string {
 
 /** Like `IS NOT DISTINCT FROM`. */
 export function isSameValue(type: ValueType, one: SqlValue = null, other: SqlValue = null): boolean {
-  return one === other || (one !== null && other !== null && canonicalValue(type, one) === canonicalValue(type, other));
+  if (one === other) return true;
+  if (one === null || other === null) return false;
+  return canonicalValue(type, one) === canonicalValue(type, other);
 }
 
 const trueSpellings = /^(t|tr|true?|y|yes?|on|1)$/i;
