@@ -60,12 +60,13 @@ export function findBugPatterns({ trace, invariants = [] }: CheckedRun): BugPatt
   const fromDeliveries = [...bugsByKind.values()];
   const [fromInvariants] = bugsFromInvariants(invariants, deliveries);
   if (!fromInvariants) return fromDeliveries;
-  const isSeparate =
+  const isIndependentBug =
     fromInvariants.kind === 'wrong-values' && !fromDeliveries.some(({ kind }) => causesOfWrongValues.includes(kind));
-  return fromDeliveries.length === 0 || isSeparate ? [fromInvariants, ...fromDeliveries] : fromDeliveries;
+  return fromDeliveries.length === 0 || isIndependentBug ? [fromInvariants, ...fromDeliveries] : fromDeliveries;
 }
 
 function bugsFromInvariants(invariants: readonly CheckedInvariant[], deliveries: readonly Delivery[]): BugPattern[] {
+  // `announced` means that the scenario expects the violation.
   const evidence = invariants.flatMap((invariant) =>
     invariant.verdict === 'violated' && !invariant.announced ? invariant.evidence : [],
   );

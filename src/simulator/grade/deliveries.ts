@@ -117,10 +117,12 @@ export function extractDeliveries(trace: readonly TraceEvent[]): Delivery[] {
       if (delivery && isSqlOperation(event.name)) addStatement(delivery, event, committedRows, step);
       committedRows = [];
     } else if (event.kind === 'program-failed' && event.problem.kind === 'exited') {
-      Object.assign(currentDeliveries.get(event.process) ?? {}, { hasExited: true });
+      const delivery = currentDeliveries.get(event.process);
+      if (delivery) delivery.hasExited = true;
     } else if (event.kind === 'concluded') {
       const storedRows = rowCount(event.process, event.record);
-      Object.assign(currentDeliveries.get(event.process) ?? {}, { step, outcome: event.outcome, storedRows });
+      const delivery = currentDeliveries.get(event.process);
+      if (delivery) Object.assign(delivery, { step, outcome: event.outcome, storedRows });
     } else event.kind satisfies IgnoredKind;
   }
   return deliveries;

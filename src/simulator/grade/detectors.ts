@@ -41,6 +41,8 @@ const constraintViolationClass = '23';
 const uniqueViolation = '23505';
 const foreignKeyViolation = '23503';
 
+const notExistsPattern = /\bnot\s+exists\b/i;
+const fromClausePattern = /\bfrom\b/i;
 const stringLiteralPattern = /'([^']*)'/g;
 
 /** Root causes are listed before their symptoms, because only the first match is reported for a delivery. */
@@ -143,9 +145,9 @@ function detectMishandledDuplicate({ statements, commits, outcome, storedRows }:
   const hitsUniqueKey = outcome === 'unknown' && failure?.error?.code === uniqueViolation && failure.fault === null;
   const addsSecondRow = storedRows > 1 && commits.length > 0;
   const text = marker.sql?.text ?? '';
-  const checksBeforeInsert =
-    /\bnot\s+exists\b/i.test(text) ||
-    statements.some(({ id, name, sql }) => id < marker.id && name === 'sql' && /\bfrom\b/i.test(sql?.text ?? ''));
+  const isQueryBeforeMarker = ({ id, name, sql }: OperationDone) =>
+    id < marker.id && name === 'sql' && fromClausePattern.test(sql?.text ?? '');
+  const checksBeforeInsert = notExistsPattern.test(text) || statements.some(isQueryBeforeMarker);
   if (checksBeforeInsert && (hitsUniqueKey || addsSecondRow)) return 'select-then-insert';
   if (hitsUniqueKey) return failure === marker ? 'duplicate-is-error' : 'saves-duplicate';
   const insertedNoRow = marker.result?.kind === 'sql' && parseRowCount(marker.result.tag) === 0;
@@ -156,7 +158,8 @@ function detectIgnoredFailure({ statements, outcome, storedRows }: Delivery): De
   if (outcome === null || !isApplied(outcome)) return null;
   const failures = statements.filter((statement) => hasFailed(statement) && statement.name !== 'rollback');
   const lastStatement = statements.findLast(({ name }) => name !== 'rollback');
-  if (outcome === 'applied' && failures.length > 0 && failures.every(({ name }) => name === 'commit')) {
+  const hasOnlyFailedCommits = failures.length > 0 && failures.every(({ name }) => name === 'commit');
+  if (outcome === 'applied' && hasOnlyFailedCommits) {
     if (storedRows === 0 || lastStatement === failures.at(-1)) return 'applied-after-failed-commit';
   }
   if (storedRows > 0 || failures.length === 0) return null;

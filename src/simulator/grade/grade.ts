@@ -62,8 +62,8 @@ export interface GradeOptions {
   readonly faultsOf?: (operation: Operation) => readonly Fault[];
   /** Whether the program has already answered in another lesson. */
   readonly hasStarted?: boolean;
-  /** Called before each schedule. `planned` grows as the runs reveal which statements the program sends. */
-  readonly onSchedule?: (unchangedRuns: number, planned: number) => void;
+  /** Called before each schedule. `plannedCount` grows as the runs reveal which statements the program sends. */
+  readonly onSchedule?: (finishedCount: number, plannedCount: number) => void;
 }
 
 /** Runs a lesson with `program` as its consumers, and stops at the first failure. Errors from `runBranch` propagate. */
@@ -77,7 +77,7 @@ export async function gradeLesson(
   const replacedProcesses = lesson.processes.filter((process) => process.program === replacedProgram(lesson.processes));
   const withHandler = withExternalHandlers(lesson, new Map(replacedProcesses.map(({ name }) => [name, program])));
   const unchangedVariations = lesson.branches.map((_, branch): Variation => ({ branch }));
-  const keylessVariations = unchangedVariations.filter(
+  let keylessVariations = unchangedVariations.filter(
     ({ branch }) => kind === 'lesson' && usesKeylessTables(lesson, branch),
   );
   const queue = unchangedVariations.filter((variation) => !keylessVariations.includes(variation));
@@ -85,7 +85,8 @@ export async function gradeLesson(
   const unchangedRuns: Pick<Failure, 'variation' | 'run'>[] = [];
   let schedules = 0;
   const summary = () => ({ schedules, ...findNotCompared(unchangedRuns) });
-  for (let variation = queue.shift(); variation; variation = queue.shift()) {
+  while (queue.length > 0) {
+    const variation = present(queue.shift(), 'variation');
     onSchedule?.(schedules, schedules + queue.length + 1);
     const run = await runVariation(withHandler, variation, server);
     schedules++;
@@ -107,12 +108,15 @@ export async function gradeLesson(
     if (kind === 'trial') queue.push(...retryVariations(variation, run));
     if (!isUnchanged(variation)) continue;
     // A correct program relies on the unique key, so only one that relies on a SELECT is tested without that key.
-    if (firstVariationByBug.has('select-then-insert')) queue.unshift(...keylessVariations.splice(0));
+    if (firstVariationByBug.has('select-then-insert')) {
+      queue.unshift(...keylessVariations);
+      keylessVariations = [];
+    }
     queue.push(...planVariations(lesson, variation.branch, run, options));
   }
-  const notChecked =
-    kind === 'file' && !unchangedRuns.some(({ run }) => wasExercised(run)) ? unchangedRuns[0] : undefined;
-  const failure = notChecked ? ({ kind: 'not-judged', ...notChecked, violated: [] } as const) : null;
+  const isUncheckedFile = kind === 'file' && !unchangedRuns.some(({ run }) => wasExercised(run));
+  const uncheckedRun = isUncheckedFile ? unchangedRuns[0] : undefined;
+  const failure = uncheckedRun ? ({ kind: 'not-judged', ...uncheckedRun, violated: [] } as const) : null;
   // A pool may return a broken connection once. It is a bug only if the program never recovers, and a trial catches
   // that.
   firstVariationByBug.delete('no-reconnect');

@@ -11,13 +11,15 @@ import type { BranchSpec, Step } from '../scenario/scenario.js';
 import { eventsOf, groupBySteps } from '../trace/steps.js';
 import { extractDeliveries } from './deliveries.js';
 
+type StepFault = ScheduledFault & { readonly step: number };
+
 /** A branch of a lesson, as written or with one change. Steps count from 1. */
 export interface Variation {
   /** An index into the lesson's branches. */
   readonly branch: number;
   /** An extra fault. It replaces the lesson's fault on the same operation, if there is one. */
-  readonly added?: ScheduledFault & { readonly step: number };
-  /** A fault that precedes `added` in the same step. */
+  readonly added?: StepFault;
+  /** A fault that precedes `addedFault` in the same step. */
   readonly earlier?: ScheduledFault;
   /** Moves the step's pause to just before the commit of its nth autocommit write. */
   readonly pausedWrite?: { readonly step: number; readonly occurrence: number };
@@ -58,22 +60,28 @@ export function applyVariation(branch: BranchSpec, { added, earlier, pausedWrite
       return { ...step, until: { operation: IMPLICIT_COMMIT, occurrence: pausedWrite.occurrence } };
     if (added?.step !== index + 1) return step;
     const { operation, occurrence, fault } = added;
-    const others = step.faults.filter(
-      (planned) => planned.operation !== operation || planned.occurrence !== occurrence,
+    const otherFaults = step.faults.filter(
+      (plannedFault) => plannedFault.operation !== operation || plannedFault.occurrence !== occurrence,
     );
     const faults = [...(earlier ? [earlier] : []), { operation, occurrence, fault }];
-    return { ...step, faults: [...others, ...faults.map((scheduled) => ({ line: step.line, ...scheduled }))] };
+    return { ...step, faults: [...otherFaults, ...faults.map((scheduled) => ({ line: step.line, ...scheduled }))] };
   });
   return { ...branch, steps, invariants: withDrain ? [...branch.invariants, 'drained'] : branch.invariants };
 }
 
 /** The variation as a schedule over the steps as written, for a replay token. */
 export function variationToSchedule(branch: BranchSpec, variation: Variation): Schedule {
-  const steps = applyVariation(branch, variation).steps.map((changed, step): ScheduledStep => {
-    const faults = changed.faults.map(({ line: _, ...fault }) => fault);
-    if (variation.pausedWrite?.step === step + 1 && changed.action === 'run' && changed.until)
-      return { run: changed.actor, until: changed.until, faults, ...(changed.label && { label: changed.label }) };
-    return variation.added?.step === step + 1 ? { step, faults } : { step };
+  const steps = applyVariation(branch, variation).steps.map((variedStep, index): ScheduledStep => {
+    const stepNumber = index + 1;
+    const faults = variedStep.faults.map(({ line: _, ...fault }) => fault);
+    if (variation.pausedWrite?.step === stepNumber && variedStep.action === 'run' && variedStep.until)
+      return {
+        run: variedStep.actor,
+        until: variedStep.until,
+        faults,
+        ...(variedStep.label && { label: variedStep.label }),
+      };
+    return variation.added?.step === stepNumber ? { step: index, faults } : { step: index };
   });
   return { steps, without: variation.withDrain ? { processes: variation.withDrain.without } : {} };
 }
@@ -84,10 +92,10 @@ export function extraVariations(branch: number, run: Run): Variation[] {
   // If the program sends no COMMIT, move the lesson's COMMIT fault to the autocommit statement that writes.
   const movedCommitFaults = run.branch.steps.flatMap(({ faults }, index) => {
     const stepPoints = faultPoints.filter(({ step }) => step === index + 1);
-    const planned = faults.find(({ operation }) => operation === 'commit')?.fault;
+    const plannedFault = faults.find(({ operation }) => operation === 'commit')?.fault;
     const lastPoint = stepPoints.findLast(({ operation }) => operation !== 'sql') ?? stepPoints.at(-1);
-    if (!planned || !lastPoint || stepPoints.some(({ fault }) => fault !== null)) return [];
-    return 'connection' in planned ? [] : [{ ...lastPoint, fault: planned }];
+    if (!plannedFault || !lastPoint || stepPoints.some(({ fault }) => fault !== null)) return [];
+    return 'connection' in plannedFault ? [] : [{ ...lastPoint, fault: plannedFault }];
   });
   // The database failure lesson injects no error into COMMIT or a query. Add those errors to its timeout branch, which
   // sends both.
@@ -103,13 +111,9 @@ export function extraVariations(branch: number, run: Run): Variation[] {
     !run.branch.invariants.includes('drained') &&
     [...outcomes.values()].includes('unknown') &&
     canBuiltInRun(run.invariants);
-  return [
-    ...(needsDrain ? [{ branch, withDrain: { without: unusedProcesses } }] : []),
-    ...[...movedCommitFaults, ...serverErrorFaults, ...planLossBeforeDuplicate(run, faultPoints)].map((added) => ({
-      branch,
-      added,
-    })),
-  ];
+  const addedFaults = [...movedCommitFaults, ...serverErrorFaults, ...planLossBeforeDuplicate(run, faultPoints)];
+  const faultVariations = addedFaults.map((added): Variation => ({ branch, added }));
+  return needsDrain ? [{ branch, withDrain: { without: unusedProcesses } }, ...faultVariations] : faultVariations;
 }
 
 /**
@@ -117,10 +121,7 @@ export function extraVariations(branch: number, run: Run): Variation[] {
  * which hides that state. So if a branch only delivers one event twice, the last statement of the first delivery is
  * dropped.
  */
-function planLossBeforeDuplicate(
-  { trace, branch }: Run,
-  faultPoints: readonly FaultPoint[],
-): NonNullable<Variation['added']>[] {
+function planLossBeforeDuplicate({ trace, branch }: Run, faultPoints: readonly FaultPoint[]): StepFault[] {
   const [first, second, third] = extractDeliveries(trace);
   if (!first || !second || third) return [];
   const isRedelivery = first.process === second.process && first.record.event === second.record.event;
@@ -139,7 +140,7 @@ export function singleFaultVariations(
   return findFaultPoints(run).flatMap((point) =>
     faultsOf(point.operation)
       .filter((fault) => JSON.stringify(fault) !== JSON.stringify(point.fault))
-      .map((fault) => ({ branch, added: { ...point, fault } })),
+      .map((fault): Variation => ({ branch, added: { ...point, fault } })),
   );
 }
 
@@ -179,11 +180,13 @@ export function retryVariations({ branch, added, earlier }: Variation, run: Run)
   return retryPoints
     .filter(({ operation }) => operation !== 'rollback' && operation !== 'begin')
     .flatMap((point) =>
-      [serverError, { kind: 'crash-before' } as const].map((fault) => ({
-        branch,
-        earlier: firstFault,
-        added: { ...point, fault },
-      })),
+      [serverError, { kind: 'crash-before' } as const].map(
+        (fault): Variation => ({
+          branch,
+          earlier: firstFault,
+          added: { ...point, fault },
+        }),
+      ),
     );
 }
 
@@ -202,8 +205,8 @@ function findFaultPoints({ trace, world }: Run): FaultPoint[] {
     for (const { actor, name: operation, arrived, client, fault, ofProgram } of eventsOf(events, 'operation')) {
       const step = runSteps.get(actor);
       if (step === undefined || arrived || client === 'not-sent' || ofProgram?.isPassive) continue;
-      const earlier = faultPoints.filter((point) => point.step === step && point.operation === operation);
-      faultPoints.push({ step, operation, occurrence: earlier.length + 1, fault });
+      const previousOccurrences = faultPoints.filter((point) => point.step === step && point.operation === operation);
+      faultPoints.push({ step, operation, occurrence: previousOccurrences.length + 1, fault });
     }
   }
   return faultPoints;

@@ -6,7 +6,7 @@ import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { CheckedEvent } from './checked-event.js';
 import { type Evidence, newDictionary } from './invariant.js';
-import { isAbortedOrAbandoned, isSettled } from './transactions.js';
+import { isAbortedOrAbandoned, isCommittedRecord } from './transactions.js';
 
 interface DirtyRead {
   readonly group: string;
@@ -38,28 +38,28 @@ export function trackDirtyReads(state: DirtyReads, event: CheckedEvent, world: W
   const group = world.groupOf(event.actor);
   if (!group) return;
   for (const { event: id, ...record } of fetchedRecords(event)) {
-    if (id === null || isSettled(world, record)) continue;
+    if (id === null || isCommittedRecord(world, record)) continue;
     state.reads[`${group.name} ${id}`] ??= { group: group.name, event: id, record, sentTo: [] };
   }
-  const sent = event.name === 'produce' && event.result?.kind === 'record' ? event.result.record : null;
-  if (!sent || sent.topic === group.deadLetter) return;
-  const sentTo = state.reads[`${group.name} ${sent.event}`]?.sentTo;
-  if (sentTo && !sentTo.includes(sent.topic)) sentTo.push(sent.topic);
+  const sentRecord = event.name === 'produce' && event.result?.kind === 'record' ? event.result.record : null;
+  if (!sentRecord || sentRecord.topic === group.deadLetter) return;
+  const sentTo = state.reads[`${group.name} ${sentRecord.event}`]?.sentTo;
+  if (sentTo && !sentTo.includes(sentRecord.topic)) sentTo.push(sentRecord.topic);
 }
 
 /**
  * Finds side effects of aborted records. An effect is not a violation if a later transaction commits the same event.
  */
 export function* findAbortedEffects({ reads }: DirtyReads, world: WorldState): Generator<AbortedEffect> {
-  for (const { group, event, record: read, sentTo } of Object.values(reads)) {
+  for (const { group, event, record: readRecord, sentTo } of Object.values(reads)) {
     const records = world.recordsOf(event);
-    const topics = topicsOf(world.groups.get(group) ?? read).filter((topic) => !sentTo.includes(topic));
-    if (!isAbortedOrAbandoned(world, read)) continue;
+    const topics = topicsOf(world.groups.get(group) ?? readRecord).filter((topic) => !sentTo.includes(topic));
+    if (!isAbortedOrAbandoned(world, readRecord)) continue;
     const wasSentAgain = records.some(
       (record) => topics.includes(record.topic) && !isAbortedOrAbandoned(world, record),
     );
     if (wasSentAgain) continue;
-    const args = { event, record: recordName(read), group };
+    const args = { event, record: recordName(readRecord), group };
     for (const { database, table } of world.effectTablesOf(group)) {
       const [row] = table.ofEvent(event);
       if (row)
@@ -67,7 +67,7 @@ export function* findAbortedEffects({ reads }: DirtyReads, world: WorldState): G
     }
     const call = world.ledger.find((call) => call.event === event && world.groupOf(call.actor)?.name === group);
     if (call) yield { code: 'call-of-aborted', step: call.step, args: { ...args, effect: call.effect } };
-    const copy = records.find((record) => sentTo.includes(record.topic) && isSettled(world, record));
+    const copy = records.find((record) => sentTo.includes(record.topic) && isCommittedRecord(world, record));
     if (copy)
       yield { code: 'record-of-aborted', step: world.stored(copy)?.step ?? 0, args: { ...args, topic: copy.topic } };
   }

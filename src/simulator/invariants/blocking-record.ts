@@ -32,7 +32,9 @@ export function trackRecordErrors(
 ): void {
   if (event.kind !== 'operation') return;
   const actor = world.processes.get(event.actor);
-  if (actor?.group == null || actor.program !== null) return;
+  if (actor?.group == null) return;
+  const isProcess = actor.program !== null;
+  if (isProcess) return;
   if (event.name === 'fetch') {
     fetchedByActor[actor.name] = fetchedRecords(event);
     for (const record of fetchedRecords(event)) delete errorCodes[recordKey(actor.group, record)];

@@ -67,7 +67,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const failedOffsets = event.cause === 'seek' ? (state.progressByPartition[key]?.failedOffsets ?? {}) : {};
         state.progressByPartition[key] = { resolvedUpTo: event.offset, failedOffsets };
         const forwardedRange = state.forwarding.ranges[key];
-        if (forwardedRange) state.forwarding.ranges[key] = { ...forwardedRange, from: 0, abortedAt: null };
+        if (forwardedRange) state.forwarding.ranges[key] = { ...forwardedRange, from: 0, positionAtAbort: null };
         break;
       }
       case 'concluded': {

@@ -26,6 +26,8 @@ interface State {
   lastResult: QueryAnswered | null;
 }
 
+const unnamedColumnPrefix = /^\?column\?=/;
+
 export function createCustomInvariant({ name, message }: CustomInvariantInfo): Invariant<State, Code> {
   return {
     name,
@@ -48,7 +50,7 @@ export function createCustomInvariant({ name, message }: CustomInvariantInfo): I
         // stored output keeps both.
         const shownCells = cells
           .filter((cell) => cell !== '?column?=1')
-          .map((cell) => cell.replace(/^\?column\?=/, ''));
+          .map((cell) => cell.replace(unnamedColumnPrefix, ''));
         const shownArgs = { ...message, row: shownCells.join(', ') };
         // A query result does not show which step caused the violation.
         addEvidence(findings, {

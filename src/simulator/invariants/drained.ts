@@ -171,7 +171,8 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
         continue;
       }
       // Gaps, transaction markers and aborted records may lie between the last event and the end of the log.
-      if (position <= log.highWatermark && log.between(position, log.highWatermark).every(isAborted)) continue;
+      const isCaughtUp = position <= log.highWatermark && log.between(position, log.highWatermark).every(isAborted);
+      if (isCaughtUp) continue;
       yield explainLag(state, world, group, log, position);
     }
   }

@@ -23,11 +23,11 @@ export interface Elections {
   /** The records in each producer's open transaction. They count as acknowledged when it commits. */
   readonly inTransaction: Record<string, SentRecord[]>;
   /** The step at which a leader election lost an event's record, keyed by topic and event. */
-  readonly lostAt: Record<string, number>;
+  readonly lossSteps: Record<string, number>;
 }
 
 export function newElections(): Elections {
-  return { topics: [], acknowledged: newDictionary(), inTransaction: newDictionary(), lostAt: newDictionary() };
+  return { topics: [], acknowledged: newDictionary(), inTransaction: newDictionary(), lossSteps: newDictionary() };
 }
 
 export function mayAcknowledge({ topics }: Elections, event: CheckedEvent): boolean {
@@ -48,7 +48,7 @@ export function trackElections(state: Elections, event: CheckedEvent, world: Wor
   if (event.kind !== 'log-truncated') return;
   for (const [key, { topic, partition, offset }] of Object.entries(state.acknowledged)) {
     if (topic === event.topic && partition === event.partition && offset >= event.offset)
-      state.lostAt[key] ??= world.step;
+      state.lossSteps[key] ??= world.step;
   }
 }
 
@@ -69,7 +69,10 @@ function trackReply(
   world: WorldState,
 ): void {
   const transactionRecords = state.inTransaction[actor];
-  if (name === 'commit-transaction') acknowledge(state, transactionRecords?.splice(0) ?? []);
+  if (name === 'commit-transaction' && transactionRecords) {
+    acknowledge(state, transactionRecords);
+    transactionRecords.length = 0;
+  }
   if (name !== 'produce' || eventId === null || transactionRecords) return;
   // With acks=0 the reply has no offset.
   const repliedRecord = result?.kind === 'record' ? result.record : undefined;
@@ -77,11 +80,11 @@ function trackReply(
   if (record) acknowledge(state, [{ ...record, event: eventId }]);
 }
 
-function acknowledge({ topics, acknowledged, lostAt }: Elections, records: readonly RecordRef[]): void {
+function acknowledge({ topics, acknowledged, lossSteps }: Elections, records: readonly RecordRef[]): void {
   for (const { topic, partition, offset, event } of records) {
     if (event === null || !topics.includes(topic)) continue;
     acknowledged[topicEventKey(topic, event)] = { topic, partition, offset, event };
-    delete lostAt[topicEventKey(topic, event)];
+    delete lossSteps[topicEventKey(topic, event)];
   }
 }
 
@@ -92,7 +95,7 @@ export function isAcknowledged({ acknowledged }: Elections, topic: string, event
 /** Reports events lost in a leader election, unless a relay will resend them or every consumer already stored them. */
 export function checkElections<Code extends string>(
   findings: Findings<Code | 'lost-in-election'>,
-  { acknowledged, lostAt }: Elections,
+  { acknowledged, lossSteps }: Elections,
   world: WorldState,
   pendingEvents: ReadonlySet<string>,
 ): void {
@@ -105,7 +108,7 @@ export function checkElections<Code extends string>(
       .some((record) => record.topic === topic && !isAbortedOrAbandoned(world, record));
     if (isInLog || isStoredByEveryGroup(sent, world)) continue;
     const args = { event, record: recordName(sent) };
-    addEvidence(findings, { code: 'lost-in-election', step: lostAt[key] ?? world.step, args });
+    addEvidence(findings, { code: 'lost-in-election', step: lossSteps[key] ?? world.step, args });
   }
 }
 

@@ -8,7 +8,7 @@ import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { CheckedEvent } from './checked-event.js';
 import { groupLogs } from './read-offsets.js';
-import { isSettled } from './transactions.js';
+import { isCommittedRecord } from './transactions.js';
 
 /**
  * A stream processor's progress in one partition since its last start or seek. A stream processor is a transactional
@@ -19,7 +19,7 @@ interface ForwardedRange {
   from: number;
   to: number;
   /** The consumer's position when its transaction aborted; cleared when it sends again. */
-  abortedAt: number | null;
+  positionAtAbort: number | null;
 }
 
 export interface ForwardingState {
@@ -51,16 +51,16 @@ export function trackForwarding(state: ForwardingState, event: CheckedEvent, wor
   if (!group || !isStreamProcessor(world.processes.get(name))) return;
   for (const { topic, partition } of groupLogs(world, group)) {
     const key = partitionKey(name, topic, partition);
-    const range = state.ranges[key] ?? { from: 0, to: 0, abortedAt: null };
+    const range = state.ranges[key] ?? { from: 0, to: 0, positionAtAbort: null };
     const position = world.position(name, topic, partition) ?? 0;
     if (event.kind === 'offset-pending') {
-      range.abortedAt = null;
+      range.positionAtAbort = null;
       if (event.topic === topic && event.partition === partition) range.to = Math.min(position, event.offset);
-    } else if (event.name === 'abort-transaction') range.abortedAt = position;
-    else if (event.name === 'produce') range.abortedAt = null;
-    else if (fetchedRecords(event).length > 0) range.from = range.abortedAt ?? range.from;
+    } else if (event.name === 'abort-transaction') range.positionAtAbort = position;
+    else if (event.name === 'produce') range.positionAtAbort = null;
+    else if (fetchedRecords(event).length > 0) range.from = range.positionAtAbort ?? range.from;
     const hasProgress = range.from + range.to > 0;
-    if (hasProgress || range.abortedAt !== null) state.ranges[key] = range;
+    if (hasProgress || range.positionAtAbort !== null) state.ranges[key] = range;
     else delete state.ranges[key];
   }
 }
@@ -70,6 +70,8 @@ export function isSentToRetry(world: WorldState, group: GroupInfo, { record, eve
   const topics = topicsOf(group);
   if (event === null || topics.length === 1) return false;
   const records = world.recordsOf(event).filter(({ topic }) => topics.includes(topic));
-  const later = records.slice(records.indexOf(record) + 1);
-  return later.some((laterRecord) => laterRecord.topic !== records[0]?.topic && isSettled(world, laterRecord));
+  const laterRecords = records.slice(records.indexOf(record) + 1);
+  return laterRecords.some(
+    (laterRecord) => laterRecord.topic !== records[0]?.topic && isCommittedRecord(world, laterRecord),
+  );
 }

@@ -96,8 +96,10 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
     trackRetryOrder(state.retries, state.ranks, event, world);
   },
   // Both checks can find the same swap, so the evidence comes from one of them.
-  verdict: ({ findings, retries }) =>
-    toVerdict<Code>(findings.evidence.length === 0 && retries.findings.exercised ? retries.findings : findings),
+  verdict: ({ findings, retries }) => {
+    const usesRetryFindings = findings.evidence.length === 0 && retries.findings.exercised;
+    return toVerdict<Code>(usesRetryFindings ? retries.findings : findings);
+  },
   interest: (event) => {
     if (event.kind === 'concluded') return 'logs';
     if (event.kind === 'operation') return event.name === 'produce' ? 'event' : 'nothing';
@@ -106,7 +108,11 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
 };
 
 function assignRank(state: State, world: WorldState, event: string): number {
-  const rank = findBySourceId(state.ranks, event, world) ?? ++state.lastRank;
+  let rank = findBySourceId(state.ranks, event, world);
+  if (rank === undefined) {
+    state.lastRank++;
+    rank = state.lastRank;
+  }
   state.ranks[event] = rank;
   return rank;
 }

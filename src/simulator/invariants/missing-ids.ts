@@ -57,7 +57,8 @@ export function findMissingIds(
     const readers = groups.filter((group) => topicsOf(group).includes(name));
     // Ids are optional if every reader can dead-letter a record, or if nobody reads the topic and another one has ids.
     const areIdsExpected = readers.length > 0 ? readers.some(({ deadLetter }) => deadLetter === undefined) : !hasAnyIds;
-    if (!areIdsExpected && guess === null && !eventId) return [];
+    const isIdLocated = guess !== null || eventId !== undefined;
+    if (!areIdsExpected && !isIdLocated) return [];
     return { topic: name, place: eventId?.[0] ?? defaultEventIdPath, invariant, guess };
   });
 }

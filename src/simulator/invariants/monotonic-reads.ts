@@ -57,13 +57,13 @@ export const monotonicReads: BuiltInInvariant<State, Code> = {
     const items = latestReads[actor] ?? newDictionary();
     latestReads[actor] = items;
     const current = { version, text: readText(reads) };
-    const before = items[reads.item];
-    if (before) findings.exercised = true;
-    if (!before || current.version >= before.version) {
+    const previousRead = items[reads.item];
+    if (previousRead) findings.exercised = true;
+    if (!previousRead || current.version >= previousRead.version) {
       items[reads.item] = current;
       return;
     }
-    const args = { client: actor, item: reads.item, before: before.text, saw: current.text };
+    const args = { client: actor, item: reads.item, before: previousRead.text, saw: current.text };
     addEvidence(findings, { code: 'read-went-back', step: world.step, args });
   },
   verdict: ({ findings }) => toVerdict(findings),

@@ -35,7 +35,7 @@ import {
 } from './read-offsets.js';
 import { checkRowRecords, newRowRecords, type RowRecords, trackRowRecords } from './row-records.js';
 import { type SourceRows, trackSourceRows } from './source-rows.js';
-import { isAbortedOrAbandoned, isSettled } from './transactions.js';
+import { isAbortedOrAbandoned, isCommittedRecord } from './transactions.js';
 
 type Code = keyof typeof texts.evidence;
 
@@ -137,9 +137,13 @@ function checkSources(findings: Findings<Code>, state: State, world: WorldState)
     const spellings = spellingsOf(event, eventType);
     const records = spellings.flatMap((id) => world.recordsOf(id));
     if (missingPart !== undefined || records.some((record) => !isAbortedOrAbandoned(world, record))) continue;
-    const aborted = records.at(-1);
-    if (aborted) {
-      addEvidence(findings, { code: 'lost-in-transaction', step, args: { event, table, record: recordName(aborted) } });
+    const abortedRecord = records.at(-1);
+    if (abortedRecord) {
+      addEvidence(findings, {
+        code: 'lost-in-transaction',
+        step,
+        args: { event, table, record: recordName(abortedRecord) },
+      });
       continue;
     }
     if (spellings.some((id) => isCheckedInTopic(state, world, id))) continue;
@@ -182,7 +186,7 @@ function checkGroup(
     const isTruncated = allRecords.length === 0;
     const record = isTruncated
       ? state.lastRecords[event]
-      : records.findLast((candidate) => isSettled(world, candidate));
+      : records.findLast((candidate) => isCommittedRecord(world, candidate));
     if (!record || !topics.includes(record.topic)) continue;
     // `checkElections` reports these losses.
     if (isTruncated && state.elections.topics.includes(record.topic)) continue;
@@ -195,7 +199,7 @@ function checkGroup(
       addEvidence(findings, explainLoss(state, world, group, event, record, deadLettered?.copy));
   }
   for (const { record } of unreadableRecords(state.outcomesWithoutId, world, group)) {
-    if (!isSettled(world, record)) continue;
+    if (!isCommittedRecord(world, record)) continue;
     findings.exercised = true;
     if (isReachable(world, group, record) || wasRead(record)) continue;
     const deadLettered = findDeadLettered(world, group, null, [record]);
@@ -216,9 +220,9 @@ function explainLoss(
   const { readOffsets } = state;
   const committed = world.committed(group.name, topic, partition);
   // The event was lost when the group last moved past the record or when the record was removed, whichever came first.
-  const passedAt = stepMovedPast(readOffsets, group, record);
+  const movedPastStep = stepMovedPast(readOffsets, group, record);
   const isTruncated = event !== null && world.recordsOf(event).length === 0;
-  const removedAt = isTruncated ? state.truncatedAt[event] : deletionStep(readOffsets, record);
+  const removalStep = isTruncated ? state.truncatedAt[event] : deletionStep(readOffsets, record);
   const args = {
     event: event ?? '-',
     record: recordName(record),
@@ -231,22 +235,23 @@ function explainLoss(
     return { code: 'lost-after-parking', step, args: { ...args, topic: deletedCopy.topic } };
   }
   if (event === null) {
-    const step = Math.min(passedAt ?? world.step, removedAt ?? world.step);
+    const step = Math.min(movedPastStep ?? world.step, removalStep ?? world.step);
     return { code: 'lost-unparked', step, args: { ...args, topic: group.deadLetter ?? '' } };
   }
-  const wasRemovedFirst = removedAt !== undefined && (passedAt === undefined || removedAt <= passedAt);
+  const wasRemovedFirst = removalStep !== undefined && (movedPastStep === undefined || removalStep <= movedPastStep);
   if (wasRemovedFirst) {
     const isCompacted = !isTruncated && compactionStep(readOffsets, record) !== undefined;
-    return { code: isCompacted ? 'lost-by-compaction' : 'lost-with-record', step: removedAt, args };
+    return { code: isCompacted ? 'lost-by-compaction' : 'lost-with-record', step: removalStep, args };
   }
   const position = restartPosition(world, group, partition, topic);
   let code: 'lost-without-position' | 'lost-behind-offset' | 'lost-behind-reset' = 'lost-behind-reset';
   if (position === null) code = 'lost-without-position';
   else if (position === committed) code = 'lost-behind-offset';
+  const consumerStopStep = readOffsets.consumerStoppedAt[partitionKey(group.name, topic, partition)];
   return {
     code,
     // If the consumer never restarted, the group never moved past the record: use the step at which it stopped.
-    step: passedAt ?? readOffsets.consumerStoppedAt[partitionKey(group.name, topic, partition)] ?? world.step,
+    step: movedPastStep ?? consumerStopStep ?? world.step,
     args,
   };
 }

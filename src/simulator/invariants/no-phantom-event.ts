@@ -11,7 +11,7 @@ import { eventKey, findBySourceId } from './event-ids.js';
 import { addEvidence, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import { requiredRecordsByRow } from './row-records.js';
-import { isSettled } from './transactions.js';
+import { isCommittedRecord } from './transactions.js';
 
 const texts = {
   explanation: {
@@ -92,7 +92,9 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
         const { record, event, step, transaction } = stored;
         if (event === null || initialEvents[event]) continue;
         findings.exercised ||= sources.length > 0 || transaction !== undefined;
-        if (sources.length === 0 || findBySourceId(sourceEvents, event, world) || !isSettled(world, record)) continue;
+        if (sources.length === 0) continue;
+        const hadSourceRow = findBySourceId(sourceEvents, event, world);
+        if (hadSourceRow || !isCommittedRecord(world, record)) continue;
         addEvidence(findings, {
           code: 'event-without-fact',
           step,

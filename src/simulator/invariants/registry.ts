@@ -129,9 +129,9 @@ export class InvariantMonitor {
   interests(events: readonly TraceEvent[]): Interest[] {
     const checked = events.filter(isCheckedEvent);
     return this.#invariantStates.map(({ invariant, state }) => {
-      const active = new Set(checked.map((event) => invariant.interest?.(event, state) ?? 'everything'));
-      if (active.has('everything') || (active.has('rows') && active.has('logs'))) return 'everything';
-      return (['rows', 'logs', 'event'] as const).find((interest) => active.has(interest)) ?? 'nothing';
+      const interests = new Set(checked.map((event) => invariant.interest?.(event, state) ?? 'everything'));
+      if (interests.has('everything') || (interests.has('rows') && interests.has('logs'))) return 'everything';
+      return (['rows', 'logs', 'event'] as const).find((interest) => interests.has(interest)) ?? 'nothing';
     });
   }
 

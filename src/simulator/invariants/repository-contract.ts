@@ -121,16 +121,9 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
     const violation = checker(state, current, event, world, newRows);
     if (violation === null) return;
     current.phase = 'violated';
-    addEvidence(state.findings, {
-      code: violation,
-      step: world.step,
-      args: {
-        process,
-        ...(event.kind === 'operation'
-          ? { call: event.name }
-          : { outcome: event.outcome, record: recordName(event.record) }),
-      },
-    });
+    const details: Record<string, string> =
+      event.kind === 'operation' ? { call: event.name } : { outcome: event.outcome, record: recordName(event.record) };
+    addEvidence(state.findings, { code: violation, step: world.step, args: { process, ...details } });
   },
   verdict: ({ findings }) => toVerdict(findings),
   // A unit's phase follows from the replies that its process has received, which `explore` already compares.
@@ -162,7 +155,8 @@ function checkExternalHandler(
     trackStatement(unit.handlerProgress, event, newRows);
     return null;
   }
-  const tables = world.databases.get(world.processes.get(event.process)?.database ?? '')?.values() ?? [];
+  const database = world.processes.get(event.process)?.database ?? '';
+  const tables = world.databases.get(database)?.values() ?? [];
   const roles = [...tables].flatMap(({ info }) => info.binding?.role ?? []);
   return allowsOutcome(unit.handlerProgress, event.outcome, event.record.event, roles)
     ? null

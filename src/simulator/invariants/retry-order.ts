@@ -45,14 +45,14 @@ export function trackRetryOrder(
     state.applied[appliedKey] = true;
     const { topic, key, via } = route;
     const streamKey = JSON.stringify([destination, topic, key]);
-    const later = state.newestApplied[streamKey];
-    const isInOrder = later === undefined || (ranks[later] ?? 0) < (ranks[id] ?? 0);
+    const overtakingEvent = state.newestApplied[streamKey];
+    const isInOrder = overtakingEvent === undefined || (ranks[overtakingEvent] ?? 0) < (ranks[id] ?? 0);
     if (isInOrder) state.newestApplied[streamKey] = id;
-    else if (via !== null && via !== state.routes[later]?.via)
+    else if (via !== null && via !== state.routes[overtakingEvent]?.via)
       addEvidence(state.findings, {
         code: 'overtaken-in-retry',
         step: world.step,
-        args: { event: id, later, key, via },
+        args: { event: id, later: overtakingEvent, key, via },
       });
   }
 }

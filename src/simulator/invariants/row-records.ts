@@ -44,9 +44,9 @@ export function trackRowRecords({ versions, logs }: RowRecords, event: CheckedEv
   for (const [topic, history] of Object.entries(logs)) trackTopic(history, topic, event);
   if (event.kind !== 'rows-committed') return;
   for (const { id, parts } of requiredRecordsByRow(event, world)) {
-    const known = versions[id] ?? [];
-    if (known.every((knownParts) => JSON.stringify(knownParts) !== JSON.stringify(parts)))
-      versions[id] = [...known, parts];
+    const knownVersions = versions[id] ?? [];
+    if (knownVersions.every((knownParts) => JSON.stringify(knownParts) !== JSON.stringify(parts)))
+      versions[id] = [...knownVersions, parts];
   }
 }
 
@@ -99,13 +99,17 @@ function requiredRecords(row: OutboxRow, publishing: PublishOptions): RequiredRe
 export function checkRowRecords({ versions, logs }: RowRecords, world: WorldState): Map<string, MissingRecord | null> {
   const positions = positionsByContent(logs, world);
   const positionsOf = (part: RequiredRecord) => positions.get(contentKey(part)) ?? [];
-  const startPosition = ([first]: readonly RequiredRecord[]) => (first && positionsOf(first)[0]) ?? Infinity;
+  const startPosition = ([firstPart]: readonly RequiredRecord[]) => {
+    if (!firstPart) return Infinity;
+    return positionsOf(firstPart)[0] ?? Infinity;
+  };
   const rows = Object.entries(versions).map(([event, rowVersions]) => ({
     event,
     rowVersions,
     position: Math.min(...rowVersions.map(startPosition)),
   }));
   // Tombstones with the same key are identical, so match each to only one row, starting with the latest row.
+  // The equality check avoids `Infinity - Infinity`, which is NaN.
   rows.sort((one, other) => (one.position === other.position ? 0 : other.position - one.position));
   const isPublished = (part: RequiredRecord) => part.value !== null && positionsOf(part).length > 0;
   const results = new Map<string, MissingRecord | null>();
@@ -122,19 +126,19 @@ export function checkRowRecords({ versions, logs }: RowRecords, world: WorldStat
 
 /** Finds the first missing record. A matched tombstone is removed from `positionsOf`. */
 function findMissing(
-  parts: readonly RequiredRecord[],
+  requiredParts: readonly RequiredRecord[],
   positionsOf: (part: RequiredRecord) => number[],
 ): MissingRecord | null {
   const matchCounts = new Map<string, number>();
   let previousPosition = -1;
-  for (const [index, part] of parts.entries()) {
+  for (const [index, part] of requiredParts.entries()) {
     const positions = positionsOf(part);
     const isTombstone = part.value === null;
     const matchIndex = isTombstone
       ? positions.findIndex((candidate) => candidate > previousPosition)
       : (matchCounts.get(contentKey(part)) ?? 0);
     const position = positions[matchIndex];
-    if (position === undefined) return { ...part, number: index + 1, count: parts.length };
+    if (position === undefined) return { ...part, number: index + 1, count: requiredParts.length };
     if (isTombstone) positions.splice(matchIndex, 1);
     else matchCounts.set(contentKey(part), matchIndex + 1);
     previousPosition = position;

@@ -13,7 +13,7 @@ export function isAbortedOrAbandoned(world: WorldState, record: PartitionOffset)
 }
 
 /** Whether the record is outside a transaction, or in one that has committed. */
-export function isSettled(world: WorldState, record: PartitionOffset): boolean {
+export function isCommittedRecord(world: WorldState, record: PartitionOffset): boolean {
   const stored = world.stored(record);
   return stored === undefined || world.coordinator.outcomeOf(stored) === 'committed';
 }

@@ -30,9 +30,11 @@ export const allOperations: readonly Operation[] = withStatements([...statements
 
 /** The operations that some variant of the program sends. A consumer also joins its group. */
 export function programOperations(program: Program): readonly Operation[] {
-  const counts = [program.sends, ...program.variants.map((variant) => variant.sends ?? {})];
+  const sendCountsByVariant = [program.sends, ...program.variants.map((variant) => variant.sends ?? {})];
   return withStatements(Object.keys(program.statements)).filter((operation) =>
-    operation === 'join' ? program.ports.includes('consumer') : counts.some((sends) => Object.hasOwn(sends, operation)),
+    operation === 'join'
+      ? program.ports.includes('consumer')
+      : sendCountsByVariant.some((sends) => Object.hasOwn(sends, operation)),
   );
 }
 

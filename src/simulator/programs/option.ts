@@ -5,7 +5,7 @@ import type { LocalText } from '../../common/model/text.js';
 /** The values that an option accepts. */
 type OptionRange =
   | { readonly kind: 'words'; readonly words: Readonly<Record<string, LocalText>> }
-  | { readonly kind: 'whole'; readonly least: number; readonly most: number }
+  | { readonly kind: 'whole'; readonly min: number; readonly max: number }
   | { readonly kind: 'code' }
   | { readonly kind: 'duration' }
   | { readonly kind: 'instant' };
@@ -41,7 +41,7 @@ export function rowCountOption(name: string, summary: LocalText, defaultValue: n
     name,
     summary,
     initial: String(defaultValue),
-    range: { kind: 'whole', least: 1, most: limits.recordsPerFetch },
+    range: { kind: 'whole', min: 1, max: limits.recordsPerFetch },
   };
 }
 

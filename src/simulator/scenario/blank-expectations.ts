@@ -44,9 +44,10 @@ function spanOf({ range }: Node): Span {
 
 /** Returns a mapping entry's span, including its trailing comma in a flow mapping. */
 function spanOfEntry({ key, value }: Pair, text: string): Span {
-  const [first, last] = [key, value ?? key].map((node) => (isNode(node) ? spanOf(node) : undefined));
+  const lastNode = value ?? key;
+  const start = isNode(key) ? spanOf(key).start : 0;
+  const valueEnd = isNode(lastNode) ? spanOf(lastNode).end : 0;
   const comma = /\s*,/y;
-  const valueEnd = last?.end ?? 0;
   comma.lastIndex = valueEnd;
-  return { start: first?.start ?? 0, end: comma.test(text) ? comma.lastIndex : valueEnd };
+  return { start, end: comma.test(text) ? comma.lastIndex : valueEnd };
 }

@@ -50,7 +50,7 @@ export interface LossMessage {
 export interface BranchSearch {
   readonly branch: string;
   readonly maxFaults: number;
-  /** If not empty, it replaces `copies`, and other processes run in one instance. */
+  /** If not empty, it replaces `instanceCount`, and other processes run in one instance. */
   readonly instances: readonly (readonly [process: string, count: number])[];
 }
 

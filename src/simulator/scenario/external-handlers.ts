@@ -90,7 +90,8 @@ function adaptStep(original: Step, handlers: ExternalHandlers): Step {
   if (step.action === 'check') return { ...step, state: emptyStateExpectation };
   if (step.action !== 'run' || !handlers.has(step.actor)) return step;
   const { faults, until } = step;
-  return { ...step, faults: faults.map(renameMark), until: until && until !== 'idle' ? renameMark(until) : until };
+  const pausesAtOperation = until !== null && until !== 'idle';
+  return { ...step, faults: faults.map(renameMark), until: pausesAtOperation ? renameMark(until) : until };
 }
 
 /** Renames `mark` to `tryInbox`, the name of every external handler write to a `marker` table. */

@@ -9,7 +9,9 @@ export function toCurrentName(name: string, { actors }: Participants): string {
   return actors.find(({ formerly }) => formerly === name)?.name ?? name;
 }
 
+const wordPattern = /[\p{L}\p{N}_-]+/gu;
+
 /** Restores a text to how it read before the actors were renamed. */
 export function withFormerNames(text: string, { actors }: Participants): string {
-  return text.replace(/[\p{L}\p{N}_-]+/gu, (word) => actors.find(({ name }) => name === word)?.formerly ?? word);
+  return text.replace(wordPattern, (word) => actors.find(({ name }) => name === word)?.formerly ?? word);
 }

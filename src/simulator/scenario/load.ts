@@ -30,8 +30,8 @@ export function loadScenario(source: string, readFile: ReadFile = noFiles): Load
   const definitions = readDefinitions(root, reader, readFile);
   const { sharedSetup } = definitions;
   const expanded = readExpanded(sharedSetup?.root ?? root, definitions, reader);
-  const hashOf = (files: readonly string[]) => platform.sha256([reader.text, ...files].join('\0'));
-  const scenario = expanded && new Linker(expanded, reader, readFile).link(hashOf);
+  const computeHash = (files: readonly string[]) => platform.sha256([reader.text, ...files].join('\0'));
+  const scenario = expanded && new Linker(expanded, reader, readFile).link(computeHash);
   const isValid = scenario && reader.diagnostics.every(({ code }) => isWarning(code));
   if (isValid) addWarnings(scenario, expanded, reader);
   for (const diagnostic of lostTextWarnings)

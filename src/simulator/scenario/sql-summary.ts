@@ -33,7 +33,8 @@ export function summarizeSql(statement: string): SqlSummary {
   if (hasSchemaName) nameIndex += 2;
   const name = tokens[nameIndex];
   const isCall = verb === 'select' && isOperator(tokens[nameIndex + 1], '(');
-  const table = !isCall && (name?.kind === 'word' || name?.kind === 'identifier') ? name.value : null;
+  const isIdentifier = name?.kind === 'word' || name?.kind === 'identifier';
+  const table = isIdentifier && !isCall ? name.value : null;
   return { verb: verb === 'select' && hasWord('for') ? 'lock' : verb, table };
 }
 

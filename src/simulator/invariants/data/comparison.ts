@@ -31,7 +31,8 @@ export function fieldsKey(fields: FieldReader, names: readonly string[], types: 
   const values = names.map((name, index) => {
     const type = types?.[index];
     const value = type === 'text' ? fields(name) : exactValue(fields, name);
-    return value == null || type === undefined ? value : canonicalValue(type, value);
+    if (value == null || type === undefined) return value;
+    return canonicalValue(type, value);
   });
   return values.some((value) => value == null) ? null : JSON.stringify(values);
 }
@@ -64,7 +65,7 @@ function exactValue(fields: FieldReader, name: string): ReturnType<FieldReader> 
 }
 
 /** Orders versions: numbers by value, timestamps by time, and anything else as text. */
-export function isOlder(version: string, than: string): boolean {
+export function isOlder(version: string, otherVersion: string): boolean {
   const toSortKey = (text: string) => parseDecimal(text) ?? canonicalTimestamp(text) ?? text;
-  return toSortKey(version) < toSortKey(than);
+  return toSortKey(version) < toSortKey(otherVersion);
 }

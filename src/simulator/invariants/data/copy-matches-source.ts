@@ -93,7 +93,8 @@ function checkCopy(spec: CopySpec, state: State, world: WorldState): Verdict<Cod
     const key = fieldsKey(row.fields, keyNames, types);
     if (key === null) continue;
     const older = newestByKey.get(key);
-    if (older && version === null && 'table' in source)
+    const isAmbiguous = older !== undefined && version === null && 'table' in source;
+    if (isAmbiguous)
       return notExercisedVerdict({
         code: 'source-repeats-key',
         args: { ...sideNames, key: valuesText(row.fields, keyNames) },
@@ -151,10 +152,9 @@ function describeSides({ copy, source }: CopySpec) {
 
 function candidateColumns({ copy, key, columns }: CopySpec, world: WorldState): readonly ColumnPair[] {
   const allColumns = world.table(copy.database, copy.table).info.columns;
-  return (
-    columns ??
-    allColumns.filter((name) => key.every(({ column }) => column !== name)).map((column) => ({ column, from: column }))
-  );
+  if (columns) return columns;
+  const nonKeyColumns = allColumns.filter((name) => key.every(({ column }) => column !== name));
+  return nonKeyColumns.map((column) => ({ column, from: column }));
 }
 
 function fieldNames(spec: CopySpec, world: WorldState): string[] {
@@ -180,17 +180,18 @@ function versionsInTopic(history: TopicHistory, keyNames: readonly string[], wor
   const byRecordKey = new Map<string | null, FieldReader[]>();
   return distinctEvents(history, world).flatMap(({ record: { topic, partition, offset, key, value } }): Version[] => {
     const step = world.partition(topic, partition).atIncludingRemoved(offset)?.step ?? 0;
-    const earlier = byRecordKey.get(key) ?? [];
-    byRecordKey.set(key, earlier);
+    const earlierStates = byRecordKey.get(key) ?? [];
+    byRecordKey.set(key, earlierStates);
     if (value !== null) {
       const fields = parseFields(value);
-      earlier.push(fields);
+      earlierStates.push(fields);
       return [{ fields, step }];
     }
     if (key === null) return [];
     // Without an earlier state, only the record key can identify the row.
-    if (earlier.length === 0) earlier.push((name) => (name === keyNames[0] ? key : undefined));
-    return earlier.splice(0).map((fields) => ({ fields, step, isDeleted: true }));
+    if (earlierStates.length === 0) earlierStates.push((name) => (name === keyNames[0] ? key : undefined));
+    byRecordKey.delete(key);
+    return earlierStates.map((fields) => ({ fields, step, isDeleted: true }));
   });
 }
 

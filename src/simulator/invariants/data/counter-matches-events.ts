@@ -6,7 +6,13 @@ import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
 import { fieldsKey, keyTypes } from './comparison.js';
 import { formatDecimal, parseDecimal } from './decimal.js';
 import { type FieldReader, parseFields, readNamedRows, valuesText } from './fields.js';
-import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
+import {
+  findReplicaLag,
+  findUnfinishedClient,
+  findUnpublishedEvent,
+  findUnreadEvents,
+  type InTransit,
+} from './in-transit.js';
 import { type CounterSpec, tableName } from './spec.js';
 import { changesTopic, deadLetteredEvents, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
 
@@ -144,19 +150,20 @@ function checkCounter(spec: CounterSpec, state: State, world: WorldState): Verdi
     const args = { counter, topic, key, ...numbers, count: String(events.length) };
     addEvidence(findings, { code: 'counter-differs', step, args });
   }
-  if (firstInTransit && !findings.exercised) return notExercisedVerdict(firstInTransit);
+  const isViolated = findings.exercised;
+  if (firstInTransit && !isViolated) return notExercisedVerdict(firstInTransit);
   return toVerdict({ ...findings, exercised: true });
 }
 
 /** Finds unfinished work that may still change the counter, whatever its key. */
 function findCounterDelay(database: string, state: State, world: WorldState): InTransit | undefined {
-  const delay = unfinishedClient(state.unfinished, world) ?? replicaLag(world, database);
+  const delay = findUnfinishedClient(state.unfinished, world) ?? findReplicaLag(world, database);
   if (delay) return delay;
   // A service that keeps the counter and publishes the events is ahead of the topic until its outbox is empty.
   const isConsumer = [...world.processes.values()].some(
     (process) => process.database === database && process.group !== null,
   );
-  return isConsumer ? undefined : unpublishedEvent(world, database, state.isDrained);
+  return isConsumer ? undefined : findUnpublishedEvent(world, database, state.isDrained);
 }
 
 /** Rows with the same key are summed, so a sharded counter or a ledger works too. A missing row counts as 0. */
@@ -164,7 +171,7 @@ function tallyByKey(spec: CounterSpec, state: State, world: WorldState): Tally[]
   const { database, table, column } = spec.counter;
   const tallies = new Map<string | null, Tally>();
   const types = keyTypes(spec, world);
-  const tallyOf = (fields: FieldReader, side: 'column' | 'from') => {
+  const getOrCreateTally = (fields: FieldReader, side: 'column' | 'from') => {
     const names = spec.key.map((pair) => pair[side]);
     const key = fieldsKey(fields, names, types);
     const tally = tallies.get(key) ?? new Tally(valuesText(fields, names));
@@ -174,22 +181,22 @@ function tallyByKey(spec: CounterSpec, state: State, world: WorldState): Tally[]
   const { columns } = world.table(database, table).info;
   for (const row of state.initialRows ?? []) {
     const fields: FieldReader = (name) => row[columns.indexOf(name)];
-    tallyOf(fields, 'column').initialValue += parseDecimal(fields(column)) ?? 0n;
+    getOrCreateTally(fields, 'column').initialValue += parseDecimal(fields(column)) ?? 0n;
   }
   for (const { fields, step } of readNamedRows(world, spec.counter)) {
-    const tally = tallyOf(fields, 'column');
+    const tally = getOrCreateTally(fields, 'column');
     tally.actual += parseDecimal(fields(column)) ?? 0n;
     tally.step = Math.max(tally.step, step);
   }
-  const unread = unreadEvents(world);
+  const unread = findUnreadEvents(world);
   const deadLettered = deadLetteredEvents(world, database);
   for (const { id, record } of distinctEvents(state, world)) {
     if (record.value === null || record.offset < (state.initialOffsets[record.partition] ?? 0)) continue;
     const fields = parseFields(record.value);
     const amount = eventAmount(spec, fields);
     if (amount === null) continue;
-    if (deadLettered.has(id)) tallyOf(fields, 'from').deadLettered.push(amount);
-    else tallyOf(fields, 'from').events.push({ amount, inTransit: unread.get(id) });
+    if (deadLettered.has(id)) getOrCreateTally(fields, 'from').deadLettered.push(amount);
+    else getOrCreateTally(fields, 'from').events.push({ amount, inTransit: unread.get(id) });
   }
   return [...tallies.values()];
 }
@@ -197,7 +204,7 @@ function tallyByKey(spec: CounterSpec, state: State, world: WorldState): Tally[]
 /** Returns the amount that an event adds, or null if it has none, such as an event of another type. */
 function eventAmount({ add, subtract }: CounterSpec, fields: FieldReader): bigint | null {
   if (add === null && subtract === null) return parseDecimal('1');
-  const plus = add === null ? null : parseDecimal(fields(add));
-  const minus = subtract === null ? null : parseDecimal(fields(subtract));
-  return plus === null && minus === null ? null : (plus ?? 0n) - (minus ?? 0n);
+  const addedAmount = add === null ? null : parseDecimal(fields(add));
+  const subtractedAmount = subtract === null ? null : parseDecimal(fields(subtract));
+  return addedAmount === null && subtractedAmount === null ? null : (addedAmount ?? 0n) - (subtractedAmount ?? 0n);
 }

@@ -45,13 +45,13 @@ function createReader(text: string): FieldReader {
   const root = parseLossless(text);
   let exactRoot: unknown;
   const reader: FieldReader = (name) => {
-    const found = getJsonField(root, name);
-    return found == null || typeof found === 'string' ? found : JSON.stringify(found);
+    const field = getJsonField(root, name);
+    return field == null || typeof field === 'string' ? field : JSON.stringify(field);
   };
   reader.json = (name) => {
     exactRoot ??= parseExactJson(text);
-    const found = getJsonField(exactRoot, name);
-    return found === undefined ? undefined : printExactJson(found);
+    const field = getJsonField(exactRoot, name);
+    return field === undefined ? undefined : printExactJson(field);
   };
   return reader;
 }

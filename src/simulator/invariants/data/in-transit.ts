@@ -31,7 +31,7 @@ export type InTransit = Evidence<keyof typeof inTransitTexts>;
  * Returns the events that some group has yet to read, by id. All groups count, because any of them may forward an
  * event.
  */
-export function unreadEvents(world: WorldState): Map<string, InTransit> {
+export function findUnreadEvents(world: WorldState): Map<string, InTransit> {
   const unread = new Map<string, InTransit>();
   for (const group of world.groups.values()) {
     if (world.consumersOf(group.name).length === 0) continue;
@@ -48,7 +48,7 @@ export function unreadEvents(world: WorldState): Map<string, InTransit> {
 }
 
 /** The first event in the database's outbox that a relay may still publish. */
-export function unpublishedEvent(world: WorldState, database: string, isDrained: boolean): InTransit | undefined {
+export function findUnpublishedEvent(world: WorldState, database: string, isDrained: boolean): InTransit | undefined {
   // A cursor or CDC relay marks no rows, so only the drain shows that it has skipped one.
   const mayStillBeRelayed =
     !isDrained &&
@@ -66,13 +66,13 @@ export function unpublishedEvent(world: WorldState, database: string, isDrained:
   return undefined;
 }
 
-export function replicaLag({ replicas, commitCounts }: WorldState, database: string): InTransit | undefined {
+export function findReplicaLag({ replicas, commitCounts }: WorldState, database: string): InTransit | undefined {
   const replica = replicas.get(database);
   if (!replica || commitCounts.get(database) === commitCounts.get(replica.of)) return undefined;
   return { code: 'waits-for-replica', step: 0, args: { database } };
 }
 
-export function unfinishedClient(unfinished: readonly string[], world: WorldState): InTransit | undefined {
+export function findUnfinishedClient(unfinished: readonly string[], world: WorldState): InTransit | undefined {
   const actor = unfinished[0] ?? openTransactions(world).find(({ isAbandoned }) => !isAbandoned)?.actor;
   return actor === undefined ? undefined : { code: 'waits-for-client', step: 0, args: { actor } };
 }
@@ -84,9 +84,9 @@ export function findInTransit(
   world: WorldState,
 ): InTransit | undefined {
   return [
-    unfinishedClient(runEnd.unfinished ?? [], world),
-    ...databases.map((database) => replicaLag(world, database)),
-    ...[...world.databases.keys()].map((database) => unpublishedEvent(world, database, runEnd.isDrained)),
-    ...unreadEvents(world).values(),
+    findUnfinishedClient(runEnd.unfinished ?? [], world),
+    ...databases.map((database) => findReplicaLag(world, database)),
+    ...[...world.databases.keys()].map((database) => findUnpublishedEvent(world, database, runEnd.isDrained)),
+    ...findUnreadEvents(world).values(),
   ].find((work) => work !== undefined);
 }

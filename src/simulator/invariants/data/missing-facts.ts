@@ -6,7 +6,13 @@ import type { CheckedEvent } from '../checked-event.js';
 import { isAbortedOrAbandoned } from '../transactions.js';
 import { fieldsKey, type KeyTypes, keyTypes } from './comparison.js';
 import { parseFields, valuesText } from './fields.js';
-import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
+import {
+  findReplicaLag,
+  findUnfinishedClient,
+  findUnpublishedEvent,
+  findUnreadEvents,
+  type InTransit,
+} from './in-transit.js';
 import type { FactSource, FactSpec } from './spec.js';
 import { changesTopic, committedEvents, type TopicEvent, type TopicHistory, trackTopic } from './topic-events.js';
 
@@ -29,15 +35,17 @@ export interface TopicFact {
   readonly events: TopicEvent[];
 }
 
-export function changesFacts(event: CheckedEvent): boolean {
+export function affectsFacts(event: CheckedEvent): boolean {
   return changesTopic(event) || ['offset-committed', 'drain-began', 'run-ended'].includes(event.kind);
 }
+
+const firstNonSuccessStatus = 300;
 
 /** Returns the fact of the request, as JSON, if this event tells its client that it succeeded. */
 export function acknowledgedFact({ requests }: FactSpec, event: CheckedEvent): string | null {
   if (event.kind !== 'operation' || !requests || !isInstanceOf(event.actor, requests.endpoint)) return null;
   const response = receivedResponse(event);
-  if (!response || response.status >= 300) return null;
+  if (!response || response.status >= firstNonSuccessStatus) return null;
   return JSON.stringify(Object.fromEntries(requests.fields.map((name) => [name, response.request[name]])));
 }
 
@@ -97,10 +105,10 @@ export function abortedFacts(
 }
 
 /** Whether a call may have been for this fact. `calledEventIds` contains null for a call without an event id. */
-export function mayHaveBeenCalled({ events }: TopicFact, calledEventIds: ReadonlySet<string | null>): boolean {
-  return events.some(
-    ({ id, record }) => calledEventIds.has(id) || (calledEventIds.has(null) && id === recordName(record)),
-  );
+export function mayHaveExternalCall({ events }: TopicFact, calledEventIds: ReadonlySet<string | null>): boolean {
+  const hasCallWithoutId = calledEventIds.has(null);
+  const lacksEventId = ({ id, record }: TopicEvent) => id === recordName(record);
+  return events.some((event) => calledEventIds.has(event.id) || (hasCallWithoutId && lacksEventId(event)));
 }
 
 /** Returns a lookup for the unfinished work that may still handle a fact. */
@@ -112,7 +120,7 @@ export function createDelayLookup(
   const { source } = spec;
   const types = keyTypes(spec, world);
   const commonDelay = findCommonDelay(spec, state, world);
-  const unread = unreadEvents(world);
+  const unread = findUnreadEvents(world);
   const byFact = new Map<string | null, InTransit>();
   for (const [id, reason] of unread) {
     for (const { value } of world.recordsOf(id))
@@ -127,13 +135,13 @@ export function createDelayLookup(
 
 /** Finds unfinished work that may still handle any fact. */
 function findCommonDelay({ target }: FactSpec, state: FactHistory, world: WorldState): InTransit | undefined {
-  const client = unfinishedClient(state.unfinished ?? [], world);
+  const client = findUnfinishedClient(state.unfinished ?? [], world);
   if (client) return client;
-  const lag = 'table' in target ? replicaLag(world, target.database) : undefined;
+  const lag = 'table' in target ? findReplicaLag(world, target.database) : undefined;
   if (lag) return lag;
   // A consumer may forward the fact through its own outbox, under a new event id.
   for (const { group, database } of world.processes.values()) {
-    const inOutbox = group && database ? unpublishedEvent(world, database, state.isDrained) : undefined;
+    const inOutbox = group && database ? findUnpublishedEvent(world, database, state.isDrained) : undefined;
     if (inOutbox) return inOutbox;
   }
   return undefined;

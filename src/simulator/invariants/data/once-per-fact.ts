@@ -8,11 +8,11 @@ import { findInTransit, type InTransit } from './in-transit.js';
 import {
   abortedFacts,
   acknowledgedFact,
-  changesFacts,
+  affectsFacts,
   collectFacts,
   createDelayLookup,
   type FactHistory,
-  mayHaveBeenCalled,
+  mayHaveExternalCall,
   trackFacts,
 } from './missing-facts.js';
 import { type FactSource, type FactSpec, type TableRef, tableName } from './spec.js';
@@ -85,7 +85,9 @@ export const factTexts = {
 } satisfies DataInvariantTexts;
 
 function eventsInRussian(events = ''): string {
-  return events && ` (${events.includes(', ') ? 'события' : 'событие'} ${events})`;
+  if (events === '') return '';
+  const noun = events.includes(', ') ? 'события' : 'событие';
+  return ` (${noun} ${events})`;
 }
 
 type Code = keyof typeof factTexts.evidence | InTransit['code'];
@@ -129,7 +131,7 @@ export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
     step: (state, event, world) => trackFacts(spec, state, event, world),
     interest: (event) => {
       const hasHistory = spec.source || spec.requests || 'output' in spec.target;
-      if (hasHistory && changesFacts(event)) return 'event';
+      if (hasHistory && affectsFacts(event)) return 'event';
       return acknowledgedFact(spec, event) === null ? 'nothing' : 'event';
     },
     verdict: (state, world) => checkFacts(spec, state, world),
@@ -144,8 +146,8 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
   for (const occurrence of findOccurrences(spec, state, world)) {
     const key = fieldsKey(occurrence.fields, fact, types);
     if (key === null) continue;
-    const earlier = byFact.get(key);
-    if (earlier) earlier.push(occurrence);
+    const earlierOccurrences = byFact.get(key);
+    if (earlierOccurrences) earlierOccurrences.push(occurrence);
     else byFact.set(key, [occurrence]);
   }
   // Before the run ends, the next step may still supply a missing row or call.
@@ -165,7 +167,8 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
       args: { ...targetArgs, fact: valuesText(first.fields, fact), count: String(occurrences.length), events },
     });
   }
-  for (const key of source ? abortedFacts(source, types, state, world) : []) {
+  const abortedKeys = source ? abortedFacts(source, types, state, world) : [];
+  for (const key of abortedKeys) {
     const [first] = byFact.get(key ?? '') ?? [];
     if (!first) continue;
     const args = {
@@ -182,9 +185,9 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
     : undefined;
   const undecidedForRequests =
     acknowledged.length > 0 ? addUnstoredRequests(spec, handledFactKeys, findings, state, world) : undefined;
-  const undecided = undecidedForEvents ?? undecidedForRequests;
+  const undecidedVerdict = undecidedForEvents ?? undecidedForRequests;
   const verdict = toVerdict(findings);
-  return undecided && verdict.verdict !== 'violated' ? undecided : verdict;
+  return undecidedVerdict && verdict.verdict !== 'violated' ? undecidedVerdict : verdict;
 }
 
 /** Adds evidence for each acknowledged request without a row. Returns a verdict only if one cannot be checked. */
@@ -230,7 +233,7 @@ function addUnhandledFacts(
     world.ledger.flatMap(({ effect, event }) => ('effect' in target && effect === target.effect ? [event] : [])),
   );
   const delayOf = createDelayLookup(spec, state, world);
-  let undecided: Verdict<Code> | undefined;
+  let undecidedVerdict: Verdict<Code> | undefined;
   const deadLetteredIds = deadLetteredEvents(world, 'table' in target ? target.database : undefined);
   for (const fact of facts.filter(({ key }) => !handledFactKeys.has(key))) {
     if (fact.events.some(({ id }) => deadLetteredIds.has(id))) {
@@ -244,12 +247,12 @@ function addUnhandledFacts(
       events: [...new Set(fact.events.map(({ id }) => id))].join(', '),
     };
     const delay = delayOf(fact);
-    if (delay) undecided ??= notExercisedVerdict(delay);
-    else if (mayHaveBeenCalled(fact, calledEventIds))
-      undecided ??= notExercisedVerdict({ code: 'call-of-unknown-fact', args });
+    if (delay) undecidedVerdict ??= notExercisedVerdict(delay);
+    else if (mayHaveExternalCall(fact, calledEventIds))
+      undecidedVerdict ??= notExercisedVerdict({ code: 'call-of-unknown-fact', args });
     else addEvidence(findings, { code: missingCode, step: 0, args });
   }
-  return undecided;
+  return undecidedVerdict;
 }
 
 function findOccurrences({ target, fact }: FactSpec, { output }: FactHistory, world: WorldState): Occurrence[] {

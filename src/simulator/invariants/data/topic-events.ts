@@ -2,7 +2,7 @@ import { type LogRecord, recordName } from '../../../common/model/record.js';
 import { deadLetteredRecords } from '../../trace/dead-lettered-records.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { CheckedEvent } from '../checked-event.js';
-import { isSettled } from '../transactions.js';
+import { isCommittedRecord } from '../transactions.js';
 
 export interface TopicEvent {
   /** The event id. A record without an id counts as a separate event, identified by the record name. */
@@ -31,7 +31,7 @@ export function changesTopic({ kind }: CheckedEvent): boolean {
 
 /** Returns the topic's events, excluding records in open and aborted transactions. */
 export function committedEvents({ appended }: TopicHistory, world: WorldState): TopicEvent[] {
-  return appended.filter(({ record }) => isSettled(world, record));
+  return appended.filter(({ record }) => isCommittedRecord(world, record));
 }
 
 /** Each committed event with its first record. */

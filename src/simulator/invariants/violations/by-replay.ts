@@ -30,9 +30,10 @@ export function locateByReplay({ trace, branch }: CheckedRun, name: string, piec
   const data = branch.dataInvariants.filter((invariant) => invariant.name === name);
   if (builtIn.length + data.length === 0) return pieces.map((piece) => findCauseInStep(piece, trace));
   const intervals = pieces.map((piece): Interval => ({ piece, after: -1, upTo: trace.length - 1 }));
+  const noCustomInvariants: never[] = [];
   let unresolved = intervals;
   while (unresolved.length > 0) {
-    narrowIntervals(unresolved, new InvariantMonitor(builtIn, [], data), trace);
+    narrowIntervals(unresolved, new InvariantMonitor(builtIn, noCustomInvariants, data), trace);
     unresolved = unresolved.filter(({ after, upTo }) => upTo - after > 1);
   }
   return intervals.map(({ piece, upTo }) =>
@@ -76,8 +77,13 @@ function narrowIntervals(
     if (dueSearches.length === 0) continue;
     const reportedKeys = new Set(monitor.verdicts().flatMap(({ evidence }) => evidence.map(violationKey)));
     for (const { interval, to } of dueSearches) {
-      if (!reportedKeys.has(violationKey(interval.piece))) Object.assign(interval, { after: index, upTo: to });
-      else interval.upTo = Math.min(interval.upTo, index);
+      if (reportedKeys.has(violationKey(interval.piece))) {
+        interval.upTo = Math.min(interval.upTo, index);
+      } else {
+        // An earlier report did not last, so the search continues after this event.
+        interval.after = index;
+        interval.upTo = to;
+      }
     }
   }
 }
@@ -100,6 +106,6 @@ function findCauseInStep({ step, args }: EvidenceItem, trace: readonly TraceEven
   const stepStartIndex = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);
   const stepEndIndex = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step);
   const cause = args.process === undefined ? 'rows-committed' : 'concluded';
-  const index = trace.findLastIndex(({ kind }, at) => at < stepEndIndex && kind === cause);
+  const index = trace.findLastIndex(({ kind }, eventIndex) => eventIndex < stepEndIndex && kind === cause);
   return Math.max(index, stepStartIndex);
 }

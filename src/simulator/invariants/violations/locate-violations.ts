@@ -42,21 +42,21 @@ function computeLocations(run: CheckedRun): LocatedViolation[] {
     const indexes = custom ? locateByQueries(run, custom, pieces.length) : locateByReplay(run, name, pieces);
     return pieces.map((evidence, evidenceIndex) => {
       const index = Math.min(indexes[evidenceIndex] ?? lastStepEndIndex, maxIndex);
-      return { invariant: name, evidence, evidenceIndex, at: findSecondWriteFailure(evidence, index, trace) };
+      return { invariant: name, evidence, evidenceIndex, traceIndex: findSecondWriteFailure(evidence, index, trace) };
     });
   });
-  located.sort((one, other) => one.at - other.at);
+  located.sort((one, other) => one.traceIndex - other.traceIndex);
   const affectedData = findAffectedData(located, run);
-  return located.map(({ invariant, evidence, at }, index) => ({
+  return located.map(({ invariant, evidence, traceIndex }, index) => ({
     invariant,
     evidence,
-    step: stepAt(trace, at),
-    at,
+    step: stepAt(trace, traceIndex),
+    at: traceIndex,
     ...(affectedData[index] ?? { rows: [], records: [], calls: [] }),
   }));
 }
 
-function stepAt(trace: readonly TraceEvent[], at: number): number {
-  const began = trace.findLast((event, index) => index <= at && event.kind === 'step-began');
+function stepAt(trace: readonly TraceEvent[], traceIndex: number): number {
+  const began = trace.findLast((event, index) => index <= traceIndex && event.kind === 'step-began');
   return began?.kind === 'step-began' ? began.step : 0;
 }

@@ -32,7 +32,9 @@ export function findSecondWriteFailure(
   trace: readonly TraceEvent[],
 ): number {
   if (!partialWriteCodes.includes(code)) return index;
-  const writeIndex = trace.findIndex(({ kind }, at) => at >= index && (kind === 'operation' || kind === 'step-began'));
+  const writeIndex = trace.findIndex(
+    ({ kind }, eventIndex) => eventIndex >= index && (kind === 'operation' || kind === 'step-began'),
+  );
   const write = trace[writeIndex];
   if (write?.kind !== 'operation') return index;
   // Without a committed offset, only the consumer that just fetched the record can still process it.
@@ -43,9 +45,12 @@ export function findSecondWriteFailure(
     if (event.unit !== write.unit || event.name === 'fetch') return true;
     return event.name === 'produce' && args.event !== undefined && event.subject !== args.event;
   };
-  const previousWorkIndex = trace.findLastIndex((event, at) => at <= writeIndex && isOtherWork(event));
-  if (trace.slice(previousWorkIndex + 1, writeIndex).some((event) => isFailureOf(write, event))) return index;
-  const endIndex = trace.findIndex((event, at) => at > writeIndex && (isOtherWork(event) || isFailureOf(write, event)));
+  const previousWorkIndex = trace.findLastIndex((event, eventIndex) => eventIndex <= writeIndex && isOtherWork(event));
+  const eventsBeforeWrite = trace.slice(previousWorkIndex + 1, writeIndex);
+  if (eventsBeforeWrite.some((event) => isFailureOf(write, event))) return index;
+  const endIndex = trace.findIndex(
+    (event, eventIndex) => eventIndex > writeIndex && (isOtherWork(event) || isFailureOf(write, event)),
+  );
   const endEvent = trace[endIndex];
   return endEvent && !isOtherWork(endEvent) ? endIndex : index;
 }

@@ -9,7 +9,7 @@ import { type FieldReader, parseFields, readNamedRows, valuesText } from '../dat
 import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.js';
 import type { Evidence, EvidenceArgs } from '../invariant.js';
 import { rowText } from '../matches-built-in.js';
-import { isSettled } from '../transactions.js';
+import { isCommittedRecord } from '../transactions.js';
 import { lastQueryResult, mentionsTable } from './by-queries.js';
 import type { CheckedRun, InvariantQuery } from './checked-run.js';
 
@@ -26,7 +26,7 @@ type LocatedEvidence = {
   readonly invariant: string;
   readonly evidence: Evidence;
   /** The index of the event in the trace. */
-  readonly at: number;
+  readonly traceIndex: number;
   /** The index of the evidence in its verdict. */
   readonly evidenceIndex: number;
 };
@@ -39,15 +39,15 @@ export function findAffectedData(located: readonly LocatedEvidence[], run: Check
   const world = new WorldState();
   let appliedCount = 0;
   return located.map((piece) => {
-    for (const event of run.trace.slice(appliedCount, piece.at + 1)) world.apply(event);
-    appliedCount = piece.at + 1;
+    for (const event of run.trace.slice(appliedCount, piece.traceIndex + 1)) world.apply(event);
+    appliedCount = piece.traceIndex + 1;
     const { args, shownArgs = args } = piece.evidence;
     const query = run.branch.customInvariants.find(({ name }) => name === piece.invariant);
     const spec = run.branch.dataInvariants.find(({ name }) => name === piece.invariant);
-    let found: Partial<AffectedData> | null = null;
-    if (query) found = findDataOfQuery(query, piece, run, world);
-    else if (spec) found = findDataOfDataInvariant(spec, piece.evidence, world);
-    return { rows: [], records: [], calls: [], ...(found ?? findDataOfBuiltInEvidence(shownArgs, world)) };
+    let foundData: Partial<AffectedData> | null = null;
+    if (query) foundData = findDataOfQuery(query, piece, run, world);
+    else if (spec) foundData = findDataOfDataInvariant(spec, piece.evidence, world);
+    return { rows: [], records: [], calls: [], ...(foundData ?? findDataOfBuiltInEvidence(shownArgs, world)) };
   });
 }
 
@@ -70,7 +70,9 @@ function findDataOfBuiltInEvidence(args: EvidenceArgs, world: WorldState): Parti
   const [, topic, partition, offset] = recordNamePattern.exec(record ?? '') ?? [];
   if (topic !== undefined) return { rows, records: [{ topic, partition: Number(partition), offset: Number(offset) }] };
   // For an event that arrived out of order, `where` names a topic or a group, and `via` names a retry topic.
-  const isInNamedTopic = ({ topic: name }: LogRecord) => (where ?? via) === name || world.groups.has(where ?? '');
+  const namedTopic = where ?? via;
+  const namesGroup = world.groups.has(where ?? '');
+  const isInNamedTopic = ({ topic: name }: LogRecord) => name === namedTopic || namesGroup;
   return { rows, records: world.recordsOf(event).filter(isInNamedTopic).slice(0, 1).map(recordLocation) };
 }
 
@@ -91,10 +93,12 @@ function findDataOfDataInvariant(
     return rowsWhere(table, world, createKeyFilter(candidates, names));
   };
   const recordsIn = (topic: string, names: readonly string[]) => {
-    const all = (world.partitions.get(topic) ?? []).flatMap(({ records }) => records.map(({ record }) => record));
-    const candidates = all.map(({ value }) => parseFields(value));
+    const topicRecords = (world.partitions.get(topic) ?? []).flatMap(({ records }) =>
+      records.map(({ record }) => record),
+    );
+    const candidates = topicRecords.map(({ value }) => parseFields(value));
     const matches = candidates.map(createKeyFilter(candidates, names));
-    return all.filter((_, index) => matches[index]).map(recordLocation);
+    return topicRecords.filter((_, index) => matches[index]).map(recordLocation);
   };
   if (spec.kind === 'once-per-fact') {
     const { target, source, fact } = spec;
@@ -102,7 +106,7 @@ function findDataOfDataInvariant(
       return { records: recordsIn(source.topic, source.fields) };
     if ('table' in target) return { rows: rowsIn(target, fact) };
     if ('output' in target)
-      return { records: recordsIn(target.output, fact).filter((record) => isSettled(world, record)) };
+      return { records: recordsIn(target.output, fact).filter((record) => isCommittedRecord(world, record)) };
     return { calls: findCalls(target.effect, args.events?.split(', ') ?? [], world) };
   }
   const table = spec.kind === 'copy-matches-source' ? spec.copy : spec.counter;
@@ -121,7 +125,7 @@ function findDataOfDataInvariant(
  */
 function findDataOfQuery(
   query: InvariantQuery,
-  { evidenceIndex, at }: LocatedEvidence,
+  { evidenceIndex, traceIndex }: LocatedEvidence,
   run: CheckedRun,
   world: WorldState,
 ): Partial<AffectedData> {
@@ -129,7 +133,7 @@ function findDataOfQuery(
   const tables = listTables(world).filter(
     ({ database, table }) => database === query.database && mentionsTable(query, table),
   );
-  const event = run.trace[at];
+  const event = run.trace[traceIndex];
   const changes = event?.kind === 'rows-committed' ? event.changes : [];
   const writtenRows = changes.flatMap(({ table, after }) =>
     after && mentionsTable(query, table) ? [{ database: query.database, table, values: after }] : [],

@@ -15,7 +15,8 @@ export function checkThenInsertRepository(sql: SqlClient): HistoryRepository {
   return {
     ...sqlHistoryRepository(sql),
     tryInbox: async (eventId) => {
-      if ((await sql.query('sql', selectMarkerStatement, [eventId])).rows.length > 0) return false;
+      const { rows } = await sql.query('sql', selectMarkerStatement, [eventId]);
+      if (rows.length > 0) return false;
       await sql.query('tryInbox', insertMarkerStatement, [eventId]);
       return true;
     },

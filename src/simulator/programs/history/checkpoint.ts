@@ -53,9 +53,9 @@ export function markFetched(checkpoint: Checkpoint, offset: number, logStart: nu
     checkpoint.next = offset;
   }
   if (logStart > checkpoint.next) forgetBelow(checkpoint, logStart);
-  const firstGone = Math.max(gapStart, checkpoint.next);
-  if (firstGone < offset && firstGone <= checkpoint.last) {
-    checkpoint.leaps[firstGone] = Math.max(offset, checkpoint.leaps[firstGone] ?? 0);
+  const firstCompacted = Math.max(gapStart, checkpoint.next);
+  if (firstCompacted < offset && firstCompacted <= checkpoint.last) {
+    checkpoint.leaps[firstCompacted] = Math.max(offset, checkpoint.leaps[firstCompacted] ?? 0);
     advance(checkpoint);
   }
   checkpoint.last = offset;

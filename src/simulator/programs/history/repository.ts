@@ -50,9 +50,10 @@ export function decodeHistoryEvent(value: string | null, eventId?: string): Hist
   const payload = parseOrNull(value);
   if (!isJsonObject(payload)) throw new Error('the value is not a JSON object');
   const field = (name: string): string => {
-    const found = payload[name];
-    if (typeof found !== 'string' || !isWellFormedText(found)) throw new Error(`the value has no text "${name}"`);
-    return found;
+    const fieldValue = payload[name];
+    if (typeof fieldValue !== 'string' || !isWellFormedText(fieldValue))
+      throw new Error(`the value has no text "${name}"`);
+    return fieldValue;
   };
   return {
     eventId: eventId ?? field('event_id'),

@@ -116,7 +116,7 @@ const startAfterSeqOption: ProgramOption = {
     ru: 'начальное значение id-cursor; отправляются только строки, у которых seq больше',
   },
   initial: null,
-  range: { kind: 'whole', least: 0, most: 999_999_999_999 },
+  range: { kind: 'whole', min: 0, max: 999_999_999_999 },
 };
 
 const startAfterTimeOption: ProgramOption = {

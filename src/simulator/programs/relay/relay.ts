@@ -68,7 +68,10 @@ async function poll(
       if (!(await publishRow(ports, config, row, mark, queued))) break;
       publishedCount++;
     }
-    if (polling.locksRows) await (publishedCount > 0 ? sql.commit() : ignoreFailure(() => sql.rollback()));
+    if (polling.locksRows) {
+      if (publishedCount > 0) await sql.commit();
+      else await ignoreFailure(() => sql.rollback());
+    }
   } catch {
     // A later poll finds the unmarked rows again. Release the row locks, in case the session is still alive.
     if (polling.locksRows) await ignoreFailure(() => sql.rollback());

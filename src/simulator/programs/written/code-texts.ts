@@ -1,6 +1,6 @@
 import type { LocalText } from '../../../common/model/text.js';
 
-const forms: Readonly<Record<string, string>> = {
+const allowedForms: Readonly<Record<string, string>> = {
   if: '"if row", "if no row"',
   for: '"for each row"',
   on: '"on duplicate", "on bad data", "on any error"',
@@ -31,13 +31,13 @@ export const codeTexts = {
     en: 'this process has no "topic" to send to; add that key, or write "send to TOPIC"',
     ru: 'у этого процесса нет "topic", куда отправлять; добавьте этот ключ или напишите "send to ТОПИК"',
   },
-  unknownTopic: (topic: string, known: string) => ({
-    en: `there is no topic "${topic}"; the topics are: ${known}`,
-    ru: `топика "${topic}" нет; есть топики: ${known}`,
+  unknownTopic: (topic: string, topicNames: string) => ({
+    en: `there is no topic "${topic}"; the topics are: ${topicNames}`,
+    ru: `топика "${topic}" нет; есть топики: ${topicNames}`,
   }),
   wrongForm: (word: string) => ({
-    en: `write only this on the line: ${forms[word] ?? `"${word}"`}`,
-    ru: `в строке должно быть только одно из этого: ${forms[word] ?? `"${word}"`}`,
+    en: `write only this on the line: ${allowedForms[word] ?? `"${word}"`}`,
+    ru: `в строке должно быть только одно из этого: ${allowedForms[word] ?? `"${word}"`}`,
   }),
   unclosed: { en: 'a quote or a comment is not closed', ru: 'не закрыта кавычка или комментарий' },
   refused: (words: string) => ({ en: `the simulator does not run ${words}`, ru: `симулятор не выполняет ${words}` }),

@@ -72,7 +72,7 @@ interface OpenBlock {
 export function parseCode(text: string, role: CodeRole): Code {
   const lines = splitInstructions(text);
   const main: Instruction[] = [];
-  const catches: Code['catches'][number][] = [];
+  const errorSections: Code['catches'][number][] = [];
   const openBlocks: OpenBlock[] = [];
   let body = main;
   let hasBegun = false;
@@ -89,11 +89,13 @@ export function parseCode(text: string, role: CodeRole): Code {
     if (errorKind) {
       requireEnd();
       body = [];
-      catches.push({ error: errorKind, body });
+      errorSections.push({ error: errorKind, body });
     } else if (blockStartPattern.test(words)) {
       const innerBody: Instruction[] = [];
       const elseBody: Instruction[] = [];
-      const [ifRowBody, ifNoRowBody] = words.includes('no') ? [elseBody, innerBody] : [innerBody, elseBody];
+      const isNegated = words.includes('no');
+      const ifRowBody = isNegated ? elseBody : innerBody;
+      const ifNoRowBody = isNegated ? innerBody : elseBody;
       const isLoop = words.startsWith('for');
       body.push(
         isLoop ? { line: number, kind: 'each', body: innerBody } : { line: number, kind: 'if', ifRowBody, ifNoRowBody },
@@ -106,7 +108,7 @@ export function parseCode(text: string, role: CodeRole): Code {
       block.elseBody = null;
     } else if (blockEndPattern.test(words)) {
       // `end` is optional after an `on` section.
-      if (!block && catches.length === 0) throw problem(codeTexts.strayEnd);
+      if (!block && errorSections.length === 0) throw problem(codeTexts.strayEnd);
       body = openBlocks.pop()?.outerBody ?? body;
     } else {
       const instruction = parseInstruction(line, role);
@@ -117,7 +119,7 @@ export function parseCode(text: string, role: CodeRole): Code {
     }
   }
   requireEnd();
-  return { main, catches };
+  return { main, catches: errorSections };
 }
 
 function parseInstruction({ number: line, words, text, tokens }: Line, role: CodeRole): Instruction {
@@ -146,26 +148,26 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
 }
 
 /** Returns all instructions except `if` and loops, including those nested in blocks. */
-export function listInstructions({ main, catches }: Code): Instruction[] {
+export function listInstructions({ main, catches: errorSections }: Code): Instruction[] {
   const flatten = (instructions: readonly Instruction[]): Instruction[] =>
     instructions.flatMap((instruction) => {
       if (instruction.kind === 'if') return flatten([...instruction.ifRowBody, ...instruction.ifNoRowBody]);
       return instruction.kind === 'each' ? flatten(instruction.body) : instruction;
     });
-  return flatten([...main, ...catches.flatMap(({ body }) => body)]);
+  return flatten([...main, ...errorSections.flatMap(({ body }) => body)]);
 }
 
 /** Finds the statement that was sent to PostgreSQL as `sent`. */
-export function findStatement(code: Code, sent: string): (Instruction & { readonly kind: 'sql' }) | undefined {
+export function findStatement(code: Code, sentText: string): (Instruction & { readonly kind: 'sql' }) | undefined {
   const withoutParameters = (text: string) => text.replace(placeholders, '?');
   return listInstructions(code)
     .filter((instruction) => instruction.kind === 'sql')
-    .find(({ text }) => withoutParameters(text) === withoutParameters(sent));
+    .find(({ text }) => withoutParameters(text) === withoutParameters(sentText));
 }
 
 /** Whether any error-free path through the code ends inside a transaction. */
-export function leavesTransactionOpen({ main, catches }: Code): boolean {
-  const sections = [main, ...catches.map(({ body }) => body)];
+export function leavesTransactionOpen({ main, catches: errorSections }: Code): boolean {
+  const sections = [main, ...errorSections.map(({ body }) => body)];
   return sections.some((section) => mayBeOpenAfter(section, false));
 }
 

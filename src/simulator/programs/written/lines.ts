@@ -18,6 +18,8 @@ const otherVerbs = ['with', 'lock', 'savepoint', 'release', 'start', 'call', 'cr
 /** A query verb after one of these continues the statement, as in DO UPDATE, FOR UPDATE or UNION SELECT. */
 const wordsBeforeNestedQuery = ['do', 'then', 'for', 'union', 'all', 'except', 'intersect'];
 
+const trailingColonOrThen = / (?::|then)$/;
+
 export function splitInstructions(text: string): Line[] {
   const tokens = tokenize(text).filter(({ kind }) => kind !== 'comment');
   const groups: Token[][] = [];
@@ -41,7 +43,7 @@ export function splitInstructions(text: string): Line[] {
       number: text.slice(0, first.start).split('\n').length,
       text: instructionText,
       tokens: tokenize(instructionText).filter(({ kind }) => kind !== 'comment'),
-      words: words.replace(/ (?::|then)$/, ''),
+      words: words.replace(trailingColonOrThen, ''),
     };
   });
 }
@@ -91,7 +93,9 @@ function startsInstruction(precedingTokens: readonly Token[], token: Token, next
   if (!queries.includes(word)) return [...keywords, ...otherVerbs].includes(word);
   if (!['with', 'create', ...queries].includes(verb)) return true;
   if (wordsBeforeNestedQuery.includes(precedingTokens.at(-1)?.value ?? '')) return false;
-  const lastQueryWord = topLevelWords.findLast((earlier) => queries.includes(earlier) || earlier === 'values');
+  const lastQueryWord = topLevelWords.findLast(
+    (topLevelWord) => queries.includes(topLevelWord) || topLevelWord === 'values',
+  );
   const isInsertSelect = lastQueryWord === 'insert' && word === 'select';
   return lastQueryWord !== undefined && !isInsertSelect;
 }

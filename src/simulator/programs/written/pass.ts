@@ -37,7 +37,7 @@ export interface Trigger {
 
 export class CodeExecution {
   /** The rows changed and the records sent in this pass. */
-  readonly work: unknown[] = [];
+  readonly sideEffects: unknown[] = [];
   /** The topics that have acknowledged a record. */
   readonly sentTo = new Set<string>();
   hasResponded = false;
@@ -46,7 +46,7 @@ export class CodeExecution {
   #inTransaction = false;
   /** Whether the latest statement has a placeholder without a value. */
   #hasMissingValue = false;
-  #loopLines = 0;
+  #executedLoopLines = 0;
   #lastResult: SqlResult | null = null;
   /** The columns of the most recently returned rows. They shadow fields with the same name. */
   #columns: Fields = {};
@@ -65,7 +65,8 @@ export class CodeExecution {
     const section = error && findErrorSection(this.#lacksValue(error) ? nullValueNotAllowed : error.code, code);
     if (section) {
       const [first] = this.#resolveConditions(section.body);
-      if (first?.kind !== 'sql' || first.savepoint !== 'rollback-to') await this.#abandonTransaction();
+      const continuesTransaction = first?.kind === 'sql' && first.savepoint === 'rollback-to';
+      if (!continuesTransaction) await this.#abandonTransaction();
       error = await this.#attempt(section.body);
     }
     await this.#abandonTransaction();
@@ -103,8 +104,8 @@ export class CodeExecution {
 
   /** Returns true if the code ends with this block, because the block has responded. */
   async #runBlock(body: readonly Instruction[], row: Fields | null, lastInstruction?: Instruction): Promise<boolean> {
-    if (row) this.#loopLines += Math.max(1, body.length);
-    if (this.#loopLines > limits.loopLines) throw new LimitExceeded('loop-lines', limits.loopLines, 'lines');
+    if (row) this.#executedLoopLines += Math.max(1, body.length);
+    if (this.#executedLoopLines > limits.loopLines) throw new LimitExceeded('loop-lines', limits.loopLines, 'lines');
     for (const instruction of body) {
       this.onInstruction?.(instruction);
       if (instruction.kind === 'if') {
@@ -172,8 +173,8 @@ export class CodeExecution {
     if (savepoint) return;
     this.#lastResult = result;
     this.#columns = { ...this.#columns, ...toNamedRows(this.#lastResult)[0] };
-    if (!this.#lastResult.tag.startsWith('SELECT') && rowCount(this.#lastResult) > 0)
-      this.work.push([sentText, values]);
+    const hasChangedRows = !result.tag.startsWith('SELECT') && rowCount(result) > 0;
+    if (hasChangedRows) this.sideEffects.push([sentText, values]);
   }
 
   /**
@@ -183,7 +184,8 @@ export class CodeExecution {
   async #send({ topic, key: keyName }: Instruction & { readonly kind: 'send' }, row: Fields | null): Promise<void> {
     const { fields: triggerFields, record: consumed } = this.trigger;
     const producer = this.ports.producerTo(topic);
-    const fields = row ?? (Object.keys(triggerFields).length > 0 ? triggerFields : this.#columns);
+    const fieldsOutsideLoop = Object.keys(triggerFields).length > 0 ? triggerFields : this.#columns;
+    const fields = row ?? fieldsOutsideLoop;
     const forwarded = row ? undefined : consumed;
     const { key, value, headers } = forwarded ?? { key: null, value: toJson(fields), headers: [] };
     const chosenKey = keyName === null ? key : (this.#knownValues(row)[keyName] ?? null);
@@ -191,7 +193,7 @@ export class CodeExecution {
     const id = forwarded ? null : fields.event_id;
     await producer.send(typeof id === 'string' ? withEventId(record, producer.eventId, id) : record);
     this.sentTo.add(producer.topic);
-    this.work.push(value);
+    this.sideEffects.push(value);
   }
 }
 

@@ -71,8 +71,10 @@ async function handleRequest(ports: Ports, code: Code): Promise<WorkResult> {
   const respond = (status: number, body: Fields | null) => ports.respond({ request, status, body });
   const execution = new CodeExecution(ports, { fields: request, respond });
   const error = await execution.run(code);
-  if (error && !execution.hasResponded && listInstructions(code).some(({ kind }) => kind === 'respond'))
-    await respond(500, null);
+  if (error && !execution.hasResponded) {
+    const usesRespond = listInstructions(code).some(({ kind }) => kind === 'respond');
+    if (usesRespond) await respond(500, null);
+  }
   return 'handled';
 }
 
@@ -80,8 +82,8 @@ async function poll(ports: Ports, code: Code, memory: Memory): Promise<WorkResul
   if (memory.busyPasses > maxBusyPasses) return 'stopped';
   const execution = new CodeExecution(ports, { fields: {} });
   const error = await execution.run(code);
-  const isIdle = execution.work.length === 0 || error !== null;
-  const work = isIdle ? '' : JSON.stringify(execution.work);
+  const isIdle = execution.sideEffects.length === 0 || error !== null;
+  const work = isIdle ? '' : JSON.stringify(execution.sideEffects);
   if (isIdle) memory.busyPasses = 0;
   else if (work === memory.lastWork) memory.busyPasses = maxBusyPasses + 1;
   else memory.busyPasses++;

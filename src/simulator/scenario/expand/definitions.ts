@@ -32,22 +32,22 @@ export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile):
   const included: ParsedIncluded[] = [];
   for (const name of readOwnEntries('include', definitionFields.include)) {
     if (reader.files.some((file) => file.name.value === name.value)) continue;
-    const found = readFile(name.value);
-    if (!('text' in found)) {
-      const problem = 'problem' in found ? found.problem : 'unreadable';
+    const readResult = readFile(name.value);
+    if (!('text' in readResult)) {
+      const problem = 'problem' in readResult ? readResult.problem : 'unreadable';
       reader.report('schema-file', name.span, {
         file: name.value,
         problem: problem === 'not-available' ? 'include-not-available' : problem,
       });
     }
-    const text = 'text' in found ? normalizeSource(found.text) : '';
+    const text = 'text' in readResult ? normalizeSource(readResult.text) : '';
     if (reader.text.length + text.length > limits.scenarioBytes) {
       reader.wrongValue(name.span, 'smaller-expansion');
       break;
     }
     // A missing file is listed too, so that `--watch` notices when it appears.
-    const read = readIncluded(reader.append(name, text), reader);
-    if (read) included.push(read);
+    const parsedFile = readIncluded(reader.append(name, text), reader);
+    if (parsedFile) included.push(parsedFile);
     if (reader.errorCount > 0) break;
   }
   const define = included.flatMap((file) => file.define ?? []);
@@ -72,8 +72,8 @@ function readIncluded({ text, offset }: IncludedFile, reader: Reader): ParsedInc
       node.range = [start + offset, valueEnd + offset, nodeEnd + offset];
     },
   });
-  const read = includedFileGrammar.read(document.contents, reader);
-  return read && { ...read, root: document.contents };
+  const parsedFile = includedFileGrammar.read(document.contents, reader);
+  return parsedFile && { ...parsedFile, root: document.contents };
 }
 
 /**
@@ -81,18 +81,18 @@ function readIncluded({ text, offset }: IncludedFile, reader: Reader): ParsedInc
  * name.
  */
 function mergeEntries<T>(
-  what: 'definition' | 'variant',
+  entryKind: 'definition' | 'variant',
   included: Entry<T>[],
-  own: Entry<T>[],
+  ownEntries: Entry<T>[],
   reader: Reader,
 ): Entry<T>[] {
   const byName = new Map<string, Entry<T>>();
   for (const entry of included) {
     const { value: name, span } = entry.name;
-    if (byName.has(name)) reader.report('duplicate-name', span, { what, name });
+    if (byName.has(name)) reader.report('duplicate-name', span, { what: entryKind, name });
     byName.set(name, entry);
   }
-  for (const entry of own) byName.set(entry.name.value, entry);
+  for (const entry of ownEntries) byName.set(entry.name.value, entry);
   return [...byName.values()];
 }
 

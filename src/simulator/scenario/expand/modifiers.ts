@@ -52,14 +52,14 @@ export function applyModifiers(
   reader: Reader,
 ): void {
   const fault = modifiers.find(({ key }) => textOf(key) === 'fault');
-  const isSingle = allSteps.filter(({ node }) => node).length <= 1;
+  const hasSingleStep = allSteps.filter(({ node }) => node).length <= 1;
   // Faults come first, because a crash changes which step is the last.
   if (fault) applyFaults(allSteps, fault, use, reader);
   const steps = allSteps.filter(({ node }) => node);
   for (const pair of modifiers.filter((modifier) => modifier !== fault)) {
     const modifier = textOf(pair.key);
     if (modifier === 'params') applyParams(steps, pair, use, reader);
-    else if (isSingle || modifier === 'label' || modifier === 'ask') setModifier(steps[0], pair);
+    else if (hasSingleStep || modifier === 'label' || modifier === 'ask') setModifier(steps[0], pair);
     else if (modifier === 'each' || modifier === 'unless' || modifier === 'first-partition') {
       reader.report('modifier-not-here', spanOf(pair.key), { modifier, action: `do: ${use.definitionName}` });
     } else setModifier(steps.at(-1), pair);
@@ -81,10 +81,10 @@ function applyParams(
   if (!isSeq(values)) return reader.wrongType(values, 'list');
   let isUsed = false;
   for (const step of steps) {
-    if (!step.node || (steps.length > 1 && childOf(step.node, 'params'))) continue;
-    const highestPlaceholder = tokenize(step.sql)
-      .filter(({ kind }) => kind === 'parameter')
-      .reduce((max, { start, end }) => Math.max(max, Number(step.sql.slice(start + 1, end))), 0);
+    if (!step.node) continue;
+    const keepsOwnParams = steps.length > 1 && childOf(step.node, 'params') !== undefined;
+    if (keepsOwnParams) continue;
+    const highestPlaceholder = findHighestPlaceholder(step.sql);
     if (highestPlaceholder === 0) continue;
     setModifier(step, new Pair(pair.key, newList(values.items.slice(0, highestPlaceholder) as Node[], values)));
     isUsed = true;
@@ -93,12 +93,20 @@ function applyParams(
   return reader.report('modifier-not-here', spanOf(pair.key), { modifier: 'params', action: `do: ${definitionName}` });
 }
 
+/** The highest `n` of the statement's `$n` placeholders; 0 if it has none. */
+function findHighestPlaceholder(sql: string): number {
+  const numbers = tokenize(sql)
+    .filter(({ kind }) => kind === 'parameter')
+    .map(({ start, end }) => Number(sql.slice(start + '$'.length, end)));
+  return numbers.reduce((max, number) => Math.max(max, number), 0);
+}
+
 function applyFaults(allSteps: readonly ExpandedStep[], pair: NodePair, use: UseContext, reader: Reader): undefined {
   const steps = allSteps.filter(({ node }) => node);
-  const known = allSteps.flatMap(({ names }) => names);
+  const knownNames = allSteps.flatMap(({ names }) => names);
   const faults = pairsOf(valueNode(pair));
   const firstKey = textOf(faults[0]?.key);
-  const isLongForm = Object.hasOwn(longForm.fields, firstKey) && !known.includes(firstKey);
+  const isLongForm = Object.hasOwn(longForm.fields, firstKey) && !knownNames.includes(firstKey);
   if (faults.length === 0 || isLongForm) {
     if (steps.length > 1) return reader.wrongValue(spanOf(valueNode(pair)), 'faults-by-operation');
     const step = steps[0] ?? allSteps[0];
@@ -153,15 +161,15 @@ function isCrashFault(fault: Node): boolean {
  * never fired.
  */
 function dropStepsAfterCrash(steps: readonly ExpandedStep[], faultedSteps: ReadonlySet<ExpandedStep>): void {
-  const crashed = new Set<string>();
+  const crashedActors = new Set<string>();
   for (const step of steps) {
-    if (step.crash && faultedSteps.has(step)) crashed.add(step.actor);
+    if (step.crash && faultedSteps.has(step)) crashedActors.add(step.actor);
     if (!step.node) continue;
-    crashed.delete(textOf(childOf(step.node, 'restart')));
+    crashedActors.delete(textOf(childOf(step.node, 'restart')));
     const fault = childOf(step.node, 'fault');
     if (fault && faultedSteps.has(step)) {
-      if (isCrashFault(fault)) crashed.add(step.actor);
-    } else if (crashed.has(step.actor)) step.node = null;
+      if (isCrashFault(fault)) crashedActors.add(step.actor);
+    } else if (crashedActors.has(step.actor)) step.node = null;
   }
 }
 
@@ -171,12 +179,12 @@ export function reportUnknownStep(
   definitionName: string,
   reader: Reader,
 ): undefined {
-  const known = [...new Set(names)];
+  const knownNames = [...new Set(names)];
   return reader.report('unknown-name', name.span, {
     what: 'step',
     name: name.value,
     of: definitionName,
-    nearest: reader.isAtLimit('unknown-name') ? [] : findSimilarNames(name.value, known),
-    known: truncateNames(known),
+    nearest: reader.isAtLimit('unknown-name') ? [] : findSimilarNames(name.value, knownNames),
+    known: truncateNames(knownNames),
   });
 }

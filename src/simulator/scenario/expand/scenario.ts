@@ -12,11 +12,11 @@ interface ParsedVariant {
   readonly name: Located<string>;
   /** The names of the definitions that the variant replaces. */
   readonly replaces: readonly string[];
-  readonly read: ParsedScenario;
+  readonly parsed: ParsedScenario;
 }
 
 export interface ExpandedScenario {
-  readonly read: ParsedScenario;
+  readonly parsed: ParsedScenario;
   readonly variants: readonly ParsedVariant[];
   readonly hasDefinitions: boolean;
 }
@@ -31,11 +31,11 @@ export function readExpanded(
   reader: Reader,
 ): ExpandedScenario | undefined {
   if (reader.errorCount > 0) return undefined;
-  const hasDefinitions = define.length + variants.length > 0 || hasActorUse(root);
+  const hasDefinitions = define.length > 0 || variants.length > 0 || hasActorUse(root);
   const budget = new ExpansionBudget(reader);
   const defaultUses = new Set<Node>();
-  const declared = ['processes', 'actors'].flatMap((key) => pairsOf(childOf(root, key) ?? newMap([], root)));
-  const participants = new Set(declared.map(({ key }) => textOf(key)));
+  const participantPairs = ['processes', 'actors'].flatMap((key) => pairsOf(childOf(root, key) ?? newMap([], root)));
+  const participants = new Set(participantPairs.map(({ key }) => textOf(key)));
   const readWithReplacements = (replacements: readonly Entry<Node[]>[], variant: string | null) => {
     const definitions = new Map([...define, ...replacements].map(({ name, value }) => [name.value, value]));
     const expander = new StepExpander(definitions, variant, defaultUses, participants, budget, reader);
@@ -45,23 +45,24 @@ export function readExpanded(
     const read = scenarioRule.read(expanded, reader);
     return isComplete ? read : undefined;
   };
-  const read = readWithReplacements([], null);
-  if (!read) return undefined;
-  const known = new Set(define.map(({ name }) => name.value));
+  const noReplacements: Entry<Node[]>[] = [];
+  const parsed = readWithReplacements(noReplacements, null);
+  if (!parsed) return undefined;
+  const definedNames = new Set(define.map(({ name }) => name.value));
   const parsedVariants: ParsedVariant[] = [];
   for (const { name, value } of variants) {
     if (name.value === defaultVariantName) return reader.report('reserved-name', name.span, { name: name.value });
     if (parsedVariants.length === limits.variants) return reader.wrongValue(name.span, 'fewer-variants');
     if (value.length === 0) return reader.wrongValue(name.span, 'some-replacement');
-    const unknown = value.find((entry) => !known.has(entry.name.value));
-    if (unknown) return reader.unknownName('definition', unknown.name, [...known]);
+    const unknownEntry = value.find((entry) => !definedNames.has(entry.name.value));
+    if (unknownEntry) return reader.unknownName('definition', unknownEntry.name, [...definedNames]);
     // Each variant is another copy of the whole scenario.
     if (!budget.spend(root, root)) return undefined;
     const variant = readWithReplacements(value, name.value);
     if (!variant) return undefined;
-    parsedVariants.push({ name, replaces: value.map((entry) => entry.name.value), read: variant });
+    parsedVariants.push({ name, replaces: value.map((entry) => entry.name.value), parsed: variant });
   }
-  return { read, variants: parsedVariants, hasDefinitions };
+  return { parsed, variants: parsedVariants, hasDefinitions };
 }
 
 function expandAll(root: Node, expander: StepExpander): Node {

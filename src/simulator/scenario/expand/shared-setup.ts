@@ -35,7 +35,7 @@ interface SetupEntry {
 export function mergeSetup(root: Node, included: readonly Node[], reader: Reader): SharedSetup | undefined {
   const places = new Map<string, FileLine>();
   let pairs = pairsOf(root);
-  for (const [key, what] of Object.entries(entryKinds)) {
+  for (const [key, entryKind] of Object.entries(entryKinds)) {
     const ownSection = childOf(root, key);
     const isList = key === 'invariants';
     const isEmpty = !ownSection || (isScalar(ownSection) && ownSection.value === null);
@@ -51,19 +51,18 @@ export function mergeSetup(root: Node, included: readonly Node[], reader: Reader
       if (!place || ownNames.has(name)) continue;
       // A built-in invariant means the same in every file.
       const isBuiltInInvariant = isList && isScalar(node);
-      if (sharedEntries.has(name) && !isBuiltInInvariant) reader.report('duplicate-name', spanOf(node), { what, name });
+      if (sharedEntries.has(name) && !isBuiltInInvariant)
+        reader.report('duplicate-name', spanOf(node), { what: entryKind, name });
       sharedEntries.set(name, entry);
       places.set(`${key}: ${name}`, place);
     }
     if (sharedEntries.size === 0) continue;
-    const all = [...sharedEntries.values(), ...listSetupEntries(root, key)];
-    const nodes = all.map(({ node }) => node);
-    const entries = all.flatMap(({ pair }) => pair ?? []);
+    const allEntries = [...sharedEntries.values(), ...listSetupEntries(root, key)];
+    const nodes = allEntries.map(({ node }) => node);
+    const entries = allEntries.flatMap(({ pair }) => pair ?? []);
     const merged = isList ? newList(nodes, ownSection ?? root) : newMap(entries, ownSection ?? root);
-    pairs = [
-      ...pairs.filter((pair) => !ownSection || pair.value !== ownSection),
-      new Pair(newScalar(key, root), merged),
-    ];
+    const otherSections = pairs.filter((pair) => !ownSection || pair.value !== ownSection);
+    pairs = [...otherSections, new Pair(newScalar(key, root), merged)];
   }
   return places.size > 0 ? { root: newMap(pairs, root), places } : undefined;
 }

@@ -150,7 +150,7 @@ export class StepExpander {
       const isWrappedOperation = isOperation(word) && scope.path.includes(word);
       const isName = definitions.has(word) && !isWrappedOperation;
       const step = isName ? newMap([new Pair(newScalar('do', item), item)], item) : item;
-      parts.push(this.#expandUse(step, scope) ?? this.#plainStep(step, scope));
+      parts.push(this.#expandUse(step, scope) ?? this.#expandPlainStep(step, scope));
     }
     return parts.flat();
   }
@@ -164,7 +164,7 @@ export class StepExpander {
   }
 
   /** Adds the actor to a step that has none. */
-  #plainStep(item: Node, { actor, origin }: Scope): ExpandedStep[] {
+  #expandPlainStep(item: Node, { actor, origin }: Scope): ExpandedStep[] {
     const pairs = pairsOf(item);
     const restOfText = pairs.find((pair) => isRestOfText(pair, item));
     if (restOfText) {
@@ -182,8 +182,8 @@ export class StepExpander {
     const word = textOf(value);
     // A single word is more likely a misspelled name than SQL.
     if (!action && singleWordPattern.test(word) && !isOperation(word)) {
-      const known = [...this.definitions.keys(), ...BARE_STEPS];
-      this.reader.unknownName('definition', { value: word, span: spanOf(value) }, known);
+      const knownNames = [...this.definitions.keys(), ...BARE_STEPS];
+      this.reader.unknownName('definition', { value: word, span: spanOf(value) }, knownNames);
       return [];
     }
     // Only SQL runs in a named session.
@@ -235,14 +235,14 @@ function selectRange(
   reader: Reader,
 ) {
   const namesOf = ({ names, startedDefinitions }: ExpandedStep) => [...names, ...startedDefinitions];
-  const find = (name: Located<string>, steps: readonly ExpandedStep[]) => {
+  const findStepIndex = (name: Located<string>, steps: readonly ExpandedStep[]) => {
     const index = steps.findIndex((step) => namesOf(step).includes(name.value));
     return index >= 0 ? index : reportUnknownStep(name, steps.flatMap(namesOf), definitionName, reader);
   };
-  const start = from ? find(from, allSteps) : 0;
+  const start = from ? findStepIndex(from, allSteps) : 0;
   if (start === undefined) return undefined;
   const rest = allSteps.slice(start);
-  const end = until ? find(until, rest) : rest.length;
+  const end = until ? findStepIndex(until, rest) : rest.length;
   if (until && end === 0) return reader.wrongValue(until.span, 'later-step', until.value);
   return end === undefined ? undefined : rest.slice(0, end);
 }

@@ -73,10 +73,10 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   const branch = asMap(asMap(root.get('branches')).get(base.branch ?? ''));
   const document = new Document<Node>({});
   const result = new YAMLMap();
-  const put = (key: string, value: unknown) => result.set(document.createNode(key), value);
-  put('id', script.id);
-  put('title', document.createNode(script.title));
-  if (script.teaches) put('teaches', document.createNode(script.teaches));
+  const setTopLevelKey = (key: string, value: unknown) => result.set(document.createNode(key), value);
+  setTopLevelKey('id', script.id);
+  setTopLevelKey('title', document.createNode(script.title));
+  if (script.teaches) setTopLevelKey('teaches', document.createNode(script.teaches));
   if (base.guest !== undefined || base.guestGroup !== undefined) {
     const actors = asMap(root.get('actors'));
     actors.set(guestName, document.createNode({ database: base.guest, group: base.guestGroup }));
@@ -93,7 +93,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
       overrideEntries(asMap(node), asMap(branch.get(key)));
     if (key === 'databases') inlineFiles(asMap(node), base);
     if (key === 'processes') setProcesses(asMap(node), base, omittedNames, document);
-    if (isSeq(node) || (isMap(node) && node.items.length > 0)) put(key, node);
+    if (isSeq(node) || (isMap(node) && node.items.length > 0)) setTopLevelKey(key, node);
   }
   const originalSteps = expandedSteps(base.scenario, base.branch, base.variant) ?? [
     ...itemsOf(root.get('steps')),
@@ -101,10 +101,10 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   ];
   const steps = new YAMLSeq();
   steps.items = script.steps.map((step) => stepNode(step, originalSteps, document, base.asWritten));
-  put('steps', steps);
+  setTopLevelKey('steps', steps);
   const end = document.createNode({}) as YAMLMap;
   for (const [key, value] of Object.entries(script.end)) end.set(key, endNode(value, document));
-  put('end', end);
+  setTopLevelKey('end', end);
   document.contents = result;
   // All keys were parsed as strings. Convert numeric keys back, or they would be quoted.
   visit(document, {
@@ -134,8 +134,8 @@ function mergeInvariants(
   const invariants = new YAMLSeq();
   const listed = [...itemsOf(root.get('invariants')), ...itemsOf(branch.get('invariants'))];
   const listsDrain = listed.some((item) => invariantNameOf(item) === 'drained');
-  const all = addsDrain && !listsDrain ? [...listed, document.createNode('drained')] : listed;
-  invariants.items = all.filter((item) => !omittedNames.includes(invariantNameOf(item)));
+  const allInvariants = addsDrain && !listsDrain ? [...listed, document.createNode('drained')] : listed;
+  invariants.items = allInvariants.filter((item) => !omittedNames.includes(invariantNameOf(item)));
   return invariants;
 }
 
@@ -163,8 +163,9 @@ function readableSql(sql: string, files: readonly SchemaFile[]): string {
   if (isSingleFile) return sql;
   const migrations = files.map(({ name, start, end }) => {
     const text = sql.slice(start, end);
-    const last = tokenize(text).findLast(({ kind }) => kind !== 'comment');
-    const terminatedText = !last || last.text === ';' ? text : `${text.slice(0, last.end)};${text.slice(last.end)}`;
+    const lastToken = tokenize(text).findLast(({ kind }) => kind !== 'comment');
+    const lacksSemicolon = lastToken !== undefined && lastToken.text !== ';';
+    const terminatedText = lacksSemicolon ? `${text.slice(0, lastToken.end)};${text.slice(lastToken.end)}` : text;
     return `-- ${name.replace(/\s/g, ' ')}\n${terminatedText}\nCOMMIT;\n`;
   });
   return migrations.join('\n');
@@ -192,7 +193,7 @@ function setProcesses(
     const targetVariant = useCorrectVariants && !current.variant.correct ? program.defaultVariant : variant;
     writeVariant(node, spec, targetVariant, document);
     if (!asWritten) removeWaits(node, spec, targetVariant);
-    // The new steps lose the author's `expect`.
+    // The new steps have no `expect`, so the process itself must list the errors that the author expected.
     const declaredErrors = listDeclaredErrors(spec.name, steps).filter((code) => invalidStatementCodes.test(code));
     if (declaredErrors.length > 0)
       node.set('expected-errors', document.createNode([...spec.expectedErrors, ...declaredErrors]));
@@ -207,17 +208,17 @@ function setProcesses(
 
 /** Names the extra instances that share the work of `spec`. Only the first process with that work is cloned. */
 export function nameExtraInstances(spec: ProcessSpec, { scenario, processes, instances }: BaseScenario): string[] {
-  const all = scenario.processes;
+  const allProcesses = scenario.processes;
   // A service handles only the requests addressed to it, so by default an extra instance would stay idle.
   const count = instances?.get(spec.name) ?? (programOf(spec).request ? 1 : processes);
   const workKeyOf = ({ program, database, consumer, topic }: ProcessSpec) =>
     [program, database, consumer?.group, topic].join('\0');
-  const peers = all.filter((otherSpec) => workKeyOf(otherSpec) === workKeyOf(spec));
+  const peers = allProcesses.filter((otherSpec) => workKeyOf(otherSpec) === workKeyOf(spec));
   if (peers[0] !== spec) return [];
   const names: string[] = [];
   for (let number = 2; peers.length + names.length < count; number++) {
     const name = `${spec.name}-${number}`;
-    if (all.every((process) => process.name !== name)) names.push(name);
+    if (allProcesses.every((process) => process.name !== name)) names.push(name);
   }
   return names;
 }
@@ -244,8 +245,8 @@ function removeWaits(node: YAMLMap, spec: ProcessSpec, variant: string | null): 
   node.delete('subscribe');
   const { programOptions } = resolveRunningVariant(spec, variant);
   for (const { name, range } of program.programOptions) {
-    if (range.kind === 'duration' && name in programOptions && !program.conflict?.(programOptions, [name]))
-      node.set(name, new Scalar('0ms'));
+    const isActiveDuration = range.kind === 'duration' && name in programOptions;
+    if (isActiveDuration && !program.conflict?.(programOptions, [name])) node.set(name, new Scalar('0ms'));
   }
 }
 

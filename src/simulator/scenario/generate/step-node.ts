@@ -39,7 +39,9 @@ export function stepNode(
   }
   if ('crash' in step) return document.createNode({ crash: step.crash, ...label });
   const { run, until, request, faults = [], outcome } = step;
-  const longForm = { process: run, ...(until ? { until: untilForm(until) } : {}), ...(request ? { request } : {}) };
+  const longForm: Record<string, unknown> = { process: run };
+  if (until) longForm.until = untilToYaml(until);
+  if (request) longForm.request = request;
   const node = document.createNode({}) as YAMLMap;
   node.set('run', document.createNode(until || request ? longForm : run, { flow: true }));
   if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
@@ -70,37 +72,34 @@ function convertToPart(node: YAMLMap, part: 'begin' | 'statement' | 'commit', do
 
 function setFaults(node: YAMLMap, faults: readonly ScheduledFault[], document: Document<Node>): void {
   if (faults.length === 0) node.delete('fault');
-  else node.set('fault', document.createNode(faultsNode(faults), { flow: true }));
+  else node.set('fault', document.createNode(faultsToYaml(faults), { flow: true }));
 }
 
 /** The `expect` of a failing step: one error per operation, `-` for none. */
 function errorNode(errors: readonly string[], document: Document<Node>): Node {
-  const [only] = errors;
-  return document.createNode({ error: errors.length === 1 ? only : errors }, { flow: true });
+  return document.createNode({ error: errors.length === 1 ? errors[0] : errors }, { flow: true });
 }
 
-function untilForm(until: OperationOccurrence | 'idle'): unknown {
+function untilToYaml(until: OperationOccurrence | 'idle'): unknown {
   if (until === 'idle') return until;
   const { operation, occurrence } = until;
   return occurrence === 1 ? operation : { operation, occurrence };
 }
 
 /** Groups the faults by operation and writes each in its shortest form. */
-function faultsNode(faults: readonly ScheduledFault[]): object {
+function faultsToYaml(faults: readonly ScheduledFault[]): object {
   const operations = [...new Set(faults.map(({ operation }) => operation))];
   return Object.fromEntries(
     operations.map((operation) => {
-      const forms = faults.filter((fault) => fault.operation === operation).map(faultForm);
-      const [only] = forms;
-      return [
-        operation,
-        forms.length === 1 ? only : forms.map((form) => (typeof form === 'string' ? { kind: form } : form)),
-      ];
+      const forms = faults.filter((fault) => fault.operation === operation).map(faultToYaml);
+      if (forms.length === 1) return [operation, forms[0]];
+      // A list accepts only the long form.
+      return [operation, forms.map((form) => (typeof form === 'string' ? { kind: form } : form))];
     }),
   );
 }
 
-function faultForm({ fault, occurrence }: ScheduledFault): string | object {
+function faultToYaml({ fault, occurrence }: ScheduledFault): string | object {
   const occurrenceField = occurrence === 1 ? {} : { occurrence };
   if (fault.kind === 'error') return { error: fault.code, ...occurrenceField };
   if ('until' in fault) return { [fault.kind]: arrivalText(fault.until), ...occurrenceField };

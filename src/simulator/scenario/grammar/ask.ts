@@ -25,20 +25,20 @@ const fields = {
   right: required(described('The number of the correct answer, counting from 1.', integer(1, limits.answers))),
   because: required(described('Why that answer is correct.', localText)),
 };
-const withAnswers = mapping(fields);
+const multipleChoice = mapping(fields);
 
 /** A question for the user: plain text, or multiple choice. */
 export const ask: Rule<ParsedAsk> = {
   expects: localText.expects,
-  schema: { oneOf: [localText.schema, withAnswers.schema] },
+  schema: { oneOf: [localText.schema, multipleChoice.schema] },
   read: (node, reader) => {
     if (!pairsOf(node).some(({ key }) => Object.hasOwn(fields, String(key)))) {
       const question = localText.read(node, reader);
       return question && { question, quiz: null, texts: [question] };
     }
-    const read = withAnswers.read(node, reader);
-    if (!read || reader.hasReportedIn(read.answers.span)) return undefined;
-    const { question, answers, right, because } = read;
+    const parsed = multipleChoice.read(node, reader);
+    if (!parsed || reader.hasReportedIn(parsed.answers.span)) return undefined;
+    const { question, answers, right, because } = parsed;
     const count = answers.value.length;
     if (count < 2 || count > limits.answers)
       return reader.wrongValue(answers.span, { is: 'answers', most: limits.answers }, String(count));

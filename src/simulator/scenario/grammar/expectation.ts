@@ -35,8 +35,8 @@ const enumValue = 'knob-value';
 const seedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = {
   ...sqlValue,
   read: (node, reader) => {
-    const read = sqlValue.read(node, reader);
-    return read && { ...read, span: spanOf(node) };
+    const parsed = sqlValue.read(node, reader);
+    return parsed && { ...parsed, span: spanOf(node) };
   },
 };
 
@@ -97,24 +97,24 @@ const replicas = mapping({
   ),
 });
 
-const violated = list(text);
-const violatedByVariant = entries(name, violated);
+const invariantList = list(text);
+const invariantListsByVariant = entries(name, invariantList);
 
 /** A list of invariants, or one list per variant. */
 export const violates: Rule<{
   readonly span: Span;
-  readonly forAllVariants: Read<typeof violated> | undefined;
-  readonly byVariant: Read<typeof violatedByVariant>;
+  readonly forAllVariants: Read<typeof invariantList> | undefined;
+  readonly byVariant: Read<typeof invariantListsByVariant>;
 }> = {
   expects: 'violates',
-  schema: { oneOf: [violated.schema, violatedByVariant.schema] },
+  schema: { oneOf: [invariantList.schema, invariantListsByVariant.schema] },
   read: (node, reader) => {
     const span = spanOf(node);
     if (isSeq(node)) {
-      const forAllVariants = violated.read(node, reader);
+      const forAllVariants = invariantList.read(node, reader);
       return forAllVariants && { span, forAllVariants, byVariant: [] };
     }
-    const byVariant = violatedByVariant.read(node, reader);
+    const byVariant = invariantListsByVariant.read(node, reader);
     return byVariant && { span, forAllVariants: undefined, byVariant };
   },
 };

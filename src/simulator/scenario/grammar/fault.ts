@@ -133,8 +133,8 @@ function faultNames(node: Node): Node[] {
   const pairs = pairsOf(node);
   const kind = pairs.find(({ key }) => wordOf(key) === 'kind');
   if (kind) return [valueNode(kind)];
-  const others = pairs.filter(({ key }) => findSimilarNames(wordOf(key), optionKeys).length === 0);
-  return others.every(isUnknownFaultKey) ? others.map(({ key }) => key) : [];
+  const nonOptionPairs = pairs.filter(({ key }) => findSimilarNames(wordOf(key), optionKeys).length === 0);
+  return nonOptionPairs.every(isUnknownFaultKey) ? nonOptionPairs.map(({ key }) => key) : [];
 }
 
 const optionKeys = Object.keys(longForm.fields).filter((key) => !isFaultKind(key));
@@ -159,12 +159,12 @@ function readOccurrences(value: Node, operation: Operation, context: FaultContex
   const nodes = isSeq(value) ? (value.items as Node[]) : [value];
   const diagnosticsBefore = reader.diagnostics.length;
   const faults = nodes.flatMap((node) => readFault(node, operation, context, reader) ?? []);
-  const seen = new Set<number>();
+  const seenOccurrences = new Set<number>();
   for (const { occurrence } of faults) {
-    if (seen.has(occurrence)) {
+    if (seenOccurrences.has(occurrence)) {
       reader.wrongValue(spanOf(value), { is: 'one-for-occurrence', occurrence });
     }
-    seen.add(occurrence);
+    seenOccurrences.add(occurrence);
   }
   if (faults.length === 0 && reader.diagnostics.length === diagnosticsBefore) {
     reader.wrongValue(spanOf(value), 'faults-by-operation');
@@ -285,9 +285,9 @@ export function whyImpossible(operation: Operation, fault: Fault): Impossibility
 
 function whyImpossibleError(operation: Operation, code: string): Impossibility | null {
   if (isKafkaOperation(operation)) {
-    const known: readonly string[] =
+    const brokerErrors: readonly string[] =
       (injectableErrors as Partial<Record<Operation, readonly string[]>>)[operation] ?? [];
-    return known.includes(code) ? null : { why: 'broker-error', detail: known.join(', ') };
+    return brokerErrors.includes(code) ? null : { why: 'broker-error', detail: brokerErrors.join(', ') };
   }
   if (!sqlStatePattern.test(code) || nonErrorClassPattern.test(code)) return { why: 'sqlstate', detail: code };
   return operation === 'rollback' && !closesSession(code) ? { why: 'rollback-error', detail: code } : null;

@@ -41,12 +41,12 @@ export const group: Rule<ParsedGroup> = {
   schema: { ...groupMapping.schema, oneOf: [{ required: ['topic'] }, { required: ['topics'] }] },
   read: (node, reader) => {
     const errorsBefore = reader.errorCount;
-    const read = groupMapping.read(node, reader);
-    if (!read) return undefined;
-    const { topic, topics, span } = read;
+    const parsed = groupMapping.read(node, reader);
+    if (!parsed) return undefined;
+    const { topic, topics, span } = parsed;
     if (topic && topics) return reader.wrongValue(topics.span, 'topic-or-topics');
     const topicList = topic ? [topic] : (topics?.value ?? []);
-    if (topicList.length > 0) return { ...read, topics: topicList };
+    if (topicList.length > 0) return { ...parsed, topics: topicList };
     if (reader.errorCount > errorsBefore) return undefined;
     if (topics) return reader.wrongValue(topics.span, 'some-topic');
     return reader.report('missing-key', firstCharacterOf(span), { keys: ['topic'] });

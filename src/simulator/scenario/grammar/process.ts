@@ -80,8 +80,8 @@ function optionRule({ range, summary }: ProgramOption): Rule<Located<string>> {
   return {
     ...described(`${summary.en[0]?.toUpperCase()}${summary.en.slice(1)}.`, rule),
     read: (node, reader) => {
-      const read = rule.read(node, reader);
-      return read && { value: String(read.value), span: read.span };
+      const parsed = rule.read(node, reader);
+      return parsed && { value: String(parsed.value), span: parsed.span };
     },
   };
 }
@@ -89,7 +89,7 @@ function optionRule({ range, summary }: ProgramOption): Rule<Located<string>> {
 function rangeRule(range: ProgramOption['range']): Rule<Located<string> | Located<number>> {
   // `knob-value` is the stored diagnostic code for the value of an option.
   if (range.kind === 'words') return oneOf('knob-value', Object.keys(range.words));
-  if (range.kind === 'whole') return integer(range.least, range.most);
+  if (range.kind === 'whole') return integer(range.min, range.max);
   const rulesByKind = { duration, instant, code: text };
   return rulesByKind[range.kind];
 }
@@ -123,14 +123,14 @@ export const process: Rule<ParsedProcess> = {
   schema: anyProgramRule.schema,
   read: (node, reader) => {
     const rule = ruleByProgram.get(programName(node)) ?? anyProgramRule;
-    const read = rule.read(node, reader) as (Record<string, unknown> & { readonly span: Span }) | undefined;
-    if (!read) return undefined;
+    const parsed = rule.read(node, reader) as (Record<string, unknown> & { readonly span: Span }) | undefined;
+    if (!parsed) return undefined;
     const programOptions = pairsOf(node).flatMap(({ key }): Entry<Located<string>>[] => {
       const option = isScalar(key) ? sourceOf(key) : '';
-      const value = optionNames.has(option) ? (read[option] as Located<string> | undefined) : undefined;
+      const value = optionNames.has(option) ? (parsed[option] as Located<string> | undefined) : undefined;
       return value ? [{ name: { value: option, span: value.span }, value }] : [];
     });
-    return { ...read, programOptions } as unknown as ParsedProcess;
+    return { ...parsed, programOptions } as unknown as ParsedProcess;
   },
 };
 

@@ -17,7 +17,7 @@ const eventFields = { event: optional(text), count: optional(integer(1, limits.e
 
 export const sentRecord = shorthand('event', mapping({ ...eventFields, ...recordFields }));
 
-const { topic: _, ...fieldsWithoutTopic } = recordFields;
+const { topic: _topic, ...fieldsWithoutTopic } = recordFields;
 
 export const initialRecords = described(
   'The records that the topic holds before the first step, oldest first: event names, or records as in "produce".',

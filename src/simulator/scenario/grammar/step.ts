@@ -48,7 +48,7 @@ const modifierRules = {
 type Modifiers = {
   readonly [M in keyof typeof modifierRules]?: {
     readonly key: Located<string>;
-    readonly read: Read<(typeof modifierRules)[M]>;
+    readonly parsed: Read<(typeof modifierRules)[M]>;
   };
 };
 
@@ -112,8 +112,8 @@ export const step: Rule<ParsedStep> = {
       }
       if (Object.hasOwn(modifierRules, key.value)) {
         const rule: Rule<unknown> = modifierRules[key.value as keyof typeof modifierRules];
-        const read = rule.read(valueNode(pair), reader);
-        if (read !== undefined) modifiers[key.value] = { key, read };
+        const parsed = rule.read(valueNode(pair), reader);
+        if (parsed !== undefined) modifiers[key.value] = { key, parsed };
       } else keys.push({ key, pair });
     }
     const actions = foldRunKeys(keys);

@@ -37,9 +37,9 @@ export const template: Rule<{ readonly template: Template; readonly span: Span }
   expects: 'template',
   schema: text.schema,
   read: (node, reader) => {
-    const read = text.read(node, reader);
-    const parsed = read && readTemplate(read.value, read.span, reader);
-    return parsed && { template: parsed, span: read.span };
+    const source = text.read(node, reader);
+    const parsed = source && readTemplate(source.value, source.span, reader);
+    return parsed && { template: parsed, span: source.span };
   },
 };
 
@@ -59,7 +59,7 @@ export interface ParsedPayload {
   readonly payload: Payload;
   readonly span: Span;
   /** An `event_id` that is not a string. By default, invariants treat such a record as having no event. */
-  readonly oddEventId?:
+  readonly nonStringEventId?:
     | { readonly span: Span; readonly isNumber: boolean; readonly found: NonNullable<FoundValue> }
     | undefined;
 }
@@ -73,17 +73,17 @@ export const payload: Rule<ParsedPayload> = {
   schema: { type: ['object', 'array', 'string', 'number', 'boolean', 'null'] },
   read: (node, reader) => {
     if (isScalar(node)) {
-      const read = value.read(node, reader);
-      return read && { payload: read.template, span: read.span };
+      const parsed = value.read(node, reader);
+      return parsed && { payload: parsed.template, span: parsed.span };
     }
     const diagnosticsBefore = reader.diagnostics.length;
     const json = jsonParts(node, reader);
     if (reader.diagnostics.length > diagnosticsBefore) return undefined;
-    return { payload: { json: mergeLiterals(json) }, span: spanOf(node), oddEventId: findOddEventId(node) };
+    return { payload: { json: mergeLiterals(json) }, span: spanOf(node), nonStringEventId: findNonStringEventId(node) };
   },
 };
 
-function findOddEventId(node: Node): ParsedPayload['oddEventId'] {
+function findNonStringEventId(node: Node): ParsedPayload['nonStringEventId'] {
   const pair = pairsOf(node).find(({ key }) => isScalar(key) && sourceOf(key) === 'event_id');
   const id = pair && valueNode(pair);
   if (!id || (isScalar(id) && id.value !== null && !isJsonLiteral(id))) return undefined;
@@ -107,10 +107,10 @@ function jsonParts(node: Node, reader: Reader): JsonTemplate['json'] {
   if (node.value === null) return ['null'];
   const source = sourceOf(node);
   if (isJsonLiteral(node)) return [source];
-  const read = readTemplate(source, spanOf(node), reader);
-  if (!read) return [];
-  const [only] = read;
-  return read.length === 1 && typeof only === 'string' ? [JSON.stringify(only)] : [{ template: read }];
+  const parsed = readTemplate(source, spanOf(node), reader);
+  if (!parsed) return [];
+  const [firstPart] = parsed;
+  return parsed.length === 1 && typeof firstPart === 'string' ? [JSON.stringify(firstPart)] : [{ template: parsed }];
 }
 
 /** Whether the scalar is an unquoted number or boolean that JSON spells the same way. */
@@ -139,8 +139,8 @@ function mergeLiterals(parts: JsonTemplate['json']): JsonTemplate['json'] {
 }
 
 /** The text of a payload; undefined if it contains expressions. */
-export function constantPayload(read: Payload): string | null | undefined {
-  if (read === null) return null;
-  const parts = isJson(read) ? read.json : read;
+export function constantPayload(parsed: Payload): string | null | undefined {
+  if (parsed === null) return null;
+  const parts = isJson(parsed) ? parsed.json : parsed;
   return parts.every((part) => typeof part === 'string') ? parts.join('') : undefined;
 }

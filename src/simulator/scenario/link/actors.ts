@@ -32,7 +32,8 @@ export function checkFormerNames({ actors = [] }: ParsedScenario, symbols: Symbo
 function linkActor({ name, value }: ParsedActor, symbols: SymbolTable): ActorSpec | undefined {
   const { reader } = symbols;
   checkReserved(name, symbols);
-  const sessions: [string, string][] = value.database ? [['', value.database.value]] : [];
+  const defaultSession = '';
+  const sessions: [name: string, database: string][] = value.database ? [[defaultSession, value.database.value]] : [];
   if (value.database) symbols.database(value.database);
   for (const session of value.sessions ?? []) {
     symbols.database(session.value);
@@ -95,10 +96,11 @@ export function linkConsumer(
   if (discoverPartitions?.value && (isSubscriber || partitions))
     reader.wrongValue(discoverPartitions.span, 'discovery-alone');
   const allPartitions = Array.from({ length: symbols.partitionCount(largestTopic) }, (_, index) => index);
+  const assignedPartitions = partitions?.map((partition) => partition.value) ?? allPartitions;
   return {
     group: group.name,
-    partitions: isSubscriber ? null : (partitions?.map((partition) => partition.value) ?? allPartitions),
-    ...(discoverPartitions?.value ? { discoversPartitions: true } : {}),
+    partitions: isSubscriber ? null : assignedPartitions,
+    ...(discoverPartitions?.value && { discoversPartitions: true }),
     config: isSubscriber ? linkSubscriberConfig(name, consumer, symbols) : linkConfig('consumer', consumer, reader),
   };
 }

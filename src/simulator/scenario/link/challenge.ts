@@ -34,17 +34,17 @@ const problemTexts = {
     en: 'a challenge with "break" cannot have "scripted" or "losses"',
     ru: 'в задаче с "break" не может быть "scripted" и "losses"',
   },
-  notLaterBranch: (known: string) => ({
-    en: `"scripted" accepts only the branches after the first one: ${known || '-'}`,
-    ru: `в "scripted" можно указать только ветки после первой: ${known || '-'}`,
+  notLaterBranch: (knownNames: string) => ({
+    en: `"scripted" accepts only the branches after the first one: ${knownNames || '-'}`,
+    ru: `в "scripted" можно указать только ветки после первой: ${knownNames || '-'}`,
   }),
-  notSearched: (known: string) => ({
-    en: `"searches" accepts only the branches that are not "scripted": ${known || '-'}`,
-    ru: `в "searches" можно указать только ветки не из "scripted": ${known || '-'}`,
+  notSearched: (knownNames: string) => ({
+    en: `"searches" accepts only the branches that are not "scripted": ${knownNames || '-'}`,
+    ru: `в "searches" можно указать только ветки не из "scripted": ${knownNames || '-'}`,
   }),
-  noPart: (name: string, known: string) => ({
-    en: `"${name}" has no code or schema that a student could edit; editable: ${known || '-'}`,
-    ru: `у «${name}» в этом сценарии нет кода или схемы, которые мог бы менять студент; они есть у: ${known || '-'}`,
+  noPart: (name: string, knownNames: string) => ({
+    en: `"${name}" has no code or schema that a student could edit; editable: ${knownNames || '-'}`,
+    ru: `у «${name}» в этом сценарии нет кода или схемы, которые мог бы менять студент; они есть у: ${knownNames || '-'}`,
   }),
 } satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;
 
@@ -105,8 +105,8 @@ function linkScripted({ scripted }: ParsedChallenge, { branches }: Scenario, rea
 }
 
 function linkProcessName(name: Located<string>, { processes }: Scenario, reader: Reader): string {
-  const known = processes.map((process) => process.name);
-  if (!known.includes(name.value)) reader.unknownName('process', name, known);
+  const knownNames = processes.map((process) => process.name);
+  if (!knownNames.includes(name.value)) reader.unknownName('process', name, knownNames);
   return name.value;
 }
 
@@ -157,18 +157,20 @@ function linkParts({ solution }: ParsedChallenge, { databases, processes }: Scen
         });
       else if (kind === 'code' && value && program) readCode(value, program, reader);
     }
-  const partOf = (kind: ChallengePart['kind'], of: string | null): ChallengePart[] => {
-    const start = starterTexts[kind].get(of ?? '')?.trim();
-    const entry = solution[kind]?.find(({ name }) => name.value === of);
-    if (of === null || start === undefined) return [];
-    const part = { id: `${kind}:${of}`, kind, of, start };
+  const linkPart = (kind: ChallengePart['kind'], owner: string | null): ChallengePart[] => {
+    const start = starterTexts[kind].get(owner ?? '')?.trim();
+    const entry = solution[kind]?.find(({ name }) => name.value === owner);
+    if (owner === null || start === undefined) return [];
+    const part = { id: `${kind}:${owner}`, kind, of: owner, start };
     if (!entry) return [{ ...part, solution: null }];
     // An empty entry means that the starter code is already correct.
     return [{ ...part, solution: entry.value?.value.trim() ?? start }];
   };
   const parts = [
-    ...processes.flatMap(({ name, database }) => [...partOf('schema', database), ...partOf('code', name)]),
-    ...databases.flatMap(({ name }) => partOf('schema', name)),
+    ...processes.flatMap(({ name, database }) => [...linkPart('schema', database), ...linkPart('code', name)]),
+    ...databases.flatMap(({ name }) => linkPart('schema', name)),
   ];
-  return parts.filter(({ id }, at) => parts.findIndex((part) => part.id === id) === at);
+  const isFirstWithItsId = ({ id }: ChallengePart, index: number) =>
+    parts.findIndex((part) => part.id === id) === index;
+  return parts.filter(isFirstWithItsId);
 }

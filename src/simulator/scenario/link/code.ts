@@ -69,17 +69,19 @@ export function overrideCode(
   });
 }
 
+const blockHeaderPattern = /^[|>].*/;
+
 /** Finds each line of a YAML text in the source. A line that YAML has unescaped or folded gets the whole text's span. */
 function locateLines({ value, span }: Located<string>, reader: Reader): Span[] {
   const source = reader.text.slice(span.start, span.end);
   // Skip the header of a block scalar, because it may have a comment.
-  const [blockHeader = ''] = /^[|>].*/.exec(source) ?? [];
-  let from = blockHeader.length;
+  const [blockHeader = ''] = blockHeaderPattern.exec(source) ?? [];
+  let searchStart = blockHeader.length;
   return value.split('\n').map((line) => {
-    const words = line.trim();
-    const at = source.indexOf(words, from);
-    if (at < 0) return span;
-    from = at + words.length;
-    return { start: span.start + at, end: span.start + from };
+    const trimmedLine = line.trim();
+    const lineStart = source.indexOf(trimmedLine, searchStart);
+    if (lineStart < 0) return span;
+    searchStart = lineStart + trimmedLine.length;
+    return { start: span.start + lineStart, end: span.start + searchStart };
   });
 }

@@ -39,11 +39,11 @@ function applyColumnDefinition(columns: Map<string, ColumnRules>, [name, ...rest
   // `NOT NULL` inside CHECK (...) is not a column constraint.
   const words = outsideParentheses(rest);
   const hasWordPair = (first: string, second: string) =>
-    words.some((token, at) => isWord(token, first) && isWord(words[at + 1], second));
-  const at = words.findIndex((token) => isWord(token, 'default'));
+    words.some((token, index) => isWord(token, first) && isWord(words[index + 1], second));
+  const index = words.findIndex((token) => isWord(token, 'default'));
   columns.set(name.value, {
     isNotNull: hasWordPair('not', 'null') || hasWordPair('primary', 'key'),
-    defaultExpression: at < 0 ? null : parseDefault(words.slice(at + 1)),
+    defaultExpression: index < 0 ? null : parseDefault(words.slice(index + 1)),
   });
 }
 

@@ -66,7 +66,8 @@ export function linkConfig(
  */
 function reclassifyByPrefix(problem: SettingProblem | null, setting: string): SettingProblem | null {
   if (problem?.kind !== 'unknown-name') return problem;
-  if (/^(?:group\.)?share\./.test(setting)) return { kind: 'not-simulated', setting, reason: 'share-groups' };
+  if (setting.startsWith('share.') || setting.startsWith('group.share.'))
+    return { kind: 'not-simulated', setting, reason: 'share-groups' };
   return setting.startsWith('group.consumer.')
     ? { kind: 'not-simulated', setting, reason: 'classic-protocol' }
     : problem;
@@ -88,8 +89,8 @@ function reportInvalidValue({ value, span }: Located<string>, setting: Setting, 
       break;
     case 'int':
     case 'duration-ms': {
-      const is = setting.type === 'int' ? 'whole' : 'whole-or-duration';
-      reader.wrongValue(span, { is, least: setting.min, most: setting.max }, value);
+      const expectedKind = setting.type === 'int' ? 'whole' : 'whole-or-duration';
+      reader.wrongValue(span, { is: expectedKind, least: setting.min, most: setting.max }, value);
     }
   }
 }

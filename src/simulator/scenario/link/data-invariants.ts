@@ -29,13 +29,13 @@ function linkCopy(parsed: Declared<'copy-matches-source'>, symbols: SymbolTable)
   const { source, topic, key, span } = parsed;
   if (source && topic) return symbols.reader.wrongValue(topic.span, 'source-or-topic');
   if (topic) symbols.topic(topic);
-  const from = source ? linkTable(source, symbols) : topic && { topic: topic.value };
-  if (!from) return reportMissing(span, ['source', 'topic'], symbols);
+  const linkedSource = source ? linkTable(source, symbols) : topic && { topic: topic.value };
+  if (!linkedSource) return reportMissing(span, ['source', 'topic'], symbols);
   if (key.length === 0) return reportMissing(span, ['key'], symbols);
   return {
     ...declaration('copy-matches-source', parsed, symbols),
     copy: linkTable(parsed.copy, symbols),
-    source: from,
+    source: linkedSource,
     key,
     columns: parsed.columns ?? null,
     version: parsed.version?.value ?? null,
@@ -73,11 +73,14 @@ function checkEndpoint(name: Located<string>, { processes, reader }: SymbolTable
 
 function linkCounter(parsed: Declared<'counter-matches-events'>, symbols: SymbolTable): DataInvariantSpec {
   const { value, span } = parsed.counter;
-  const dot = value.lastIndexOf('.');
+  const lastDotIndex = value.lastIndexOf('.');
   symbols.topic(parsed.topic);
   return {
     ...declaration('counter-matches-events', parsed, symbols),
-    counter: { ...linkTable({ value: value.slice(0, dot), span }, symbols), column: value.slice(dot + 1) },
+    counter: {
+      ...linkTable({ value: value.slice(0, lastDotIndex), span }, symbols),
+      column: value.slice(lastDotIndex + 1),
+    },
     topic: parsed.topic.value,
     key: parsed.key ?? [],
     add: parsed.add?.value ?? null,

@@ -41,8 +41,8 @@ export function linkDatabases(
     }
   }
   // Primaries must be created before their replicas.
-  const all = [...primaries, ...replicas];
-  symbols.databases = all.map(({ spec, tables }): DatabaseSymbol => {
+  const linkedDatabases = [...primaries, ...replicas];
+  symbols.databases = linkedDatabases.map(({ spec, tables }): DatabaseSymbol => {
     const { name, replica } = spec;
     const hasReplica = replicas.some((database) => database.spec.replica?.of === name);
     return {
@@ -53,7 +53,7 @@ export function linkDatabases(
       unqualify: unqualifierFor(spec.schema.kind === 'custom' ? spec.schema.sql : ''),
     };
   });
-  return { databases: all.map(({ spec }) => spec), files };
+  return { databases: linkedDatabases.map(({ spec }) => spec), files };
 }
 
 interface LinkedDatabase {

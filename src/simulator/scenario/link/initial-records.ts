@@ -46,8 +46,9 @@ function checkTotal(records: readonly ParsedRecord[], { reader }: SymbolTable): 
 function linkInitialRecord(parsed: ParsedRecord, topic: TopicSpec, symbols: SymbolTable): InitialRecord | undefined {
   const { reader } = symbols;
   const { span } = parsed;
-  const checkReferences = (template: ValueTemplate, at: Span) => {
-    if (referencesOf(template).length > 0) reader.report('wrong-expression', at, { found: '${...}', why: 'records' });
+  const checkReferences = (template: ValueTemplate, templateSpan: Span) => {
+    if (referencesOf(template).length > 0)
+      reader.report('wrong-expression', templateSpan, { found: '${...}', why: 'records' });
   };
   const linked = linkRecord(
     { ...parsed, topic: { value: topic.name, span } },

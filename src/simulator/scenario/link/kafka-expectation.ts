@@ -92,10 +92,10 @@ function linkTransactions(
 ): KafkaExpectation['transactions'] {
   const { reader, actors } = symbols;
   if (ids.length === 0) return [];
-  const known = [...new Set(actors.flatMap(({ producer }) => producer['transactional.id'] ?? []).map(String))];
+  const declaredIds = [...new Set(actors.flatMap(({ producer }) => producer['transactional.id'] ?? []).map(String))];
   return ids.flatMap(({ name, value }) => {
-    if (!known.includes(name.value)) {
-      reader.unknownName('transactional-id', name, known);
+    if (!declaredIds.includes(name.value)) {
+      reader.unknownName('transactional-id', name, declaredIds);
       return [];
     }
     return { line: reader.lineOf(name), id: name.value, state: value.value };

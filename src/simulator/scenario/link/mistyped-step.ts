@@ -68,11 +68,12 @@ export function reportMistypedStep({ value, span }: Located<string>, spec: Actor
   const intendedStep = findOperationByName(phrase);
   if (why) reader.report('not-a-step', span, { word, why, actor });
   else if (isSql) {
-    const kafkaStep =
-      word === 'commit' && !isTransactional(spec) ? 'commit-offset' : (intendedStep ?? transactionCommands.get(word));
+    const meansOffsetCommit = word === 'commit' && !isTransactional(spec);
+    const kafkaStep = meansOffsetCommit ? 'commit-offset' : (intendedStep ?? transactionCommands.get(word));
     // Treat the text as SQL if it is uppercase and the actor has no matching Kafka operation.
     const fitsKafka = isTransactional(spec) || (kafkaStep === 'commit-offset' && spec.consumer !== null);
-    if (!kafkaStep || (!fitsKafka && phrase === phrase.toUpperCase())) return false;
+    const isDeliberateSql = !fitsKafka && phrase === phrase.toUpperCase();
+    if (!kafkaStep || isDeliberateSql) return false;
     reader.report('not-a-step', span, { word: phrase, why: 'sql-word', actor, right: toYamlForm(kafkaStep) });
   } else if (intendedStep)
     reader.report('operation-as-sql', span, { actor, found: phrase, right: toYamlForm(intendedStep) });

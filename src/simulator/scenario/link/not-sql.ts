@@ -16,6 +16,7 @@ const stepsWithNumber = ['fetch', 'pause', 'resume'];
 const commandPattern = /^([a-z]+(?:-[a-z]+)?)(?![\w-])[\s:]*([\s\S]*?)[\s;]*$/i;
 const offsetArgumentPattern = /^offsets?\s*(\S*)$/i;
 const firstWordPattern = /^[a-z_]\w*/i;
+const blanksBeforeCommentPattern = /^[ \t]+(?=#)/;
 const maxShownArgumentLength = 40;
 /** How far after a scalar to look for a comment. */
 const maxCommentDistance = 1000;
@@ -41,22 +42,23 @@ function findCorrection(text: string): Correction | null {
   if (word === 'commit' && offset !== undefined) return { found: text, right: `{commit-offset: ${offset || '...'}}` };
   const nextWord = firstWordPattern.exec(rest)?.[0];
   if (Object.hasOwn(keywordsAfter, word)) {
-    return nextWord === undefined || keywordsAfter[word]?.includes(nextWord.toLowerCase())
-      ? null
-      : { found: text, right: word.toUpperCase() };
+    const isValidSql = nextWord === undefined || keywordsAfter[word]?.includes(nextWord.toLowerCase());
+    return isValidSql ? null : { found: text, right: word.toUpperCase() };
   }
   if (word === 'sql' || !(ACTOR_STEPS as readonly string[]).includes(word)) return null;
   // FETCH with a cursor name is real SQL.
   if (word === 'fetch' && !/^\d*$/.test(rest)) return null;
-  if (canStandAlone(word) && (rest === '' || !stepsWithNumber.includes(word))) return { found, right: word };
-  return { found, right: `{${word}: ${rest === '' || rest.length > maxShownArgumentLength ? '...' : rest}}` };
+  const hasNumberArgument = rest !== '' && stepsWithNumber.includes(word);
+  if (canStandAlone(word) && !hasNumberArgument) return { found, right: word };
+  const shownArgument = rest === '' || rest.length > maxShownArgumentLength ? '...' : rest;
+  return { found, right: `{${word}: ${shownArgument}}` };
 }
 
 /** Reports a ` #` inside an SQL string that YAML took as a comment, cutting the statement short. */
 export function reportCutByComment({ value, span }: Located<string>, reader: Reader): boolean {
-  const at = findTrailingComment(reader.text, span);
-  if (at === null || tokenize(value).every(({ closed }: Token) => closed)) return false;
-  reader.report('comment-cuts-text', { start: at, end: at + 1 }, {});
+  const commentStart = findTrailingComment(reader.text, span);
+  if (commentStart === null || tokenize(value).every(({ closed }: Token) => closed)) return false;
+  reader.report('comment-cuts-text', { start: commentStart, end: commentStart + 1 }, {});
   return true;
 }
 
@@ -64,6 +66,6 @@ export function reportCutByComment({ value, span }: Located<string>, reader: Rea
 function findTrailingComment(text: string, { start, end }: Span): number | null {
   const isQuotedOrBlock = /["'|>]/.test(text.charAt(start));
   if (isQuotedOrBlock) return null;
-  const [blanks] = /^[ \t]+(?=#)/.exec(text.slice(end, end + maxCommentDistance)) ?? [];
+  const [blanks] = blanksBeforeCommentPattern.exec(text.slice(end, end + maxCommentDistance)) ?? [];
   return blanks === undefined ? null : end + blanks.length;
 }

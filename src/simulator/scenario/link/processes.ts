@@ -66,7 +66,8 @@ function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: SymbolTable
   if (value.database) symbols.database(value.database);
   const consumer = value.group && linkConsumer({ ...value, group: value.group }, symbols);
   const topic = value.topic && symbols.topic(value.topic);
-  if ((value.group && !consumer) || (value.topic && !topic)) return reader.markBroken(name.value);
+  if (value.group && !consumer) return reader.markBroken(name.value);
+  if (value.topic && !topic) return reader.markBroken(name.value);
   const transactional = value.producer?.find((setting) => setting.name.value === 'transactional.id');
   if (transactional)
     reader.report('process-acts', transactional.name.span, { process: name.value, action: 'transactional.id' });
@@ -171,8 +172,8 @@ function reportConflict(
 export function withAddedTables(database: DatabaseSymbol, processes: readonly ProcessSpec[]): DatabaseSymbol {
   const { name, tables } = database;
   if (tables === null) return database;
-  const users = processes.filter((process) => process.database === name);
-  const addedTables = users.flatMap(
+  const processesOnDatabase = processes.filter((process) => process.database === name);
+  const addedTables = processesOnDatabase.flatMap(
     (spec) => resolveVariant(programOf(spec), spec.variant, spec.programOptions).variant.addition?.tables ?? [],
   );
   return { ...database, tables: [...tables, ...new Set(addedTables)] };

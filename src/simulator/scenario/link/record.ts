@@ -38,7 +38,7 @@ export function linkRecord(parsed: Read<typeof sentRecord>, context: RecordConte
   const { partition } = parsed;
   if (partition?.template && !checkPartition(partition.template, topic, partition.span, symbols)) return undefined;
   if (parsed.value) checkPayload(parsed.value.payload, parsed.value.span, context);
-  if (parsed.value) warnOfOddEventId(parsed.value, topic, symbols);
+  if (parsed.value) warnOfNonStringEventId(parsed.value, topic, symbols);
   const literal = (value: string | null): ValueTemplate => (value === null ? null : [value]);
   return {
     event: event?.name ?? null,
@@ -54,7 +54,11 @@ export function linkRecord(parsed: Read<typeof sentRecord>, context: RecordConte
 }
 
 /** Warns about an `event_id` that is not a string, unless the topic stores its id elsewhere or accepts numbers. */
-export function warnOfOddEventId({ oddEventId: id }: ParsedPayload, topic: string, symbols: SymbolTable): void {
+export function warnOfNonStringEventId(
+  { nonStringEventId: id }: ParsedPayload,
+  topic: string,
+  symbols: SymbolTable,
+): void {
   if (!id || findByName(symbols.topics, topic)?.eventId) return;
   if (id.isNumber) symbols.reader.report('numeric-event-id', id.span, {});
   else symbols.reader.report('no-event-id', id.span, { found: id.found });
@@ -68,16 +72,22 @@ function checkPayload(payload: Payload, span: Span, context: RecordContext): voi
 
 /** Whether the template can be a number. A literal must match `pattern`; expressions are checked at run time. */
 export function canBeNumber(template: Template, pattern = unsignedInteger): boolean {
-  const [only, ...others] = template;
-  return others.length > 0 || typeof only !== 'string' || pattern.test(only);
+  const literal = literalText(template);
+  return literal === null || pattern.test(literal);
 }
 
 /** Reports a literal that is not a partition of the topic. */
 export function checkPartition(template: Template, topic: string, span: Span, symbols: SymbolTable): boolean {
-  const [only, ...more] = template;
   if (!canBeNumber(template)) {
     symbols.reader.wrongValue(span, 'partition-number', templateText(template));
     return false;
   }
-  return typeof only !== 'string' || more.length > 0 || symbols.checkPartition({ value: Number(only), span }, topic);
+  const literal = literalText(template);
+  return literal === null || symbols.checkPartition({ value: Number(literal), span }, topic);
+}
+
+/** The template's text if it is a single literal; otherwise null. */
+function literalText(template: Template): string | null {
+  const [firstPart] = template;
+  return template.length === 1 && typeof firstPart === 'string' ? firstPart : null;
 }

@@ -12,7 +12,7 @@ export class ActorVariables {
   readonly #names = new Map<string, Set<string>>();
 
   /** The `as` names of invalid steps. */
-  readonly #broken = new Set<string>();
+  readonly #brokenNames = new Set<string>();
 
   constructor(readonly symbols: SymbolTable) {}
 
@@ -22,7 +22,7 @@ export class ActorVariables {
 
   /** Suppresses errors about `name` for all actors, because the invalid step's actor may be unknown. */
   markBroken(name: string): void {
-    this.#broken.add(name);
+    this.#brokenNames.add(name);
   }
 
   has(actor: string, name: string): boolean {
@@ -48,19 +48,19 @@ export class ActorVariables {
   /** Reports an undefined variable. `others` are additional names in scope, used for suggestions. */
   reportMissing(actor: string, name: string, span: Span, others: readonly string[] = []): undefined {
     const { reader } = this.symbols;
-    if (this.#broken.has(name)) return undefined;
-    const known = reader.isAtLimit('not-remembered') ? [] : [...this.#namesOf(actor), ...others];
+    if (this.#brokenNames.has(name)) return undefined;
+    const knownNames = reader.isAtLimit('not-remembered') ? [] : [...this.#namesOf(actor), ...others];
     return reader.report('not-remembered', span, {
       actor,
       name,
-      nearest: findSimilarNames(name, known),
-      known: truncateNames(known),
+      nearest: findSimilarNames(name, knownNames),
+      known: truncateNames(knownNames),
     });
   }
 
   #namesOf(actor: string): Set<string> {
-    const known = this.#names.get(actor) ?? new Set(Object.keys(this.symbols.actor(actor)?.memory ?? {}));
-    this.#names.set(actor, known);
-    return known;
+    const knownNames = this.#names.get(actor) ?? new Set(Object.keys(this.symbols.actor(actor)?.memory ?? {}));
+    this.#names.set(actor, knownNames);
+    return knownNames;
   }
 }

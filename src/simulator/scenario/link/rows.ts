@@ -63,8 +63,12 @@ function checkDate({ value, span }: Located<string>, reader: Reader): void {
   const { first = '', second = '', year = '' } = parts;
   const canBeMonth = (number: string) => Number(number) <= 12;
   if (Number(first) === Number(second) || !canBeMonth(first) || !canBeMonth(second)) return;
-  const iso = (month: string, day: string) => `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
-  reader.report('ambiguous-date', span, { found: value, read: iso(first, second), other: iso(second, first) });
+  const toIsoDate = (month: string, day: string) => `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
+  reader.report('ambiguous-date', span, {
+    found: value,
+    read: toIsoDate(first, second),
+    other: toIsoDate(second, first),
+  });
 }
 
 interface Column {
@@ -93,12 +97,14 @@ function parseColumns(definition: string): Map<string, Column[]> {
   return columnsByTable;
 }
 
+const serialTypes = ['smallserial', 'serial', 'bigserial'];
+
 function parseColumn(name: string, part: readonly Token[]): Column {
   const [, typeToken] = part;
   const type = typeToken?.value ?? '';
   return {
     name,
     isDate: ['date', 'timestamp', 'timestamptz'].includes(type),
-    hasDefault: /^(?:big|small)?serial$/.test(type) || part.some((token) => isWord(token, 'default', 'generated')),
+    hasDefault: serialTypes.includes(type) || part.some((token) => isWord(token, 'default', 'generated')),
   };
 }

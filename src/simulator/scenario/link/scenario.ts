@@ -28,7 +28,7 @@ import { linkState } from './expectation.js';
 import { linkGroups, overrideGroups } from './groups.js';
 import { withInitialRecords } from './initial-records.js';
 import { linkProcesses, withAddedTables } from './processes.js';
-import { warnOfOddEventId } from './record.js';
+import { warnOfNonStringEventId } from './record.js';
 import { linkStatement } from './statement.js';
 import { StepLinker } from './steps.js';
 import { findByName, SymbolTable } from './symbol-table.js';
@@ -39,7 +39,7 @@ type ParsedInvariant = NonNullable<ParsedBranch['invariants']>[number];
 /** Turns the grammar's output into a `Scenario`: resolves names and applies defaults. Errors go to `reader`. */
 export class Linker {
   readonly symbols: SymbolTable;
-  readonly read: ParsedScenario;
+  readonly parsed: ParsedScenario;
   #stepCount = 0;
   readonly #branchSchemaFiles: string[] = [];
 
@@ -48,32 +48,32 @@ export class Linker {
     readonly reader: Reader,
     readonly readFile: ReadFile,
   ) {
-    this.read = expanded.read;
+    this.parsed = expanded.parsed;
     this.symbols = new SymbolTable(reader);
   }
 
-  /** Links the scenario. `hashOf` receives the contents of its SQL files. */
-  link(hashOf: (files: readonly string[]) => string): Scenario {
-    const { read, symbols, reader } = this;
-    symbols.topics = linkTopics(read, reader);
-    symbols.broker = linkConfig('broker', read.broker, reader);
-    const { databases, files } = linkDatabases(read, symbols, this.readFile);
-    symbols.events = (read.events ?? []).flatMap((entry) => this.#linkEvent(entry) ?? []);
-    symbols.topics = withInitialRecords(read, symbols);
-    symbols.groups = linkGroups(read, symbols);
-    symbols.processes = linkProcesses(read, symbols);
+  /** Links the scenario. `computeHash` receives the contents of its SQL files. */
+  link(computeHash: (files: readonly string[]) => string): Scenario {
+    const { parsed, symbols, reader } = this;
+    symbols.topics = linkTopics(parsed, reader);
+    symbols.broker = linkConfig('broker', parsed.broker, reader);
+    const { databases, files } = linkDatabases(parsed, symbols, this.readFile);
+    symbols.events = (parsed.events ?? []).flatMap((entry) => this.#linkEvent(entry) ?? []);
+    symbols.topics = withInitialRecords(parsed, symbols);
+    symbols.groups = linkGroups(parsed, symbols);
+    symbols.processes = linkProcesses(parsed, symbols);
     symbols.databases = symbols.databases.map((database) => withAddedTables(database, symbols.processes));
-    symbols.actors = linkActors(read, symbols);
+    symbols.actors = linkActors(parsed, symbols);
     symbols.actors = [...symbols.actors, ...this.#findImplicitProducers().map(implicitProducer)];
-    checkFormerNames(read, symbols);
+    checkFormerNames(parsed, symbols);
     const variants = this.#linkVariants();
     const scenario: Scenario = {
-      id: read.id.value,
-      hash: hashOf([...files, ...this.#branchSchemaFiles]),
-      title: read.title ? toLocalText(read.title) : { en: read.id.value, ru: read.id.value },
-      hasTitle: read.title !== undefined,
-      ...(read.intro && { intro: toLocalText(read.intro) }),
-      teaches: read.teaches ? toLocalText(read.teaches) : null,
+      id: parsed.id.value,
+      hash: computeHash([...files, ...this.#branchSchemaFiles]),
+      title: parsed.title ? toLocalText(parsed.title) : { en: parsed.id.value, ru: parsed.id.value },
+      hasTitle: parsed.title !== undefined,
+      ...(parsed.intro && { intro: toLocalText(parsed.intro) }),
+      teaches: parsed.teaches ? toLocalText(parsed.teaches) : null,
       databases,
       topics: symbols.topics,
       events: symbols.events,
@@ -82,12 +82,12 @@ export class Linker {
       broker: symbols.broker,
       ...variants,
     };
-    return read.challenge ? { ...scenario, challenge: linkChallenge(read.challenge, scenario, reader) } : scenario;
+    return parsed.challenge ? { ...scenario, challenge: linkChallenge(parsed.challenge, scenario, reader) } : scenario;
   }
 
   #linkVariants(): Pick<Scenario, 'branches' | 'variants'> {
     const { variants } = this.expanded;
-    if (variants.length === 0) return { branches: this.#linkBranches(this.read) };
+    if (variants.length === 0) return { branches: this.#linkBranches(this.parsed) };
     const programVariantNames = this.symbols.processes.flatMap((process) =>
       programOf(process).variants.map(({ name }) => name),
     );
@@ -95,12 +95,15 @@ export class Linker {
       this.reader.report('duplicate-name', name.span, { what: 'variant', name: name.value });
     }
     this.symbols.scenarioVariants = [defaultVariantName, ...variants.map(({ name }) => name.value)];
-    const defaultBranches = this.#linkBranches(this.read);
-    const linked = variants.map(({ name, read }) => [name.value, this.#linkBranches(read)] as const);
+    const defaultBranches = this.#linkBranches(this.parsed);
+    const linkedVariants = variants.map(({ name, parsed }) => ({
+      name: name.value,
+      branches: this.#linkBranches(parsed),
+    }));
     return {
       branches: defaultBranches.map((branch, index) => ({
         ...branch,
-        byVariant: new Map(linked.map(([name, branches]) => [name, branches[index] ?? branch])),
+        byVariant: new Map(linkedVariants.map(({ name, branches }) => [name, branches[index] ?? branch])),
       })),
       variants: variants.map(({ name, replaces }) => ({ name: name.value, replaces })),
     };
@@ -109,6 +112,7 @@ export class Linker {
   #linkBranches(parsed: ParsedScenario): BranchSpec[] {
     if (!parsed.branches || parsed.branches.length === 0) return [this.#linkBranch(parsed, null, {})];
     return parsed.branches.flatMap(({ name, value }) => {
+      // The branch itself counts as one step, so that empty branches are limited too.
       this.#stepCount += (parsed.steps?.length ?? 0) + (value.steps?.length ?? 0) + 1;
       if (this.#stepCount <= limits.steps) return [this.#linkBranch(parsed, name.value, value)];
       this.reader.wrongValue(name.span, { is: 'at-most-steps', count: limits.steps });
@@ -178,7 +182,7 @@ export class Linker {
       if (unsignedInteger.test(partition)) symbols.checkPartition({ value: Number(partition), span }, topic.name);
       else reader.wrongValue(span, 'partition-number', partition);
     }
-    warnOfOddEventId(value.value, topic.name, symbols);
+    warnOfNonStringEventId(value.value, topic.name, symbols);
     const text = requireConstant(value.value.payload, value.value.span);
     return {
       name: name.value,
@@ -197,11 +201,11 @@ export class Linker {
   /** The names that produce or enqueue in some step but have no definition. */
   #findImplicitProducers(): string[] {
     const { expanded, symbols } = this;
-    const all: ParsedStep[] = [expanded, ...expanded.variants].flatMap(({ read }) => [
-      ...(read.steps ?? []),
-      ...(read.branches ?? []).flatMap(({ value }) => value.steps ?? []),
+    const allSteps: ParsedStep[] = [expanded, ...expanded.variants].flatMap(({ parsed }) => [
+      ...(parsed.steps ?? []),
+      ...(parsed.branches ?? []).flatMap(({ value }) => value.steps ?? []),
     ]);
-    const names = all.flatMap(({ action }) =>
+    const names = allSteps.flatMap(({ action }) =>
       action?.kind === 'actor' && (action.word === 'produce' || action.word === 'enqueue') ? [action.key.value] : [],
     );
     return [...new Set(names)].filter(
@@ -255,14 +259,14 @@ export class Linker {
     if ((INVARIANTS as readonly string[]).includes(name.value)) {
       return reader.report('reserved-name', name.span, { name: name.value });
     }
-    const [only, ...others] = symbols.databases;
+    const { databases } = symbols;
     const [qualifier] = findDatabaseQualifiers(
       sql.value,
-      symbols.databases.map((known) => known.name),
+      databases.map((candidate) => candidate.name),
     );
-    const impliedDatabase = others.length === 0 ? only : findByName(symbols.databases, qualifier?.token.value ?? '');
-    const found = database ? symbols.database(database) : impliedDatabase;
-    if (!found) {
+    const impliedDatabase = databases.length <= 1 ? databases[0] : findByName(databases, qualifier?.token.value ?? '');
+    const targetDatabase = database ? symbols.database(database) : impliedDatabase;
+    if (!targetDatabase) {
       return database ? undefined : reader.report('missing-key', firstCharacterOf(item.span), { keys: ['database'] });
     }
     const statement = linkStatement(sql, [], reader, 'invariant');
@@ -274,9 +278,9 @@ export class Linker {
     return {
       name: name.value,
       line: reader.lineOf(name),
-      database: found.name,
+      database: targetDatabase.name,
       ...(qualifier && { scope: 'all-databases' }),
-      sql: found.unqualify(sql.value),
+      sql: targetDatabase.unqualify(sql.value),
       message: toLocalText(message),
     };
   }

@@ -11,6 +11,8 @@ import type { SchemaFile, SchemaSource } from '../setup.js';
 /** The value of `schema`: a text, or a list of paths. */
 export type WrittenSchema = Located<string | readonly Located<string>[]>;
 
+const singleWordPattern = /^[\p{L}\w-]+$/u;
+
 /** Each migration commits separately, because the next one may use an enum value that it added. */
 const afterMigration = '\n;COMMIT;\n';
 
@@ -30,7 +32,7 @@ export function linkSchema(
     );
   if (Object.hasOwn(builtInSchemas, value)) return { kind: 'built-in', name: value };
   const inline = { kind: 'custom', sql: value, from: null, files: [] } as const;
-  const isWord = /^[\p{L}\w-]+$/u.test(value);
+  const isWord = singleWordPattern.test(value);
   const kind = isWord ? 'path' : classifySource(value);
   if (kind === 'sql') return inline;
   const path = relativeToScenario({ value, span }, reader).value;
@@ -113,5 +115,7 @@ export function locateInFiles(schema: SchemaSource, offset: number): string | nu
   if (schema.kind !== 'custom') return null;
   const file = schema.files.findLast(({ start }) => start <= offset);
   if (!file) return null;
-  return `${file.name}:${schema.sql.slice(file.start, Math.min(offset, file.end)).split('\n').length}`;
+  const textBeforeOffset = schema.sql.slice(file.start, Math.min(offset, file.end));
+  const line = textBeforeOffset.split('\n').length;
+  return `${file.name}:${line}`;
 }

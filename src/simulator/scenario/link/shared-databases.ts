@@ -14,13 +14,13 @@ export function checkSharedDatabases(
   for (const spec of processes) {
     const { database } = spec;
     if (database === null) continue;
-    const other = firstByDatabase.get(database);
-    if (!other) firstByDatabase.set(database, spec);
-    else if (schemaOf(other) !== schemaOf(spec)) {
+    const firstProcess = firstByDatabase.get(database);
+    if (!firstProcess) firstByDatabase.set(database, spec);
+    else if (schemaOf(firstProcess) !== schemaOf(spec)) {
       const span = entries.find(({ name }) => name.value === spec.name)?.name.span ?? { start: 0, end: 0 };
       reader.wrongValue(
         span,
-        { is: 'own-database', variant: spec.variant, other: other.variant, otherProcess: other.name },
+        { is: 'own-database', variant: spec.variant, other: firstProcess.variant, otherProcess: firstProcess.name },
         database,
       );
     }

@@ -77,17 +77,17 @@ export function adaptStatement(statement: Statement, unqualify?: (sql: string) =
 /** Reports each `$n` that is not in `params`. It could otherwise silently get the value of a `${...}` expression. */
 function checkParameters(
   source: Located<string>,
-  { length }: readonly ValueTemplate[],
+  params: readonly ValueTemplate[],
   place: 'step' | 'invariant',
   reader: Reader,
 ): boolean {
-  const given = place === 'step' ? length : null;
+  const given = place === 'step' ? params.length : null;
   const tokens = tokenize(source.value).filter(({ kind }) => kind !== 'comment');
   // The parameters of a prepared statement get their values from EXECUTE.
   if (isWord(tokens[0], 'prepare') && !tokens.some(({ kind }) => kind === 'expression')) return true;
   const hasValue = (parameter: string) => {
     const number = Number(parameter.slice('$'.length));
-    return number >= 1 && number <= length;
+    return number >= 1 && number <= params.length;
   };
   const missing = tokens.filter(({ kind, text }) => kind === 'parameter' && !hasValue(text));
   for (const token of missing) {

@@ -59,7 +59,7 @@ export class StepLinker {
 
   link(steps: readonly ParsedStep[]): Step[] {
     for (const [index, { modifiers }] of steps.entries()) {
-      const label = modifiers.label?.read;
+      const label = modifiers.label?.parsed;
       if (!label) continue;
       // In a fault, `later` means after the last step, so it cannot be a label.
       if (label.value === 'later') this.#reader.report('reserved-name', label.span, { name: label.value });
@@ -75,7 +75,7 @@ export class StepLinker {
     const linked = this.#buildStep(step, index);
     this.#reader.stepOffset = null;
     // Mark the name as broken, to avoid follow-up errors.
-    if (!linked && step.modifiers.as) this.#variables.markBroken(step.modifiers.as.read.value);
+    if (!linked && step.modifiers.as) this.#variables.markBroken(step.modifiers.as.parsed.value);
     return linked;
   }
 
@@ -96,8 +96,8 @@ export class StepLinker {
     const modifierFields = this.#linkModifiers(step, linked, index);
     if (!linked) return undefined;
     if (linked.action.action === 'advance') this.#checkClock(linked.action.milliseconds, step);
-    const includedLine =
-      linked.action.action === 'sql' && this.#reader.includedLineAt((step.action ?? step).span.start);
+    const actionStart = (step.action ?? step).span.start;
+    const includedLine = linked.action.action === 'sql' ? this.#reader.includedLineAt(actionStart) : undefined;
     return {
       line: this.#reader.lineAt(step.span.start),
       ...(includedLine && { included: includedLine }),
@@ -144,9 +144,9 @@ export class StepLinker {
       actor,
       word,
       variables,
-      expectsError: Boolean(expect?.read.error ?? expect?.read.client),
-      params: (params?.read ?? []).map(({ template }) => template),
-      checkReferences: (template, span) => variables.checkAll(actor, template, span, each?.read ?? null),
+      expectsError: Boolean(expect?.parsed.error ?? expect?.parsed.client),
+      params: (params?.parsed ?? []).map(({ template }) => template),
+      checkReferences: (template, span) => variables.checkAll(actor, template, span, each?.parsed ?? null),
     });
     const linked = fields && this.#toLinkedAction(word, fields);
     // Processes have no variables and set their own outcomes, so those modifiers are forbidden.
@@ -211,26 +211,27 @@ export class StepLinker {
     const { fault, expect, as, each, unless, concludes, writes, reads, ask, say, label }: ParsedStep['modifiers'] =
       Object.fromEntries(accepted);
     const actor = linked && 'actor' in linked.action ? linked.action.actor : null;
-    if (as?.read.value === eachName) reader.report('reserved-name', as.read.span, { name: eachName });
+    if (as?.parsed.value === eachName) reader.report('reserved-name', as.parsed.span, { name: eachName });
     const conclusion =
-      concludes && actor !== null ? this.#linkOutcome(concludes, actor, each?.read ?? null, span) : null;
-    for (const name of [each?.read, unless?.read])
+      concludes && actor !== null ? this.#linkOutcome(concludes, actor, each?.parsed ?? null, span) : null;
+    for (const name of [each?.parsed, unless?.parsed])
       if (name && actor !== null) this.#variables.check(actor, { name: name.value, path: [] }, name.span, null);
-    if (as && actor !== null) this.#variables.add(actor, as.read.value);
-    if (expect && linked) checkResultKeys(expect.read, stepType(linked.action.action).expects, linked.name, reader);
+    if (as && actor !== null) this.#variables.add(actor, as.parsed.value);
+    if (expect && linked)
+      checkResultKeys(expect.parsed, stepType(linked.action.action).expectKeys, linked.name, reader);
     return {
-      label: label?.read.value ?? null,
-      ask: ask ? toLocalText(ask.read.question) : null,
-      quiz: ask?.read.quiz ?? null,
-      say: say ? toLocalText(say.read) : null,
-      as: as?.read.value ?? null,
-      each: each?.read.value ?? null,
-      ...(unless && { unless: unless.read.value }),
+      label: label?.parsed.value ?? null,
+      ask: ask ? toLocalText(ask.parsed.question) : null,
+      quiz: ask?.parsed.quiz ?? null,
+      say: say ? toLocalText(say.parsed) : null,
+      as: as?.parsed.value ?? null,
+      each: each?.parsed.value ?? null,
+      ...(unless && { unless: unless.parsed.value }),
       concludes: conclusion,
-      ...this.#linkReadsAndWrites(writes?.read, reads?.read, actor, each?.read ?? null),
-      faults: linked && fault ? readFaults(fault.read, this.#createFaultContext(linked, index), reader) : [],
+      ...this.#linkReadsAndWrites(writes?.parsed, reads?.parsed, actor, each?.parsed ?? null),
+      faults: linked && fault ? readFaults(fault.parsed, this.#createFaultContext(linked, index), reader) : [],
       firstPartition: linked ? this.#linkFirstPartition(modifiers['first-partition'], linked) : null,
-      expect: expect ? linkStepExpectation(expect.read, this.symbols) : null,
+      expect: expect ? linkStepExpectation(expect.parsed, this.symbols) : null,
     };
   }
 
@@ -246,27 +247,28 @@ export class StepLinker {
     }
     const participant = findByName(symbols.processes, action.actor) ?? symbols.actor(action.actor);
     const group = findByName(symbols.groups, participant?.consumer?.group ?? '');
-    if (group) symbols.checkPartition(modifier.read, symbols.largestTopic(topicsOf(group)));
-    return modifier.read.value;
+    if (group) symbols.checkPartition(modifier.parsed, symbols.largestTopic(topicsOf(group)));
+    return modifier.parsed.value;
   }
 
   #linkOutcome(
-    { key, read }: NonNullable<ParsedStep['modifiers']['concludes']>,
+    { key, parsed }: NonNullable<ParsedStep['modifiers']['concludes']>,
     actor: string,
     each: Located<string> | null,
     span: ParsedStep['span'],
   ): DeclaredOutcome {
     const consumer = this.symbols.actor(actor)?.consumer;
     if (!consumer) this.#reader.report('actor-lacks', key.span, { actor, lack: 'record', action: key.value });
-    else if (read.outcome.value === 'rejected') requireDeadLetter(read.outcome, actor, consumer.group, this.symbols);
-    if (!read.record) return { outcome: read.outcome.value, record: null };
-    this.#variables.checkAll(actor, read.record.template, span, each);
-    return { outcome: read.outcome.value, record: read.record.template };
+    else if (parsed.outcome.value === 'rejected')
+      requireDeadLetter(parsed.outcome, actor, consumer.group, this.symbols);
+    if (!parsed.record) return { outcome: parsed.outcome.value, record: null };
+    this.#variables.checkAll(actor, parsed.record.template, span, each);
+    return { outcome: parsed.outcome.value, record: parsed.record.template };
   }
 
   #linkReadsAndWrites(
-    writes: NonNullable<ParsedStep['modifiers']['writes']>['read'] | undefined,
-    reads: NonNullable<ParsedStep['modifiers']['reads']>['read'] | undefined,
+    writes: NonNullable<ParsedStep['modifiers']['writes']>['parsed'] | undefined,
+    reads: NonNullable<ParsedStep['modifiers']['reads']>['parsed'] | undefined,
     actor: string | null,
     each: Located<string> | null,
   ): Pick<Step, 'writes' | 'reads'> {
@@ -288,7 +290,8 @@ export class StepLinker {
       operations,
       defaultOperation: operations.length === 1 ? (operations[0] ?? null) : null,
       isLaterLabel: (name) => (labels.get(name) ?? -1) > index,
-      laterLabels: () => [...labels].flatMap(([label, at]) => (at > index ? [label] : [])).slice(0, maxListedLabels),
+      laterLabels: () =>
+        [...labels].flatMap(([label, labelIndex]) => (labelIndex > index ? [label] : [])).slice(0, maxListedLabels),
     };
   }
 

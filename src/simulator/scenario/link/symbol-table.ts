@@ -74,10 +74,10 @@ export class SymbolTable {
   /** Whether `name`, written as `participant` or `actor.session`, is a session. */
   isSession(name: string): boolean {
     const { actor, session } = parseSessionName(name);
-    const found = this.actor(actor);
-    return found
-      ? Object.hasOwn(found.sessions, session)
-      : session === '' && findByName(this.processes, actor) !== undefined;
+    const spec = this.actor(actor);
+    if (spec) return Object.hasOwn(spec.sessions, session);
+    // A process has only the default session.
+    return session === '' && findByName(this.processes, actor) !== undefined;
   }
 
   /** Lists session names for error messages. Empty once the error limit is reached. */
@@ -157,8 +157,9 @@ export class SymbolTable {
   }
 
   checkTable(name: Located<string>, database: string, table: string): void {
-    const found = findByName(this.databases, database);
-    if (found && (found.tables === null || found.tables.includes(table))) return;
+    const knownTables = findByName(this.databases, database)?.tables;
+    // Null means that the tables are unknown until the schema runs, so any name is accepted.
+    if (knownTables === null || knownTables?.includes(table)) return;
     const databases = this.reader.isAtLimit('unknown-name') ? [] : this.databases;
     const known = databases.flatMap(({ name, tables }) => (tables ?? []).map((table) => `${name}.${table}`));
     this.reader.unknownName('table', name, known);
@@ -169,27 +170,28 @@ export class SymbolTable {
       (process) => programs.find((program) => program.name === process.program)?.variants ?? [],
     );
     // The processes may be missing because of an earlier error.
-    if (variants.length + this.scenarioVariants.length === 0 && this.reader.diagnostics.length > 0) return;
-    this.#find('variant', name, [...this.scenarioVariants.map((own) => ({ name: own })), ...variants]);
+    const hasNoVariants = variants.length === 0 && this.scenarioVariants.length === 0;
+    if (hasNoVariants && this.reader.diagnostics.length > 0) return;
+    this.#find('variant', name, [...this.scenarioVariants.map((variantName) => ({ name: variantName })), ...variants]);
   }
 
   /** Reports each entry whose name is also in `others`. */
-  checkNameClashes(what: NameKind, entries: readonly Entry<unknown>[], others: readonly string[]): void {
+  checkNameClashes(nameKind: NameKind, entries: readonly Entry<unknown>[], others: readonly string[]): void {
     const taken = new Set(others);
     for (const { name } of entries) {
-      if (taken.has(name.value)) this.reader.report('duplicate-name', name.span, { what, name: name.value });
+      if (taken.has(name.value)) this.reader.report('duplicate-name', name.span, { what: nameKind, name: name.value });
     }
   }
 
   #find<T extends { readonly name: string }>(
-    what: NameKind,
+    nameKind: NameKind,
     name: Located<string>,
-    known: readonly T[],
+    candidates: readonly T[],
   ): T | undefined {
-    const found = findByName(known, name.value);
+    const found = findByName(candidates, name.value);
     if (found) return found;
-    const names = this.reader.isAtLimit('unknown-name') ? [] : known.map((candidate) => candidate.name);
-    return this.reader.unknownName(what, name, [...new Set(names)]);
+    const names = this.reader.isAtLimit('unknown-name') ? [] : candidates.map((candidate) => candidate.name);
+    return this.reader.unknownName(nameKind, name, [...new Set(names)]);
   }
 }
 
@@ -197,11 +199,11 @@ export class SymbolTable {
 const indexes = new WeakMap<readonly object[], ReadonlyMap<string, object>>();
 
 /** Finds the first item with this name. The list must not change afterwards, because its index is cached. */
-export function findByName<T extends { readonly name: string }>(all: readonly T[], name: string): T | undefined {
-  let index = indexes.get(all) as ReadonlyMap<string, T> | undefined;
+export function findByName<T extends { readonly name: string }>(items: readonly T[], name: string): T | undefined {
+  let index = indexes.get(items) as ReadonlyMap<string, T> | undefined;
   if (!index) {
-    index = new Map(all.toReversed().map((item) => [item.name, item]));
-    indexes.set(all, index);
+    index = new Map(items.toReversed().map((item) => [item.name, item]));
+    indexes.set(items, index);
   }
   return index.get(name);
 }

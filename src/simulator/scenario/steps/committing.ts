@@ -52,10 +52,15 @@ export function linkOffsets(parsed: FieldValues<typeof offsetFields>, context: A
 }
 
 /** Formats the offsets for `show`. */
-export function offsetsScript({ topic, offsets, metadata }: Offsets): string {
+export function formatOffsets({ topic, offsets, metadata }: Offsets): string {
   const pairs = offsets.map(({ partition, offset }) => `${templateText(partition)}:${templateText(offset)}`);
-  return [...(topic ? [templateText(topic)] : []), ...pairs].join(' ') + (metadata && `, metadata ${metadata}`);
+  const words = topic ? [templateText(topic), ...pairs] : pairs;
+  const metadataSuffix = metadata === '' ? '' : `, metadata ${metadata}`;
+  return words.join(' ') + metadataSuffix;
 }
+
+/** The note that {@link offsetsSubject} puts after each offset. */
+const partitionNotePattern = / \(partition [^)]*\)/g;
 
 export function offsetsSubject({ topic, offsets }: Offsets): { readonly text: string } {
   const topicSuffix = topic ? ` of ${templateText(topic)}` : '';
@@ -72,7 +77,7 @@ export function offsetsSubject({ topic, offsets }: Offsets): { readonly text: st
  */
 export function offsetsText(received: readonly number[], { began: { subject } }: StepEvents): string | null {
   if (received.length > 0) return received.join(', ');
-  const withoutPartitions = (subject.text ?? '').replace(/ \(partition [^)]*\)/g, '');
+  const withoutPartitions = (subject.text ?? '').replace(partitionNotePattern, '');
   return withValues(withoutPartitions, subject.values);
 }
 
@@ -104,7 +109,7 @@ function listOffsets(
   }
   if (offsets || !offset) return reader.wrongValue(span, 'offset-or-offsets');
   if (partition) return [{ partition, offset }];
-  const only = onlyPartitionOf(consumer);
-  if (only === undefined) return reader.wrongValue(offset.span, 'partition-beside-offset');
-  return [{ partition: { template: [String(only)], span }, offset }];
+  const onlyPartition = onlyPartitionOf(consumer);
+  if (onlyPartition === undefined) return reader.wrongValue(offset.span, 'partition-beside-offset');
+  return [{ partition: { template: [String(onlyPartition)], span }, offset }];
 }

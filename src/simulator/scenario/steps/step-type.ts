@@ -57,7 +57,7 @@ export interface StepType<Parsed, Action, Subject extends StepSubject, Context> 
   /** The restricted modifiers that this step type accepts; none by default. */
   readonly modifiers?: readonly RestrictedModifier[];
   /** The result keys allowed in `expect`. Any step can release a lock, so every step type lists `resumed`. */
-  readonly expects: readonly ResultKey[];
+  readonly expectKeys: readonly ResultKey[];
   /** The operations that the step sends, which a fault can hit. */
   operations?(action: Action, symbols: SymbolTable): readonly Operation[];
   /** The step as `inbox-sim show` prints it, without its modifiers. */

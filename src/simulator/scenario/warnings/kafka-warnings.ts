@@ -23,7 +23,7 @@ const transitions: Partial<Record<Step['action'], { readonly from: State; readon
 /** Warns about a step that a transactional producer will reject. After a fault or an error, its state is not known. */
 export function warnOfTransactionOrder(steps: readonly StepPair[], { actors }: Scenario, reader: Reader): void {
   const states = new Map<string, State | 'unknown'>();
-  for (const { read, step } of steps) {
+  for (const { parsed, step } of steps) {
     if (!('actor' in step) || findByName(actors, step.actor)?.producer['transactional.id'] === undefined) continue;
     const { actor, action, expect } = step;
     const state = states.get(actor) ?? 'new';
@@ -34,7 +34,7 @@ export function warnOfTransactionOrder(steps: readonly StepPair[], { actors }: S
     const expectsError = Boolean(expect?.error || expect?.client);
     const isOutOfOrder = state !== transition.from;
     if (isOutOfOrder && !expectsError)
-      reader.report('transaction-order', read.action?.span ?? read.span, {
+      reader.report('transaction-order', parsed.action?.span ?? parsed.span, {
         actor,
         action,
         why: whyRejected(state, transition.from),
@@ -53,7 +53,7 @@ function whyRejected(state: State, requiredState: State): TransactionPhase {
 const rollSettings = ['segment.ms', 'segment.bytes', 'max.compaction.lag.ms'];
 
 /** Warns about a compacted topic whose only segment never rolls, even though the scenario advances the clock. */
-export function warnOfIdleCleaner({ topics, branches }: Scenario, read: ParsedScenario, reader: Reader): void {
+export function warnOfIdleCleaner({ topics, branches }: Scenario, parsed: ParsedScenario, reader: Reader): void {
   for (const { name, config, records = [] } of topics.filter(isCompacted)) {
     const steps = branches.flatMap((branch) => branch.steps);
     const sentRecords = steps.flatMap((step) => ('record' in step && step.record.topic === name ? step.record : []));
@@ -63,7 +63,7 @@ export function warnOfIdleCleaner({ topics, branches }: Scenario, read: ParsedSc
       rollSettings.some((setting) => setting in config) ||
       longestBranchMs >= topicSettings.known['segment.ms'].default ||
       [...records, ...sentRecords].some(({ timestamp }) => timestamp !== null);
-    const settings = read.topics?.find((topic) => topic.name.value === name)?.value.config;
+    const settings = parsed.topics?.find((topic) => topic.name.value === name)?.value.config;
     const policy = settings?.find((setting) => setting.name.value === 'cleanup.policy');
     if (longestBranchMs > 0 && !mayRoll && policy) reader.report('never-compacted', policy.value.span, { topic: name });
   }

@@ -8,8 +8,8 @@ import type { Scenario } from '../scenario.js';
 const keyColumns = ['ticket_id', 'aggregate_id'];
 
 /** Warns about a relay whose records all get a null key. */
-export function warnOfKeylessOutbox({ processes, databases }: Scenario, read: ParsedScenario, reader: Reader): void {
-  for (const { name } of read.processes ?? []) {
+export function warnOfKeylessOutbox({ processes, databases }: Scenario, parsed: ParsedScenario, reader: Reader): void {
+  for (const { name } of parsed.processes ?? []) {
     const spec = processes.find((process) => process.name === name.value);
     // The elements of a fan-out may have their own keys.
     if (spec?.program !== 'relay' || spec.programOptions.publishes === 'fan-out') continue;

@@ -6,8 +6,8 @@ import { type ColumnRules, parseColumnRules } from '../link/column-rules.js';
 import type { Scenario } from '../scenario.js';
 
 /** Warns about a `pending` column that must be NULL for a row to be pending, but is not NULL in a new row. */
-export function warnOfPendingColumns({ databases }: Scenario, read: ParsedScenario, reader: Reader): void {
-  for (const { name, value } of read.databases ?? []) {
+export function warnOfPendingColumns({ databases }: Scenario, parsed: ParsedScenario, reader: Reader): void {
+  for (const { name, value } of parsed.databases ?? []) {
     const schema = databases.find((database) => database.name === name.value)?.schema;
     for (const { table, pending = [] } of value.roles?.source ?? []) {
       const columns = pending.filter(({ value: values }) => values.every(({ sql }) => sql === null));
@@ -16,7 +16,9 @@ export function warnOfPendingColumns({ databases }: Scenario, read: ParsedScenar
       const rules = parseColumnRules(sql, table.value);
       for (const { name: column } of columns) {
         const columnRules = rules.get(column.value);
-        if (!columnRules || (!columnRules.isNotNull && columnRules.defaultExpression === null)) continue;
+        if (!columnRules) continue;
+        const startsAsNull = !columnRules.isNotNull && columnRules.defaultExpression === null;
+        if (startsAsNull) continue;
         const why = columnRules.isNotNull ? 'not-null' : 'default';
         reader.report('never-pending', column.span, { column: column.value, why, value: exampleValue(columnRules) });
       }

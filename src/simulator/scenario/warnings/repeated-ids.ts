@@ -33,8 +33,9 @@ export function warnOfRepeatedIds(sends: readonly Send[], reader: Reader): void 
   for (const { span, line, id, idInTopic, count, hasEach, mayFail } of sends) {
     if (hasEach) reader.report('repeated-event-id', span, { id, why: 'each', line });
     if (count === 1) continue;
-    const first = batchLines.get(idInTopic);
-    if (first !== undefined) reader.report('repeated-event-id', span, { id: `${id}-1`, why: 'count', line: first });
+    const firstLine = batchLines.get(idInTopic);
+    if (firstLine !== undefined)
+      reader.report('repeated-event-id', span, { id: `${id}-1`, why: 'count', line: firstLine });
     // Sending a batch again after it has failed is a retry.
     else if (!mayFail) batchLines.set(idInTopic, line);
   }
@@ -53,9 +54,9 @@ export function warnOfSharedIds(sends: readonly Send[], reader: Reader): void {
   }
 }
 
-export function initialSends(topics: readonly TopicSpec[], read: ParsedScenario, reader: Reader): Send[] {
+export function initialSends(topics: readonly TopicSpec[], parsed: ParsedScenario, reader: Reader): Send[] {
   return topics.flatMap(({ name, records = [] }) => {
-    const parsedRecords = read.topics?.find((topic) => topic.name.value === name)?.value.records;
+    const parsedRecords = parsed.topics?.find((topic) => topic.name.value === name)?.value.records;
     return records.flatMap((record, index) => {
       const { event, key, value, count } = record;
       const id = findEventId(record, topics);
@@ -68,7 +69,7 @@ export function initialSends(topics: readonly TopicSpec[], read: ParsedScenario,
 }
 
 export function collectSends(steps: readonly StepPair[], topics: readonly TopicSpec[]): Send[] {
-  return steps.flatMap(({ read, step }) => {
+  return steps.flatMap(({ parsed, step }) => {
     if (step.action !== 'produce' && step.action !== 'enqueue') return [];
     const { topic, event, key, value } = step.record;
     const id = findEventId(withPlaceholders(step.record, null), topics);
@@ -80,7 +81,7 @@ export function collectSends(steps: readonly StepPair[], topics: readonly TopicS
       event,
       content: JSON.stringify([constantKey === undefined ? key : constantKey, constantPayload(value)]),
       count: step.count,
-      span: read.action?.span ?? read.span,
+      span: parsed.action?.span ?? parsed.span,
       line: step.line,
       hasEach: step.each !== null,
       mayFail: step.faults.length > 0 || Boolean(step.expect?.error),

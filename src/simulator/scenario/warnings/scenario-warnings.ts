@@ -16,46 +16,46 @@ import { warnOfTopicsWithoutIds } from './topics-without-ids.js';
 import { findEventId, withPlaceholders } from './written-ids.js';
 
 /** Warns about things that are legal but probably mistakes. The scenario must have no errors. */
-export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScenario, reader: Reader): void {
+export function addWarnings(scenario: Scenario, { parsed, variants }: ExpandedScenario, reader: Reader): void {
   const branches = [
-    ...branchSteps(scenario, read),
-    ...variants.flatMap((variant) => branchSteps(scenario, variant.read, variant.name.value)),
+    ...branchSteps(scenario, parsed),
+    ...variants.flatMap((variant) => branchSteps(scenario, variant.parsed, variant.name.value)),
   ];
   for (const steps of branches) addStepWarnings(steps, scenario.processes, reader);
   for (const steps of branches) warnOfTransactionOrder(steps, scenario, reader);
-  warnOfIdleCleaner(scenario, read, reader);
-  const initial = initialSends(scenario.topics, read, reader);
+  warnOfIdleCleaner(scenario, parsed, reader);
+  const initial = initialSends(scenario.topics, parsed, reader);
   for (const steps of branches) {
     const sends = [...initial, ...collectSends(steps, scenario.topics)];
     warnOfRepeatedIds(sends, reader);
     warnOfSharedIds(sends, reader);
   }
   const allSteps = branches.flat();
-  warnOfUnused(allSteps, scenario, read, reader);
+  warnOfUnused(allSteps, scenario, parsed, reader);
   warnOfLabels(allSteps, reader);
-  warnOfKeylessOutbox(scenario, read, reader);
-  warnOfTopicsWithoutIds(scenario, allSteps, read, reader);
-  warnOfPendingColumns(scenario, read, reader);
-  warnOfTranslations(collectTexts(read), reader);
-  if (allSteps.length === 0) reader.report('no-steps', read.id.span, {});
+  warnOfKeylessOutbox(scenario, parsed, reader);
+  warnOfTopicsWithoutIds(scenario, allSteps, parsed, reader);
+  warnOfPendingColumns(scenario, parsed, reader);
+  warnOfTranslations(collectTexts(parsed), reader);
+  if (allSteps.length === 0) reader.report('no-steps', parsed.id.span, {});
   // `nothing-judged` is the stored code for a branch that checks nothing.
-  else if (!verifiesEveryBranch(scenario)) reader.report('nothing-judged', read.id.span, {});
+  else if (!verifiesEveryBranch(scenario)) reader.report('nothing-judged', parsed.id.span, {});
 }
 
 /** The steps of each branch, shared ones first. Without errors every step was linked, so the indexes match. */
-function branchSteps({ branches }: Scenario, read: ParsedScenario, variant?: string): StepPair[][] {
-  const ownSteps = new Map(read.branches?.map(({ name, value }) => [name.value, value.steps]));
+function branchSteps({ branches }: Scenario, parsed: ParsedScenario, variant?: string): StepPair[][] {
+  const ownSteps = new Map(parsed.branches?.map(({ name, value }) => [name.value, value.steps]));
   return branches.map((branch) => {
     const branchOwnSteps = (branch.name === null ? undefined : ownSteps.get(branch.name)) ?? [];
-    const parsedSteps = [...(read.steps ?? []), ...branchOwnSteps];
+    const parsedSteps = [...(parsed.steps ?? []), ...branchOwnSteps];
     return branchInVariant(branch, variant).steps.flatMap((step, index): StepPair[] => {
-      const readStep = parsedSteps[index];
-      return readStep ? [{ read: readStep, step }] : [];
+      const parsedStep = parsedSteps[index];
+      return parsedStep ? [{ parsed: parsedStep, step }] : [];
     });
   });
 }
 
-function warnOfUnused(allSteps: readonly StepPair[], scenario: Scenario, read: ParsedScenario, reader: Reader): void {
+function warnOfUnused(allSteps: readonly StepPair[], scenario: Scenario, parsed: ParsedScenario, reader: Reader): void {
   const sentRecords = allSteps.flatMap(({ step }) => ('record' in step ? step.record : []));
   const producedEvents = new Set(sentRecords.flatMap(({ event }) => event ?? []));
   // An inline record may carry the same event id.
@@ -72,20 +72,20 @@ function warnOfUnused(allSteps: readonly StepPair[], scenario: Scenario, read: P
   // Other scenarios may use an included entry.
   const withoutIncluded = <T>(entries: readonly Entry<T>[] = []) =>
     entries.filter(({ name }) => !reader.fileAt(name.span.start));
-  for (const { name } of withoutIncluded(read.events)) {
+  for (const { name } of withoutIncluded(parsed.events)) {
     const event = findByName(events, name.value);
     const id = event ? findEventId(event, topics) : null;
-    if (!producedEvents.has(name.value) && (id === null || !producedIds.has(id)))
-      reader.report('never-produced', name.span, { event: name.value });
+    const isProduced = producedEvents.has(name.value) || (id !== null && producedIds.has(id));
+    if (!isProduced) reader.report('never-produced', name.span, { event: name.value });
   }
   const usedParticipants = new Set(allSteps.flatMap(({ step }) => participantsOf(step)));
-  for (const { name } of withoutIncluded(read.actors)) {
+  for (const { name } of withoutIncluded(parsed.actors)) {
     if (!usedParticipants.has(name.value))
       reader.report('unused-actor', name.span, { name: name.value, process: false });
   }
   // With `drained`, every process runs at the end, even if no step names it.
   if (scenario.branches.some(({ invariants }) => invariants.includes('drained'))) return;
-  for (const { name } of withoutIncluded(read.processes)) {
+  for (const { name } of withoutIncluded(parsed.processes)) {
     if (!usedParticipants.has(name.value))
       reader.report('unused-actor', name.span, { name: name.value, process: true });
   }
@@ -106,35 +106,35 @@ function warnOfLabels(allSteps: readonly StepPair[], reader: Reader): void {
       }),
     ),
   );
-  for (const { read } of allSteps) {
-    const label = read.modifiers.label?.read;
+  for (const { parsed } of allSteps) {
+    const label = parsed.modifiers.label?.parsed;
     if (label && !awaitedLabels.has(label.value)) reader.report('unused-label', label.span, { label: label.value });
   }
 }
 
 interface NamedText {
-  readonly what: string;
+  readonly yamlKey: string;
   readonly text: ReadText;
 }
 
-function collectTexts(read: ParsedScenario): NamedText[] {
-  const branches = (read.branches ?? []).map(({ value }) => value);
+function collectTexts(parsed: ParsedScenario): NamedText[] {
+  const branches = (parsed.branches ?? []).map(({ value }) => value);
   const texts: NamedText[] = [];
-  for (const what of ['title', 'intro', 'teaches'] as const) {
-    const text = read[what];
-    if (text) texts.push({ what, text });
+  for (const yamlKey of ['title', 'intro', 'teaches'] as const) {
+    const text = parsed[yamlKey];
+    if (text) texts.push({ yamlKey, text });
   }
-  for (const item of [read, ...branches].flatMap(({ invariants }) => invariants ?? [])) {
-    if ('message' in item) texts.push({ what: 'message', text: item.message });
+  for (const item of [parsed, ...branches].flatMap(({ invariants }) => invariants ?? [])) {
+    if ('message' in item) texts.push({ yamlKey: 'message', text: item.message });
   }
-  const steps: ParsedStep[] = [...(read.steps ?? [])];
+  const steps: ParsedStep[] = [...(parsed.steps ?? [])];
   for (const branch of branches) {
-    if (branch.title) texts.push({ what: 'title', text: branch.title });
+    if (branch.title) texts.push({ yamlKey: 'title', text: branch.title });
     steps.push(...(branch.steps ?? []));
   }
   for (const { modifiers } of steps) {
-    for (const text of modifiers.ask?.read.texts ?? []) texts.push({ what: 'ask', text });
-    if (modifiers.say) texts.push({ what: 'say', text: modifiers.say.read });
+    for (const text of modifiers.ask?.parsed.texts ?? []) texts.push({ yamlKey: 'ask', text });
+    if (modifiers.say) texts.push({ yamlKey: 'say', text: modifiers.say.parsed });
   }
   return texts;
 }
@@ -144,8 +144,9 @@ const severalWordsPattern = /\p{L}.*\s.*\p{L}/su;
 /** Warns about missing translations. Skips single words, such as ids, which may be the same in both languages. */
 function warnOfTranslations(texts: readonly NamedText[], reader: Reader): void {
   if (texts.every(({ text }) => text.plain)) return;
-  for (const { what, text } of texts) {
-    if (text.plain && severalWordsPattern.test(text.en)) reader.report('missing-translation', text.span, { what });
+  for (const { yamlKey, text } of texts) {
+    if (text.plain && severalWordsPattern.test(text.en))
+      reader.report('missing-translation', text.span, { what: yamlKey });
   }
 }
 

@@ -10,7 +10,7 @@ import type { ProcessSpec } from '../setup.js';
 
 /** A step before and after linking. */
 export interface StepPair {
-  readonly read: ParsedStep;
+  readonly parsed: ParsedStep;
   readonly step: Step;
 }
 
@@ -23,7 +23,7 @@ export function addStepWarnings(steps: readonly StepPair[], processes: readonly 
   const crashLines = new Map<string, number>();
   /** The processes that may be paused in the middle of a unit of work. */
   const paused = new Set<string>();
-  for (const { read, step } of steps) {
+  for (const { parsed, step } of steps) {
     if (!('actor' in step)) continue;
     const { actor } = step;
     const crashLine = crashLines.get(actor);
@@ -33,11 +33,11 @@ export function addStepWarnings(steps: readonly StepPair[], processes: readonly 
       continue;
     }
     if (crashLine !== undefined && !serverSteps.includes(step.action)) {
-      const [key] = read.actions;
-      reader.report('dead-actor', key?.span ?? read.span, { name: actor, line: crashLine });
+      const [key] = parsed.actions;
+      reader.report('dead-actor', key?.span ?? parsed.span, { name: actor, line: crashLine });
     }
     const process = findByName(processes, actor);
-    for (const { planned, span } of locateFaults(read, step)) {
+    for (const { planned, span } of locateFaults(parsed, step)) {
       const reason = crashLine === undefined ? whyNeverFires(step, planned, process, paused.has(actor)) : crashedReason;
       if (reason) {
         const { operation, fault, occurrence } = planned;
@@ -49,6 +49,7 @@ export function addStepWarnings(steps: readonly StepPair[], processes: readonly 
   }
 }
 
+/** `most` is the maximum number of times that the operation can be sent. */
 type NeverFiresReason = Pick<DiagnosticArgs['fault-never-fires'], 'why' | 'most'>;
 
 const crashedReason: NeverFiresReason = { why: 'dead', most: 0 };
@@ -97,7 +98,7 @@ function alwaysCrashes(step: Step): boolean {
 function locateFaults({ modifiers }: ParsedStep, step: Step): { planned: PlannedFault; span: Span }[] {
   const { fault } = modifiers;
   if (!fault) return [];
-  const nodes = faultNodes(fault.read);
+  const nodes = faultNodes(fault.parsed);
   return step.faults.map((planned, index) => ({ planned, span: nodes[index] ? spanOf(nodes[index]) : fault.key.span }));
 }
 
@@ -106,7 +107,8 @@ const longFormKeys: readonly string[] = [...FAULT_KINDS, 'kind', 'noticed', 'con
 function faultNodes(node: Node): Node[] {
   const pairs = pairsOf(node);
   const [first] = pairs;
-  const omitsOperation = !isMap(node) || (first && isScalar(first.key) && longFormKeys.includes(sourceOf(first.key)));
+  const isLongForm = first && isScalar(first.key) && longFormKeys.includes(sourceOf(first.key));
+  const omitsOperation = !isMap(node) || isLongForm;
   if (omitsOperation) return [node];
   return pairs.flatMap((pair) => {
     const value = valueNode(pair);

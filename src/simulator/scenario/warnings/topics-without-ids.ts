@@ -12,7 +12,7 @@ import { findEventId, withPlaceholders } from './written-ids.js';
 export function warnOfTopicsWithoutIds(
   scenario: Scenario,
   steps: readonly StepPair[],
-  read: ParsedScenario,
+  parsed: ParsedScenario,
   reader: Reader,
 ): void {
   const { branches } = scenario;
@@ -22,7 +22,7 @@ export function warnOfTopicsWithoutIds(
     dataInvariants: branches.flatMap(({ dataInvariants }) => dataInvariants),
   });
   for (const args of missing) {
-    const parsedTopic = read.topics?.find(({ name }) => name.value === args.topic);
+    const parsedTopic = parsed.topics?.find(({ name }) => name.value === args.topic);
     // A numeric `event_id` has its own warning.
     if (parsedTopic && args.guess !== args.place)
       reader.report('topic-without-ids', (parsedTopic.value['event-id'] ?? parsedTopic.name).span, args);
@@ -35,13 +35,14 @@ function predictTopicContents({ topics, processes }: Scenario, steps: readonly S
   );
   // A program writes the id where the topic's configuration says, and a value that is a single expression may contain
   // anything.
-  const mayHaveIds = new Set(processes.map(({ topic }) => topic));
+  const topicsWithPossibleIds = new Set(processes.map(({ topic }) => topic));
   for (const { step } of steps) {
     if (step.action !== 'produce' && step.action !== 'enqueue') continue;
     const { topic, value } = step.record;
     recordsByTopic.get(topic)?.push(withPlaceholders(step.record, 'unknown'));
     const isInValue = findByName(topics, topic)?.eventId?.some((place) => place.startsWith('value')) ?? true;
-    if (isInValue && !isJson(value) && constantPayload(value) === undefined) mayHaveIds.add(topic);
+    const isValueUnknown = !isJson(value) && constantPayload(value) === undefined;
+    if (isInValue && isValueUnknown) topicsWithPossibleIds.add(topic);
   }
   return topics.map(({ name, eventId }) => {
     const records = recordsByTopic.get(name) ?? [];
@@ -49,7 +50,7 @@ function predictTopicContents({ topics, processes }: Scenario, steps: readonly S
       name,
       eventId,
       records,
-      hasIds: mayHaveIds.has(name) || records.some((record) => findEventId(record, topics) !== null),
+      hasIds: topicsWithPossibleIds.has(name) || records.some((record) => findEventId(record, topics) !== null),
     };
   });
 }

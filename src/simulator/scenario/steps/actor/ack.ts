@@ -6,7 +6,7 @@ export const ack = defineActorStep({
   grammar: described("Sends the queued record with this name and gets the broker's reply.", text),
   link: linkQueued,
   modifiers: ['fault', 'as', 'each', 'concludes'],
-  expects: ['records', ...REQUEST_KEYS],
+  expectKeys: ['records', ...REQUEST_KEYS],
   operations: () => ['produce'],
   script: ({ actor, name }) => `${actor}: ack ${name}`,
   subject: ({ name }) => ({ text: name }),

@@ -1,7 +1,7 @@
 import { mapping, optional, shorthand } from '../../../../common/yaml/collections.js';
 import { described, trueOrFalse } from '../../../../common/yaml/rules.js';
 import { operationsSentByStep } from '../../../trace/steps.js';
-import { linkOffsets, offsetFields, offsetsScript, offsetsSubject, offsetsText } from '../committing.js';
+import { formatOffsets, linkOffsets, offsetFields, offsetsSubject, offsetsText } from '../committing.js';
 import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const commitOffset = defineActorStep({
@@ -14,9 +14,9 @@ export const commitOffset = defineActorStep({
     return offsets && { ...offsets, async: parsed.async?.value ?? false };
   },
   modifiers: ['fault', 'each', 'concludes'],
-  expects: REQUEST_KEYS,
+  expectKeys: REQUEST_KEYS,
   operations: () => ['commit-offset'],
-  script: (commit) => `${commit.actor}: commit-offset ${offsetsScript(commit)}${commit.async ? ', async' : ''}`,
+  script: (commit) => `${commit.actor}: commit-offset ${formatOffsets(commit)}${commit.async ? ', async' : ''}`,
   subject: (commit) => offsetsSubject(commit),
   heading(_, step) {
     const committed = operationsSentByStep(step).flatMap(({ result }) =>

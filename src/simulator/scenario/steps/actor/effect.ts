@@ -17,7 +17,7 @@ export const effect = defineActorStep({
     return { actor: context.actor, effect: name.value, event: event ? event.template : lastFetched };
   },
   modifiers: ['fault', 'each', 'unless', 'concludes'],
-  expects: REQUEST_KEYS,
+  expectKeys: REQUEST_KEYS,
   operations: () => ['effect'],
   script: ({ actor, effect, event }) =>
     `${actor}: effect ${effect}${event === lastFetched ? '' : ` for ${templateText(event)}`}`,

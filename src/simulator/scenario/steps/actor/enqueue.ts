@@ -7,7 +7,7 @@ export const enqueue = defineActorStep({
   grammar: described('Puts a record in the producer\'s buffer without sending it. Name it with "as".', sentRecord),
   link: linkSend,
   modifiers: ['as', 'each', 'concludes'],
-  expects: ['records', ...REQUEST_KEYS],
+  expectKeys: ['records', ...REQUEST_KEYS],
   script: (send, events) => `${send.actor}: enqueue ${sendText(send, events)}`,
   subject: sendSubject,
   heading({ count }, step) {

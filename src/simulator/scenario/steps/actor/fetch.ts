@@ -14,11 +14,13 @@ export const fetch = defineActorStep({
     return selection && { ...selection, max: parsed?.max?.value ?? null };
   },
   modifiers: ['fault', 'as', 'each', 'concludes'],
-  expects: ['records', ...REQUEST_KEYS],
+  expectKeys: ['records', ...REQUEST_KEYS],
   operations: () => ['fetch'],
   script(action) {
-    const from = selectionText(selectionSubject(action));
-    return `${action.actor}: fetch${action.max === null ? '' : ` at most ${action.max}`}${from ? ` from ${from.en}` : ''}`;
+    const selectedPartitions = selectionText(selectionSubject(action));
+    const limitClause = action.max === null ? '' : ` at most ${action.max}`;
+    const sourceClause = selectedPartitions ? ` from ${selectedPartitions.en}` : '';
+    return `${action.actor}: fetch${limitClause}${sourceClause}`;
   },
   subject: (action) => selectionSubject(action),
   heading(subject) {

@@ -6,7 +6,7 @@ export const join = defineActorStep({
   grammar: described('Subscribes: the consumer asks to become a member of its group.', emptyValue),
   link: (_, context) => findSubscriber(context) && { actor: context.actor },
   modifiers: ['fault', 'each', 'concludes'],
-  expects: REQUEST_KEYS,
+  expectKeys: REQUEST_KEYS,
   operations: () => ['join'],
   script: ({ actor }) => `${actor}: join`,
   heading: () => ({ en: 'joins the group', ru: 'входит в группу' }),

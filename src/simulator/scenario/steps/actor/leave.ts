@@ -6,7 +6,7 @@ export const leave = defineActorStep({
   grammar: described('The consumer leaves its group.', emptyValue),
   link: (_, context) => findSubscriber(context) && { actor: context.actor },
   modifiers: ['fault', 'each', 'concludes'],
-  expects: REQUEST_KEYS,
+  expectKeys: REQUEST_KEYS,
   operations: () => ['leave'],
   script: ({ actor }) => `${actor}: leave`,
   heading: () => ({ en: 'leaves the group', ru: 'выходит из группы' }),

@@ -18,7 +18,7 @@ export const nack = defineActorStep({
     return queued && { ...queued, error: error?.value ?? defaultError };
   },
   modifiers: ['each', 'concludes'],
-  expects: ['records', ...REQUEST_KEYS],
+  expectKeys: ['records', ...REQUEST_KEYS],
   script: ({ actor, name, error }) => `${actor}: nack ${name} (${error})`,
   subject: ({ name }) => ({ text: name }),
   heading({ text }, step) {

@@ -9,7 +9,7 @@ function definePauseStep(word: 'pause' | 'resume', description: string, verb: Lo
     grammar: described(description, orNothing(shorthand('partition', mapping(selectionFields)))),
     link: (parsed, context) => linkSelection(parsed ?? {}, context),
     modifiers: ['concludes'],
-    expects: REQUEST_KEYS,
+    expectKeys: REQUEST_KEYS,
     script: (action) => `${action.actor}: ${word} ${selectionText(selectionSubject(action))?.en ?? ''}`.trimEnd(),
     subject: selectionSubject,
     heading(subject) {

@@ -7,7 +7,7 @@ export const produce = defineActorStep({
   grammar: described("Sends a record and waits for the broker's reply.", sentRecord),
   link: linkSend,
   modifiers: ['fault', 'as', 'each', 'unless', 'concludes', 'writes'],
-  expects: ['records', ...REQUEST_KEYS],
+  expectKeys: ['records', ...REQUEST_KEYS],
   operations: () => ['produce'],
   script: (send, events) => `${send.actor}: produce ${sendText(send, events)}`,
   subject: sendSubject,

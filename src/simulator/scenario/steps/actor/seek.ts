@@ -17,8 +17,8 @@ export const seek = defineActorStep({
     const consumer = findConsumer(context);
     if (!consumer) return undefined;
     context.checkReferences(offset.template, offset.span);
-    if (!checkAssigned(explicitPartition, consumer, reader) || linkTopic(topic, consumer, context) === undefined)
-      return undefined;
+    if (!checkAssigned(explicitPartition, consumer, reader)) return undefined;
+    if (linkTopic(topic, consumer, context) === undefined) return undefined;
     if (topic && explicitPartition && !context.symbols.checkPartition(explicitPartition, topic.value)) return undefined;
     const partition = explicitPartition?.value ?? onlyPartitionOf(consumer);
     if (partition === undefined) return reader.wrongValue(offset.span, 'partition-beside-offset');
@@ -26,7 +26,7 @@ export const seek = defineActorStep({
     return { actor, topic: topic?.value ?? null, partition, offset: offset.template };
   },
   modifiers: ['each', 'concludes'],
-  expects: REQUEST_KEYS,
+  expectKeys: REQUEST_KEYS,
   script: ({ actor, topic, partition, offset }) =>
     `${actor}: seek partition ${partition}${topic === null ? '' : ` of ${topic}`} to ${templateText(offset)}`,
   subject: ({ topic, partition, offset }) => ({

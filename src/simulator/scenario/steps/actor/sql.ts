@@ -47,7 +47,7 @@ export const sql = defineActorStep({
     return { actor, session, statement, operation: linked.operation };
   },
   modifiers: RESTRICTED_MODIFIERS,
-  expects: ['rows', 'count', 'tag', 'constraint', 'blocked', ...REQUEST_KEYS],
+  expectKeys: ['rows', 'count', 'tag', 'constraint', 'blocked', ...REQUEST_KEYS],
   operations: ({ operation }) => [operation],
   script: ({ actor, session, statement }) => `${sessionName(actor, session)}: ${oneLine(statement.source)}`,
   subject: ({ statement, session }) => ({ text: statement.source, ...(session === '' ? {} : { session }) }),

@@ -3,7 +3,7 @@ import type { LocalText } from '../../../../common/model/text.js';
 import { mapping, shorthand } from '../../../../common/yaml/collections.js';
 import { described, emptyValue } from '../../../../common/yaml/rules.js';
 import { operationsSentByStep } from '../../../trace/steps.js';
-import { linkOffsets, offsetFields, offsetsScript, offsetsSubject, offsetsText } from '../committing.js';
+import { formatOffsets, linkOffsets, offsetFields, offsetsSubject, offsetsText } from '../committing.js';
 import { type ActorContext, defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 /** Reports an actor whose producer has no `transactional.id`. */
@@ -17,7 +17,7 @@ function defineBareStep(word: TransactionOperation | 'begin-transaction', descri
     grammar: described(description, emptyValue),
     link: (_, context) => findTransactional(context),
     modifiers: ['fault', 'concludes'],
-    expects: REQUEST_KEYS,
+    expectKeys: REQUEST_KEYS,
     operations: () => [word],
     script: ({ actor }) => `${actor}: ${word}`,
     heading: () => heading,
@@ -55,9 +55,9 @@ export const sendOffsets = defineActorStep({
   ),
   link: (parsed, context) => findTransactional(context) && linkOffsets(parsed, context),
   modifiers: ['fault', 'each', 'concludes'],
-  expects: REQUEST_KEYS,
+  expectKeys: REQUEST_KEYS,
   operations: () => ['send-offsets'],
-  script: (send) => `${send.actor}: send-offsets ${offsetsScript(send)}`,
+  script: (send) => `${send.actor}: send-offsets ${formatOffsets(send)}`,
   subject: offsetsSubject,
   heading(_, step) {
     const sent = operationsSentByStep(step).flatMap(({ result }) => (result?.kind === 'offsets' ? result.offsets : []));

@@ -17,7 +17,7 @@ export const addPartitions = defineWorldStep({
     symbols.addPartitions(topic.value, partitions.value);
     return { topic: topic.value, partitions: partitions.value };
   },
-  expects: ['resumed'],
+  expectKeys: ['resumed'],
   script: ({ topic, partitions }) => `add-partitions ${topic}: ${partitions}`,
   subject: ({ topic, partitions }) => ({ topic, count: partitions }),
   heading: ({ topic, count }) => ({

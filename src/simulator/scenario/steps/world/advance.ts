@@ -7,7 +7,7 @@ const russianUnits: Readonly<Record<string, string>> = { ms: 'мс', s: 'с', mi
 export const advance = defineWorldStep({
   grammar: described('Advances the simulated clock.', duration),
   link: ({ value }) => ({ milliseconds: value }),
-  expects: ['resumed'],
+  expectKeys: ['resumed'],
   script: ({ milliseconds }) => `advance ${formatDuration(milliseconds)}`,
   subject: ({ milliseconds }) => ({ milliseconds, text: formatDuration(milliseconds) }),
   heading: ({ text }) => ({

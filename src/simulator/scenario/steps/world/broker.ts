@@ -58,11 +58,12 @@ export const broker = defineWorldStep({
     const change = linkChange(parsed, context);
     return change && { change };
   },
-  expects: ['resumed'],
+  expectKeys: ['resumed'],
   script: ({ change }) => `broker ${brokerText(change)}`,
   subject: ({ change }) => ({ text: brokerText(change) }),
   heading({ text }) {
     const [word = '', ...rest] = text.split(' ');
+    // The text of `refuse` ends with the error code.
     const error = word === 'refuse' ? rest.pop() : '';
     // An event id may contain spaces.
     const target = rest.join(' ');

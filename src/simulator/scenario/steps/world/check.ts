@@ -6,7 +6,7 @@ import { defineWorldStep } from '../step-type.js';
 export const check = defineWorldStep({
   grammar: described('Checks the state of tables, topics and groups at this point.', stateExpectation),
   link: (parsed, { symbols }) => ({ state: linkState(parsed, symbols) }),
-  expects: ['resumed'],
+  expectKeys: ['resumed'],
   script: () => 'check',
   heading: () => ({ en: 'current state', ru: 'текущее состояние' }),
 });

@@ -15,7 +15,7 @@ export const deleteRecords = defineWorldStep({
     const offset = before.value === 'end' ? -1 : Number(before.value);
     return { topic: topic.value, partition: partition.value, before: offset };
   },
-  expects: ['resumed'],
+  expectKeys: ['resumed'],
   script: ({ topic, partition, before }) =>
     `delete-records ${topic} partition ${partition} before ${before < 0 ? 'the end' : before}`,
   subject: ({ topic, partition, before }) => ({ topic, partition, offset: before }),

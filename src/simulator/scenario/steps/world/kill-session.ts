@@ -8,7 +8,7 @@ export const killSession = defineWorldStep({
     if (!symbols.isSession(name.value)) return reader.unknownName('session', name, symbols.sessionNames());
     return parseSessionName(name.value);
   },
-  expects: REQUEST_KEYS,
+  expectKeys: REQUEST_KEYS,
   script: ({ actor, session }) => `kill-session ${sessionName(actor, session)}`,
   subject: ({ session }) => (session === '' ? {} : { session }),
   heading: () => ({ en: 'loses its database session', ru: 'теряет сессию в базе' }),

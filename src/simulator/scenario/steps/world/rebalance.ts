@@ -15,7 +15,7 @@ export const rebalance = defineWorldStep({
     }
     return { group: group.value, without: without.map(({ value }) => value) };
   },
-  expects: ['resumed'],
+  expectKeys: ['resumed'],
   script: ({ group, without }) => `rebalance ${group}${without.length > 0 ? ` without ${without.join(', ')}` : ''}`,
   subject: ({ group, without }) => ({ group, ...(without.length > 0 ? { text: without.join(', ') } : {}) }),
   heading: ({ group, text: without }) => ({

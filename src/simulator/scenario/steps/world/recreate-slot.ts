@@ -9,7 +9,7 @@ export const recreateSlot = defineWorldStep({
     const names = slotOwners.map((process) => process.name);
     return names.includes(name.value) ? { actor: name.value } : reader.unknownName('slot', name, names);
   },
-  expects: ['resumed'],
+  expectKeys: ['resumed'],
   script: ({ actor }) => `recreate-slot ${actor}`,
   heading: () => ({
     en: 'loses its replication slot and gets a new one',

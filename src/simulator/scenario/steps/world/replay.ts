@@ -13,7 +13,7 @@ export const replay = defineWorldStep({
     if (!replicas.includes(replica.value)) return reader.unknownName('replica', replica, replicas);
     return { replica: replica.value, commits: commits?.value ?? null };
   },
-  expects: ['resumed'],
+  expectKeys: ['resumed'],
   script: ({ replica, commits }) => `replay ${replica}${commits === null ? '' : `: ${commits}`}`,
   subject: ({ replica, commits }) => ({ replica, ...(commits === null ? {} : { count: commits }) }),
   heading: ({ replica, count }) =>

@@ -4,7 +4,7 @@ import { defineWorldStep, REQUEST_KEYS } from '../step-type.js';
 export const restart = defineWorldStep({
   grammar: described('Starts a process or an actor again. Stops it first if it is running.', text),
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
-  expects: REQUEST_KEYS,
+  expectKeys: REQUEST_KEYS,
   script: ({ actor }) => `restart ${actor}`,
   heading: () => ({ en: 'restarts', ru: 'перезапускается' }),
 });

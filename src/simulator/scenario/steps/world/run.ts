@@ -44,7 +44,7 @@ export const run = defineWorldStep({
     return { actor: process.name, until, request: linkedRequest };
   },
   modifiers: ['fault'],
-  expects: RESULT_KEYS,
+  expectKeys: RESULT_KEYS,
   operations: ({ actor }, symbols) =>
     targetableOperations(present(findByName(symbols.processes, actor), 'process'), symbols),
   script: ({ actor, until, request }) =>
@@ -133,9 +133,9 @@ function linkRequest(
 ): Request | undefined {
   if (!keys) return reader.wrongValue(process.span, { is: 'service', process: process.value }, process.value);
   const givenKeys = request.map(({ name }) => name);
-  const unknown = givenKeys.filter(({ value }) => keys.length > 0 && !keys.includes(value));
-  for (const name of unknown) reader.unknownKey(name, keys);
-  if (unknown.length > 0) return undefined;
+  const unknownKeys = givenKeys.filter(({ value }) => keys.length > 0 && !keys.includes(value));
+  for (const name of unknownKeys) reader.unknownKey(name, keys);
+  if (unknownKeys.length > 0) return undefined;
   const missing = keys.filter((key) => !givenKeys.some(({ value }) => value === key));
   if (missing.length > 0) {
     const { start, end } = givenKeys[0]?.span ?? process.span;

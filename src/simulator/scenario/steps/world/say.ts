@@ -6,7 +6,7 @@ import { defineWorldStep } from '../step-type.js';
 export const say = defineWorldStep({
   grammar: described('Prints a comment.', localText),
   link: () => ({}),
-  expects: ['resumed'],
+  expectKeys: ['resumed'],
   script: () => 'say',
   heading: (_, { began }) => began.say ?? { en: '', ru: '' },
 });

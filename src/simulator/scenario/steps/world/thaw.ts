@@ -5,7 +5,7 @@ export const thaw = defineWorldStep({
   grammar: described('Resumes a frozen process or actor. It does not know that time has passed.', text),
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
   // Replies that arrived during the freeze are delivered in this step.
-  expects: RESULT_KEYS,
+  expectKeys: RESULT_KEYS,
   script: ({ actor }) => `thaw ${actor}`,
   heading: () => ({ en: 'wakes up, unaware that time has passed', ru: 'отвисает и не знает, что прошло время' }),
 });
