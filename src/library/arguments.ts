@@ -121,8 +121,8 @@ export function checkOptions<Options>(
 export function rejectUnknownOption(name: string, knownNames: readonly string[], parent = 'options'): never {
   const similarNames = findSimilarNames(name, knownNames);
   const hint = similarNames.length > 0 ? ` (did you mean ${similarNames.join(' or ')}?)` : '';
-  const place = parent === 'options' ? '' : ` in ${parent}`;
+  const parentSuffix = parent === 'options' ? '' : ` in ${parent}`;
   throw new TypeError(
-    `there is no option "${escapeControlChars(name)}"${place}${hint}; the options are ${knownNames.join(', ')}`,
+    `there is no option "${escapeControlChars(name)}"${parentSuffix}${hint}; the options are ${knownNames.join(', ')}`,
   );
 }

@@ -6,7 +6,7 @@ import { platform } from '#platform';
 import { quoteArgument } from '../common/text/shell.js';
 import { findOnPath, withCmdShim } from './path-lookup.js';
 
-const name = 'inbox-sim';
+const commandName = 'inbox-sim';
 const ownScript = platform.files.packagePath('bin/inbox-sim.js');
 
 /** Each package manager's commands for running an installed dependency and a package fetched on demand. */
@@ -31,13 +31,14 @@ export function launchCommand(env = process.env, script = process.argv[1] ?? '')
   const runners = packageRunners.get(packageManager);
   if (runners) {
     const runner = dlxCacheFolder.test(script) ? runners.onDemand : runners.installed;
-    return withCmdShim(`${runner} ${name}`, env);
+    return withCmdShim(`${runner} ${commandName}`, env);
   }
-  if (!isOwnScript(script) || isOnPath(env)) return withCmdShim(name, env);
+  if (!isOwnScript(script) || isOnPath(env)) return withCmdShim(commandName, env);
   const relativePath = relative('.', script);
   const path = relativePath.length < script.length ? relativePath : script;
-  const quotedPath = quoteArgument(path.includes(sep) && !path.startsWith('-') ? path : `.${sep}${path}`);
-  return basename(script) === name ? quotedPath : `node ${quotedPath}`;
+  const looksLikePath = path.includes(sep) && !path.startsWith('-');
+  const quotedPath = quoteArgument(looksLikePath ? path : `.${sep}${path}`);
+  return basename(script) === commandName ? quotedPath : `node ${quotedPath}`;
 }
 
 /** Rewrites the commands in a message to start inbox-sim the way the user did. Quoted scenario lines are unchanged. */
@@ -54,7 +55,7 @@ function isOwnScript(path: string): boolean {
  * or a version manager is trusted.
  */
 function isOnPath(env: NodeJS.ProcessEnv): boolean {
-  const pathEntry = findOnPath(name, env);
+  const pathEntry = findOnPath(commandName, env);
   if (pathEntry === undefined) return false;
   if (isOwnScript(pathEntry)) return true;
   const isWrapperScript = basename(realpathSync(pathEntry)) !== basename(ownScript);

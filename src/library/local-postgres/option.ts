@@ -6,7 +6,9 @@ export const localServer = 'local';
 /** The major versions that a user may ask for. */
 export const versionRange = [oldestVersion, 99] as const;
 
+const localeName = /^[a-z][\w.@() -]{0,99}$/i;
+
 /** Only `initdb` knows whether the locale exists. Names on Windows contain spaces and parentheses. */
 export function isLocaleName(text: string): boolean {
-  return /^[a-z][\w.@() -]{0,99}$/i.test(text);
+  return localeName.test(text);
 }

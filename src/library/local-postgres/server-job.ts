@@ -47,7 +47,8 @@ class ServerJob implements ReaperJob {
       const options = Object.entries({ ...settings, port }).map(([name, value]) => `-c ${name}=${value}`);
       const args = ['start', '--wait', `--timeout=${startSeconds}`, '--silent', '-D', data, '-o', options.join(' ')];
       // Never cancel this, because `pg_ctl stop` cannot find a server that is just starting.
-      if (await this.#run('pg_ctl', args)) return { port };
+      const hasStarted = await this.#run('pg_ctl', args);
+      if (hasStarted) return { port };
       // Another process may have taken the port meanwhile.
       if (attempt === portAttempts || !this.#logText().includes('could not bind')) throw this.#errorFromLog('pg_ctl');
     }
@@ -68,8 +69,8 @@ class ServerJob implements ReaperJob {
     if (installation.majorVersion >= 16) options.push('--set=scram_iterations=1');
     for (const localeOptions of listLocaleOptions(locale)) {
       const formatOptions = ['--encoding=UTF8', '--locale=C', ...localeOptions, '--wal-segsize=1'];
-      if (await this.#run('initdb', [`--pgdata=${data}`, ...options, ...formatOptions], stopSignal))
-        return unlinkSync(passwordFile);
+      const hasSucceeded = await this.#run('initdb', [`--pgdata=${data}`, ...options, ...formatOptions], stopSignal);
+      if (hasSucceeded) return unlinkSync(passwordFile);
       if (!this.#logText().includes('invalid locale')) break;
     }
     throw this.#errorFromLog('initdb');
@@ -110,8 +111,8 @@ class ServerJob implements ReaperJob {
   #spawnOptions() {
     const { user } = this.plan;
     // PGDATA, PGPORT and the like are meant for the user's own server.
-    const inherited = Object.entries(process.env).filter(([name]) => !postgresOrLocaleVariable.test(name));
-    const env = { ...Object.fromEntries(inherited), LC_ALL: 'C' };
+    const inheritedVariables = Object.entries(process.env).filter(([name]) => !postgresOrLocaleVariable.test(name));
+    const env = { ...Object.fromEntries(inheritedVariables), LC_ALL: 'C' };
     return { env, windowsHide: true, ...(user && { uid: user.uid, gid: user.gid }) };
   }
 

@@ -23,12 +23,12 @@ const executeBits = { owner: 0o100, group: 0o010, others: 0o001 };
  */
 export function pickServerUser(): ServerUser | null {
   if (process.geteuid?.() !== 0) return null;
-  const user = unprivilegedUserIn(readUsers());
+  const user = unprivilegedUserIn(readPasswdFile());
   if (!user) throw new UsageError(cliMessages().server.local.noUser);
   return user;
 }
 
-function readUsers(): string {
+function readPasswdFile(): string {
   try {
     return readFileSync('/etc/passwd', 'utf8');
   } catch {
@@ -36,11 +36,13 @@ function readUsers(): string {
   }
 }
 
+/** Node takes user and group ids as signed 32-bit integers. */
+const toNodeId = (digits: string | undefined) => Number(digits) | 0;
+
 /** `passwd` is a text in the format of `/etc/passwd`. */
 export function unprivilegedUserIn(passwd: string): ServerUser | null {
   const users = [...passwd.matchAll(passwdEntry)]
-    // Node takes signed 32-bit ids.
-    .map(([, name = '', uid, gid]) => ({ name, uid: Number(uid) | 0, gid: Number(gid) | 0 }))
+    .map(([, name = '', uid, gid]) => ({ name, uid: toNodeId(uid), gid: toNodeId(gid) }))
     .filter(({ uid, gid }) => uid !== 0 && gid !== 0);
   for (const preferredName of preferredNames) {
     const user = users.find(({ name }) => name === preferredName);

@@ -48,7 +48,7 @@ export async function checkAndRun(
     typeof variantOrOptions === 'string' ? { variant: variantOrOptions } : Object(variantOrOptions);
   checkOptions({ ...options }, scenarioChecks, warnOfUnknownOption);
   if (isSignal(variantOrOptions)) platform.warn('The AbortSignal is ignored; pass it as { signal }.');
-  // Steps without SQL never wait, so they would keep an abort from being noticed.
+  // Steps without SQL never yield to the event loop on their own, so an abort would go unnoticed.
   if (options.signal) enableYielding(platform.host);
   return withScenario(source, (loaded) => run(loaded, options));
 }

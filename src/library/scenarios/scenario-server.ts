@@ -11,7 +11,7 @@ type Work<T> = (server: DatabaseServer, signal: AbortSignal) => Promise<T>;
 
 const embeddedServer = new SharedServer(startPglite);
 
-/** Runs on real servers take turns too, because advisory locks and extensions belong to the whole database. */
+/** Runs on real servers are also serialized, because advisory locks and extensions belong to the whole database. */
 let lastQueuedRun: Promise<unknown> = Promise.resolve();
 
 /**

@@ -35,11 +35,11 @@ export async function searchSchedules(
   server: DatabaseServer,
   settings: SearchSettings,
 ): Promise<Omit<ExplorationWithToken, 'replay'>> {
-  const { sample, seed = 1, signal, onProgress, onShorten = () => {} } = settings;
+  const { sample: sampleSize, seed = 1, signal, onProgress, onShorten = () => {} } = settings;
   const programs: ExternalHandlers = settings.programs ?? new Map();
   const isStateless = programs.size > 0 || settings.postgres !== undefined;
   const fallbackBudget = isStateless ? defaultStatelessBudget : defaultBudget;
-  const budget = sample === undefined ? (settings.budget ?? fallbackBudget) : { schedules: sample };
+  const budget = sampleSize === undefined ? (settings.budget ?? fallbackBudget) : { schedules: sampleSize };
   const startedAt = nodeHost.milliseconds();
   const shouldStop = async (progress: Progress) => {
     onProgress?.(progress, nodeHost.milliseconds() - startedAt, budget);
@@ -50,7 +50,7 @@ export async function searchSchedules(
       : nodeHost.milliseconds() - startedAt >= budget.milliseconds;
   };
   const bound = resolveBound(settings);
-  const chooser = sample === undefined ? undefined : createSeededChooser(seed);
+  const chooser = sampleSize === undefined ? undefined : createSeededChooser(seed);
   const bugPatterns = new Set<BugPatternKind>();
   const onEnd = ({ world: { recorder } }: FreeRun) => {
     for (const { kind } of findHandlerBugs({ trace: recorder.events, world: recorder.monitor.world }))

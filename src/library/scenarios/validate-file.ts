@@ -25,8 +25,8 @@ export function validateFile(
     const isCourse = kind === 'course' || looksLikeCourse;
     const course = isCourse ? parseCourseFile({ path, text }) : null;
     for (const { file } of course?.lessons ?? []) onLesson?.(file.path);
-    const loaded =
-      course?.loaded ?? (kind === 'service' ? parseServiceFile({ path, text }, 'check') : parseFile({ path, text }));
+    const parse = () => (kind === 'service' ? parseServiceFile({ path, text }, 'check') : parseFile({ path, text }));
+    const loaded = course?.loaded ?? parse();
     const diagnostics = loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings;
     return {
       file: name,

@@ -73,8 +73,8 @@ export class BrokerReader {
     if (!this.#topics.has(topic)) return this.describeMissingTopic(topic);
     const count = this.logs(topic).length;
     if (partition < count) return [];
-    const existing = `The topic "${topic}" has ${pluralize(count, 'partition')}, numbered from 0.`;
-    return [`Partition ${partition} does not exist. ${existing}`];
+    const partitionCountText = `The topic "${topic}" has ${pluralize(count, 'partition')}, numbered from 0.`;
+    return [`Partition ${partition} does not exist. ${partitionCountText}`];
   }
 
   describeRecords(topic: string): string[] {
@@ -105,8 +105,10 @@ export class BrokerReader {
       .flatMap((log) => this.history.explainLag(view, log, this.#committedOffset(group, log)));
     const lines = [describeMembers(view, [...assignedTopics])];
     for (const log of laggingLogs.slice(0, maxListedPartitions)) {
-      const committed = this.#committedOffset(group, log) ?? 'none';
-      lines.push(`  ${log.topic} partition ${log.partition}: committed offset ${committed}, end offset ${log.end}`);
+      const committedOffset = this.#committedOffset(group, log) ?? 'none';
+      lines.push(
+        `  ${log.topic} partition ${log.partition}: committed offset ${committedOffset}, end offset ${log.end}`,
+      );
     }
     if (laggingLogs.length > maxListedPartitions) lines.push(`  and ${laggingLogs.length - maxListedPartitions} more`);
     return [...lines, ...new Set(reasons)];
@@ -148,8 +150,9 @@ function* readBackward(log: PartitionLog, from: number): Generator<StoredRecord>
   }
 }
 
-function describeMissing(kind: 'topic' | 'group', name: string, known: readonly string[]): string {
-  const choices = known.length === 0 ? `There are no ${kind}s.` : `The ${kind}s are: ${known.join(', ')}.`;
+function describeMissing(kind: 'topic' | 'group', name: string, existingNames: readonly string[]): string {
+  const choices =
+    existingNames.length === 0 ? `There are no ${kind}s.` : `The ${kind}s are: ${existingNames.join(', ')}.`;
   return `The ${kind} "${name}" does not exist. ${choices}`;
 }
 

@@ -32,11 +32,11 @@ export class ConsumerHistory {
   }
 
   /** Returns the likely reason why the group is behind in one of its partitions, if there is any sign of one. */
-  explainLag({ group, members }: GroupView, log: PartitionLog, committed: number | null): string[] {
+  explainLag({ group, members }: GroupView, log: PartitionLog, committedOffset: number | null): string[] {
     const faultedCommit = this.#faultedCommits.get(toKey(group, log.topic, log.partition));
-    if (faultedCommit && faultedCommit.offset > (committed ?? -1))
+    if (faultedCommit && faultedCommit.offset > (committedOffset ?? -1))
       return [`A commit got the fault "${faultedCommit.rule}". Some clients commit again only after the next record.`];
-    if (committed !== null) return [];
+    if (committedOffset !== null) return [];
     const hasReadFromStart = members.some(({ clientId }) => {
       const lowestOffset = this.#lowestFetchedOffsets.get(toKey(clientId, log.topic, log.partition));
       return lowestOffset !== undefined && lowestOffset <= log.start;

@@ -84,24 +84,26 @@ export class FaultInjector<Rule extends ServeRule & WireRule<Request>, Request> 
   async #waitUntilFired(rule: Rule, state: FaultState, options: unknown): Promise<void> {
     const { times: timesOption = 1, timeout } = checkFields('options', options, ['times', 'timeout']);
     const times = checkInteger('times', timesOption, 1);
-    const max = rule.times ?? 1;
-    if (times > max)
+    const maxTimes = rule.times ?? 1;
+    if (times > maxTimes)
       throw new RangeError(
-        `times must be at most ${max}, but it is ${times}; to affect more requests, inject the rule with "${times} times"`,
+        `times must be at most ${maxTimes}, but it is ${times}; to affect more requests, inject the rule with "${times} times"`,
       );
     await this.monitor.wait({
       goal: `"${ruleText(rule)}" to fire${times > 1 ? ` ${times} times` : ''}`,
       timeout,
       isDone: () => state.count >= times,
-      describe: () => [
-        ...(state.count > 0 ? [`It fired ${pluralize(state.count, 'time')}.`] : []),
-        ...(state.isRemoved ? ['It was removed.'] : []),
-        state.recentRequests.size === 0
-          ? 'Since it was injected, no client has sent a request that a fault can affect.'
-          : 'The latest requests since it was injected:',
-        ...[...state.recentRequests].map((text) => `  ${text}`),
-        ...this.diagnostics.describeServer(rule),
-      ],
+      describe: () => [...describeState(state), ...this.diagnostics.describeServer(rule)],
     });
   }
+}
+
+function describeState({ count, isRemoved, recentRequests }: FaultState): string[] {
+  const lines: string[] = [];
+  if (count > 0) lines.push(`It fired ${pluralize(count, 'time')}.`);
+  if (isRemoved) lines.push('It was removed.');
+  if (recentRequests.size === 0)
+    lines.push('Since it was injected, no client has sent a request that a fault can affect.');
+  else lines.push('The latest requests since it was injected:', ...[...recentRequests].map((text) => `  ${text}`));
+  return lines;
 }

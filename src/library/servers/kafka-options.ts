@@ -44,25 +44,27 @@ function readConfig(
   otherNames: readonly string[] = [],
 ): ConfigValues {
   const names = [...Object.keys(settings.known), ...otherNames];
-  const entries = Object.entries(checkFields(path, config, names)).map(([name, raw]) => {
+  const entries = Object.entries(checkFields(path, config, names)).map(([name, rawValue]) => {
     const setting = settings.known[name];
-    if (!setting) return [name, readClientSetting(`${path}['${name}']`, name, raw)];
-    const value = parseScalar(raw);
+    if (!setting) return [name, readClientSetting(`${path}['${name}']`, name, rawValue)];
+    const value = parseScalar(rawValue);
     if (validateSetting(settings, name, value) === null) return [name, value];
-    throw invalidArgument(`${path}['${name}']`, raw, describeSetting(setting), typeof setting.default);
+    throw invalidArgument(`${path}['${name}']`, rawValue, describeSetting(setting), typeof setting.default);
   });
   return Object.fromEntries(entries);
 }
 
 /** Accepts what CreateTopics accepts. */
-function readClientSetting(path: string, name: string, raw: unknown): string {
-  if (!['string', 'number', 'boolean'].includes(typeof raw))
-    throw invalidArgument(path, raw, 'a string, a number or a boolean');
-  const value = String(raw).trim();
+function readClientSetting(path: string, name: string, rawValue: unknown): string {
+  if (!['string', 'number', 'boolean'].includes(typeof rawValue))
+    throw invalidArgument(path, rawValue, 'a string, a number or a boolean');
+  const value = String(rawValue).trim();
   try {
     if (findUnsimulatedSetting(requestedSetup([{ name, value }])) === null) return value;
   } catch (error) {
-    throw error instanceof KafkaRefusal ? invalidArgument(path, raw, 'a value that Kafka accepts', typeof raw) : error;
+    throw error instanceof KafkaRefusal
+      ? invalidArgument(path, rawValue, 'a value that Kafka accepts', typeof rawValue)
+      : error;
   }
   throw new RangeError(escapeControlChars(`${path} cannot be ${value}: the simulated broker does not support that`));
 }

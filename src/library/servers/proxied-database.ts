@@ -60,25 +60,25 @@ export async function openProxiedDatabase(options: DatabaseOptions): Promise<Pro
     await database.disconnect();
     const sessions = new IdleSessions();
     const upstream = sessions.manage(database);
-    const { place } = upstream.address;
-    const names = hasRealNames ? new RealNames(databases, sessions, database.name) : undefined;
+    const { place: serverLocation } = upstream.address;
+    const realNames = hasRealNames ? new RealNames(databases, sessions, database.name) : undefined;
     const proxy = await openPostgresProxy({
       port,
       upstream,
-      route: names?.route.bind(names),
+      route: realNames?.route.bind(realNames),
       watcher: sessions.watcher,
       onEvent,
     });
     return {
       url: `postgres://app:app@${proxy.address.host}:${proxy.address.port}/app?sslmode=disable`,
-      description: upstream.ownsServer ? words.postgres.local : words.postgres.onServer(place),
+      description: upstream.ownsServer ? words.postgres.local : words.postgres.onServer(serverLocation),
       faults: proxy.faults,
       rewrites: () => databases.rewrites.all,
       async close() {
         await proxy.close();
         await sessions.closeAll();
         await databases.close().catch((cause: unknown) => {
-          throw new Error(escapeControlChars(words.postgres.notDropped(place)), { cause });
+          throw new Error(escapeControlChars(words.postgres.notDropped(serverLocation)), { cause });
         });
       },
     };

@@ -26,19 +26,19 @@ export async function createRealBackend(
     if (!(error instanceof ClusterUnavailable)) throw error;
     throw new UsageError(words.clusterUnavailable(error.address, words.unavailable[error.reason], error.detail));
   });
-  const { applicable, skipped } = dropUnsupportedSettings(contents);
+  const { supportedContents, skippedSettingsText } = dropUnsupportedSettings(contents);
   const topics = new Set<string>();
   const groups = new Set<string>();
   let conflictMessage: string | null = null;
   return {
     cluster,
     description: words.forwarded(addressText(address)),
-    settingsNote: skipped === '' ? null : words.notApplied(skipped),
+    settingsNote: skippedSettingsText === '' ? null : words.notApplied(skippedSettingsText),
     observe(portEvent) {
       if (portEvent.kind === 'refused' && portEvent.refusal.reason === 'foreign') {
-        const { what, name } = portEvent.refusal;
+        const { what: resourceKind, name } = portEvent.refusal;
         if (portEvent.clientId === loaderClientId)
-          conflictMessage = what === 'topic' ? words.topicExists(name) : words.groupExists(name);
+          conflictMessage = resourceKind === 'topic' ? words.topicExists(name) : words.groupExists(name);
       }
       if (portEvent.kind !== 'broker') return;
       const { event } = portEvent;
@@ -48,7 +48,7 @@ export async function createRealBackend(
     },
     fill: (port, onProgress) =>
       fillCluster(
-        applicable,
+        supportedContents,
         new InternalClient(port, cluster.versions, signal, loaderClientId),
         words,
         onProgress,
@@ -59,13 +59,13 @@ export async function createRealBackend(
   };
 }
 
-function dropUnsupportedSettings(contents: KafkaContents): { applicable: KafkaContents; skipped: string } {
-  const skipped = { ...contents.settings };
+function dropUnsupportedSettings(contents: KafkaContents) {
+  const skippedSettings = { ...contents.settings };
   const topics = contents.topics.map((topic) => {
-    const { 'segment.bytes': segment = minSegmentBytes, ...config } = topic.config;
-    if (Number(segment) >= minSegmentBytes) return topic;
-    skipped[`${topic.name}: segment.bytes`] = segment;
+    const { 'segment.bytes': segmentBytes = minSegmentBytes, ...config } = topic.config;
+    if (Number(segmentBytes) >= minSegmentBytes) return topic;
+    skippedSettings[`${topic.name}: segment.bytes`] = segmentBytes;
     return { ...topic, config };
   });
-  return { applicable: { ...contents, topics }, skipped: settingsText(skipped) };
+  return { supportedContents: { ...contents, topics }, skippedSettingsText: settingsText(skippedSettings) };
 }

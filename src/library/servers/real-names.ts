@@ -14,20 +14,20 @@ const catalogQuery = `SELECT 'database', datname, oid, datallowconn FROM pg_data
 /** The names of databases, or those of roles. */
 class NameRegistry {
   /** A dropped name stays here, so that a login fails instead of reaching the default. */
-  readonly created = new Set<string>();
+  readonly createdNames = new Set<string>();
   /** The names that were mapped at a login, and whether statements may still use them. */
-  readonly aliases = new Map<string, boolean>();
+  readonly isUsableByAlias = new Map<string, boolean>();
 
   constructor(readonly defaultName: string) {}
 
   resolveLogin(name: string): string {
-    if (this.created.has(name)) return name;
-    if (!this.aliases.has(name)) this.aliases.set(name, true);
+    if (this.createdNames.has(name)) return name;
+    if (!this.isUsableByAlias.has(name)) this.isUsableByAlias.set(name, true);
     return this.defaultName;
   }
 
   lookUpAlias(name: string): string | null {
-    return this.aliases.get(name) && !this.created.has(name) ? this.defaultName : null;
+    return this.isUsableByAlias.get(name) && !this.createdNames.has(name) ? this.defaultName : null;
   }
 }
 
@@ -46,7 +46,7 @@ export class RealNames {
     defaultDatabase: string,
   ) {
     this.#names = { database: new NameRegistry(defaultDatabase), role: new NameRegistry('postgres') };
-    for (const template of ['template0', 'template1']) this.#names.database.aliases.set(template, false);
+    for (const template of ['template0', 'template1']) this.#names.database.isUsableByAlias.set(template, false);
   }
 
   /** @throws ConnectionRejected or ServerUnavailable */
@@ -63,16 +63,16 @@ export class RealNames {
   }
 
   async #readCatalog() {
-    const read = () => this.databases.adminQuery(catalogQuery);
-    // A client may have just terminated our session.
-    const { rows } = await read().catch(read);
+    const queryCatalog = () => this.databases.adminQuery(catalogQuery);
+    // Retry once, because a client may have just terminated our session.
+    const { rows } = await queryCatalog().catch(queryCatalog);
     const catalog = rows.map(([kind, name, oid, allowsLogin]) => ({
       kind: kind as NameKind,
       name,
       oid,
       allowsLogin: allowsLogin === 't',
     }));
-    for (const { kind, name } of catalog) this.#names[kind].created.add(name ?? '');
+    for (const { kind, name } of catalog) this.#names[kind].createdNames.add(name ?? '');
     return catalog;
   }
 
@@ -103,7 +103,7 @@ export class RealNames {
 
   #rewriteSql(text: string): string {
     // The catalog shows a new role only after its transaction commits.
-    for (const role of findCreatedRoles(text)) this.#names.role.aliases.set(role, false);
+    for (const role of findCreatedRoles(text)) this.#names.role.isUsableByAlias.set(role, false);
     return resolveAliases(text, (kind, name) => this.#names[kind].lookUpAlias(name));
   }
 }

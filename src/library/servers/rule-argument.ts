@@ -45,7 +45,8 @@ export function readPostgresRule(rule: unknown): CommitRule {
 function readRule(rule: unknown, operations: readonly Operation[]): ServeRule {
   if (typeof rule !== 'string')
     return readRuleObject(checkObject('rule', rule, 'a rule string or an object'), operations);
-  checkChoice("the rule's operation", tokenize(rule)[0] ?? '', operations);
+  const [firstWord = ''] = tokenize(rule);
+  checkChoice("the rule's operation", firstWord, operations);
   try {
     return parseRule(rule, words.wrongRule);
   } catch (error) {

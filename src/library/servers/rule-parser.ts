@@ -66,6 +66,7 @@ export const conditionForms: Readonly<Record<PortOperation, Partial<Record<Condi
 };
 
 const tokenPattern = /"(?:[^"\\]|\\.)*"|:|[^\s:]+/g;
+const wholeNumber = /^\d{1,15}$/;
 const quotedWord = /^".*"$/s;
 const escapedCharacter = /\\(["\\])/g;
 
@@ -79,28 +80,28 @@ export function unquote(word: string): string {
 }
 
 /** @throws UsageError that explains the problem and shows the correct syntax. The caller must escape the message. */
-export function parseRule(text: string, words: RuleMessages): ServeRule {
+export function parseRule(text: string, messages: RuleMessages): ServeRule {
   const [first = '', ...rest] = tokenize(text);
   const operation = OPERATIONS.find((operation) => operation === first);
-  if (!operation) throw new UsageError(words.operation(OPERATIONS.join(', ')));
+  if (!operation) throw new UsageError(messages.operation(OPERATIONS.join(', ')));
   const colonIndex = rest.indexOf(':');
-  if (colonIndex < 0) throw new UsageError(words.colon(ruleSyntax(operation)));
+  if (colonIndex < 0) throw new UsageError(messages.colon(ruleSyntax(operation)));
   const conditionWords = rest.slice(0, colonIndex);
   const { faultWords, times } = splitRepeatCount(rest.slice(colonIndex + 1));
-  if (!times) throw new UsageError(words.times);
+  if (!times) throw new UsageError(messages.times);
   const timesField = times > 1 ? { times } : {};
   if (operation === 'commit') {
-    const table = parseTable(conditionWords, words);
-    const fault = parseFault(faultWords, (code) => parseSqlState(code, words), words);
+    const table = parseTable(conditionWords, messages);
+    const fault = parseFault(faultWords, (code) => parseSqlState(code, messages), messages);
     return { operation, ...table, fault, ...timesField };
   }
-  const conditions = parseConditions(operation, conditionWords, words);
-  const parseCode = (name: string | undefined) => parseKafkaError(operation, name, words);
+  const conditions = parseConditions(operation, conditionWords, messages);
+  const parseCode = (name: string | undefined) => parseKafkaError(operation, name, messages);
   const [kind, errorName, ...extra] = faultWords;
   if (kind !== 'partition-error')
-    return { operation, ...conditions, fault: parseFault(faultWords, parseCode, words), ...timesField };
-  if (!selectsPartitions({ operation, ...conditions })) throw new UsageError(words.partitionError);
-  if (extra.length > 0) throw new UsageError(words.fault);
+    return { operation, ...conditions, fault: parseFault(faultWords, parseCode, messages), ...timesField };
+  if (!selectsPartitions({ operation, ...conditions })) throw new UsageError(messages.partitionError);
+  if (extra.length > 0) throw new UsageError(messages.fault);
   return { operation, ...conditions, fault: { kind, code: parseCode(errorName) }, ...timesField };
 }
 
@@ -122,67 +123,67 @@ function ruleSyntax(operation: ServeRule['operation']): string {
   return `${operation} ${conditions.join(' ')}: FAULT [N times]`;
 }
 
-function parseConditions(operation: PortOperation, conditionWords: readonly string[], words: RuleMessages) {
+function parseConditions(operation: PortOperation, conditionWords: readonly string[], messages: RuleMessages) {
   const conditions: { -readonly [Name in Condition]?: FaultRule[Name] } = {};
   const syntax = ruleSyntax(operation);
-  for (let at = 0; at < conditionWords.length; at += 2) {
-    const [word = '', value] = conditionWords.slice(at, at + 2);
+  for (let pairStart = 0; pairStart < conditionWords.length; pairStart += 2) {
+    const [word = '', value] = conditionWords.slice(pairStart, pairStart + 2);
     const name = conditionsByWord.get(word);
-    if (!name || !conditionForms[operation][name]) throw new UsageError(words.condition(operation, word, syntax));
-    if (name in conditions) throw new UsageError(words.twice(word, syntax));
+    if (!name || !conditionForms[operation][name]) throw new UsageError(messages.condition(operation, word, syntax));
+    if (name in conditions) throw new UsageError(messages.twice(word, syntax));
     if (name === 'partition' || name === 'pastOffset') {
       const number = parseWholeNumber(value);
-      if (number === null) throw new UsageError(words.needsNumber(word, syntax));
+      if (number === null) throw new UsageError(messages.needsNumber(word, syntax));
       conditions[name] = number;
-    } else if (value === undefined) throw new UsageError(words.needsName(word, syntax));
+    } else if (value === undefined) throw new UsageError(messages.needsName(word, syntax));
     else conditions[name] = unquote(value);
   }
   return conditions;
 }
 
-function parseTable([word, name, extra]: readonly string[], words: RuleMessages): { table?: string } {
+function parseTable([word, name, extra]: readonly string[], messages: RuleMessages): { table?: string } {
   const syntax = ruleSyntax('commit');
   if (word === undefined) return {};
-  if (word !== 'to') throw new UsageError(words.condition('commit', word, syntax));
-  if (name === undefined) throw new UsageError(words.needsName(word, syntax));
+  if (word !== 'to') throw new UsageError(messages.condition('commit', word, syntax));
+  if (name === undefined) throw new UsageError(messages.needsName(word, syntax));
   if (extra === undefined) return { table: normalizeTable(unquote(name)) };
-  throw new UsageError(extra === word ? words.twice(word, syntax) : words.condition('commit', extra, syntax));
+  throw new UsageError(extra === word ? messages.twice(word, syntax) : messages.condition('commit', extra, syntax));
 }
 
 export function normalizeTable(name: string): string {
   return name.replace(/^public\./, '');
 }
 
-function parseSqlState(code: string | undefined, words: RuleMessages): string {
+function parseSqlState(code: string | undefined, messages: RuleMessages): string {
   if (code !== undefined && errorSqlState.test(code)) return code;
-  throw new UsageError(words.sqlState);
+  throw new UsageError(messages.sqlState);
 }
 
-function parseKafkaError(operation: PortOperation, name: string | undefined, words: RuleMessages) {
+function parseKafkaError(operation: PortOperation, name: string | undefined, messages: RuleMessages) {
   const code = ruleErrors[operation].find((error) => error === name);
   if (code) return code;
-  throw new UsageError(words.error(operation, ruleErrors[operation].join(', ')));
+  throw new UsageError(messages.error(operation, ruleErrors[operation].join(', ')));
 }
 
 function parseFault<Code>(
   [name, value, ...extra]: readonly string[],
   parseCode: (word: string | undefined) => Code,
-  words: RuleMessages,
+  messages: RuleMessages,
 ): WireFault<Code> {
-  if (name === 'partition-error') throw new UsageError(words.partitionError);
+  if (name === 'partition-error') throw new UsageError(messages.partitionError);
   const kind = LINK_FAULTS.find((fault) => fault === name);
-  if (!kind || extra.length > 0) throw new UsageError(words.fault);
+  if (!kind || extra.length > 0) throw new UsageError(messages.fault);
   if (kind === 'error') return { kind, code: parseCode(value) };
   if (kind === 'lost-request' || kind === 'lost-reply') {
     if (value === undefined) return { kind };
-    throw new UsageError(words.fault);
+    throw new UsageError(messages.fault);
   }
   if (value === undefined) return { kind, milliseconds: null };
   const milliseconds = parseDuration(value);
   if (milliseconds && milliseconds <= maxHoldMilliseconds) return { kind, milliseconds };
-  throw new UsageError(words.duration(kind, formatDuration(maxHoldMilliseconds)));
+  throw new UsageError(messages.duration(kind, formatDuration(maxHoldMilliseconds)));
 }
 
 function parseWholeNumber(word: string | undefined): number | null {
-  return /^\d{1,15}$/.test(word ?? '') ? Number(word) : null;
+  return wholeNumber.test(word ?? '') ? Number(word) : null;
 }

@@ -54,6 +54,6 @@ export function describeDataRisks(risks: readonly DataRisk[], view: ReportView):
   return [
     ...view.prose(words.heading, 0),
     ...view.truncateList(texts, maxShownRisks).flatMap((text) => view.item(text)),
-    ...view.prose(words.why, 0),
+    ...view.prose(words.explanation, 0),
   ];
 }

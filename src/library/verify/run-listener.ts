@@ -36,14 +36,14 @@ export class RunListener {
 
   constructor(
     private readonly observer: VerificationObserver,
-    private readonly interrupt: AbortSignal,
-    private readonly onlyLists: boolean,
+    private readonly interruptSignal: AbortSignal,
+    private readonly isListOnly: boolean,
   ) {}
 
   readonly callbacks: PipelineCallbacks = {
     onProgress: (progress) => {
       if (this.isOver) return;
-      if (this.interrupt.aborted) this.observer.onCleanup?.();
+      if (this.interruptSignal.aborted) this.observer.onCleanup?.();
       else this.observer.onProgress?.(progress);
     },
     onBaseline: (baselineSummary, schedules, plan) => {
@@ -51,7 +51,7 @@ export class RunListener {
       this.#schedules = schedules;
       this.plan = plan;
       this.#report((report) =>
-        this.onlyLists ? report.list(baselineSummary, schedules) : report.baseline(baselineSummary, schedules),
+        this.isListOnly ? report.list(baselineSummary, schedules) : report.baseline(baselineSummary, schedules),
       );
     },
     onFollowUps: (schedules) => {

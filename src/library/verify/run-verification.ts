@@ -50,17 +50,17 @@ export async function runVerification(
   const limit = new TimeLimit(budget, signal);
   const listener = new RunListener(observer, signal, settings.list === true);
   let databases: Databases | null = null;
-  let closing: Promise<unknown> | null = null;
+  let pendingClose: Promise<unknown> | null = null;
   /** Closes the databases once. Resolves to the error, if there is one. */
   const close = () => {
-    closing ??= Promise.resolve(databases?.close()).catch((error: unknown) => error);
-    return closing;
+    pendingClose ??= Promise.resolve(databases?.close()).catch((error: unknown) => error);
+    return pendingClose;
   };
   let run: Omit<VerificationRun, 'plan' | 'rewrites'>;
   try {
     if (service.postgres.connects !== 'never') {
-      const starting = openServiceDatabases(postgres, limit.signal);
-      databases = await (observer.whileStarting?.(starting) ?? starting);
+      const pendingDatabases = openServiceDatabases(postgres, limit.signal);
+      databases = await (observer.whileStarting?.(pendingDatabases) ?? pendingDatabases);
     }
     limit.signal.throwIfAborted();
     onForcedExit?.(async () => {
@@ -68,7 +68,7 @@ export async function runVerification(
     });
     // Closing interrupts every wait for the server, and saves each schedule from dropping its own database.
     limit.signal.addEventListener('abort', close);
-    const verifying = verify(service, databases, {
+    const pendingVerification = verify(service, databases, {
       replay,
       shard,
       isQuick: part === 'quick',
@@ -76,13 +76,14 @@ export async function runVerification(
       stress: settings.stress,
       ...(picks && { picks }),
       ...(settings.fresh && { reuse: false }),
-      budget: limit.remaining,
+      budget: limit.remainingMilliseconds,
       signal,
       workers: settings.workers ?? null,
       kafka: settings.kafka ?? null,
       ...listener.callbacks,
     });
-    const verification = await limit.awaitWork(verifying, exitsAfterwards ? shutdownMilliseconds : cleanupMilliseconds);
+    const graceMilliseconds = exitsAfterwards ? shutdownMilliseconds : cleanupMilliseconds;
+    const verification = await limit.awaitWork(pendingVerification, graceMilliseconds);
     if (!verification) limit.signal.throwIfAborted();
     run = { verification: { ...listener.partialResult(null), ...verification } };
   } catch (error) {

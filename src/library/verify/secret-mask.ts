@@ -24,6 +24,7 @@ const enumValue = /^[a-z]+(?:-[a-z]+)*$/;
 const envReference = /\$\{\s*env\.([\w-]+)\s*\}/g;
 const urlPassword = /:\/\/[^:/@\s]*:([^\s/]+)@/;
 const booleanText = /^(?:true|false)$/i;
+const alphanumeric = /[A-Za-z0-9]/;
 const base64Padding = /=+$/;
 const regExpSyntax = /[\\^$.*+?()[\]{}|]/g;
 
@@ -64,14 +65,14 @@ export function createSecretMask(service: Service, userEnv = process.env): Secre
     if (Array.isArray(data) || data instanceof Map || data instanceof Set) {
       const items = [...data];
       const maskedItems = items.map((item) => mask(item));
-      if (maskedItems.every((item, at) => item === items[at])) return data;
+      if (maskedItems.every((item, index) => item === items[index])) return data;
       if (Array.isArray(data)) return maskedItems;
       return data instanceof Set ? new Set(maskedItems) : new Map(maskedItems as [unknown, unknown][]);
     }
     const entries = Object.entries(data);
     const maskedEntries = entries.map(([key, value]) => [key, mask(value, key)] as const);
     const values = entries.map(([, value]) => value);
-    if (maskedEntries.every(([, value], at) => value === values[at])) return data;
+    if (maskedEntries.every(([, value], index) => value === values[index])) return data;
     return Object.assign(Object.create(Object.getPrototypeOf(data)), Object.fromEntries(maskedEntries));
   };
   return <Data>(data: Data) => {
@@ -124,14 +125,18 @@ function createTextMask(templateBySecret: ReadonlyMap<string, string>): (text: s
   const shortForms = forms.filter((form) => form.length < distinctiveLength);
   const prefixes = [...byPrefix.keys()].map((prefix) => prefix.replace(regExpSyntax, '\\$&'));
   const anyPrefix = new RegExp(`(?=${prefixes.join('|')})`, 'g');
-  const findSecret = (text: string, at: number) => {
+  const findSecret = (text: string, start: number) => {
     const longForms =
-      byPrefix.get(text.slice(at, at + distinctiveLength))?.filter((form) => form.length >= distinctiveLength) ?? [];
-    const isWholeWord = (form: string) => !/[A-Za-z0-9]/.test(text.charAt(at - 1) + text.charAt(at + form.length));
-    const fullMatch = [...longForms, ...shortForms.filter(isWholeWord)].find((form) => text.startsWith(form, at));
+      byPrefix.get(text.slice(start, start + distinctiveLength))?.filter((form) => form.length >= distinctiveLength) ??
+      [];
+    const isWholeWord = (form: string) => {
+      const adjacentCharacters = text.charAt(start - 1) + text.charAt(start + form.length);
+      return !alphanumeric.test(adjacentCharacters);
+    };
+    const fullMatch = [...longForms, ...shortForms.filter(isWholeWord)].find((form) => text.startsWith(form, start));
     if (fullMatch) return { form: fullMatch, length: fullMatch.length };
     // A log line or response may already have been truncated in the middle of a secret.
-    const rest = withoutEllipsis(text).slice(at);
+    const rest = withoutEllipsis(text).slice(start);
     const truncatedMatch = longForms.find((form) => form.startsWith(rest));
     return truncatedMatch ? { form: truncatedMatch, length: rest.length } : null;
   };

@@ -18,12 +18,12 @@ export class TimeLimit {
 
   constructor(
     budget: number,
-    private readonly interrupt: AbortSignal,
+    private readonly interruptSignal: AbortSignal,
   ) {
     this.#deadline = performance.now() + budget;
     this.#timer = setTimeout(this.#expire, budget + marginMilliseconds);
-    if (interrupt.aborted) this.#expire();
-    interrupt.addEventListener('abort', this.#expire);
+    if (interruptSignal.aborted) this.#expire();
+    interruptSignal.addEventListener('abort', this.#expire);
   }
 
   get signal(): AbortSignal {
@@ -31,7 +31,7 @@ export class TimeLimit {
   }
 
   /** The remaining budget, in milliseconds. */
-  get remaining(): number {
+  get remainingMilliseconds(): number {
     return Math.max(0, this.#deadline - performance.now());
   }
 
@@ -45,7 +45,7 @@ export class TimeLimit {
 
   cancel(): void {
     clearTimeout(this.#timer);
-    this.interrupt.removeEventListener('abort', this.#expire);
+    this.interruptSignal.removeEventListener('abort', this.#expire);
   }
 }
 

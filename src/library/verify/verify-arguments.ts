@@ -17,7 +17,10 @@ import {
 import type { VerifyOptions } from '../types/verification.js';
 import { defaultBudget, type VerifySettings, verifyLimits } from './settings.js';
 
-const checkPath = stringCheck('the path or file: URL of a .yaml or .yml file', (path) => /\.ya?ml$/i.test(path));
+const yamlExtension = /\.ya?ml$/i;
+const singleWord = /^[^\s,]+$/;
+
+const checkPath = stringCheck('the path or file: URL of a .yaml or .yml file', (path) => yamlExtension.test(path));
 
 const checks: OptionChecks<VerifyOptions> = {
   postgres: checkPostgres,
@@ -25,7 +28,7 @@ const checks: OptionChecks<VerifyOptions> = {
   quick: checkBoolean,
   replay: arrayCheck(
     'an array such as ["1a", "race"]',
-    stringCheck('one schedule id or kind', (id) => /^[^\s,]+$/.test(id)),
+    stringCheck('one schedule id or kind', (id) => singleWord.test(id)),
   ),
   shard: shapeCheck({ index: integerCheck(1, verifyLimits.shards), count: integerCheck(1, verifyLimits.shards) }),
   budget: shapeCheck({ milliseconds: integerCheck(1, verifyLimits.budget) }),
@@ -57,10 +60,11 @@ export function toSettings(options: VerifyOptions): VerifySettings {
   if (replay?.length === 0) throw new RangeError('replay must name at least one schedule; omit it to run all of them');
   if (replay && (quick || shard)) throw new TypeError(`replay cannot be used with ${quick ? 'quick' : 'shard'}`);
   if (replay && stress) throw new TypeError('replay cannot be used with stress');
+  const stressMilliseconds = stress?.milliseconds ?? 0;
   return {
     ...options,
     kafka: parseHostAndPort(kafka ?? '') ?? undefined,
-    budget: budget?.milliseconds ?? defaultBudget + (stress?.milliseconds ?? 0),
+    budget: budget?.milliseconds ?? defaultBudget + stressMilliseconds,
     stress: stress?.milliseconds,
     recoveryTimeout: recoveryTimeout === undefined ? undefined : formatDuration(recoveryTimeout),
     // As on the command line, the isolation that a service file asks for cannot be turned off.

@@ -20,7 +20,7 @@ export function explainVerifyError(error: unknown, view: ReportView): unknown {
   }
   if (error instanceof KafkaWriteFailed) {
     const note = subject.hasRealKafka ? [words.onlyNewTopics] : [];
-    return new UsageError([words.notStored(error.topic, error.message), ...note].join('\n'));
+    return new UsageError([words.cannotProduce(error.topic, error.message), ...note].join('\n'));
   }
   if (!(error instanceof UnknownSchedule)) return error;
   const mask = createSecretMask(view.service);

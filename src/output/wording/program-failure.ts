@@ -8,12 +8,12 @@ type Messages = { readonly programReport: typeof programReport };
 
 /** Explains why an external handler cannot continue, and how to fix it. The caller must escape the text. */
 export function programFailureText(
-  failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable' | 'answers'>,
+  failure: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable' | 'answers'>,
   { programReport: texts }: Messages,
 ): string {
-  const { problem, log, missingTable, answers = 0 } = failed;
+  const { problem, log, missingTable, answers: answerCount = 0 } = failure;
   // The handler responded before, so unflushed output is not the cause.
-  if (problem.kind === 'silent' && answers > 0) return texts.stoppedAnswering(formatDuration(problem.milliseconds));
+  if (problem.kind === 'silent' && answerCount > 0) return texts.stoppedAnswering(formatDuration(problem.milliseconds));
   const text = problemText(problem, texts);
   const hasFailedToAnswer = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
   if (!hasFailedToAnswer) return text;
@@ -31,26 +31,26 @@ function problemText(problem: ProgramProblem, texts: Messages['programReport']):
       const { code, signal } = problem;
       if (code === null) return signal === null ? texts.notStarted : texts.killed(signal);
       const textByExitCode: Record<number, string> = {
-        0: texts.finished,
+        0: texts.exitedEarly,
         126: texts.notExecutable,
         127: texts.notFound,
       };
       return textByExitCode[code] ?? texts.exited(code);
     }
     case 'silent':
-      return texts.silent(formatDuration(problem.milliseconds));
+      return texts.noAnswer(formatDuration(problem.milliseconds));
     case 'garbage': {
       const { line } = problem;
       const outcome = intendedAnswer(line);
-      if (outcome === null) return texts.garbage(line);
+      if (outcome === null) return texts.notAnAnswer(line);
       if (outcome === 'rejected') return texts.cannotReject(line);
       const isWellFormed = outcome === 'unknown' ? line.startsWith('unknown:') : line === outcome;
-      if (isWellFormed) return texts.misplaced(line);
-      return texts.nearMiss(line, outcome === 'unknown' ? 'unknown: TEXT' : outcome);
+      if (isWellFormed) return texts.misplacedAnswer(line);
+      return texts.inexactAnswer(line, outcome === 'unknown' ? 'unknown: TEXT' : outcome);
     }
     case 'blocks-itself':
       return texts.blocksItself(toOneLine(problem.statement));
     case 'endless':
-      return texts.endless(problem.statements, toOneLine(problem.statement));
+      return texts.tooManyStatements(problem.statements, toOneLine(problem.statement));
   }
 }

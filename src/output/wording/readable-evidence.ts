@@ -8,11 +8,11 @@ import { type EvidenceSentences, evidenceSentences } from '../../simulator/invar
  * format.
  */
 export function readableEvidence(language: Language): EvidenceSentences {
-  const withReadableLocations = ({ record, partition, ...others }: EvidenceArgs): EvidenceArgs => ({
-    ...others,
-    ...(record !== undefined && { record: formatLocation(record, language, 'inside') }),
-    ...(partition !== undefined && { partition: formatLocation(partition, language, 'inside') }),
-  });
+  const withReadableLocations = ({ record, partition, ...otherArgs }: EvidenceArgs): EvidenceArgs => {
+    const recordArg = record === undefined ? {} : { record: formatLocation(record, language, 'inside') };
+    const partitionArg = partition === undefined ? {} : { partition: formatLocation(partition, language, 'inside') };
+    return { ...otherArgs, ...recordArg, ...partitionArg };
+  };
   const sentences = Object.entries(evidenceSentences(language)).map(([code, sentence]) => [
     code,
     (args: EvidenceArgs, shownArgs = args) => sentence(withReadableLocations(shownArgs)),

@@ -4,7 +4,6 @@ export const TERM_KINDS = [
   'identifier',
   'outcome',
   'program',
-  // A program option.
   'program-option',
   'variant',
   'step',

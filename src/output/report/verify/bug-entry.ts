@@ -73,9 +73,9 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const placeName = differences[0]?.place.name;
   const impact = impactName(representative) as BugOutcome;
   const reordersInputs = finding?.diagnosis.name === 'reordered' && finding.diagnosis.isInputOrder;
-  const harm = reordersInputs ? words.bug.inputsReordered : words.bug.impacts[impact];
+  const impactText = reordersInputs ? words.bug.inputsReordered : words.bug.impacts[impact];
   const faultDescription = scheduleText(schedule, view, timeline);
-  const fact = (key: BugFact['key'], form: BugFact['form'], lines: readonly (string | null | undefined)[]) => {
+  const optionalFact = (key: BugFact['key'], form: BugFact['form'], lines: readonly (string | null | undefined)[]) => {
     const texts = lines.filter((line) => typeof line === 'string');
     return texts.length > 0 ? [{ key, form, lines: texts }] : [];
   };
@@ -84,30 +84,36 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const impactLabel = words.names[impact];
   const hasConcurrentInputs = isOverlapFeed(schedule.feed) || schedule.feed.way === 'stress';
   const sentences = [
-    words.bug.sentence(harm, faultDescription, hasConcurrentInputs),
+    words.bug.sentence(impactText, faultDescription, hasConcurrentInputs),
     outcomeRemark(representative, view),
     reproductionText(schedule, view),
   ];
-  const fixText = warning ? words.policies.fixes[warning.name] : fix && words.fixes[fix];
-  const declarationLine =
-    outcome.kind === 'poison' ? `on-poison: ${outcome.poisonHandling.name}` : warning && policyLine(warning);
+  const patternFixText = fix && words.fixes[fix];
+  const fixText = warning ? words.policies.fixes[warning.name] : patternFixText;
+  const ignoreLine = finding?.mayIgnore.length ? listLine('ignore', finding.mayIgnore, view) : null;
   return {
     name: placeName !== undefined && isPlaceSpecific[impact] ? words.bug.name(impactLabel, placeName) : impactLabel,
     sentence: sentences.filter(Boolean).join(' '),
     facts: [
-      ...fact('difference', 'data', differenceTexts(differences, view)),
-      ...fact('database', 'prose', [origin && words.bug.originatesIn(origin.database)]),
-      ...fact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
+      ...optionalFact('difference', 'data', differenceTexts(differences, view)),
+      ...optionalFact('database', 'prose', [origin && words.bug.originatesIn(origin.database)]),
+      ...optionalFact('timeline', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
       ...collectEvidence(representative, baselineSummary, view),
-      ...fact('fix', 'prose', [fixText]),
-      ...fact('lesson', 'code', [fix && subject.lessonCommand(lessonByFix[fix])]),
-      ...fact('shownBy', 'prose', [view.truncateList(ids, displayLimits.ids).join(', ')]),
-      ...fact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
-      ...fact('harmless', 'code', [finding?.mayIgnore.length ? listLine('ignore', finding.mayIgnore, view) : null]),
-      ...fact('meant', 'code', [declarationLine]),
-      ...fact('accept', 'code', [suggestKnownEntry(bug, view)]),
+      ...optionalFact('fix', 'prose', [fixText]),
+      ...optionalFact('lesson', 'code', [fix && subject.lessonCommand(lessonByFix[fix])]),
+      ...optionalFact('schedules', 'prose', [view.truncateList(ids, displayLimits.ids).join(', ')]),
+      ...optionalFact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
+      ...optionalFact('ifHarmless', 'code', [ignoreLine]),
+      ...optionalFact('ifIntended', 'code', [suggestDeclaration(representative)]),
+      ...optionalFact('markAsKnown', 'code', [suggestKnownEntry(bug, view)]),
     ],
   };
+}
+
+/** Returns the service file line that would declare the behavior as intended. */
+function suggestDeclaration({ outcome }: ScheduleResult): string | null {
+  if (outcome.kind === 'poison') return `on-poison: ${outcome.poisonHandling.name}`;
+  return outcome.kind === 'policy' ? policyLine(outcome.warning) : null;
 }
 
 /** Returns the statement or request that the fault hit, with the service's response and log lines. */
@@ -142,18 +148,18 @@ function outcomeRemark(result: ScheduleResult, view: ReportView): string | null 
 function suggestKnownEntry({ severity, reproductions }: FoundBug, { subject }: ReportView): string | null {
   const failsRun = severity === 'failed' || (severity === 'warning' && subject.isStrict);
   if (!failsRun) return null;
-  const known = toKnownBug(severity === 'failed' ? reproductions.filter(wouldFail) : reproductions);
-  return known && `- ${knownText(known)}`;
+  const knownEntry = toKnownBug(severity === 'failed' ? reproductions.filter(wouldFail) : reproductions);
+  return knownEntry && `- ${knownText(knownEntry)}`;
 }
 
 /** Sorts the differences by relevance, starting with those in the database where they originate. */
 function rankDifferences(finding: Finding, baselineSummary: BaselineSummary, { service }: ReportView): Difference[] {
   const originDifferences = findDifferenceOrigin(finding, baselineSummary, service)?.differences ?? [];
-  const ranked = [
+  const rankedDifferences = [
     ...sortByRelevance(originDifferences, baselineSummary),
     ...sortByRelevance(finding.differences, baselineSummary),
   ];
-  return [...new Set(ranked)];
+  return [...new Set(rankedDifferences)];
 }
 
 /** The most informative differences come first. */
@@ -255,7 +261,8 @@ function requestTexts(
   if (!input || input.kind === 'send') return [];
   const responsesIn = (events: typeof after) =>
     events.flatMap((event) => (event.kind === 'response' && event.index === index ? event : []));
-  const response = responsesIn(after)[0] ?? responsesIn(before).at(-1);
+  const [firstResponseAfterFault] = responsesIn(after);
+  const response = firstResponseAfterFault ?? responsesIn(before).at(-1);
   const parts = input.kind === 'run' ? [input.run.replace(/\s+/g, ' ')] : [input.method, input.path, input.body ?? ''];
   const request = parts
     .map((part) => ellipsize(part, displayLimits.body))

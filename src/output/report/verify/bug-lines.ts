@@ -10,8 +10,18 @@ import type { ReportView } from './view.js';
 
 /** The few facts that are shown for an entry that is not a failure. */
 const briefFactKeys: Partial<Record<FoundBug['severity'], readonly BugFact['key'][]>> = {
-  warning: ['difference', 'database', 'fix', 'lesson', 'shownBy', 'replay', 'harmless', 'meant', 'accept'],
-  known: ['shownBy'],
+  warning: [
+    'difference',
+    'database',
+    'fix',
+    'lesson',
+    'schedules',
+    'replay',
+    'ifHarmless',
+    'ifIntended',
+    'markAsKnown',
+  ],
+  known: ['schedules'],
 };
 
 /** Renders a paragraph per bug. Failures are printed last, so that they stay on the screen. */
@@ -34,7 +44,8 @@ export function bugParagraphs(
       known: words.bug.known(name),
       warning: name,
     }[bug.severity];
-    const shownFacts = facts.filter(({ key }) => briefFactKeys[bug.severity]?.includes(key) ?? true);
+    const shownKeys = briefFactKeys[bug.severity];
+    const shownFacts = shownKeys ? facts.filter(({ key }) => shownKeys.includes(key)) : facts;
     return [...view.item(`${sign} ${heading}`, 0).map(color), ...view.prose(sentence), ...factLines(shownFacts, view)];
   });
 }
@@ -50,6 +61,9 @@ export function factLines(facts: readonly BugFact[], { words, paint, columns }: 
       if (form === 'code') return paint.code(line);
       return form === 'prose' ? wrap(line, textWidth) : wrapValue(line, textWidth);
     });
-    return rows.map((row, at) => `  ${paint.quiet(padEnd(at === 0 ? labels[key] : '', labelWidth))}  ${row}`.trimEnd());
+    return rows.map((row, index) => {
+      const label = padEnd(index === 0 ? labels[key] : '', labelWidth);
+      return `  ${paint.quiet(label)}  ${row}`.trimEnd();
+    });
   });
 }

@@ -65,16 +65,14 @@ export function groupIntoBugs(
     return { reproductions, representative, fix, severity: known ? 'known' : worstSeverity(reproductions), known };
   };
   const knownEntryByGroup = matchKnownBugs(knownEntries, groups.map(resultsOfGroup));
-  const bugs = [
-    ...groups.map((group, at) => toBug(group, knownEntryByGroup[at] ?? null)),
-    ...[...symptomsByKnownEntry].flatMap(([entry, group]) => (entry ? toBug(group, entry) : [])),
-  ];
-  const merged = mergeRelatedBugs(bugs, results, baselineSummary);
-  return severityOrder.flatMap((severity) => merged.filter((bug) => bug.severity === severity));
+  const groupedBugs = groups.map((group, index) => toBug(group, knownEntryByGroup[index] ?? null));
+  const directlyMatchedBugs = [...symptomsByKnownEntry].flatMap(([entry, group]) => (entry ? toBug(group, entry) : []));
+  const mergedBugs = mergeRelatedBugs([...groupedBugs, ...directlyMatchedBugs], results, baselineSummary);
+  return severityOrder.flatMap((severity) => mergedBugs.filter((bug) => bug.severity === severity));
 }
 
 /**
- * Moves the schedules of a bug into another one that explains them. This follows the matching of `known` entries, so
+ * Moves the schedules of a bug into another one that explains them. This runs after `known` entries are matched, so
  * that an entry for either part still accepts exactly that part.
  */
 function mergeRelatedBugs(
@@ -82,17 +80,18 @@ function mergeRelatedBugs(
   results: readonly ScheduleResult[],
   baselineSummary: BaselineSummary,
 ): FoundBug[] {
-  const merged: FoundBug[] = [];
+  const mergedBugs: FoundBug[] = [];
   const rank = ({ known, severity }: FoundBug) => (known ? -1 : severityOrder.indexOf(severity));
-  for (const bug of bugs.toSorted((one, other) => rank(one) - rank(other))) {
-    const cause = merged.find((candidate) => explainsBug(candidate, bug, baselineSummary));
+  const knownBugsFirst = bugs.toSorted((one, other) => rank(one) - rank(other));
+  for (const bug of knownBugsFirst) {
+    const cause = mergedBugs.find((candidate) => explainsBug(candidate, bug, baselineSummary));
     const reproductions = results.filter(
       (result) => bug.reproductions.includes(result) || cause?.reproductions.includes(result),
     );
-    if (cause) merged[merged.indexOf(cause)] = { ...cause, reproductions };
-    else merged.push(bug);
+    if (cause) mergedBugs[mergedBugs.indexOf(cause)] = { ...cause, reproductions };
+    else mergedBugs.push(bug);
   }
-  return merged;
+  return mergedBugs;
 }
 
 function explainsBug(
@@ -190,20 +189,20 @@ function isSameBug(one: Symptom, other: Symptom): boolean {
 function groupSymptoms(symptoms: readonly Symptom[]): Symptom[][] {
   let groups: Symptom[][] = [];
   for (const symptom of symptoms.filter(({ fix }) => fix !== null)) {
-    const [target, ...otherMatches] = groups.filter((group) => group.some((other) => isSameBug(symptom, other)));
-    if (!target) {
+    const [targetGroup, ...otherMatches] = groups.filter((group) => group.some((other) => isSameBug(symptom, other)));
+    if (!targetGroup) {
       groups.push([symptom]);
       continue;
     }
     // A symptom that matches several groups merges them.
-    target.push(...otherMatches.flat(), symptom);
+    targetGroup.push(...otherMatches.flat(), symptom);
     groups = groups.filter((group) => !otherMatches.includes(group));
   }
   // A finding without a suggested fix joins the most similar group, and never merges two groups.
   for (const symptom of symptoms.filter(({ fix }) => fix === null)) {
     const similarities = groups.map((group) => Math.max(...group.map((other) => similarity(symptom, other))));
-    const best = Math.max(0, ...similarities);
-    if (best > 0) groups[similarities.indexOf(best)]?.push(symptom);
+    const bestSimilarity = Math.max(0, ...similarities);
+    if (bestSimilarity > 0) groups[similarities.indexOf(bestSimilarity)]?.push(symptom);
     else groups.push([symptom]);
   }
   return groups;

@@ -1,11 +1,12 @@
 // Converts a verification to test cases for the reporters of the `test` command.
 
 import { escapeControlChars } from '../../../common/text/visible.js';
+import type { ScheduleResult } from '../../../verify/model/result.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
 import { outcomeName, type Severity } from '../../../verify/verdict/severity.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
 import type { CaseResult, FindingCode } from '../reporters/result.js';
-import { effectiveSeverity, groupIntoBugs } from './bugs.js';
+import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
 import { expectationCases } from './expectations.js';
 import { findInputEffects } from './input-summary.js';
 import { outcomeSentence } from './outcome.js';
@@ -47,11 +48,7 @@ export function toSuiteSummary(verification: ReportedVerification, view: ReportV
       ...(baselineSummary ? outcomeDetails(result, baselineSummary, view) : []),
       ...questions,
     ]);
-    const representativeId = bugs.find(({ reproductions }) => reproductions.includes(result))?.representative.schedule
-      .id;
-    const questionEntries = code === 'question' ? result.questions.map(({ entry }) => entry).join() : null;
-    const sharedCause = code === 'out-of-time' ? code : (representativeId ?? questionEntries);
-    const causeKey = sharedCause ?? schedule.id;
+    const causeKey = findSharedCause(result, bugs) ?? schedule.id;
     const findings = code === 'same' ? [] : [{ ...toFinding(code, text, causeKey), brief: schedule.id }];
     const durationMs = Math.round(milliseconds);
     if (severity === 'known') skipped.push({ ...toCase(schedule), code: severity, text: view.words.bug.known(text) });
@@ -76,12 +73,32 @@ export function toSuiteSummary(verification: ReportedVerification, view: ReportV
   const runCase = wholeRunCase(verification, results, view);
   if (runCase) results.push(runCase);
   const completedIds = new Set(completedResults.map(({ schedule }) => schedule.id));
-  const notRun = schedules.filter(({ id }) => !completedIds.has(id)).map(toCase);
+  const unrunCases = schedules.filter(({ id }) => !completedIds.has(id)).map(toCase);
   // `obstacle` is the JSON code for a setup error.
-  const earlyEnd = notRun.length > 0 ? 'obstacle' : null;
+  const earlyEnd = unrunCases.length > 0 ? 'obstacle' : null;
   const endedBy = stoppedBy === 'interrupt' ? 'interrupted' : earlyEnd;
-  const inputs = findInputEffects(verification).map((effects, at) => ({ name: inputContent(at, view), ...effects }));
-  return { ...(inputs.length > 0 && { inputs }), results, skipped, notRun, endedBy, obsolete: [], pruned: false };
+  const inputs = findInputEffects(verification).map((effects, index) => ({
+    name: inputContent(index, view),
+    ...effects,
+  }));
+  return {
+    ...(inputs.length > 0 && { inputs }),
+    results,
+    skipped,
+    notRun: unrunCases,
+    endedBy,
+    obsolete: [],
+    pruned: false,
+  };
+}
+
+/** Returns a key that is equal for schedules with the same cause, so that a reporter can group them. */
+function findSharedCause(result: ScheduleResult, bugs: readonly FoundBug[]): string | null {
+  const code = outcomeName(result);
+  if (code === 'out-of-time') return code;
+  const bug = bugs.find(({ reproductions }) => reproductions.includes(result));
+  if (bug) return bug.representative.schedule.id;
+  return code === 'question' ? result.questions.map(({ entry }) => entry).join() : null;
 }
 
 /** Returns the case for a run that did not pass, or null if the other cases already show why. */

@@ -17,22 +17,22 @@ export function isClientSetupError(setupError: SetupError): setupError is Client
 
 export function explainClientError(setupError: ClientSetupError, view: ReportView) {
   const words = view.words.advice;
-  const explanation = (what: string, advice: string, output = '') => {
+  const toExplanation = (summary: string, advice: string, output = '') => {
     const lines = output.split('\n').filter((line) => line.trim() !== '');
     const evidence = lines
       .slice(-displayLimits.lines)
       .flatMap((line) => view.data(ellipsize(line, displayLimits.text), 4));
     return {
-      what,
+      summary,
       evidence: lines.length > 0 ? [...view.prose(words.reply), ...evidence] : [],
       advice: [{ text: advice }],
     };
   };
   if (setupError.kind === 'helper-failed') {
     const { process, status, port } = setupError;
-    if (status === null) return explanation(words.helperNotListening(process, port), words.helperPort);
+    if (status === null) return toExplanation(words.helperNotListening(process, port), words.helperPort);
     const isNotFound = cannotRunExitCodes.some((code) => status === `exit ${code}`);
-    return explanation(
+    return toExplanation(
       words.helperExits(process, status),
       isNotFound ? words.installProgram : words.helperMustStayInForeground,
     );
@@ -41,14 +41,14 @@ export function explainClientError(setupError: ClientSetupError, view: ReportVie
   const input = inputText(setupError.input, view);
   if (setupError.kind === 'not-saved') {
     const isRejected = !isCommand && status !== null && status >= 400;
-    if (isRejected) return explanation(words.requestFailed(input, status), words.checkRequest, body);
-    return explanation(words.notSaved(input, setupError.from), words.checkSave, body);
+    if (isRejected) return toExplanation(words.requestFailed(input, status), words.checkRequest, body);
+    return toExplanation(words.notSaved(input, setupError.from), words.checkSave, body);
   }
-  if (status === null) return explanation(words.commandFailed(input, body), words.commandMustEnd);
+  if (status === null) return toExplanation(words.commandFailed(input, body), words.commandMustEnd);
   const command = view.service.input[setupError.input];
   const hasNoTargetProcess = command?.kind === 'run' && command.to.length === 0;
   let advice: string = words.checkCommand;
   if (cannotRunExitCodes.includes(status)) advice = words.installProgram;
-  else if (hasNoTargetProcess) advice = words.nameProcess(view.service.processes[0]?.name ?? '');
-  return explanation(words.commandFailed(input, `exit ${status}`), advice, body);
+  else if (hasNoTargetProcess) advice = words.passProcessAddress(view.service.processes[0]?.name ?? '');
+  return toExplanation(words.commandFailed(input, `exit ${status}`), advice, body);
 }

@@ -35,13 +35,15 @@ export function closingLines(verification: ReportedVerification, view: ReportVie
   const bugs = groupIntoBugs(results, baselineSummary, subject);
   const incompleteReason = explainIncompleteRun(verification, view);
   const isReplay = subject.replay !== null;
-  const hasTotal = schedules.length > (isReplay ? 1 : 0);
+  const showsTotal = isReplay ? schedules.length > 1 : schedules.length > 0;
   // A pass needs the lists of what was tried and compared. After a failure they would push the bugs off the screen.
   const showsAll = subject.isVerbose || !bugs.some(({ severity }) => severity === 'failed');
   const reportedBugs = isReplay ? bugs.filter(({ known }) => known) : bugs;
   const suggestsKnownEntry =
     baselineSummary &&
-    reportedBugs.some((bug) => buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'));
+    reportedBugs.some((bug) =>
+      buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'markAsKnown'),
+    );
   const advice: string[] = [];
   if (suggestsKnownEntry) advice.push(words.bug.howToAccept(view.service.file));
   if (!showsAll) advice.push(words.bug.verboseHint);
@@ -49,21 +51,23 @@ export function closingLines(verification: ReportedVerification, view: ReportVie
   const footer: string[] = [];
   if (!isReplay && advice.length > 0) footer.push(...view.prose(advice.join(' '), 0).map(paint.quiet));
   if (incompleteReason !== null) footer.push(...view.prose(incompleteReason, 0).map(paint.warning));
-  if (hasTotal && subject.part) footer.push(...view.prose(words.parts[subject.part], 0).map(paint.warning));
-  if (hasTotal) footer.push(...totalLines(verification, bugs, view));
+  if (showsTotal && subject.part) footer.push(...view.prose(words.parts[subject.part], 0).map(paint.warning));
+  if (showsTotal) footer.push(...totalLines(verification, bugs, view));
 
-  const showsCoverage = !isReplay && results.some(hasFired) && (showsAll || Boolean(incompleteReason));
+  const needsCoverage = showsAll || Boolean(incompleteReason);
+  const showsCoverage = needsCoverage && !isReplay && results.some(hasFired);
   const paragraphs = [
     showsAll || isReplay ? ignoredItemLines(ignoredItems, view).map(paint.quiet) : [],
-    showsCoverage ? coverageLines(verification, view, subject.isVerbose).map(paint.quiet) : [],
+    showsCoverage ? coverageLines(verification, view, { showsLimits: subject.isVerbose }).map(paint.quiet) : [],
     showsAll ? exitLines(results, view) : [],
     isReplay && showsAll ? limitLines(results, view).map(paint.quiet) : [],
     lateWarnings(verification, view).flatMap((warning) => warningLines(warning, view)),
-    hasTotal ? outcomeListLines(results, bugs, view) : [],
-    ...(subject.isVerbose || isReplay ? [] : questionLines(results, view)),
-    ...(baselineSummary ? bugParagraphs(reportedBugs, baselineSummary, view) : []),
-    footer,
+    showsTotal ? outcomeListLines(results, bugs, view) : [],
   ];
+  const hasPrintedQuestions = subject.isVerbose || isReplay;
+  if (!hasPrintedQuestions) paragraphs.push(...questionLines(results, view));
+  if (baselineSummary) paragraphs.push(...bugParagraphs(reportedBugs, baselineSummary, view));
+  paragraphs.push(footer);
   return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []));
 }
 
@@ -81,14 +85,15 @@ export function overallVerdict(
 ): { severity: Exclude<Severity, 'inapplicable'>; text: string } {
   const { schedules, results } = verification;
   const { words, subject } = view;
-  const count = (severity: Severity) => results.filter((result) => effectiveSeverity(bugs, result) === severity).length;
-  const failed = count('failed');
-  const warned = count('warning');
-  const passed = count('passed');
-  const known = count('known');
+  const countWithSeverity = (severity: Severity) =>
+    results.filter((result) => effectiveSeverity(bugs, result) === severity).length;
+  const failed = countWithSeverity('failed');
+  const warned = countWithSeverity('warning');
+  const passed = countWithSeverity('passed');
+  const known = countWithSeverity('known');
   const generalWarnings = countGeneralWarnings(verification, subject);
   const undecided = results.filter((result) => outcomeName(result) === 'undecided').length;
-  const inapplicable = count('inapplicable') - undecided;
+  const inapplicable = countWithSeverity('inapplicable') - undecided;
   const notTested = schedules.length - failed - warned - passed - known - inapplicable - undecided;
   const status = verificationStatus(verification, subject);
   const hasWarnings = warned + generalWarnings > 0;
@@ -119,21 +124,27 @@ export function overallVerdict(
  */
 export function ignoredItemLines(ignoredItems: readonly IgnoredItem[], view: ReportView): string[] {
   const { words } = view;
-  const section = (heading: string, items: readonly IgnoredItem[]) => {
-    const lines = Object.entries(words.ignoreReasons).flatMap(([why, label]) => {
-      const entries = items.filter((item) => item.why === why);
-      const places = [...groupBy(entries, ({ place }) => place.name)].map(([name, group]) => {
-        const fields = [...new Set(group.map(({ field }) => field))];
-        if (fields.includes(null)) return name;
-        return fields.length === 1 ? `${name}.${fields[0]}` : `${name} (${fields.join(', ')})`;
-      });
+  const sectionLines = (heading: string, items: readonly IgnoredItem[]) => {
+    const lines = Object.entries(words.ignoreReasons).flatMap(([reason, label]) => {
+      const entries = items.filter((item) => item.why === reason);
+      const places = [...groupBy(entries, ({ place }) => place.name)].map(([name, group]) => fieldsText(name, group));
       return places.length > 0 ? view.item(`${label}: ${places.join(', ')}`) : [];
     });
     return lines.length > 0 ? [...view.prose(heading, 0), ...lines] : [];
   };
   const normalizedItems = ignoredItems.filter(({ why }) => normalizationReasons.includes(why));
   const excludedItems = ignoredItems.filter(({ why }) => !normalizationReasons.includes(why));
-  return [...section(words.normalizedHeading, normalizedItems), ...section(words.notComparedHeading, excludedItems)];
+  return [
+    ...sectionLines(words.normalizedHeading, normalizedItems),
+    ...sectionLines(words.notComparedHeading, excludedItems),
+  ];
+}
+
+/** Formats `table.column` or `table (a, b)`, or only the place's name if all of it is ignored. */
+function fieldsText(placeName: string, items: readonly IgnoredItem[]): string {
+  const fields = [...new Set(items.map(({ field }) => field))];
+  if (fields.includes(null)) return placeName;
+  return fields.length === 1 ? `${placeName}.${fields[0]}` : `${placeName} (${fields.join(', ')})`;
 }
 
 /** Lists the schedules by outcome. Unless the report is verbose, it skips those that a bug or a question below covers. */
@@ -142,12 +153,15 @@ function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly Fou
   const showsAll = subject.isVerbose || subject.replay !== null;
   const isCoveredBelow = (result: ScheduleResult) =>
     outcomeName(result) === 'question' || bugs.some(({ reproductions }) => reproductions.includes(result));
-  const byName = groupBy(showsAll ? results : results.filter((result) => !isCoveredBelow(result)), outcomeName);
+  const resultsByOutcome = groupBy(
+    showsAll ? results : results.filter((result) => !isCoveredBelow(result)),
+    outcomeName,
+  );
   const listedNames = (Object.keys(severityByOutcome) as OutcomeName[]).filter(
     (name) => name !== 'same' && name !== 'kept',
   );
   return listedNames.flatMap((name) => {
-    const bySeverity = groupBy(byName.get(name) ?? [], (result) => effectiveSeverity(bugs, result));
+    const bySeverity = groupBy(resultsByOutcome.get(name) ?? [], (result) => effectiveSeverity(bugs, result));
     return [...bySeverity].flatMap(([severity, group]) => outcomeGroupLines(name, severity, group, view));
   });
 }

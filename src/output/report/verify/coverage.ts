@@ -13,7 +13,11 @@ import type { ReportView } from './view.js';
 const maxListedIds = 6;
 
 /** With `showsLimits`, also states the general limits, which are the same for most services. */
-export function coverageLines(verification: ReportedVerification, view: ReportView, showsLimits: boolean): string[] {
+export function coverageLines(
+  verification: ReportedVerification,
+  view: ReportView,
+  { showsLimits }: { showsLimits: boolean },
+): string[] {
   const { results } = verification;
   const { words, subject } = view;
   const firedByKind = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
@@ -41,7 +45,7 @@ export function coverageLines(verification: ReportedVerification, view: ReportVi
 }
 
 const stressSummaries = (results: readonly ScheduleResult[]) =>
-  results.flatMap(({ schedule: { feed } }) => (feed.way === 'stress' ? (feed.summary ?? []) : []));
+  results.flatMap(({ schedule: { feed } }) => (feed.way === 'stress' && feed.summary ? feed.summary : []));
 
 function stressTexts(results: readonly ScheduleResult[], { words: { stress } }: ReportView): string[] {
   const passedResults = results.filter(
@@ -55,7 +59,7 @@ function stressTexts(results: readonly ScheduleResult[], { words: { stress } }: 
 }
 
 function adviceTexts(
-  { results, reuses, baselineSummary }: ReportedVerification,
+  { results, reuses: reuseCount, baselineSummary }: ReportedVerification,
   { words, service }: ReportView,
 ): string[] {
   const texts: string[] = [];
@@ -64,13 +68,14 @@ function adviceTexts(
   );
   if (!service.allowsMultipleInstances) texts.push(words.oneInstance);
   else if (instancesSharePort(service) && !mentionsPort) texts.push(words.evidence.fixedPort);
-  if (service.input.some((input) => input.kind !== 'send' && !input.idempotent)) texts.push(words.notRepeated);
+  if (service.input.some((input) => input.kind !== 'send' && !input.idempotent)) texts.push(words.requestsSentOnce);
   const hasQueue = baselineSummary && baselineSummary.groups.length + baselineSummary.outboxes.length > 0;
   const lacksRepeat = service.input.every((input) => repeatCount(input) === 0);
-  if (stressSummaries(results).some(({ hasCopies }) => !hasCopies)) texts.push(words.stress.noCopies);
+  const stressLackedInputCopies = stressSummaries(results).some((summary) => !summary.hasCopies);
+  if (stressLackedInputCopies) texts.push(words.stress.inputCopiesIgnored);
   else if (hasQueue && lacksRepeat) texts.push(words.noLongBacklog);
   if (service.helpers.length > 0) texts.push(words.helpers(service.helpers.map(({ name }) => name).join(', ')));
-  if (reuses > 0) texts.push(words.reused(reuses));
+  if (reuseCount > 0) texts.push(words.reusedInstances(reuseCount));
   return texts;
 }
 

@@ -53,11 +53,9 @@ export function differenceLines(differences: readonly Difference[], view: Report
 export function differenceText(difference: Difference, view: ReportView): string {
   const { place, count, kind } = difference;
   const { words } = view;
-  const counts =
-    kind === 'changed' || count.found === count.expected
-      ? ''
-      : `${words.count(place.kind, count.found, count.expected)}; `;
-  return `${words.place(place)}: ${counts}${formatDifference(difference, view).text}`;
+  const showsCounts = kind !== 'changed' && count.found !== count.expected;
+  const countsPrefix = showsCounts ? `${words.count(place.kind, count.found, count.expected)}; ` : '';
+  return `${words.place(place)}: ${countsPrefix}${formatDifference(difference, view).text}`;
 }
 
 function formatDifference(difference: Difference, view: ReportView): PlaceDifferences['items'][number] {
@@ -81,6 +79,7 @@ function formatDifference(difference: Difference, view: ReportView): PlaceDiffer
 }
 
 export function itemText(item: Item): string {
+  // Each field takes at least one character, so the length limit also bounds the number of fields to format.
   const fields = item.filter(([, value]) => value !== null).slice(0, displayLimits.item);
   return ellipsize(
     fields.map(([field, value]) => `${field}=${valueText(value && formatProtobuf(value))}`).join(', '),

@@ -17,14 +17,13 @@ export function isSameDualWrite(
   phantoms: readonly ScheduleResult[],
   { sites }: BaselineSummary,
 ): boolean {
-  return sites.some(
-    ({ input, change }) =>
-      change.kind === 'produce' &&
-      halfDoneFindings(losses, 'lost').some(
-        (finding) => finding.input === input && lacksEvent(finding, change.topic),
-      ) &&
-      halfDoneFindings(phantoms, 'phantom').some(
-        (finding) => finding.input === input && !lacksEvent(finding, change.topic),
-      ),
-  );
+  return sites.some(({ input, change: sideEffect }) => {
+    if (sideEffect.kind !== 'produce') return false;
+    const { topic } = sideEffect;
+    const losesEvent = (finding: Finding) => finding.input === input && lacksEvent(finding, topic);
+    const publishesEvent = (finding: Finding) => finding.input === input && !lacksEvent(finding, topic);
+    return (
+      halfDoneFindings(losses, 'lost').some(losesEvent) && halfDoneFindings(phantoms, 'phantom').some(publishesEvent)
+    );
+  });
 }

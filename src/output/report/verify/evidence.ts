@@ -11,6 +11,7 @@ export function untestedText(outcome: UntestedOutcome, { words: { evidence } }: 
   switch (outcome.kind) {
     case 'not-tested':
       return evidence.notTested(outcome.reason);
+    // The stored code for a fault that was never triggered.
     case 'no-occasion':
       return evidence.cannotApply[outcome.reason];
     case 'impossible':
@@ -35,6 +36,9 @@ export function limitLines(results: readonly ScheduleResult[], view: ReportView)
   const groups = view.subject.replay === null ? [...groupBy(bounds, ({ text }) => text)] : [];
   return [
     ...groups.map(([text, group]) => `${group.map(({ id }) => id).join(', ')}: ${text}`),
-    view.words.evidence.watched(durationText(scheduleWatchTime, view.lang), durationText(baselineWatchTime, view.lang)),
+    view.words.evidence.watchTimes(
+      durationText(scheduleWatchTime, view.lang),
+      durationText(baselineWatchTime, view.lang),
+    ),
   ].flatMap((text) => view.item(text, 0));
 }

@@ -29,7 +29,7 @@ export function explainUnmetExpectations(unmet: readonly UnmetExpectation[], vie
   });
   const lateWorkAdvice = { text: words.lateWork(durationText(watchTimes(service).baseline, lang)) };
   return {
-    what: areAllViolations ? words.violated(unmet.length) : words.invalid,
+    summary: areAllViolations ? words.violated(unmet.length) : words.invalid,
     evidence,
     advice: areAllViolations ? [lateWorkAdvice] : [],
   };
@@ -84,9 +84,9 @@ function rowTexts(
 ): string[] {
   const expectedRow = expected.rows?.[firstDifference];
   const foundRow = rows[firstDifference];
-  const cells: ExpectedRow = expectedRow ?? columns.map((column) => ({ column, value: null }));
-  const foundCells = cells.map((cell, at) => {
-    const columnIndex = expectedRow && cell.column !== undefined ? columns.indexOf(cell.column) : at;
+  const cellsToShow: ExpectedRow = expectedRow ?? columns.map((column) => ({ column, value: null }));
+  const foundCells = cellsToShow.map((cell, cellIndex) => {
+    const columnIndex = expectedRow && cell.column !== undefined ? columns.indexOf(cell.column) : cellIndex;
     return { ...cell, value: foundRow?.[columnIndex] ?? null };
   });
   const mayBeMisordered = count > 1 && count === expected.count && !orderByClause.test(expected.sql);
@@ -96,7 +96,7 @@ function rowTexts(
   if (expectedRow) texts.push(words.expectedRow(firstDifference + 1, rowText(expectedRow)));
   if (foundRow) texts.push(words.foundRow(firstDifference + 1, rowText(foundCells)));
   if (mayBeMisordered) texts.push(words.needsOrder);
-  if (!expected.rows && isCountQuery) texts.push(words.countsRows(expected.count));
+  if (!expected.rows && isCountQuery) texts.push(words.countMeansRows(expected.count));
   return texts;
 }
 

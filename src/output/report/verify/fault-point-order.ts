@@ -9,7 +9,11 @@ const pointKey = ({ input, change, occurrence }: FaultPoint) => `${input} ${side
  * another order, because schedule ids must not depend on timing.
  */
 export function byBaselineOrder({ sites }: BaselineSummary) {
-  const positions = new Map(sites.map((site, at) => [pointKey(site), at]));
-  const position = (site: FaultPoint | null) => (site && positions.get(pointKey(site))) ?? sites.length;
+  const positions = new Map(sites.map((site, index) => [pointKey(site), index]));
+  const lastPosition = sites.length;
+  const position = (point: FaultPoint | null) => {
+    if (!point) return lastPosition;
+    return positions.get(pointKey(point)) ?? lastPosition;
+  };
   return (one: FaultPoint | null, other: FaultPoint | null): number => position(one) - position(other);
 }

@@ -28,7 +28,9 @@ export interface FixContext {
   readonly baselineEffects: readonly SideEffect[];
   /** The side effects that were applied before the fault. */
   readonly appliedEffects: readonly SideEffect[];
+  /** The events from the faulted input up to the fault. */
   readonly before: readonly TimelineEvent[];
+  /** The events after the fault. */
   readonly after: readonly TimelineEvent[];
 }
 
@@ -40,7 +42,7 @@ export function createFixContext(
 ): FixContext | null {
   const origin = findDifferenceOrigin(finding, fullBaseline, service);
   const baselineSummary = origin?.baselineSummary ?? fullBaseline;
-  const isInOriginDatabase = (change: SideEffect | null) => !change || !origin?.isForeign(change);
+  const isInOriginDatabase = (effect: SideEffect | null) => !effect || !origin?.isForeign(effect);
   const { input, ...splitTimeline } = splitAtFault(schedule, timeline, finding.input);
   const before = splitTimeline.before.filter((event) => isInOriginDatabase(toSideEffect(event)));
   const after = splitTimeline.after.filter((event) => isInOriginDatabase(toSideEffect(event)));
@@ -82,22 +84,22 @@ function appliedEffectsInBacklog(
   before: readonly TimelineEvent[],
 ): SideEffect[] {
   const faultedEffect = firstFaultPoint(schedule)?.change ?? null;
-  const faultedIndex = baselineEffects.findIndex((change) => isSameSideEffect(change, faultedEffect));
+  const faultedIndex = baselineEffects.findIndex((effect) => isSameSideEffect(effect, faultedEffect));
   if (faultedIndex < 0) return [];
   // A kill happens after its side effect is applied.
   const appliedCount = schedule.faults[0]?.kind === 'kill' ? faultedIndex + 1 : faultedIndex;
   const earlierEffects = baselineEffects.slice(0, appliedCount);
-  return earlierEffects.filter((change) =>
-    sideEffectsIn(before).some((sideEffect) => isSameSideEffect(sideEffect, change)),
+  return earlierEffects.filter((effect) =>
+    sideEffectsIn(before).some((sideEffect) => isSameSideEffect(sideEffect, effect)),
   );
 }
 
-export const isCommit = (change: SideEffect) => change.kind === 'commit';
+export const isCommit = (effect: SideEffect) => effect.kind === 'commit';
 export const isOffsetCommit = ({ kind }: SideEffect) => kind === 'offset-commit' || kind === 'commit-transaction';
 export const sideEffectsIn = (timeline: readonly TimelineEvent[]): SideEffect[] =>
   timeline.flatMap((event) => toSideEffect(event) ?? []);
-export const writesAny = (change: SideEffect, tables: readonly string[]) =>
-  isCommit(change) && change.writes.some(({ table }) => tables.includes(table));
+export const writesAnyTable = (effect: SideEffect, tables: readonly string[]) =>
+  isCommit(effect) && effect.writes.some(({ table }) => tables.includes(table));
 
 /** Whether the messages that the finding is about go through an outbox. A service may send others directly. */
 export function usesOutbox({ baselineEffects, baselineSummary, finding }: FixContext): boolean {
@@ -105,11 +107,11 @@ export function usesOutbox({ baselineEffects, baselineSummary, finding }: FixCon
   const { diagnosis, differences } = finding;
   const isDirect = (name: string) => directTargets.includes(name);
   const differingTargets = differences.flatMap(({ place }) => (place.kind === 'table' ? [] : place.name));
-  const bypassesOutbox =
-    diagnosis.name === 'half-done' && diagnosis.event === 'phantom'
-      ? baselineEffects.some((change) => change.kind === 'produce' && isDirect(change.topic))
-      : differingTargets.length > 0 && differingTargets.every(isDirect);
-  return !bypassesOutbox && baselineEffects.some((change) => writesAny(change, outboxes));
+  const hasPhantomEvent = diagnosis.name === 'half-done' && diagnosis.event === 'phantom';
+  const bypassesOutbox = hasPhantomEvent
+    ? baselineEffects.some((effect) => effect.kind === 'produce' && isDirect(effect.topic))
+    : differingTargets.length > 0 && differingTargets.every(isDirect);
+  return !bypassesOutbox && baselineEffects.some((effect) => writesAnyTable(effect, outboxes));
 }
 
 /** Returns the tables that differ, excluding inboxes. */
@@ -119,10 +121,10 @@ export function differingBusinessTables({ finding, baselineSummary }: FixContext
   );
 }
 
-export function writesDifferingPlace(change: SideEffect, context: FixContext): boolean {
-  const name = externalTarget(change);
+export function writesDifferingPlace(effect: SideEffect, context: FixContext): boolean {
+  const name = externalTarget(effect);
   return (
-    writesAny(change, differingBusinessTables(context)) ||
+    writesAnyTable(effect, differingBusinessTables(context)) ||
     context.finding.differences.some(({ place }) => place.name === name)
   );
 }
@@ -136,8 +138,8 @@ function differsDownstream(
   baselineEffects: readonly SideEffect[],
   { groups }: BaselineSummary,
 ): boolean {
-  const isConsumed = (change: SideEffect) =>
-    change.kind === 'produce' && groups.some(({ topics }) => topics.includes(change.topic));
+  const isConsumed = (effect: SideEffect) =>
+    effect.kind === 'produce' && groups.some(({ topics }) => topics.includes(effect.topic));
   const firstCommitTables = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
   return (
     baselineEffects.some(isConsumed) &&

@@ -10,10 +10,10 @@ export function fixForHeldWork(context: FixContext): SuggestedFix | null {
   const heldEffect = firstFaultPoint(schedule)?.change;
   const lacksWork = ['lost', 'half-done'].includes(finding.diagnosis.name);
   if (!heldEffect || !lacksWork || !isOverlapFeed(schedule.feed)) return null;
-  const holdEnd = after.findIndex(
+  const holdEndIndex = after.findIndex(
     (event) => event.kind === 'service' || (event.kind === 'fault' && event.fault === 'released'),
   );
-  const duringHold = holdEnd < 0 ? [] : after.slice(0, holdEnd);
+  const duringHold = holdEndIndex < 0 ? [] : after.slice(0, holdEndIndex);
   if (faultKind === 'stall') {
     const hasReceivedInput = duringHold.some(({ kind }) => kind === 'fetched' || kind === 'response');
     // A lost update has a commit for every input, and a dropped input has none.
@@ -22,12 +22,13 @@ export function fixForHeldWork(context: FixContext): SuggestedFix | null {
     return hasReceivedInput && isDropped ? 'backpressure' : null;
   }
   const sideEffects = sideEffectsIn([...before, ...duringHold]);
-  const overtakenAt = sideEffects.findIndex((effect) => isSameSideEffect(effect, heldEffect));
-  if (faultKind !== 'hold' || overtakenAt < 0) return null;
+  // The same side effect of a later input, which was applied while the first one was still held.
+  const overtakingIndex = sideEffects.findIndex((effect) => isSameSideEffect(effect, heldEffect));
+  if (faultKind !== 'hold' || overtakingIndex < 0) return null;
   if (!isCommit(heldEffect) && usesOutbox(context)) {
-    const marksLaterRow = sideEffects.slice(overtakenAt).some(isCommit);
+    const marksLaterRow = sideEffects.slice(overtakingIndex).some(isCommit);
     return marksLaterRow && !finding.pending ? 'highest-mark' : null;
   }
-  const commitsLaterOffset = sideEffects.findIndex(isOffsetCommit) > overtakenAt;
+  const commitsLaterOffset = sideEffects.findIndex(isOffsetCommit) > overtakingIndex;
   return commitsLaterOffset ? 'highest-offset' : null;
 }

@@ -29,14 +29,11 @@ export function inputSummaryLines(effects: readonly InputEffects[], view: Report
   // A missing event is what the reader should notice, so those inputs are the last to be cut.
   const eventlessFirst = groups.toSorted((one, other) => Number(one.hasEvents) - Number(other.hasEvents));
   const hiddenGroups = view.subject.isVerbose ? [] : eventlessFirst.slice(displayLimits.groups);
-  return [
-    '',
-    ...view.prose(words.heading, 0),
-    ...groups.filter((group) => !hiddenGroups.includes(group)).flatMap(({ text }) => view.item(text)),
-    ...(hiddenGroups.length > 0
-      ? view.prose(words.moreInputs(hiddenGroups.flatMap(({ indexes }) => indexes).length))
-      : []),
-  ];
+  const shownGroups = groups.filter((group) => !hiddenGroups.includes(group));
+  const hiddenInputs = hiddenGroups.flatMap(({ indexes }) => indexes);
+  const lines = ['', ...view.prose(words.heading, 0), ...shownGroups.flatMap(({ text }) => view.item(text))];
+  if (hiddenGroups.length > 0) lines.push(...view.prose(words.moreInputs(hiddenInputs.length)));
+  return lines;
 }
 
 export function groupInputs(effects: readonly InputEffects[], view: ReportView): InputGroup[] {
@@ -49,7 +46,8 @@ export function groupInputs(effects: readonly InputEffects[], view: ReportView):
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (!first) return [];
     const indexes = [first, ...others].map(({ index }) => index);
-    const [name = '', otherName] = new Set(indexes.map((index) => inputContent(index, view, { withKey: false })));
+    const distinctNames = new Set(indexes.map((index) => inputContent(index, view, { withKey: false })));
+    const [name = '', otherName] = distinctNames;
     const nameList = otherName ? `${name}, …` : name;
     const label = others.length > 0 ? view.words.effects.each(nameList) : name;
     return { indexes, hasEvents: first.hasEvents, text: `${rangesText(indexes, view)}. ${label}: ${first.summary}` };
@@ -68,7 +66,8 @@ function rangesText(indexes: readonly number[], view: ReportView): string {
     .slice(0, displayLimits.ranges)
     .map(({ first, last }) => (first === last ? String(first) : `${first}–${last}`))
     .join(', ');
-  const hiddenCount = ranges.slice(displayLimits.ranges).reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  const hiddenRangeSizes = ranges.slice(displayLimits.ranges).map(({ first, last }) => last - first + 1);
+  const hiddenCount = hiddenRangeSizes.reduce((sum, size) => sum + size, 0);
   return hiddenCount > 0 ? `${text} ${view.words.more(hiddenCount)}` : text;
 }
 

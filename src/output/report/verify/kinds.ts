@@ -2,7 +2,7 @@
 
 import type { ScheduleResult } from '../../../verify/model/result.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
-import { type FixContext, writesAny } from './fix-context.js';
+import { type FixContext, writesAnyTable } from './fix-context.js';
 import type { SuggestedFix } from './fix-lessons.js';
 import { fixForLongBacklog } from './reading-fixes.js';
 
@@ -55,9 +55,9 @@ const presentations: Readonly<Record<Schedule['kind'], KindPresentation>> = {
 export const presentationOf = ({ kind }: Schedule): KindPresentation => presentations[kind];
 
 function fixForSecondFault({ schedule, finding: { diagnosis }, baselineSummary }: FixContext): SuggestedFix | null {
-  const secondFault = schedule.faults[1];
+  const [, secondFault] = schedule.faults;
   if (!secondFault || !('site' in secondFault)) return null;
   if (diagnosis.name !== 'lost' && diagnosis.name !== 'half-done') return null;
-  if (writesAny(secondFault.site.change, baselineSummary.outboxes)) return 'claim-stays';
+  if (writesAnyTable(secondFault.site.change, baselineSummary.outboxes)) return 'claim-stays';
   return secondFault.kind === 'error' ? 'dead-letter-write' : null;
 }

@@ -16,7 +16,7 @@ import { pictureLimits, type SideEffectEvent, sceneChanges, targetServerId } fro
 import { TimelineNarrator } from './timeline.js';
 import { ellipsize, type ReportView } from './view.js';
 
-export type Localize = <Text>(write: (view: ReportView) => Text) => Record<Language, Text>;
+export type Localize = <Text>(render: (view: ReportView) => Text) => Record<Language, Text>;
 
 export const actors = { client: 'client', first: 'service', second: 'service-2' } as const;
 
@@ -33,12 +33,21 @@ const sidesByFault = {
   'lost-reply': { client: 'no-reply', server: 'done' },
 } as const;
 
+/** After any other transition, the instance is running. */
+const stateAfterTransition: Partial<Record<EventOfKind<'service'>['what'], 'crashed' | 'stopped' | 'frozen'>> = {
+  killed: 'crashed',
+  stopped: 'stopped',
+  terminated: 'stopped',
+  'second-leaves': 'stopped',
+  frozen: 'frozen',
+};
+
 const untranslated = (text: string): LocalText => ({ en: text, ru: text });
 
 export function buildMoments(result: ScheduleResult, views: Readonly<Record<Language, ReportView>>): Moment[] {
-  const builder = new MomentBuilder(result, views.en.service, (write) => ({
-    en: write(views.en),
-    ru: write(views.ru),
+  const builder = new MomentBuilder(result, views.en.service, (render) => ({
+    en: render(views.en),
+    ru: render(views.ru),
   }));
   const narrators = {
     en: new TimelineNarrator(result.start, views.en),
@@ -78,7 +87,7 @@ class MomentBuilder {
   readonly #instanceByRequest = new Map<number, string>();
   #messageCount = 0;
   #heldRequest: {
-    readonly change: SideEffect;
+    readonly sideEffect: SideEffect;
     readonly actor: string;
     readonly message: Message;
     isReleased: boolean;
@@ -94,33 +103,37 @@ class MomentBuilder {
     const { schedule } = this.result;
     if (timelineEvent.kind === 'input') this.#step = timelineEvent.index + 1;
     if (timelineEvent.kind === 'fault' && timelineEvent.fault === 'lost-reply') {
-      const at = this.#markReplyLost(timelineEvent.change, 'no-reply', 'lost-reply');
-      if (at >= 0) {
-        this.addNote(at, text);
+      const momentIndex = this.#markReplyLost(timelineEvent.change, 'no-reply', 'lost-reply');
+      if (momentIndex >= 0) {
+        this.addNote(momentIndex, text);
         return;
       }
     }
-    const kill = schedule.faults.find((fault) => fault.kind === 'kill');
-    if (timelineEvent.kind === 'service' && timelineEvent.what === 'killed' && kill && 'site' in kill)
-      this.#markReplyLost(kill.site.change, 'crashed', 'crash-after');
+    const killFault = schedule.faults.find((fault) => fault.kind === 'kill');
+    const isKill = timelineEvent.kind === 'service' && timelineEvent.what === 'killed';
+    if (isKill && killFault && 'site' in killFault)
+      this.#markReplyLost(killFault.site.change, 'crashed', 'crash-after');
     const draft = this.#draw(timelineEvent);
     if (!draft) return;
     this.moments.push({ step: this.#step, text, changes: [], ...draft });
     this.#sideEffects.push(toSideEffect(timelineEvent));
   }
 
-  addNote(at: number, note: LocalText): void {
-    const moment = this.moments[at];
-    if (moment) this.moments[at] = { ...moment, notes: [...(moment.notes ?? []), note] };
+  addNote(momentIndex: number, note: LocalText): void {
+    const moment = this.moments[momentIndex];
+    if (moment) this.moments[momentIndex] = { ...moment, notes: [...(moment.notes ?? []), note] };
   }
 
   /** Updates the reply in the moment that already shows this side effect. Returns the index of that moment. */
-  #markReplyLost(change: SideEffect, client: ClientSide, fault: string): number {
-    const at = this.#sideEffects.findLastIndex((candidate) => isSameSideEffect(candidate, change));
-    const moment = this.moments[at];
+  #markReplyLost(sideEffect: SideEffect, client: ClientSide, fault: string): number {
+    const momentIndex = this.#sideEffects.findLastIndex((candidate) => isSameSideEffect(candidate, sideEffect));
+    const moment = this.moments[momentIndex];
     if (moment?.message)
-      this.moments[at] = { ...moment, message: { ...moment.message, ...this.#sides(client, 'done'), fault } };
-    return at;
+      this.moments[momentIndex] = {
+        ...moment,
+        message: { ...moment.message, ...this.#describeSides(client, 'done'), fault },
+      };
+    return momentIndex;
   }
 
   #draw(timelineEvent: TimelineEvent): MomentDraft | null {
@@ -129,7 +142,7 @@ class MomentBuilder {
     switch (timelineEvent.kind) {
       case 'input': {
         // The diagram draws arrows only to servers, so a request and its response are marks on the service's lane.
-        const { en: input } = this.localize((view) => view.service.input[timelineEvent.index]);
+        const input = this.service.input[timelineEvent.index];
         if (!input || input.kind === 'send') return null;
         const label = input.kind === 'run' ? 'run' : input.method;
         const text = input.kind === 'run' ? input.run : input.body;
@@ -191,8 +204,8 @@ class MomentBuilder {
   }
 
   #drawSideEffect(timelineEvent: SideEffectEvent): MomentDraft | null {
-    const change = toSideEffect(timelineEvent);
-    if (!change) {
+    const sideEffect = toSideEffect(timelineEvent);
+    if (!sideEffect) {
       if (timelineEvent.kind !== 'broker') return null;
       if (timelineEvent.event.kind !== 'batch-appended' || !isInput(timelineEvent.event)) return null;
       const message = this.#message('produce', brokerId, `produce ${timelineEvent.event.topic}`);
@@ -203,14 +216,13 @@ class MomentBuilder {
         changes: sceneChanges(timelineEvent, actors.client, this.service),
       };
     }
-    const heldMessage =
-      this.#heldRequest?.isReleased && isSameSideEffect(this.#heldRequest.change, change)
-        ? this.#heldRequest.message
-        : null;
+    const heldRequest = this.#heldRequest;
+    const completesHeldRequest = heldRequest?.isReleased && isSameSideEffect(heldRequest.sideEffect, sideEffect);
+    const heldMessage = completesHeldRequest ? heldRequest.message : null;
     if (heldMessage) this.#heldRequest = null;
     const message = heldMessage
-      ? { ...heldMessage, ...this.#sides('ok', 'done'), late: true }
-      : this.#sideEffectMessage(change, 'ok', 'done');
+      ? { ...heldMessage, ...this.#describeSides('ok', 'done'), late: true }
+      : this.#sideEffectMessage(sideEffect, 'ok', 'done');
     return {
       actor: this.#activeInstance,
       label: untranslated(message.operation),
@@ -219,7 +231,7 @@ class MomentBuilder {
     };
   }
 
-  #drawFault({ change, fault }: EventOfKind<'fault'>): MomentDraft | null {
+  #drawFault({ change: sideEffect, fault }: EventOfKind<'fault'>): MomentDraft | null {
     if (fault === 'released') {
       if (this.#heldRequest) {
         this.#heldRequest.isReleased = true;
@@ -228,42 +240,40 @@ class MomentBuilder {
       return null;
     }
     const { client, server } = sidesByFault[fault];
-    const message = { ...this.#sideEffectMessage(change, client, server), fault: fault === 'held' ? 'delay' : fault };
-    if (fault === 'held') this.#heldRequest = { change, actor: this.#activeInstance, message, isReleased: false };
+    const message = {
+      ...this.#sideEffectMessage(sideEffect, client, server),
+      fault: fault === 'held' ? 'delay' : fault,
+    };
+    if (fault === 'held') this.#heldRequest = { sideEffect, actor: this.#activeInstance, message, isReleased: false };
     return { actor: this.#activeInstance, label: untranslated(message.operation), message };
   }
 
-  #drawLifecycle({ what }: EventOfKind<'service'>): Omit<MomentDraft, 'label'> {
-    const states = {
-      killed: 'crashed',
-      stopped: 'stopped',
-      terminated: 'stopped',
-      'second-leaves': 'stopped',
-      frozen: 'frozen',
-    } as const;
-    const state = what in states ? states[what as keyof typeof states] : 'running';
-    const actor = what === 'second-copy' || what === 'second-leaves' ? actors.second : actors.first;
-    const isTakeover = what === 'second-copy' && presentationOf(this.result.schedule).secondTakesOver;
+  #drawLifecycle({ what: transition }: EventOfKind<'service'>): Omit<MomentDraft, 'label'> {
+    const state = stateAfterTransition[transition] ?? 'running';
+    const actor = transition === 'second-copy' || transition === 'second-leaves' ? actors.second : actors.first;
+    const isTakeover = transition === 'second-copy' && presentationOf(this.result.schedule).secondTakesOver;
     this.#activeInstance = isTakeover ? actor : actors.first;
-    const hasSecondInstance = what === 'stopped' && this.moments.some((moment) => moment.actor === actors.second);
+    const hasSecondInstance = transition === 'stopped' && this.moments.some((moment) => moment.actor === actors.second);
     const names: string[] = [actor, ...(hasSecondInstance ? [actors.second] : [])];
     const changes: PictureChange[] = names.map((name) => ({ kind: 'participant', name, state }));
-    if (what === 'killed' || what === 'stopped' || what === 'terminated')
-      changes.push(...this.#positions.splice(0).map((position) => ({ ...position, offset: null })));
-    if (what === 'thawed')
+    if (transition === 'killed' || transition === 'stopped' || transition === 'terminated') {
+      const lostPositions = this.#positions.splice(0);
+      changes.push(...lostPositions.map((position) => ({ ...position, offset: null })));
+    }
+    if (transition === 'thawed')
       return { actor, changes, notes: [this.localize(({ words }) => words.narration.page.afterResumeNote)] };
-    if (what === 'second-copy' && this.#activeInstance === actors.first)
+    if (transition === 'second-copy' && this.#activeInstance === actors.first)
       return { actor, changes, notes: [this.localize(({ words }) => words.narration.page.secondInstanceNote)] };
-    const heldMessage = what === 'killed' ? this.#heldRequest?.message : undefined;
+    const heldMessage = transition === 'killed' ? this.#heldRequest?.message : undefined;
     if (!heldMessage) return { actor, changes };
     this.#heldRequest = null;
-    return { actor, changes, message: { ...heldMessage, ...this.#sides('crashed', 'nothing'), late: true } };
+    return { actor, changes, message: { ...heldMessage, ...this.#describeSides('crashed', 'nothing'), late: true } };
   }
 
-  #sideEffectMessage(change: SideEffect, client: ClientSide, server: ServerSide): Message {
-    const { en: request } = this.localize((view) => sideEffectText(change, view));
-    const operation = change.kind === 'offset-commit' ? 'commit-offset' : change.kind;
-    return this.#message(operation, targetServerId(change, this.service), request, client, server);
+  #sideEffectMessage(sideEffect: SideEffect, client: ClientSide, server: ServerSide): Message {
+    const { en: request } = this.localize((view) => sideEffectText(sideEffect, view));
+    const operation = sideEffect.kind === 'offset-commit' ? 'commit-offset' : sideEffect.kind;
+    return this.#message(operation, targetServerId(sideEffect, this.service), request, client, server);
   }
 
   #message(
@@ -280,11 +290,11 @@ class MomentBuilder {
       to,
       request,
       fault: null,
-      ...this.#sides(client, server),
+      ...this.#describeSides(client, server),
     };
   }
 
-  #sides(client: ClientSide, server: ServerSide) {
+  #describeSides(client: ClientSide, server: ServerSide) {
     return {
       client,
       server,

@@ -42,7 +42,7 @@ export function listLines(
     ...sideEffectLines(baselineSummary, view),
     ...remarkLines(baselineSummary, view),
     '',
-    ...view.prose(words.listed(schedules.length), 0),
+    ...view.prose(words.listHeading(schedules.length), 0),
     ...scheduleLines(schedules, view),
   ];
 }
@@ -53,7 +53,7 @@ export function scheduleLines(schedules: readonly Schedule[], view: ReportView):
     const idColumn = `    ${schedule.id.padEnd(width)}`;
     const rows = view.prose(scheduleText(schedule, view), idColumn.length + columnGap);
     // The id replaces the indentation of the first row.
-    return rows.map((row, at) => (at === 0 ? idColumn + row.slice(idColumn.length) : row));
+    return rows.map((row, index) => (index === 0 ? idColumn + row.slice(idColumn.length) : row));
   };
   const byKind = groupBy(schedules, ({ kind }) => kind);
   return scheduleKinds.flatMap((kind) => {
@@ -67,7 +67,7 @@ function remarkLines({ effects = [], warnings, hints }: BaselineSummary, view: R
   const lines = inputSummaryLines(effects, view);
   const expectationCount = service.expect?.length;
   if (expectationCount)
-    lines.push(...view.item(`✓ ${words.expectations.met(expectationCount)}`, 0).map(view.paint.good));
+    lines.push(...view.item(`✓ ${words.expectations.allMet(expectationCount)}`, 0).map(view.paint.good));
   for (const warning of warnings) lines.push('', ...warningLines(formatBaselineWarning(warning, view), view));
   for (const hint of hints.slice(0, displayLimits.hints))
     lines.push('', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintFixLines(hint, view));
@@ -78,12 +78,12 @@ function remarkLines({ effects = [], warnings, hints }: BaselineSummary, view: R
 
 /** Lists the side effects in time order, each with the number that its schedule ids start with. */
 function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): string[] {
-  const { sites, numbered } = baselineSummary;
+  const { sites, numbered: numberedPoints } = baselineSummary;
   const { words, service } = view;
-  const width = String(numbered.length).length;
+  const width = String(numberedPoints.length).length;
   const compare = byBaselineOrder(baselineSummary);
-  const faultPoints = numbered
-    .flatMap((site, at) => (site ? { number: at + 1, site } : []))
+  const faultPoints = numberedPoints
+    .flatMap((site, index) => (site ? { number: index + 1, site } : []))
     .sort((one, other) => compare(one.site, other.site));
   const faultPointsByInput = groupBy(faultPoints, ({ site }) => site.input);
   const keylessContent = (index: number) => inputContent(index, view, { withKey: false });
@@ -107,7 +107,7 @@ function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): st
     (index) => `${inputsWithSideEffects.has(index)} ${keylessContent(index)}`,
   );
   for (const inputs of similarInputs.values()) {
-    const remark = inputsWithSideEffects.has(inputs[0] ?? 0) ? words.sameChanges : words.noChange;
+    const remark = inputsWithSideEffects.has(inputs[0] ?? 0) ? words.sameSideEffects : words.noSideEffects;
     lines.push(...view.item(`${heading(inputs)}: ${remark}`));
   }
   return lines;
@@ -141,15 +141,14 @@ function hintFixLines(hint: Hint, view: ReportView): string[] {
   const { words, service, subject } = view;
   if (hint.kind !== 'topic-without-input' && hint.kind !== 'no-second-record') return [];
   const { topic } = hint;
-  const sendLines = (key: string | null, id: string) => [
-    'input:',
-    '  # ...',
-    `  - send: { topic: ${yamlText(topic)}, ${key === null ? '' : `key: ${yamlText(key)}, `}value: { id: ${id} } }`,
-  ];
+  const sendLines = ({ key, id }: { key: string | null; id: string }) => {
+    const keyField = key === null ? '' : `key: ${yamlText(key)}, `;
+    return ['input:', '  # ...', `  - send: { topic: ${yamlText(topic)}, ${keyField}value: { id: ${id} } }`];
+  };
   if (hint.kind === 'topic-without-input') {
     const send = [...subject.invocation.send, `${topic}=records.jsonl`];
     return suggestionLines(
-      { lines: sendLines(null, 'e1'), applyToCommand: (invocation) => ({ ...invocation, send }) },
+      { lines: sendLines({ key: null, id: 'e1' }), applyToCommand: (invocation) => ({ ...invocation, send }) },
       view,
     );
   }
@@ -157,5 +156,6 @@ function hintFixLines(hint: Hint, view: ReportView): string[] {
   if (file) return view.prose(words.advice.addLine(file.path));
   const firstRecord = service.input.find((input) => input.kind === 'send' && input.topic === topic);
   if (firstRecord?.kind !== 'send') return view.prose(words.advice.addProducingInput);
-  return [...view.prose(words.advice.addRecord), ...suggestionLines({ lines: sendLines(firstRecord.key, 'e2') }, view)];
+  const lines = sendLines({ key: firstRecord.key, id: 'e2' });
+  return [...view.prose(words.advice.addRecord), ...suggestionLines({ lines }, view)];
 }

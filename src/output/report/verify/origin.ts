@@ -17,7 +17,7 @@ export interface DifferenceOrigin {
   /** The baseline, restricted to this database's inboxes and outboxes. */
   readonly baselineSummary: BaselineSummary;
   /** Whether the side effect belongs to another database. */
-  isForeign(change: SideEffect): boolean;
+  isForeign(effect: SideEffect): boolean;
 }
 
 /**
@@ -32,8 +32,8 @@ export function findDifferenceOrigin(
   if (multiDatabaseNames(service).length === 0) return null;
   const sideEffects = baselineSummary.sites.flatMap((site) => (site.input === input ? site.change : []));
   const databaseByEffect = databasesBySideEffect(sideEffects, baselineSummary);
-  const firstCause = sideEffects.find((change) =>
-    differences.some((difference) => causesDifference(change, difference, sideEffects)),
+  const firstCause = sideEffects.find((effect) =>
+    differences.some((difference) => causesDifference(effect, difference, sideEffects)),
   );
   const database = firstCause && databaseByEffect.get(sideEffectKey(firstCause));
   if (!firstCause || database === undefined) return null;
@@ -48,7 +48,7 @@ export function findDifferenceOrigin(
       inboxes: inDatabase(baselineSummary.inboxes),
       outboxes: inDatabase(baselineSummary.outboxes),
     },
-    isForeign: (change) => (databaseByEffect.get(sideEffectKey(change)) ?? database) !== database,
+    isForeign: (effect) => (databaseByEffect.get(sideEffectKey(effect)) ?? database) !== database,
   };
 }
 
@@ -61,17 +61,17 @@ function databasesBySideEffect(
   { senders = [] }: BaselineSummary,
 ): Map<string, string> {
   const databaseByEffect = new Map<string, string>();
-  let lastInsert: string | undefined;
-  for (const change of sideEffects) {
-    const writes = change.kind === 'commit' ? change.writes : [];
-    lastInsert = writes.find(({ kind }) => kind === 'insert')?.table ?? lastInsert;
-    const target = externalTarget(change);
+  let lastInsertTable: string | undefined;
+  for (const effect of sideEffects) {
+    const writes = effect.kind === 'commit' ? effect.writes : [];
+    lastInsertTable = writes.find(({ kind }) => kind === 'insert')?.table ?? lastInsertTable;
+    const target = externalTarget(effect);
     const outbox = senders.find(({ to }) => to === target)?.outbox;
-    const senderTable = target === null ? undefined : (outbox ?? lastInsert);
+    const senderTable = target === null ? undefined : (outbox ?? lastInsertTable);
     // A slot's source has a database prefix, like a table name.
-    const table = change.kind === 'confirm' ? change.source : (writes[0]?.table ?? senderTable);
-    if (table !== undefined && !databaseByEffect.has(sideEffectKey(change)))
-      databaseByEffect.set(sideEffectKey(change), splitTable(table).database);
+    const table = effect.kind === 'confirm' ? effect.source : (writes[0]?.table ?? senderTable);
+    if (table !== undefined && !databaseByEffect.has(sideEffectKey(effect)))
+      databaseByEffect.set(sideEffectKey(effect), splitTable(table).database);
   }
   return databaseByEffect;
 }
@@ -81,16 +81,18 @@ function databasesBySideEffect(
  * arrives, changed values are attributed to that update.
  */
 function causesDifference(
-  change: SideEffect,
+  effect: SideEffect,
   { place, kind }: Difference,
   inputEffects: readonly SideEffect[],
 ): boolean {
-  if (change.kind === 'produce') return place.kind === 'topic' && place.name === change.topic;
-  if (change.kind === 'call') return place.kind === 'stub' && place.name === change.stub;
+  if (effect.kind === 'produce') return place.kind === 'topic' && place.name === effect.topic;
+  if (effect.kind === 'call') return place.kind === 'stub' && place.name === effect.stub;
   const writesOf = (sideEffect: SideEffect) =>
     sideEffect.kind === 'commit' && place.kind === 'table'
       ? sideEffect.writes.filter(({ table }) => table === place.name)
       : [];
-  const isUpdated = kind === 'changed' && inputEffects.flatMap(writesOf).some((write) => write.kind === 'update');
-  return writesOf(change).some((write) => !isUpdated || write.kind === 'update');
+  const hasUpdate = (writes: readonly { kind: string }[]) => writes.some((write) => write.kind === 'update');
+  const isUpdated = kind === 'changed' && hasUpdate(inputEffects.flatMap(writesOf));
+  const writes = writesOf(effect);
+  return isUpdated ? hasUpdate(writes) : writes.length > 0;
 }

@@ -7,12 +7,14 @@ import { untestedText } from './evidence.js';
 import { scheduleText } from './phrases.js';
 import type { ReportView } from './view.js';
 
+const signBySeverity = { passed: '✓', failed: '✗', warning: '!', known: '!', inconclusive: '○' };
+
 export function severityStyle(severity: Severity, { paint }: ReportView) {
   if (severity === 'inapplicable') return { sign: '–', color: paint.quiet };
   let color = paint.warning;
   if (severity === 'passed') color = paint.good;
   else if (severity === 'failed') color = paint.bad;
-  return { sign: { passed: '✓', failed: '✗', warning: '!', known: '!', inconclusive: '○' }[severity], color };
+  return { sign: signBySeverity[severity], color };
 }
 
 /** Describes a schedule's outcome in one sentence. `sameAsId` is the id of an earlier schedule with the same bug. */
@@ -22,7 +24,8 @@ export function outcomeSentence(result: ScheduleResult, view: ReportView, sameAs
   const name = outcomeName(result);
   if (name === 'same') return words.narration.page.same;
   const id = sameAsId === undefined ? schedule.id : `${schedule.id}, ${words.likeSchedule(sameAsId)}`;
-  return `${words.names[name]} (${id}): ${scheduleText(schedule, view, sameAsId === undefined ? timeline : [])}`;
+  const description = sameAsId === undefined ? scheduleText(schedule, view, timeline) : scheduleText(schedule, view);
+  return `${words.names[name]} (${id}): ${description}`;
 }
 
 export function outcomeHeading(result: ScheduleResult, view: ReportView, sameAsId?: string): string[] {
@@ -55,9 +58,10 @@ export function explainDiagnosis(
     return hasReadAborted ? diagnoses.aborted : diagnoses.phantom;
   }
   if (diagnosis.name === 'parked') {
-    const parked = diagnoses.parked(words.place(diagnosis.place));
-    if (outageMilliseconds === undefined) return parked;
-    return `${parked} ${diagnoses.parkedByOutage(Math.max(1, Math.ceil(outageMilliseconds / 1000)))}`;
+    const parkedText = diagnoses.parked(words.place(diagnosis.place));
+    if (outageMilliseconds === undefined) return parkedText;
+    const outageSeconds = Math.max(1, Math.ceil(outageMilliseconds / 1000));
+    return `${parkedText} ${diagnoses.parkedByOutage(outageSeconds)}`;
   }
   if (diagnosis.name === 'reordered' && diagnosis.isInputOrder) return diagnoses.inputsReordered;
   if (diagnosis.name === 'reordered') return diagnosis.isForbidden ? diagnoses.orderRequired : diagnoses.reordered;
@@ -73,6 +77,6 @@ export function explainDiagnosis(
 
 /** Says how often a stress schedule's inputs and faults failed, if they ran several times. */
 export function reproductionText({ feed }: Schedule, { words }: ReportView): string | null {
-  const reproduced = feed.way === 'stress' ? feed.summary?.reproduced : undefined;
-  return reproduced ? words.stress.reproduced(reproduced.times, reproduced.runs) : null;
+  const reproductionRate = feed.way === 'stress' ? feed.summary?.reproduced : undefined;
+  return reproductionRate ? words.stress.reproduced(reproductionRate.times, reproductionRate.runs) : null;
 }

@@ -15,7 +15,7 @@ import { actors, buildMoments, type Localize } from './moments.js';
 import { explainDiagnosis, explainOutcome, outcomeSentence } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
 import { picturedDatabases, picturedTable } from './pictured-databases.js';
-import { shownRow } from './scene-changes.js';
+import { truncateRow } from './scene-changes.js';
 import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
 import { type ReportSubject, ReportView } from './view.js';
 import { howToAnswerText } from './warnings.js';
@@ -59,7 +59,7 @@ export function schedulePicture(
   subject: ReportSubject,
 ): Picture {
   const views = { en: new ReportView(subject, 'en'), ru: new ReportView(subject, 'ru') };
-  const localize: Localize = (write) => ({ en: write(views.en), ru: write(views.ru) });
+  const localize: Localize = (render) => ({ en: render(views.en), ru: render(views.ru) });
   const { schedule, timeline } = result;
   const moments = buildMoments(result, views);
   const tables = tablesToShow(result, baselineSummary);
@@ -79,7 +79,7 @@ export function schedulePicture(
         ...picturedTable(name, subject.service),
         change: 'insert',
         before: null,
-        after: shownRow(row),
+        after: truncateRow(row),
       }),
     ),
   );
@@ -108,12 +108,14 @@ function tablesToShow({ start, timeline }: ScheduleResult, { sites }: BaselineSu
     if (table)
       return {
         ...table,
-        rows: table.rows.filter((row, at) => at < maxInitialRows || changedRowKeys.has(JSON.stringify([name, row]))),
+        rows: table.rows.filter(
+          (row, index) => index < maxInitialRows || changedRowKeys.has(JSON.stringify([name, row])),
+        ),
       };
     // The service created this table after the first input, so its columns are unknown.
     const row = changes.find((change) => change.table === name)?.after ?? [];
-    const columns = row.map((_, at) => ({
-      name: String(at + 1),
+    const columns = row.map((_, index) => ({
+      name: String(index + 1),
       type: 'text',
       isKey: false,
       sequence: null,
@@ -164,7 +166,7 @@ function buildPictureEnd(
   const { outcome, schedule } = result;
   const summary = localize((view) => outcomeSentence(result, view));
   const replayStep = {
-    text: localize(({ words }) => words.narration.page.again),
+    text: localize(({ words }) => words.narration.page.runAgain),
     command: subject.verifyCommand(subject.invocation, replayId(schedule)),
   };
   const warnings =
@@ -172,19 +174,21 @@ function buildPictureEnd(
   const finding = 'finding' in outcome ? outcome.finding : null;
   const differences = finding?.differences ?? result.questions.flatMap((question) => question.differences);
   const places = localize((view) => differencesByPlace(differences, view));
-  const invariants = places.en.map(({ heading, items }, at) => ({
+  const invariants = places.en.map(({ heading, items }, placeIndex) => ({
     name: heading,
     verdict: 'violated' as const,
     expected: false,
-    text: { en: heading, ru: places.ru[at]?.heading ?? '' },
-    evidence: items.map(({ text }, index): LocalText => ({ en: text, ru: places.ru[at]?.items[index]?.text ?? '' })),
+    text: { en: heading, ru: places.ru[placeIndex]?.heading ?? '' },
+    evidence: items.map(
+      ({ text }, index): LocalText => ({ en: text, ru: places.ru[placeIndex]?.items[index]?.text ?? '' }),
+    ),
   }));
   const fix = finding ? suggestFix(result, finding, baselineSummary, subject) : suggestPoisonFix(result);
-  const explanation = localize((view) => (finding && explainDiagnosis(finding, view)) ?? '');
+  const explanation = finding && localize((view) => explainDiagnosis(finding, view) ?? '');
   const answerHints = finding
     ? []
     : result.questions.map((question) => localize((view) => howToAnswerText(question, view)));
-  const problems = [...warnings, ...(explanation.en === '' ? [] : [explanation]), ...answerHints];
+  const problems = [...warnings, ...(explanation?.en ? [explanation] : []), ...answerHints];
   if (!fix) return { summary, invariants, problems, teaches: null, next: [replayStep] };
   const lesson = lessonByFix[fix];
   return {

@@ -22,15 +22,16 @@ import { ellipsize, type ReportView } from './view.js';
 
 const displayLimits = { tables: 4, name: 60, key: 24, statement: 70, faults: 3, inputs: 5 };
 
-export function sideEffectText(change: SideEffect, view: ReportView): string {
+export function sideEffectText(sideEffect: SideEffect, view: ReportView): string {
   const { narration } = view.words;
-  if (change.kind === 'produce') return narration.produce(change.topic);
-  if (change.kind === 'offset-commit') return narration.offsetCommit(change.topic);
-  if (change.kind === 'send-offsets' || change.kind === 'commit-transaction') return narration[change.kind];
-  if (change.kind === 'confirm') return narration.confirm(ellipsize(change.source, displayLimits.name));
-  if (change.kind === 'call') return narration.call(ellipsize(change.method, displayLimits.key), change.stub);
+  if (sideEffect.kind === 'produce') return narration.produce(sideEffect.topic);
+  if (sideEffect.kind === 'offset-commit') return narration.offsetCommit(sideEffect.topic);
+  if (sideEffect.kind === 'send-offsets' || sideEffect.kind === 'commit-transaction') return narration[sideEffect.kind];
+  if (sideEffect.kind === 'confirm') return narration.confirm(ellipsize(sideEffect.source, displayLimits.name));
+  if (sideEffect.kind === 'call')
+    return narration.call(ellipsize(sideEffect.method, displayLimits.key), sideEffect.stub);
   const writes = (['insert', 'update', 'delete', 'truncate'] as const).flatMap((kind) => {
-    const tables = change.writes.flatMap((write) => (write.kind === kind ? write.table : []));
+    const tables = sideEffect.writes.flatMap((write) => (write.kind === kind ? write.table : []));
     return tables.length > 0
       ? `${kind.toUpperCase()} ${view.truncateList(tables, displayLimits.tables).join(', ')}`
       : [];
@@ -93,8 +94,8 @@ export function splitAtFault(
   const repeatedInputs = timeline.flatMap((event) => (event.kind === 'input' && event.isRepeat ? event.index : []));
   const feedInput = isOverlapFeed(feed) ? feed.inputs[0] : repeatedInputs.findLast((index) => index <= lastInput);
   const input = fault ? faultedInput(fault) : (feedInput ?? 0);
-  const isFaultFreeSplit = isOverlapFeed(feed) ? isBacklogRelease : isInputAt(input, { isRepeat: true });
-  const faultIndex = timeline.findIndex(fault ? isFault : isFaultFreeSplit);
+  const isFaultSubstitute = isOverlapFeed(feed) ? isBacklogRelease : isInputAt(input, { isRepeat: true });
+  const faultIndex = timeline.findIndex(fault ? isFault : isFaultSubstitute);
   if (faultIndex < 0) return { input, before: [], after: [] };
   const inputIndex = Math.max(0, timeline.findIndex(isInputAt(input, { isRepeat: false })));
   return { input, before: timeline.slice(inputIndex, faultIndex), after: timeline.slice(faultIndex + 1) };
@@ -128,8 +129,10 @@ export function attributeToInput(
 
 /** Whether an offset was committed while the side effect was held. */
 export function commitsOffsetInHold(after: readonly TimelineEvent[]): boolean {
-  const first = after.find((event) => event.kind === 'service' || toSideEffect(event)?.kind === 'offset-commit');
-  return first?.kind === 'broker';
+  const isOffsetCommit = (event: TimelineEvent) => toSideEffect(event)?.kind === 'offset-commit';
+  // A lifecycle event, such as a kill, ends the hold.
+  const commitOrHoldEnd = after.find((event) => event.kind === 'service' || isOffsetCommit(event));
+  return commitOrHoldEnd?.kind === 'broker';
 }
 
 /** Describes a schedule. If no timeline is passed, the text is the same in every run. */
@@ -138,9 +141,9 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
   const { feed } = schedule;
   if (feed.way === 'long-backlog') return longBacklogText(feed.counts, view);
   if (feed.way === 'stress') return stressText(schedule, feed, view);
-  const faults = schedule.faults.map((fault, at) => faultText(fault, schedule, view, at === 0 ? timeline : []));
+  const faults = schedule.faults.map((fault, index) => faultText(fault, schedule, view, index === 0 ? timeline : []));
   const [first, second] = faults;
-  const faultsText = second === undefined ? first : narration.andThen(first ?? '', second);
+  const faultsText = second === undefined ? first : narration.twoFaults(first ?? '', second);
   if (!isOverlapFeed(feed) || feed.inputs.length === 1) return faultsText ?? narration.twice;
   if (feed.way === 'race') return raceText(feed, schedule.faults[0], view);
   if (feed.way === 'spaced') return narration.whileArriving(faultsText ?? '');
@@ -153,32 +156,38 @@ function stressText(schedule: Schedule, { seed, summary }: StressFeed, view: Rep
   const { stress } = view.words;
   if (!summary) return stress.planned(seed);
   const { faults } = schedule;
-  if (faults.length > displayLimits.faults) return stress.ran(summary, [stress.manyFaults(faults.length)]);
+  if (faults.length > displayLimits.faults) return stress.summary(summary, [stress.manyFaults(faults.length)]);
   const describe = (fault: Fault) => {
     if (fault.kind === 'server-restart') return stress.serverRestart(serverNames[fault.server]);
-    if (!('site' in fault) || !fault.stall) return faultText(fault, schedule, view, []);
+    if (!('site' in fault) || !fault.stall) return faultText(fault, schedule, view);
     const { milliseconds, holds } = fault.stall;
     return stress.stall(faultPointText(fault.site, view), milliseconds / 1000, holds === 'reply');
   };
-  return stress.ran(summary, faults.map(describe));
+  return stress.summary(summary, faults.map(describe));
 }
 
-function longBacklogText(counts: readonly number[], { words: { narration } }: ReportView): string {
+function longBacklogText(copyCounts: readonly number[], { words: { narration } }: ReportView): string {
   return narration.longBacklog(
-    counts.flatMap((count, at) => (count > 0 ? narration.inputCopies(count, at + 1) : [])).join(', '),
+    copyCounts.flatMap((count, index) => (count > 0 ? narration.inputCopies(count, index + 1) : [])).join(', '),
   );
 }
 
 function raceText(
-  { inputs: [first = 0, second = 0], copies }: OverlapFeed,
+  { inputs: [first = 0, second = 0], copies: instanceCount }: OverlapFeed,
   fault: Fault | undefined,
   view: ReportView,
 ): string {
   const heldEffectText = fault && 'site' in fault ? faultPointText(fault.site, view) : 'COMMIT';
-  return view.words.narration.race(first + 1, second + 1, heldEffectText, copies === 2);
+  const hasTwoInstances = instanceCount === 2;
+  return view.words.narration.race(first + 1, second + 1, heldEffectText, hasTwoInstances);
 }
 
-function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline: readonly TimelineEvent[]): string {
+function faultText(
+  fault: Fault,
+  schedule: Schedule,
+  view: ReportView,
+  timeline: readonly TimelineEvent[] = [],
+): string {
   const { narration } = view.words;
   switch (fault.kind) {
     case 'statement':
@@ -197,11 +206,11 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
   }
   const { site } = fault;
   const mentionsInput = isOverlapFeed(schedule.feed) && fault === schedule.faults[0];
-  const change = mentionsInput
+  const pointText = mentionsInput
     ? narration.ofInput(faultPointText(site, view), site.input + 1)
     : faultPointText(site, view);
   const { before, after } = splitAtFault(schedule, timeline);
-  const [code = null] = timeline.flatMap((event) =>
+  const [errorCode = null] = timeline.flatMap((event) =>
     event.kind === 'fault' && event.fault === 'error' ? event.code : [],
   );
   switch (fault.kind) {
@@ -211,27 +220,27 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
         before.length > 0 && !before.some((event) => isSameSideEffect(toSideEffect(event), site.next));
       const nextEffectText =
         site.next && isNextEffectPending && !mentionsInput ? sideEffectText(site.next, view) : null;
-      return narration.kill(change, nextEffectText);
+      return narration.kill(pointText, nextEffectText);
     }
     case 'kill-process':
-      return narration.killProcess(fault.process ?? '', change);
+      return narration.killProcess(fault.process ?? '', pointText);
     case 'error':
     case 'outage':
-      return narration[fault.kind](change, code);
+      return narration[fault.kind](pointText, errorCode);
     case 'hold':
-      return narration.hold(change, commitsOffsetInHold(after));
+      return narration.hold(pointText, commitsOffsetInHold(after));
     default:
-      return narration.faultAtSideEffect[fault.kind](change);
+      return narration.faultAtSideEffect[fault.kind](pointText);
   }
 }
 
-export function rejectedRequestText(refused: RejectedRequest, { lang, words }: ReportView): string {
-  if (refused.server === 'stub')
-    return words.noRoute(refused.refusal.stub, ellipsize(refused.refusal.request, displayLimits.name));
+export function rejectedRequestText(rejectedRequest: RejectedRequest, { lang, words }: ReportView): string {
+  if (rejectedRequest.server === 'stub')
+    return words.noRoute(rejectedRequest.refusal.stub, ellipsize(rejectedRequest.refusal.request, displayLimits.name));
   const serveWords = serveWordings[lang];
-  return refused.server === 'kafka'
-    ? refusalText(refused.refusal, serveWords)
-    : proxyRefusalText(refused.refusal, serveWords);
+  return rejectedRequest.server === 'kafka'
+    ? refusalText(rejectedRequest.refusal, serveWords)
+    : proxyRefusalText(rejectedRequest.refusal, serveWords);
 }
 
 export const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' } as const;

@@ -15,13 +15,14 @@ export type SideEffectEvent = Extract<TimelineEvent, { kind: 'broker' | 'commit'
 
 export const pictureLimits = { moments: 300, rows: 50, value: 200 };
 
-const shownValue = (value: string | null) => value && ellipsize(value, pictureLimits.value);
-export const shownRow = (row: Row): Row => row.map(shownValue);
+const truncateValue = (value: string | null) => value && ellipsize(value, pictureLimits.value);
+export const truncateRow = (row: Row): Row => row.map(truncateValue);
 
-export function targetServerId(change: SideEffect, service: Service): string {
-  if (change.kind === 'commit') return databaseId(picturedTable(change.writes[0]?.table ?? '', service).database);
-  if (change.kind === 'confirm') return databaseId(picturedTable(change.source, service).database);
-  return change.kind === 'call' ? externalSystemId : brokerId;
+export function targetServerId(sideEffect: SideEffect, service: Service): string {
+  if (sideEffect.kind === 'commit')
+    return databaseId(picturedTable(sideEffect.writes[0]?.table ?? '', service).database);
+  if (sideEffect.kind === 'confirm') return databaseId(picturedTable(sideEffect.source, service).database);
+  return sideEffect.kind === 'call' ? externalSystemId : brokerId;
 }
 
 export function sceneChanges(timelineEvent: SideEffectEvent, actor: string, service: Service): PictureChange[] {
@@ -37,8 +38,8 @@ export function sceneChanges(timelineEvent: SideEffectEvent, actor: string, serv
       kind: 'row',
       ...picturedTable(table, service),
       change: kind,
-      before: before && shownRow(before),
-      after: after && shownRow(after),
+      before: before && truncateRow(before),
+      after: after && truncateRow(after),
     }));
   }
   const { event } = timelineEvent;
@@ -57,8 +58,8 @@ export function sceneChanges(timelineEvent: SideEffectEvent, actor: string, serv
       topic,
       partition,
       offset: record.offset,
-      key: shownValue(record.key),
-      event: shownValue(eventId),
+      key: truncateValue(record.key),
+      event: truncateValue(eventId),
     };
   });
 }

@@ -21,7 +21,7 @@ import { inputText, rejectedRequestText } from './phrases.js';
 import { ellipsize, type ReportView } from './view.js';
 
 interface Explanation {
-  readonly what: string;
+  readonly summary: string;
   /** Lines that are ready to print. */
   readonly evidence?: readonly string[];
   /** Suggestions, most likely cause first. */
@@ -38,8 +38,8 @@ const sentenceBoundary = /\. (?=\p{Lu})/u;
 const displayLimits = { text: 300, ignores: 6, lines: 6, topics: 6 };
 
 export function setupErrorSentence({ setupError, log }: CannotVerify, view: ReportView): string {
-  const { what } = explain(setupError, log, view);
-  return isServiceFailure(setupError) ? what : view.words.advice.cannotVerify(what);
+  const { summary } = explain(setupError, log, view);
+  return isServiceFailure(setupError) ? summary : view.words.advice.cannotVerify(summary);
 }
 
 export function setupErrorDetails({ setupError, log }: CannotVerify, view: ReportView): string[] {
@@ -64,11 +64,11 @@ function explain(setupError: SetupError, log: readonly string[], view: ReportVie
     : [];
   if (isClientSetupError(setupError)) return { ...explainClientError(setupError, view), hasNoLog: log.length === 0 };
   return isStartupError(setupError)
-    ? explainStart(setupError, log, migrationAdvice, view)
-    : explainRun(setupError, log, migrationAdvice, view);
+    ? explainStartupError(setupError, log, migrationAdvice, view)
+    : explainRunError(setupError, log, migrationAdvice, view);
 }
 
-const startKinds = [
+const startupErrorKinds = [
   'setup-failed',
   'port-taken',
   'exits',
@@ -78,17 +78,17 @@ const startKinds = [
   'not-listening',
   'topic-not-read',
 ] as const;
-type StartupError = Extract<SetupError, { kind: (typeof startKinds)[number] }>;
+type StartupError = Extract<SetupError, { kind: (typeof startupErrorKinds)[number] }>;
 
 function isStartupError(setupError: SetupError): setupError is StartupError {
-  return startKinds.some((kind) => kind === setupError.kind);
+  return startupErrorKinds.some((kind) => kind === setupError.kind);
 }
 
 /**
  * Explains a startup failure. `migrationAdvice` suggests adding migrations if the log mentions a missing table, and is
  * empty otherwise.
  */
-function explainStart(
+function explainStartupError(
   setupError: StartupError,
   log: readonly string[],
   migrationAdvice: Advice[],
@@ -97,7 +97,8 @@ function explainStart(
   const { service, lang } = view;
   const words = view.words.advice;
   const { postgresVariable, kafkaVariable } = guessVariables(log);
-  const longerTimeout = { lines: [`start-timeout: ${Math.ceil((3 * service.startTimeout) / 1000)}s`] };
+  const tripledSeconds = Math.ceil((3 * service.startTimeout) / 1000);
+  const longerTimeout = { lines: [`start-timeout: ${tripledSeconds}s`] };
   const slowStartAdvice = {
     text: words.slowStart(durationText(service.startTimeout, lang)),
     suggestion: longerTimeout,
@@ -106,12 +107,12 @@ function explainStart(
     case 'setup-failed': {
       const { step, detail } = setupError;
       const isCommand = service.setup.some((setupStep) => setupStep.kind === 'run' && setupStep.run === step);
-      const place = isCommand ? step : step.replace(`${service.folder}/`, '');
+      const stepName = isCommand ? step : step.replace(`${service.folder}/`, '');
       const commandAdvice = isNotFound(detail)
         ? { text: words.notFound }
         : { text: words.setupCommand, suggestion: postgresVariable };
       return {
-        what: words.setupFailed(ellipsize(place, displayLimits.text)),
+        summary: words.setupFailed(ellipsize(stepName, displayLimits.text)),
         evidence: detail
           .split('\n', displayLimits.lines)
           .flatMap((line) => view.data(ellipsize(line, displayLimits.text))),
@@ -120,16 +121,16 @@ function explainStart(
       };
     }
     case 'port-taken':
-      return { what: words.portTaken(setupError.port), advice: [{ text: words.freePort }], hasNoLog: true };
+      return { summary: words.portTaken(setupError.port), advice: [{ text: words.freePort }], hasNoLog: true };
     case 'exits': {
-      const what = words.exits(setupError.process, setupError.status);
-      if (isNotFound(setupError.status)) return { what, advice: [{ text: words.notFound }] };
-      if (log.some((line) => missingCodePattern.test(line))) return { what, advice: [{ text: words.missingCode }] };
+      const summary = words.keepsExiting(setupError.process, setupError.status);
+      if (isNotFound(setupError.status)) return { summary, advice: [{ text: words.notFound }] };
+      if (log.some((line) => missingCodePattern.test(line))) return { summary, advice: [{ text: words.missingCode }] };
       const advice = migrationAdvice.length > 0 ? migrationAdvice : adviseOnSocketError(setupError.process, log, view);
-      if (advice) return { what, advice };
+      if (advice) return { summary, advice };
       const variable = log.some((line) => kafkaMention.test(line)) ? kafkaVariable : postgresVariable;
       return {
-        what,
+        summary,
         advice: [
           setupError.status === 'exit 0'
             ? { text: words.mustStayInForeground }
@@ -139,7 +140,7 @@ function explainStart(
     }
     case 'no-postgres':
       return {
-        what: setupError.database === undefined ? words.noPostgres : words.noDatabase(setupError.database),
+        summary: setupError.database === undefined ? words.noPostgres : words.noDatabase(setupError.database),
         advice: [
           { text: words.providedVariables, suggestion: postgresVariable },
           { text: words.connectsLater, suggestion: { lines: ['postgres: { connects: later }'] } },
@@ -147,20 +148,20 @@ function explainStart(
       };
     case 'no-kafka':
       return {
-        what: words.noKafka,
+        summary: words.noKafka,
         advice: [...migrationAdvice, { text: words.providedVariables, suggestion: kafkaVariable }, slowStartAdvice],
       };
     case 'still-starting': {
       const lines = [`start-timeout: ${Math.ceil(setupError.milliseconds / 1000)}s`];
       return {
-        what: words.stillStarting(durationText(setupError.milliseconds, lang)),
+        summary: words.stillStarting(durationText(setupError.milliseconds, lang)),
         advice: [{ text: words.startsSlowly, suggestion: { lines } }],
       };
     }
     case 'not-listening': {
       const address = `127.0.0.1:\${processes.${setupError.process}.port}`;
       return {
-        what: words.notListening(setupError.process, setupError.port),
+        summary: words.notListening(setupError.process, setupError.port),
         advice: [
           { text: words.providedPort, suggestion: suggestVariable('HTTP_ADDR', 'PORT', address) },
           slowStartAdvice,
@@ -168,28 +169,31 @@ function explainStart(
       };
     }
     case 'topic-not-read': {
-      const { topic, reads } = setupError;
-      const [readTopic] = reads;
-      const what = words.topicNotRead(topic);
-      if (readTopic === undefined)
-        return { what, advice: [...migrationAdvice, { text: words.consumesNothing }, slowStartAdvice] };
+      const { topic, reads: consumedTopics } = setupError;
+      const [consumedTopic] = consumedTopics;
+      const summary = words.topicNotRead(topic);
+      if (consumedTopic === undefined)
+        return { summary, advice: [...migrationAdvice, { text: words.consumesNothing }, slowStartAdvice] };
       const retargetSend = (send: string) =>
-        splitSend(send).topic === topic ? `${readTopic}=${splitSend(send).path}` : send;
+        splitSend(send).topic === topic ? `${consumedTopic}=${splitSend(send).path}` : send;
       const suggestion: ConfigSuggestion = {
-        lines: ['input:', `  - send: { topic: ${yamlText(readTopic)}, value: { id: e1 } }`],
+        lines: ['input:', `  - send: { topic: ${yamlText(consumedTopic)}, value: { id: e1 } }`],
         applyToCommand: (invocation) => ({ ...invocation, send: invocation.send.map(retargetSend) }),
       };
       return {
-        what,
+        summary,
         advice: [
-          { text: words.consumesOtherTopics(view.truncateList(reads, displayLimits.topics).join(', ')), suggestion },
+          {
+            text: words.consumesOtherTopics(view.truncateList(consumedTopics, displayLimits.topics).join(', ')),
+            suggestion,
+          },
         ],
       };
     }
   }
 }
 
-function explainRun(
+function explainRunError(
   setupError: Exclude<SetupError, StartupError | ClientSetupError | { kind: 'unmet-expectations' }>,
   log: readonly string[],
   migrationAdvice: Advice[],
@@ -203,7 +207,7 @@ function explainRun(
         lines: ['stubs: { payments: { json: {} } }', `env: { PAYMENTS_URL: "\${stubs.payments.url}" }`],
       };
       return {
-        what: words.requestFailed(inputText(setupError.input, view), setupError.status),
+        summary: words.requestFailed(inputText(setupError.input, view), setupError.status),
         evidence:
           setupError.body === ''
             ? []
@@ -223,7 +227,7 @@ function explainRun(
       const { statuses } = setupError;
       const checkText = statuses.length > 0 ? words.checkRequest : words.checkRecord;
       return {
-        what: words.nothingChanged,
+        summary: words.nothingChanged,
         evidence: statuses.length > 0 ? view.prose(words.statuses([...new Set(statuses)].join(', '))) : [],
         advice:
           migrationAdvice.length > 0
@@ -233,22 +237,23 @@ function explainRun(
     }
     case 'never-quiet':
       return {
-        what: words.neverIdle(setupError.input < 0 ? null : inputText(setupError.input, view)),
+        // The index is negative if no input was sent yet.
+        summary: words.neverIdle(setupError.input < 0 ? null : inputText(setupError.input, view)),
         evidence: listDifferences(words.keepsChanging, setupError.differences, view),
         advice: [{ text: words.ignoreBackground, suggestion: suggestIgnoring(setupError.differences, view) }],
       };
     case 'work-repeats':
       return {
-        what: words.workRepeats(inputText(setupError.input, view)),
+        summary: words.workRepeats(inputText(setupError.input, view)),
         evidence: listDifferences(words.keepsChanging, setupError.differences, view),
-        advice: [{ text: words.findLoop }],
+        advice: [{ text: words.lookForLoop }],
       };
     case 'clean-runs-differ':
     case 'work-varies':
       return explainDisagreement(setupError, log, view);
     case 'unhandled':
       return {
-        what: words.unhandled(inputText(setupError.input, view)),
+        summary: words.stuckAtInput(inputText(setupError.input, view)),
         evidence: view.prose(
           words.recordUncommitted(setupError.group, setupError.topic, durationText(service.recoveryTimeout, view.lang)),
         ),
@@ -258,24 +263,24 @@ function explainRun(
             : [{ text: words.poison(view.subject.lessonCommand('poison-record')) }],
       };
     case 'sees-triggers':
-      return { what: words.seesTriggers, advice: [{ text: words.allowTriggers }] };
+      return { summary: words.failsOnTriggers, advice: [{ text: words.allowTriggers }] };
     case 'unknown-topic':
       return {
-        what: words.unknownTopic,
-        advice: [{ text: words.nameTopic, suggestion: { lines: ['topics: { order-events: { partitions: 1 } }'] } }],
+        summary: words.unknownTopic,
+        advice: [{ text: words.declareTopic, suggestion: { lines: ['topics: { order-events: { partitions: 1 } }'] } }],
       };
     case 'refused': {
       const [firstSentence = '', ...otherSentences] = rejectedRequestText(setupError, view).split(sentenceBoundary);
       return {
-        what: setupError.server === 'stub' ? firstSentence : words.refused(setupError.server, firstSentence),
+        summary: setupError.server === 'stub' ? firstSentence : words.refused(setupError.server, firstSentence),
         advice: otherSentences.length > 0 ? [{ text: otherSentences.join('. ') }] : [],
       };
     }
     case 'slot-not-read':
-      return { what: words.slotNotRead(setupError.source), advice: [{ text: words.readSlotAtStart }] };
+      return { summary: words.slotNotRead(setupError.source), advice: [{ text: words.readSlotAtStart }] };
     case 'too-many-rows':
       return {
-        what: words.tooManyRows(setupError.table, setupError.limit),
+        summary: words.tooManyRows(setupError.table, setupError.limit),
         advice: [{ text: words.fewerRows }],
         hasNoLog: true,
       };
@@ -291,12 +296,12 @@ function explainDisagreement(
   const words = view.words.advice;
   const mayBeRandom = kind === 'clean-runs-differ' && differences.every((difference) => difference.kind === 'changed');
   return {
-    what: kind === 'work-varies' ? words.workVaries : words.runsDiffer,
-    evidence: listDifferences(words.secondRun, differences, view),
+    summary: kind === 'work-varies' ? words.workVaries : words.runsDiffer,
+    evidence: listDifferences(words.secondRunHeading, differences, view),
     advice: [
       mayBeRandom
         ? { text: words.ignoreRandom, suggestion: suggestIgnoring(differences, view) }
-        : { text: words.findRace },
+        : { text: words.lookForRace },
       ...(view.service.parallel ? [{ text: words.sharedState, suggestion: { lines: ['parallel: false'] } }] : []),
     ],
     hasNoLog: log.length === 0,

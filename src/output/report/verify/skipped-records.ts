@@ -9,7 +9,8 @@ import { differingPlaces } from '../../../verify/verdict/symptoms.js';
 export function isExplainedBySkipping(warning: ScheduleResult, losses: readonly ScheduleResult[]): boolean {
   const { schedule, outcome } = warning;
   // The record was skipped when the write of its dead letter failed.
-  if (outcome.kind === 'poison') return outcome.poisonHandling.name === 'drops' && schedule.faults[1]?.kind === 'error';
+  const [, secondFault] = schedule.faults;
+  if (outcome.kind === 'poison') return outcome.poisonHandling.name === 'drops' && secondFault?.kind === 'error';
   const lostPlaces = losses.flatMap(differingPlaces);
   return (
     outcome.kind === 'needs-restart' &&

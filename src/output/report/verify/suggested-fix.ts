@@ -14,7 +14,7 @@ import {
   isOffsetCommit,
   sideEffectsIn,
   usesOutbox,
-  writesAny,
+  writesAnyTable,
   writesDifferingPlace,
 } from './fix-context.js';
 import type { SuggestedFix } from './fix-lessons.js';
@@ -42,7 +42,7 @@ export function suggestFix(
   if (outcome.kind === 'needs-restart')
     return mayHaveSkippedRecord(result) ? 'not-retried' : presentation.fixForNeededRestart(schedule);
   if (finding.replay) return fixForReplay(finding);
-  if (finding.diagnosis.name !== 'interleaved' && losesWithoutAcks(context)) return 'acks-0';
+  if (finding.diagnosis.name !== 'interleaved' && losesUnackedRecords(context)) return 'acks-0';
   return fixForHeldWork(context) ?? fixForFault(context, timeline, subject);
 }
 
@@ -63,7 +63,7 @@ function fixForFault(
   if (diagnosis.name === 'different' && commitsOutOfOrder(schedule, timeline, subject)) return 'unordered';
   if (isCausedByOverlap(context)) return fixForOverlap(context);
   const isMissing = diagnosis.name === 'lost' || diagnosis.name === 'half-done';
-  if (isMissing && losesInSlot(context)) return fixForSlot(context);
+  if (isMissing && losesEventInSlotRelay(context)) return fixForSlot(context);
   const isHandover = faultKind === 'sigterm' || faultKind === 'join' || faultKind === 'leave';
   if (isMissing && isHandover && !finding.startsAtLatest) {
     const isAcknowledged =
@@ -82,15 +82,18 @@ function commitsOutOfOrder(
 ): boolean {
   if (!isOverlapFeed(feed) || feed.way === 'race') return false;
   const inputsByFirstCommit = [...new Set(timeline.flatMap((event) => attributeToInput(event, feed, service) ?? []))];
-  return inputsByFirstCommit.some((input, at) => input < (inputsByFirstCommit[at - 1] ?? 0));
+  return inputsByFirstCommit.some((input, index) => {
+    const previousInput = inputsByFirstCommit[index - 1] ?? 0;
+    return input < previousInput;
+  });
 }
 
 function isCausedByOverlap({ schedule, finding, faultKind, baselineSummary }: FixContext): boolean {
   if (faultKind === 'delay' || faultKind === 'stall' || faultKind === 'backlog') return true;
   // The inbox has every record, so the fault did not lose any.
-  const isAllHandled =
+  const areAllRecordsHandled =
     baselineSummary.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
-  return isOverlapFeed(schedule.feed) && finding.diagnosis.name === 'lost' && isAllHandled;
+  return isOverlapFeed(schedule.feed) && finding.diagnosis.name === 'lost' && areAllRecordsHandled;
 }
 
 function fixForDiagnosis(context: FixContext): SuggestedFix | null {
@@ -125,25 +128,23 @@ function fixForDiagnosis(context: FixContext): SuggestedFix | null {
 /** Whether the input was delivered again, or one of its side effects occurred both before and after the fault. */
 function repeatsWork({ faultKind, appliedEffects, after }: FixContext): boolean {
   const isRetry = (event: TimelineEvent) => event.kind === 'fetched' || (event.kind === 'input' && event.isRepeat);
-  const isRepeated = (change: SideEffect) => appliedEffects.some((applied) => isSameSideEffect(applied, change));
+  const isRepeated = (effect: SideEffect) => appliedEffects.some((applied) => isSameSideEffect(applied, effect));
   const nextInputIndex = after.findIndex((event) => event.kind === 'input' && !event.isRepeat);
   const inputEvents = nextInputIndex < 0 ? after : after.slice(0, nextInputIndex);
-  return (
-    faultKind === 'twice' ||
-    inputEvents.some(isRetry) ||
-    sideEffectsIn(inputEvents).filter(isRepeated).length >= Math.max(1, appliedEffects.length)
-  );
+  if (faultKind === 'twice' || inputEvents.some(isRetry)) return true;
+  const repeatedCount = sideEffectsIn(inputEvents).filter(isRepeated).length;
+  return repeatedCount > 0 && repeatedCount >= appliedEffects.length;
 }
 
 /** Whether a record whose write is rejected is followed by another record with its key. */
 function hasLaterRecordWithKey({ faults: [fault] }: Schedule, { service }: ReportSubject): boolean {
   if (fault?.kind !== 'refusal') return false;
-  const [poison, ...later] = service.input.slice(fault.input).filter((input) => input.kind === 'send');
-  return later.some(({ topic, key }) => key !== null && key === poison?.key && topic === poison.topic);
+  const [poison, ...laterRecords] = service.input.slice(fault.input).filter((input) => input.kind === 'send');
+  return laterRecords.some(({ topic, key }) => key !== null && key === poison?.key && topic === poison.topic);
 }
 
 /** Whether the fault hit a produce request or the broker, and only records produced with acks=0 are missing. */
-function losesWithoutAcks({ schedule, finding, baselineSummary }: FixContext): boolean {
+function losesUnackedRecords({ schedule, finding, baselineSummary }: FixContext): boolean {
   const isUnacked = (name: string) =>
     baselineSummary.hints.some((hint) => hint.kind === 'no-acks' && hint.topic === name);
   const hitsKafka = firstFaultPoint(schedule)?.change.kind === 'produce' || schedule.id === 'restart-kafka';
@@ -152,9 +153,9 @@ function losesWithoutAcks({ schedule, finding, baselineSummary }: FixContext): b
 }
 
 /** Whether the relay reads a replication slot, and the transaction committed but its event is missing. */
-function losesInSlot({ finding: { differences }, baselineEffects, baselineSummary }: FixContext): boolean {
+function losesEventInSlotRelay({ finding: { differences }, baselineEffects, baselineSummary }: FixContext): boolean {
   const firstCommitTables = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
-  const readsSlot = baselineSummary.sites.some(({ change }) => change.kind === 'confirm');
+  const readsSlot = baselineSummary.sites.some(({ change: effect }) => effect.kind === 'confirm');
   const lacksEvent = differences.some(({ kind, place }) => kind === 'missing' && place.kind !== 'table');
   const commitDiffers = differences.some(
     ({ place }) => place.kind === 'table' && firstCommitTables.includes(place.name),
@@ -173,15 +174,17 @@ function fixForSlot({ appliedEffects, after }: FixContext): SuggestedFix | null 
     ...sideEffectsIn(restartIndex < 0 ? after : after.slice(0, restartIndex)),
   ];
   if (effectsBeforeRestart.some(({ kind }) => kind === 'confirm')) return 'confirms-first';
-  return restartIndex >= 0 && !after.slice(restartIndex).some(({ kind }) => kind === 'decoded') ? 'starts-ahead' : null;
+  if (restartIndex < 0) return null;
+  const receivesChangesAfterRestart = after.slice(restartIndex).some(({ kind }) => kind === 'decoded');
+  return receivesChangesAfterRestart ? null : 'starts-ahead';
 }
 
 /** Whether two instances are running, and the held COMMIT marks an inbox row inserted by an earlier commit. */
 function holdsInboxWorkerCommit({ schedule, faultKind, baselineSummary }: FixContext): boolean {
-  const change = firstFaultPoint(schedule)?.change;
+  const effect = firstFaultPoint(schedule)?.change;
   const hasTwoInstances =
     faultKind === 'takeover' || faultKind === 'join' || (isOverlapFeed(schedule.feed) && schedule.feed.copies === 2);
-  const writes = change?.kind === 'commit' ? change.writes : [];
+  const writes = effect?.kind === 'commit' ? effect.writes : [];
   return (
     hasTwoInstances && writes.some(({ table, kind }) => kind !== 'insert' && baselineSummary.inboxes.includes(table))
   );
@@ -204,8 +207,8 @@ function fixForOverlap(context: FixContext): SuggestedFix | null {
     ({ place }) => place.kind === 'table' && !baselineSummary.outboxes.includes(place.name),
   );
   const lacksRow = differences.some(({ place, kind }) => place.kind === 'table' && kind === 'missing');
-  if (diagnosis.name === 'half-done' && diagnosis.event === 'lost' && !lacksRow)
-    return usesOutbox(context) && faultKind === 'delay' ? 'cursor' : null;
+  const lacksOnlyEvent = diagnosis.name === 'half-done' && diagnosis.event === 'lost' && !lacksRow;
+  if (lacksOnlyEvent) return usesOutbox(context) && faultKind === 'delay' ? 'cursor' : null;
   if (businessDifferences.length > 0 && businessDifferences.every(({ kind }) => kind === 'changed'))
     return 'lost-update';
   const hasExtraRow = differences.some(({ place, kind }) => place.kind === 'table' && kind === 'extra');
@@ -220,22 +223,24 @@ function fixForReplay({ diagnosis: { name }, replay }: Finding): SuggestedFix | 
 function fixForDuplicated(context: FixContext): SuggestedFix | null {
   const { finding, faultKind, isRequest, baselineEffects, baselineSummary } = context;
   const differsIn = (kind: string) => finding.differences.some(({ place }) => place.kind === kind);
-  const inboxWriteIndex = baselineEffects.findIndex((change) => writesAny(change, baselineSummary.inboxes));
-  if (!differsIn('table') && (faultKind !== 'twice' || inboxWriteIndex >= 0))
-    return differsIn('stub') ? 'idempotency-key' : 'new-id';
+  const inboxWriteIndex = baselineEffects.findIndex((effect) => writesAnyTable(effect, baselineSummary.inboxes));
+  const isRepeatWithoutInbox = faultKind === 'twice' && inboxWriteIndex < 0;
+  if (!differsIn('table') && !isRepeatWithoutInbox) return differsIn('stub') ? 'idempotency-key' : 'new-id';
   if (isRequest) {
     const [firstEffect] = baselineEffects;
     return firstEffect && writesDifferingPlace(firstEffect, context) ? 'repeated-request' : null;
   }
   if (inboxWriteIndex < 0)
     return baselineEffects.some(({ kind }) => kind === 'commit-transaction') ? 'kafka-transaction' : 'no-inbox';
-  const businessWriteIndex = baselineEffects.findIndex((change) => writesAny(change, differingBusinessTables(context)));
-  if (businessWriteIndex >= 0 && businessWriteIndex < inboxWriteIndex && faultKind !== 'twice') return 'marker-last';
+  const businessWriteIndex = baselineEffects.findIndex((effect) =>
+    writesAnyTable(effect, differingBusinessTables(context)),
+  );
+  const writesInboxLast = businessWriteIndex >= 0 && businessWriteIndex < inboxWriteIndex;
+  if (writesInboxLast && faultKind !== 'twice') return 'marker-last';
   if (faultKind === 'twice' && businessWriteIndex === inboxWriteIndex) return 'inbox-ignored';
   const heldEffect = firstFaultPoint(context.schedule)?.change;
-  return faultKind === 'takeover' && heldEffect && writesAny(heldEffect, baselineSummary.inboxes)
-    ? 'select-then-insert'
-    : null;
+  if (faultKind !== 'takeover' || !heldEffect) return null;
+  return writesAnyTable(heldEffect, baselineSummary.inboxes) ? 'select-then-insert' : null;
 }
 
 function fixForLost(context: FixContext): SuggestedFix | null {
@@ -252,14 +257,15 @@ function fixForLost(context: FixContext): SuggestedFix | null {
   if (appliedEffects.some(isCommit)) {
     const remainingEffects = baselineEffects
       .slice(appliedEffects.length)
-      .filter((change) => writesDifferingPlace(change, context));
+      .filter((effect) => writesDifferingPlace(effect, context));
     // If the relay marked its row after the failure, it did not mark too early. It ignored the failure.
-    const isMarkedAfter = sideEffectsIn(after).some((change) => writesAny(change, context.baselineSummary.outboxes));
+    const isMarkedAfter = sideEffectsIn(after).some((effect) =>
+      writesAnyTable(effect, context.baselineSummary.outboxes),
+    );
     if (remainingEffects.some(isCommit) && offsetCommitIndex < 0)
       return isMarkedAfter && faultKind !== 'kill' ? null : 'marker-first';
-    return remainingEffects.length > 0 && !remainingEffects.some(isCommit) && !usesOutbox(context)
-      ? 'dual-write'
-      : null;
+    const lacksOnlyExternalEffects = remainingEffects.length > 0 && !remainingEffects.some(isCommit);
+    return lacksOnlyExternalEffects && !usesOutbox(context) ? 'dual-write' : null;
   }
   const [successResponse] = [...before, ...after].flatMap((event) =>
     event.kind === 'response' && isSuccess(event) ? event : [],
@@ -300,9 +306,9 @@ function fixForLostEvent(context: FixContext): SuggestedFix | null {
     const ignoresFailedSend = !stopsService && sideEffectsIn(after).length > 0;
     return ignoresFailedSend ? 'skipped' : 'dual-write';
   }
-  const marksOutboxRow = (change: SideEffect) =>
-    isCommit(change) &&
-    change.writes.some(({ table, kind }) => kind !== 'insert' && baselineSummary.outboxes.includes(table));
+  const marksOutboxRow = (effect: SideEffect) =>
+    isCommit(effect) &&
+    effect.writes.some(({ table, kind }) => kind !== 'insert' && baselineSummary.outboxes.includes(table));
   const outboxDifferences = finding.differences.filter(
     ({ place }) => place.kind === 'table' && baselineSummary.outboxes.includes(place.name),
   );
@@ -313,10 +319,10 @@ function fixForLostEvent(context: FixContext): SuggestedFix | null {
   const lastSendIndex = baselineEffects.findLastIndex(({ kind }) => kind === 'produce' || kind === 'call');
   // A row that is inserted and deleted in the same transaction is meant for CDC. That delete is not a relay marking it
   // as sent.
-  const insertsOutboxRow = (change: SideEffect) =>
-    isCommit(change) &&
-    change.writes.some(({ table, kind }) => kind === 'insert' && baselineSummary.outboxes.includes(table));
-  const lastMarkIndex = baselineEffects.findLastIndex((change) => marksOutboxRow(change) && !insertsOutboxRow(change));
+  const insertsOutboxRow = (effect: SideEffect) =>
+    isCommit(effect) &&
+    effect.writes.some(({ table, kind }) => kind === 'insert' && baselineSummary.outboxes.includes(table));
+  const lastMarkIndex = baselineEffects.findLastIndex((effect) => marksOutboxRow(effect) && !insertsOutboxRow(effect));
   if (lastMarkIndex >= 0 && lastMarkIndex < lastSendIndex) return 'marks-first';
   return hitsSend && sideEffectsIn(after).some(marksOutboxRow) ? 'no-ack' : null;
 }

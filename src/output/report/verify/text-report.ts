@@ -17,10 +17,12 @@ import { ellipsize, type ReportView } from './view.js';
 import { formatBaselineWarning, lateWarnings, questionDetails, warningLines } from './warnings.js';
 
 const maxTargetLength = 200;
+/** Only a replay prints these in detail. `no-occasion` means that the fault was never triggered. */
+const unprintedOutcomes = ['same', 'out-of-time', 'no-occasion', 'undecided'];
 
 /** Builds the text report incrementally. Each method returns the next text to print. */
 export class TextReport {
-  #wasShort = false;
+  #wasLastSectionShort = false;
   /** The schedule results received so far, by id. */
   readonly #resultsById = new Map<string, ScheduleResult>();
   /** The ids of the schedules reported as suspected. */
@@ -51,8 +53,8 @@ export class TextReport {
   followUps(schedules: readonly Schedule[]): string {
     const { view } = this;
     const { replay, isVerbose } = view.subject;
-    const areRecoveries = schedules.some(({ faults }) => faults.length > 0);
-    return replay === null && isVerbose && areRecoveries
+    const hasFaults = schedules.some(({ faults }) => faults.length > 0);
+    return replay === null && isVerbose && hasFaults
       ? joinLines(['', ...view.prose(view.words.followUps(schedules.length), 0)])
       : '';
   }
@@ -102,10 +104,10 @@ export class TextReport {
     );
   }
 
-  /** An empty line between two pieces of the report, unless both are short. */
+  /** An empty line between two sections of the report, unless both are short. */
   #gap({ isShort }: { isShort: boolean }): string[] {
-    const gap = isShort && this.#wasShort ? [] : [''];
-    this.#wasShort = isShort;
+    const gap = isShort && this.#wasLastSectionShort ? [] : [''];
+    this.#wasLastSectionShort = isShort;
     return gap;
   }
 
@@ -126,8 +128,7 @@ export class TextReport {
     const name = outcomeName(result);
     const isReplay = view.subject.replay !== null;
     const questions = this.#takeNewQuestions(result);
-    const shouldPrint =
-      name === 'question' ? questions.length > 0 : !['same', 'out-of-time', 'no-occasion', 'undecided'].includes(name);
+    const shouldPrint = name === 'question' ? questions.length > 0 : !unprintedOutcomes.includes(name);
     if (!isReplay && !shouldPrint) return '';
     const heading = view
       .item(view.words.scheduleHeading(schedule.id, scheduleText(schedule, view)), 0)

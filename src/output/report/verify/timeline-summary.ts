@@ -9,9 +9,11 @@ import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import { attributeToInput, inputText, isInputAt, serverNames, sideEffectText, splitAtFault } from './phrases.js';
 import type { ReportView } from './view.js';
 
+/** A link is one event in a chain such as `COMMIT → killed → restarted`. */
 const maxLinks = { untilFault: 5, afterFault: 8, inOverlap: 14 };
 /** How many links of a shortened chain are kept after the ellipsis. */
 const tailLinks = { untilFault: 3, other: 2 };
+const cycleLengths = [1, 2, 3];
 
 /**
  * Summarizes what the service did after the fault as a chain of events. For overlapping inputs, the chain covers the
@@ -57,12 +59,13 @@ export function briefTimeline(result: ScheduleResult, lastInput: number, view: R
   if (isOverlapFeed(schedule.feed)) return overlapChain(result, schedule.feed, view).join(' → ');
   if (schedule.feed.way === 'stress') return wholeChain(timeline, view);
   const { before, after } = splitAtFault(schedule, timeline, lastInput);
-  const fault = timeline[timeline.length - after.length - 1];
+  const faultIndex = timeline.length - after.length - 1;
+  const fault = timeline[faultIndex];
   const fetchedRecords = new Set<string>();
   const describeAll = (events: readonly TimelineEvent[]) =>
     events.flatMap((event) => describeFault(event, view) ?? describeEvent(event, fetchedRecords, view) ?? []);
   const firstFetch = before.find((event) => event.kind === 'fetched');
-  const firstFetchLink = firstFetch && view.words.narration.brief.fetched(recordText(firstFetch, view.lang), false);
+  const firstFetchLink = firstFetch && describeEvent(firstFetch, new Set(), view);
   // The first fetch of a record is not worth mentioning.
   let untilFault = describeAll(fault ? [...before, fault] : before).filter((link) => link !== firstFetchLink);
   if (untilFault.length > maxLinks.untilFault)
@@ -121,8 +124,8 @@ function describeEvent(timelineEvent: TimelineEvent, fetchedRecords: Set<string>
     if (event.kind === 'offset-committed') return brief.offset(event.offset);
     if (event.kind === 'transaction-ended' && event.outcome === 'abort') return brief.aborted;
   }
-  const change = toSideEffect(timelineEvent);
-  if (change) return sideEffectText(change, view);
+  const sideEffect = toSideEffect(timelineEvent);
+  if (sideEffect) return sideEffectText(sideEffect, view);
   switch (timelineEvent.kind) {
     case 'input':
       return brief.input(timelineEvent.index + 1, timelineEvent.isRepeat);
@@ -164,18 +167,21 @@ function describeEvent(timelineEvent: TimelineEvent, fetchedRecords: Set<string>
 /** Collapses a repeated sequence of up to three events, such as a retry loop, into `(a → b) ×11`. */
 function collapseRepeats(links: readonly string[]): string[] {
   const chain: string[] = [];
-  for (let at = 0; at < links.length; ) {
-    const countRepeats = (length: number) => {
-      let end = at + length;
-      while (end < links.length && links[end] === links[end - length]) end++;
-      return Math.floor((end - at) / length);
-    };
-    const length = [1, 2, 3].find((size) => countRepeats(size) > 1) ?? 1;
-    const times = countRepeats(length);
-    const loop = links.slice(at, at + length).join(' → ');
-    const grouped = length > 1 ? `(${loop})` : loop;
-    chain.push(times === 1 ? loop : `${grouped} ×${times}`);
-    at += times * length;
+  let start = 0;
+  while (start < links.length) {
+    const cycleLength = cycleLengths.find((length) => countRepeats(links, start, length) > 1) ?? 1;
+    const repeatCount = countRepeats(links, start, cycleLength);
+    const cycle = links.slice(start, start + cycleLength).join(' → ');
+    const groupedCycle = cycleLength > 1 ? `(${cycle})` : cycle;
+    chain.push(repeatCount === 1 ? cycle : `${groupedCycle} ×${repeatCount}`);
+    start += repeatCount * cycleLength;
   }
   return chain;
+}
+
+/** Counts how many times in a row the `cycleLength` links at `start` occur. */
+function countRepeats(links: readonly string[], start: number, cycleLength: number): number {
+  let end = start + cycleLength;
+  while (end < links.length && links[end] === links[end - cycleLength]) end++;
+  return Math.floor((end - start) / cycleLength);
 }

@@ -22,7 +22,7 @@ const signByRowChange = { insert: '+', update: '~', delete: '-', truncate: '-' }
 
 /** Describes the timeline events of one schedule. Events must be passed in order. */
 export class TimelineNarrator {
-  readonly #names = new MemberNames();
+  readonly #memberNames = new MemberNames();
   readonly #fetchedRecords = new Set<string>();
 
   constructor(
@@ -64,7 +64,7 @@ export class TimelineNarrator {
       }
       case 'statement-fault': {
         const { shape, code } = timelineEvent;
-        const failure = code === null ? narration.connectionBreaks : narration.injected(code);
+        const failure = code === null ? narration.connectionBreaks : narration.injectedError(code);
         return [['✗', `${statementText(shape, view)}: ${failure}`, 'bad']];
       }
       case 'response': {
@@ -76,9 +76,9 @@ export class TimelineNarrator {
         const { event } = timelineEvent;
         // verify removes dead members immediately, so do not report a session timeout.
         if (event.kind === 'member-removed' && event.cause === 'session-timeout')
-          return [['-', narration.removed(this.#names.remove(event), event.group), 'plain']];
-        const reported = event.kind === 'batch-appended' && isInput(event) ? { ...event, clientId: '' } : event;
-        const buildEntries = describeBrokerEvent(reported, this.#names, serveWordings[view.lang]);
+          return [['-', narration.removed(this.#memberNames.remove(event), event.group), 'plain']];
+        const eventToReport = event.kind === 'batch-appended' && isInput(event) ? { ...event, clientId: '' } : event;
+        const buildEntries = describeBrokerEvent(eventToReport, this.#memberNames, serveWordings[view.lang]);
         return buildEntries ? buildEntries() : [];
       }
       case 'fetched': {
@@ -96,7 +96,7 @@ export class TimelineNarrator {
         ];
       }
       case 'decoded':
-        return [['·', narration.decoded(timelineEvent.source), 'plain']];
+        return [['·', narration.receivedFromSlot(timelineEvent.source), 'plain']];
       case 'confirm':
         return [['✓', narration.confirms(timelineEvent.source), 'added']];
       case 'fault':
@@ -137,7 +137,7 @@ export class TimelineNarrator {
       `${sideEffectText(timelineEvent.change, view)}: ${note}`,
       sign === '✗' ? 'bad' : 'warning',
     ];
-    if (timelineEvent.fault === 'error') return toEntry('✗', narration.injected(timelineEvent.code));
+    if (timelineEvent.fault === 'error') return toEntry('✗', narration.injectedError(timelineEvent.code));
     if (timelineEvent.fault === 'released') return toEntry('…', narration.released);
     if (timelineEvent.fault === 'held') return toEntry('…', faultTexts.delay.note?.[view.lang]);
     return toEntry('✗', faultTexts[timelineEvent.fault].note?.[view.lang]);
@@ -148,12 +148,12 @@ export class TimelineNarrator {
     const columns = this.start?.tables.find(({ name }) => name === table)?.columns ?? [];
     const shorten = (value: string | null) => ellipsize(value ?? 'NULL', displayLimits.updatedValue);
     const row = after ?? before;
-    const fields = (row ?? []).flatMap((value, at) => {
-      const name = columns[at]?.name ?? String(at + 1);
-      const oldValue = before?.[at] ?? null;
+    const fields = (row ?? []).flatMap((value, columnIndex) => {
+      const name = columns[columnIndex]?.name ?? String(columnIndex + 1);
+      const oldValue = before?.[columnIndex] ?? null;
       if (!before || !after) return [[name, value] as const];
       if (oldValue !== value) return [[name, `${shorten(oldValue)} → ${shorten(value)}`] as const];
-      return columns[at]?.isKey ? [[name, value] as const] : [];
+      return columns[columnIndex]?.isKey ? [[name, value] as const] : [];
     });
     return `${signByRowChange[kind]} ${table}: ${itemText(fields) || kind.toUpperCase()}`;
   }
@@ -161,15 +161,16 @@ export class TimelineNarrator {
 
 export function timelineLines({ start, timeline }: ScheduleResult, view: ReportView): string[] {
   const narrator = new TimelineNarrator(start, view);
-  const formatTime = (at: number) => (at / 1000).toFixed(3);
+  const formatTime = (milliseconds: number) => (milliseconds / 1000).toFixed(3);
   const width = formatTime(timeline.at(-1)?.at ?? 0).length;
   const wrap = (text: string, indent: number) => wrapValue(text, view.columns - indent);
   const lines: string[] = [];
   for (const [index, timelineEvent] of timeline.entries()) {
     if (lines.length >= displayLimits.lines)
       return [...lines, ...view.prose(view.words.narration.omittedEvents(timeline.length - index))];
-    for (const [at, [sign, text, tone]] of narrator.describe(timelineEvent).entries()) {
-      const time = (at === 0 ? formatTime(timelineEvent.at) : '').padStart(width);
+    for (const [lineIndex, entry] of narrator.describe(timelineEvent).entries()) {
+      const [sign, text, tone] = entry;
+      const time = (lineIndex === 0 ? formatTime(timelineEvent.at) : '').padStart(width);
       lines.push(...renderServeLine({ stamp: { time, sign }, text, tone }, view.paint, wrap));
     }
   }

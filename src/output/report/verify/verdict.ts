@@ -67,6 +67,7 @@ export function explainIncompleteRun(
   if (baselineSummary === null) return words.outOfTimeEarly(budget);
   if (results.some(({ outcome }) => outcome.kind === 'out-of-time')) return words.outOfTime(budget);
   if (schedules.length === 0) return words.emptyShard;
-  const hasOwnReason = ({ outcome }: ScheduleResult) => outcome.kind === 'not-tested' || outcome.kind === 'no-occasion';
-  return results.some(hasFired) || results.some(hasOwnReason) ? null : words.noFaultFired;
+  const explainsWhyUntested = ({ outcome }: ScheduleResult) =>
+    outcome.kind === 'not-tested' || outcome.kind === 'no-occasion';
+  return results.some(hasFired) || results.some(explainsWhyUntested) ? null : words.noFaultFired;
 }

@@ -86,18 +86,18 @@ export class ReportView {
   log(lines: readonly string[]): string[] {
     if (lines.length === 0) return this.prose(this.words.noLog);
     const gutter = '    │ ';
-    const wrapped = lines.map((line) =>
+    const wrappedLines = lines.map((line) =>
       wrapValue(
         escapeControlChars(ellipsize(line.replaceAll('\t', '  '), maxLogLineLength)),
         this.columns - gutter.length,
       ),
     );
-    while (wrapped.length > 1 && wrapped.flat().length > maxLogRows) wrapped.shift();
-    const rows = wrapped.flat();
+    while (wrappedLines.length > 1 && wrappedLines.flat().length > maxLogRows) wrappedLines.shift();
+    const rows = wrappedLines.flat();
     return [...this.prose(this.words.log), ...rows.map((row) => this.paint.quiet(`${gutter}${row}`.trimEnd()))];
   }
 
-  /** Returns the first few items, followed by a count of the rest. */
+  /** Returns the first `max` items, followed by a count of the rest. A single extra item is shown instead of counted. */
   truncateList(items: readonly string[], max: number): string[] {
     return items.length <= max + 1 ? [...items] : [...items.slice(0, max), this.words.more(items.length - max)];
   }

@@ -40,57 +40,56 @@ export function formatBaselineWarning(warning: BaselineWarning, view: ReportView
     details: [...view.prose(text), ...suggestionLines({ lines: [line] }, view)],
   });
   if (warning.kind === 'unsent-outbox') {
-    return withSuggestion(advice.unsentOutbox(warning.table), advice.relayElsewhere, 'relay: elsewhere');
+    return withSuggestion(advice.unsentOutbox(warning.table), advice.startRelay, 'relay: elsewhere');
   }
   if (warning.kind === 'slot-lag') {
-    return withSuggestion(advice.unconfirmed(warning.source), advice.confirmsRarely, 'offsets: elsewhere');
+    return withSuggestion(advice.unconfirmed(warning.source), advice.confirmMoreOften, 'offsets: elsewhere');
   }
-  const uncommitted = advice.uncommitted(warning.group, warning.topic, warning.hasCommitted);
-  return withSuggestion(uncommitted, advice.offsetsElsewhere, 'offsets: elsewhere');
+  const uncommittedText = advice.uncommitted(warning.group, warning.topic, warning.hasCommitted);
+  return withSuggestion(uncommittedText, advice.offsetsElsewhere, 'offsets: elsewhere');
 }
 
 function formatKeyWarning({ kind, topic, keys, entity }: KeyWarning, view: ReportView): Warning {
   const words = view.words.keyCheck;
-  const [one, other] = keys.flatMap((key) => (key === null ? [] : ellipsize(key, maxKeyLength)));
+  const [firstKey, secondKey] = keys.flatMap((key) => (key === null ? [] : ellipsize(key, maxKeyLength)));
   const describeKeys = () => {
-    if (one === undefined) return words.noKeys;
-    return other === undefined ? words.oneKey(one) : words.twoKeys(one, other);
+    if (firstKey === undefined) return words.noKeys;
+    return secondKey === undefined ? words.oneKey(firstKey) : words.twoKeys(firstKey, secondKey);
   };
   const describeEntity = ({ inputs: [firstInput, secondInput], table, id }: NonNullable<KeyWarning['entity']>) =>
     words.sameRow(firstInput + 1, secondInput + 1, table, ellipsize(id, maxKeyLength));
-  const evidence = entity ? [describeEntity(entity), describeKeys(), words.useId] : [words.splitKey(one ?? '')];
+  const evidence = entity ? [describeEntity(entity), describeKeys(), words.useId] : [words.splitKey(firstKey ?? '')];
   const partitions = view.service.topics.find(({ name }) => name === topic)?.partitions ?? 1;
-  const lines = [
-    'topics:',
-    `  ${yamlText(topic)}: { ${partitions > 1 ? `partitions: ${partitions}, ` : ''}ordered: false }`,
+  const partitionsField = partitions > 1 ? `partitions: ${partitions}, ` : '';
+  const lines = ['topics:', `  ${yamlText(topic)}: { ${partitionsField}ordered: false }`];
+  const details = [
+    ...view.prose(evidence.join(' ')),
+    ...view.prose(words.howToTurnOff),
+    ...suggestionLines({ lines }, view),
   ];
-  const details = [...view.prose(evidence.join(' ')), ...view.prose(words.accept), ...suggestionLines({ lines }, view)];
   return { code: kind, sentence: words.heading(topic), details };
 }
 
 /** The warnings that are known only at the end of the run. */
 export function lateWarnings(verification: ReportedVerification, view: ReportView): Warning[] {
-  const { refused, unusedEntries } = verification;
+  const { refused: rejectedRequests, unusedEntries } = verification;
   const { words } = view;
   const [database] = multiDatabaseNames(view.service);
   const hintFor = (entry: string) =>
     database === undefined || entry.includes('/') ? '' : ` ${words.tableOfDatabase(qualifyTable(database, 'outbox'))}`;
+  const rejectionWarnings = rejectedRequests.map((request): Warning => {
+    const text = rejectedRequestText(request, view);
+    const sentence = request.server === 'stub' ? text : words.refused(request.server, text);
+    return { code: 'refused', sentence, details: [] };
+  });
+  const unusedEntrySentences = [
+    ...unusedEntries.map(({ list, entry }) => words.unusedEntry(entry, list) + hintFor(entry)),
+    ...findStaleKnownBugs(verification, view.subject).map((entry) => words.bug.staleKnownEntry(knownText(entry))),
+  ];
   return [
-    ...refused.map((request) => {
-      const text = rejectedRequestText(request, view);
-      return {
-        code: 'refused',
-        sentence: request.server === 'stub' ? text : words.refused(request.server, text),
-      } as const;
-    }),
-    ...unusedEntries.map(
-      ({ list, entry }) =>
-        ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) + hintFor(entry) }) as const,
-    ),
-    ...findStaleKnownBugs(verification, view.subject).map(
-      (line) => ({ code: 'unused-entry', sentence: words.bug.staleKnownEntry(knownText(line)) }) as const,
-    ),
-  ].map((warning) => ({ ...warning, details: [] }));
+    ...rejectionWarnings,
+    ...unusedEntrySentences.map((sentence): Warning => ({ code: 'unused-entry', sentence, details: [] })),
+  ];
 }
 
 /** A paragraph for each question, however many schedules raise it. */
@@ -109,11 +108,11 @@ export function questionLines(results: readonly ScheduleResult[], view: ReportVi
 }
 
 /** Formats the baseline and actual values, and the `ignore` and `compare` lines that would answer the question. */
-export function questionDetails(asked: Question, view: ReportView): string[] {
+export function questionDetails(openQuestion: Question, view: ReportView): string[] {
   const { question } = view.words;
-  const { text, ifHarmlessLine, ifBugLine } = explainQuestion(asked, view);
+  const { text, ifHarmlessLine, ifBugLine } = explainQuestion(openQuestion, view);
   return [
-    ...differenceLines(asked.differences, view),
+    ...differenceLines(openQuestion.differences, view),
     ...view.prose(text),
     ...view.prose(question.ifHarmless),
     ...view.code([ifHarmlessLine]),

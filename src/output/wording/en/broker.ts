@@ -11,7 +11,7 @@ export const brokerFacts = {
     `group ${group} is stable (generation ${generation}): ${assignments}`,
   groupEmpty: (group: string) => `group ${group} has no members`,
   groupDeleted: (group: string) => `the empty group ${group} is deleted`,
-  removed: (member: string, group: string, why: MemberRemoved['why']) => {
+  removed: (member: string, group: string, cause: MemberRemoved['why']) => {
     const reasons = {
       left: 'its client sent LeaveGroup',
       'session-timeout': 'no heartbeat within session.timeout.ms',
@@ -19,7 +19,7 @@ export const brokerFacts = {
       'sync-timeout': 'it did not fetch its assignment in time',
       fenced: 'another member took over its group.instance.id',
     };
-    return `${member} is out of group ${group}: ${reasons[why]}`;
+    return `${member} is out of group ${group}: ${reasons[cause]}`;
   },
   logStart: (partition: string, oldStart: number, offset: number, cause: LogStartMoved['cause']) => {
     const deletedRecords =

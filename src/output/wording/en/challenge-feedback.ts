@@ -158,8 +158,8 @@ export const challengeFeedback = {
   },
 
   win: {
-    sentence: (tried: readonly string[], untried: readonly string[]) =>
-      `Your code survived ${formatList(tried)}; it was not tested with ${formatList(untried, 'disjunction')}.`,
+    sentence: (testedCases: readonly string[], untestedCases: readonly string[]) =>
+      `Your code survived ${formatList(testedCases)}; it was not tested with ${formatList(untestedCases, 'disjunction')}.`,
     faultNames: {
       crash: 'a crash',
       'crash-before': 'a crash before a request',

@@ -49,7 +49,7 @@ export const challenge = {
       offset: (name: string, offset: string) => `${name} commits offset ${offset}`,
       begin: (name: string) => `${name} opens a transaction: BEGIN`,
       commit: (name: string) => `${name} commits the transaction: COMMIT`,
-      other: (name: string, what: string) => `${name} runs ${what}`,
+      other: (name: string, operation: string) => `${name} runs ${operation}`,
     },
     faults: faultMoves.en,
     move: (operation: string, fault: string) => `Choose "${operation}". Then: ${fault}.`,
@@ -61,7 +61,7 @@ export const challenge = {
       rows === expectedRows
         ? `Only the values in ${table} differ from the run without faults.`
         : `${table} ends up with ${pluralize(rows, 'row')} instead of ${expectedRows}, but that is not the goal.`,
-    otherHarm: (harm: string) => `Something else went wrong: ${harm}`,
+    otherHarm: (violation: string) => `Something else went wrong: ${violation}`,
   },
 
   narration: {

@@ -54,8 +54,8 @@ export const en = {
   },
   /** This message and the next are appended to the error about an unwritable snapshot. */
   snapshotIsReadOnly: 'it is read-only; add --force to overwrite it',
-  duplicateSnapshotId: (other: string) =>
-    `${other} has the same id, which names the snapshot; change the id in one of the files`,
+  duplicateSnapshotId: (otherFile: string) =>
+    `${otherFile} has the same id, which names the snapshot; change the id in one of the files`,
 
   /** A command follows. */
   missingCommand: 'Did you mean this command?',
@@ -98,7 +98,7 @@ export const en = {
     `${scenario} cannot be explored: its database ${replica} is a replica, and "explore" does not vary replication lag`,
   tooManyCrashes: (crashes: number, faults: number) =>
     `--crashes ${crashes} exceeds --max-faults ${faults}; a crash counts as a fault, so raise --max-faults too`,
-  sameFile: (flag: string, other: string) => `${flag} and ${other} name the same file; use two different files`,
+  sameFile: (flag: string, otherFlag: string) => `${flag} and ${otherFlag} name the same file; use two different files`,
   nothingToSave: 'nothing was saved: no failing schedule was found',
   replay,
   noCaseFor: (filter: string) => `no case matches --filter ${filter}; use --list without --filter to see all cases`,

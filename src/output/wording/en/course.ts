@@ -35,7 +35,7 @@ export const en = {
 
   list: {
     homework: 'Homework',
-    done: (done: number, total: number) => `${done} of ${total} read`,
+    done: (readCount: number, total: number) => `${readCount} of ${total} read`,
     next: 'Next:',
     chapter: 'A chapter:',
     all: 'All lessons:',
@@ -69,9 +69,9 @@ export const en = {
     size: (students: number, lessons: number, questions: number) =>
       [pluralize(students, 'student'), pluralize(lessons, 'lesson'), pluralize(questions, 'question')].join(', '),
     notCounted: '* Not in the totals: less than half of the class began this chapter.',
-    ownSummary: (read: number, lessons: number, answered: number, questions: number, correct: number) =>
-      `Lessons read: ${read} of ${lessons}. Questions answered: ${answered} of ${questions}. Correct: ${correct}.`,
-    ownWins: (won: number, total: number) => `Challenges won: ${won} of ${total}.`,
+    ownSummary: (readCount: number, lessons: number, answered: number, questions: number, correct: number) =>
+      `Lessons read: ${readCount} of ${lessons}. Questions answered: ${answered} of ${questions}. Correct: ${correct}.`,
+    ownWins: (wonCount: number, total: number) => `Challenges won: ${wonCount} of ${total}.`,
     ownCheck: (passed: number, total: number) => `Your last check: ${passed} of ${total} passed.`,
     checkKept: 'This result is saved in your progress. To view or submit it:',
     wrongAnswer: (question: string, answer: string, students: number) =>

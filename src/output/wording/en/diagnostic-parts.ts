@@ -199,6 +199,7 @@ export const parts = {
     operation: 'operation',
     fault: 'fault',
     outcome: 'outcome',
+    /** The value of a program option. */
     'knob-value': 'value',
     definition: 'definition',
     step: 'step',

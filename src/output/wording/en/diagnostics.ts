@@ -14,20 +14,20 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'unknown-key': ({ key, step, nearest, known }) => {
     if (!step) return `unknown key "${key}"${suggest(nearest, known)}`;
     const hint =
-      nearest.length > 0 ? suggest(nearest, []) : `; define it in "actors", or use one of ${formatNames(known)}`;
+      nearest.length > 0 ? suggestNearest(nearest) : `; define it in "actors", or use one of ${formatNames(known)}`;
     return `"${key}" is not an actor or a step type${hint}`;
   },
   'unquoted-text': ({ rest }) =>
     `"${rest}" is read as a key without a value, because a comma ends a string inside braces; if it is part of the string before it, quote the whole string`,
-  'look-alike-letter': ({ name, meant, letter, alphabet }) => {
+  'look-alike-letter': ({ name, meant: intendedName, letter, alphabet }) => {
     const foundAlphabet = alphabet === 'cyrillic' ? 'Cyrillic' : 'Latin';
     const expectedAlphabet = alphabet === 'cyrillic' ? 'Latin' : 'Cyrillic';
-    return `the "${letter}" (${formatCodePoint(letter)}) in "${name}" is a ${foundAlphabet} letter, while ${meant} has a ${expectedAlphabet} one that looks the same; retype it`;
+    return `the "${letter}" (${formatCodePoint(letter)}) in "${name}" is a ${foundAlphabet} letter, while ${intendedName} has a ${expectedAlphabet} one that looks the same; retype it`;
   },
   'actor-runs': ({ actor, example }) =>
     `${actor} is an actor and has no program to run; write each operation as a step, such as "${actor}: ${example}"`,
-  'operation-as-sql': ({ actor, found, right }) =>
-    `"${found}" is not valid SQL or a valid operation; write "${actor}: ${right}"`,
+  'operation-as-sql': ({ actor, found, right: correctForm }) =>
+    `"${found}" is not valid SQL or a valid operation; write "${actor}: ${correctForm}"`,
   'not-a-step': describeMistakenWord,
   'comment-cuts-text': () =>
     '"#" after a space starts a YAML comment, which cuts off this statement inside SQL quotes; quote the whole statement, or use a "|" block',
@@ -37,17 +37,22 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
       : `found ${parts.oddCharacter(character)}; ${parts.oddCharacterFix[kind]}`,
   'each-missing': () =>
     `${'${each}'} is only available in a step with "each"; add "each: name" to loop over the rows or records saved under that name`,
-  'duplicate-name': ({ what, name }) => `duplicate ${parts.named[what]} "${name}"; change or remove one of the two`,
+  'duplicate-name': ({ what: nameKind, name }) =>
+    `duplicate ${parts.named[nameKind]} "${name}"; change or remove one of the two`,
   'missing-key': ({ keys }) => `${keys.map((key) => `"${key}"`).join(' or ')} is required here; add it`,
   'actor-lacks': describeMissingCapability,
   'process-acts': ({ process, action }) =>
     `${process} is a process and can only run its program; write "run: ${process}", or use an actor for ${action}`,
   'wrong-type': ({ expected, found }) => describeMismatch(expected, found),
   'wrong-value': ({ expected, found }) => describeMismatch(expected, found),
-  'unknown-name': ({ what, name, of, nearest, known }) =>
-    what === 'fault'
-      ? `unknown fault "${name}"${suggest([], known)}${nearest.length > 0 ? suggest(nearest, []) : ''}`
-      : `there is no ${parts.named[what]} "${name}"${of === undefined ? '' : ` of ${of}`}${suggest(nearest, known)}`,
+  'unknown-name': ({ what: nameKind, name, of: owner, nearest, known }) => {
+    if (nameKind === 'fault') {
+      const nearestHint = nearest.length > 0 ? suggestNearest(nearest) : '';
+      return `unknown fault "${name}"${listAvailable(known)}${nearestHint}`;
+    }
+    const ownerNote = owner === undefined ? '' : ` of ${owner}`;
+    return `there is no ${parts.named[nameKind]} "${name}"${ownerNote}${suggest(nearest, known)}`;
+  },
   'not-one-action': ({ actions }) =>
     actions.length === 0
       ? 'a step needs one action: an actor with SQL or an operation, or a step type such as run, crash, restart, advance, check, say'
@@ -67,9 +72,9 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   },
   'quoted-expression': ({ found }) =>
     `${found} is quoted, so it is not substituted; remove the quotes to pass the value as a parameter`,
-  'missing-parameter': ({ parameter, given }) => {
-    if (given === null) return `an invariant has no parameters; replace ${parameter} with a literal value`;
-    const reason = given === 0 ? 'the step has no "params"' : `"params" has ${pluralize(given, 'value')}`;
+  'missing-parameter': ({ parameter, given: valueCount }) => {
+    if (valueCount === null) return `an invariant has no parameters; replace ${parameter} with a literal value`;
+    const reason = valueCount === 0 ? 'the step has no "params"' : `"params" has ${pluralize(valueCount, 'value')}`;
     return `no value for ${parameter}: ${reason}; add the value to "params", or write ${'${name}'} instead of ${parameter}`;
   },
   'not-remembered': ({ actor, name, nearest, known }) => {
@@ -94,7 +99,9 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'not-simulated': ({ setting, value, reason }) =>
     `"${value === null ? setting : `${setting}: ${value}`}" is not simulated: ${parts.notSimulated[reason]}`,
   'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
-  'knobs-conflict': ({ program, knob, other, why }) => `${program} cannot combine "${knob}" with "${other}": ${why.en}`,
+  // This stored code is about conflicting program options.
+  'knobs-conflict': ({ program, knob: option, other, why }) =>
+    `${program} cannot combine "${option}" with "${other}": ${why.en}`,
   'wrong-code': ({ line, why }) => `in line ${line} of the code: ${why.en}`,
   'wrong-challenge': ({ why }) => why.en,
   'wrong-template': ({ found, why }) => `cannot fill in ${found}: ${why.en}`,
@@ -126,8 +133,8 @@ function describeMismatch(
   return found === null ? message : `${message}; found ${parts.found(found)}`;
 }
 
-function describeMissingCapability({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
-  switch (lack) {
+function describeMissingCapability({ actor, lack: missingCapability, action }: DiagnosticArgs['actor-lacks']): string {
+  switch (missingCapability) {
     case 'database':
       return `${actor} has no database for ${action}; write {${actor}: {database: ...}} in "actors"`;
     case 'group':
@@ -146,13 +153,20 @@ function describeMissingCapability({ actor, lack, action }: DiagnosticArgs['acto
 const commaBeforeLastItem = /, ([^,]*)$/;
 
 function suggest(nearest: readonly string[], known: readonly string[]): string {
-  if (nearest.length > 0) return `; did you mean ${nearest.join(', ').replace(commaBeforeLastItem, ' or $1')}?`;
+  return nearest.length > 0 ? suggestNearest(nearest) : listAvailable(known);
+}
+
+function suggestNearest(nearest: readonly string[]): string {
+  return `; did you mean ${nearest.join(', ').replace(commaBeforeLastItem, ' or $1')}?`;
+}
+
+function listAvailable(known: readonly string[]): string {
   return known.length > 0 ? `; available: ${formatNames(known)}` : '; define it first';
 }
 
 function formatNames(names: readonly string[]): string {
-  const shown = names.slice(0, limits.shownNames).join(', ');
-  return names.length > limits.shownNames ? `${shown}, ...` : shown;
+  const shownNames = names.slice(0, limits.shownNames).join(', ');
+  return names.length > limits.shownNames ? `${shownNames}, ...` : shownNames;
 }
 
 export type DiagnosticWording = typeof en;

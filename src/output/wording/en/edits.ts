@@ -10,7 +10,7 @@ export const edits = {
   before: (operation: string) => `before ${operation}`,
   beforeStep: (step: number) => `before step ${step} of the original`,
   atEnd: 'after the last step',
-  editSkipped: (edit: string, why: string) => `The change "${edit}" was skipped. ${why}`,
+  editSkipped: (edit: string, reason: string) => `The change "${edit}" was skipped. ${reason}`,
   why: {
     'no-point': 'This run never reaches that point.',
     impossible: 'It is not possible at that point in this run.',

@@ -20,7 +20,8 @@ export const end = {
     `${branch === null ? '' : `branch ${branch}, `}step ${step}, line ${line}: ${problem}`,
   /** Counts the omitted evidence of a violation. */
   furtherEvidence: (count: number) => `... ${count} more`,
-  evidenceCut: (shown: number, omitted: number) => `showing ${shown} violations; ${omitted} more omitted`,
+  evidenceCut: (shownCount: number, omittedCount: number) =>
+    `showing ${shownCount} violations; ${omittedCount} more omitted`,
   /** For each invariant, why the run did not exercise it. */
   notExercised: notExercisedSentences('en'),
   /** Names the server above a report, such as `PostgreSQL 18.4`. */

@@ -3,14 +3,14 @@ import type { EngineRefusal } from '../../../servers/postgres/database.js';
 
 /** Why a database engine rejects a request. `why` explains rejected SQL, and is otherwise empty. */
 export const engineRefusals: Readonly<
-  Record<EngineRefusal['reason'], (session: string, other: string, why: string) => string>
+  Record<EngineRefusal['reason'], (session: string, other: string, explanation: string) => string>
 > = {
   setting: (session, setting) =>
     `${session} changed ${setting}, which the simulator manages: it keeps each session's database and clock in settings. Do not change ${setting}.`,
   'too-many': (session) =>
     `${session} needs a backend, but the embedded PostgreSQL has only ${limits.backends} for sessions with a transaction, a lock or other state. End some of them first, or run it on a real server: --postgres local.`,
-  'refused-sql': (session, statement, why) =>
-    `${session} sent ${statement}, which inbox-sim does not run, even with --postgres: ${why}.`,
+  'refused-sql': (session, statement, explanation) =>
+    `${session} sent ${statement}, which inbox-sim does not run, even with --postgres: ${explanation}.`,
   'own-schema': (session, database) =>
     `${session} uses its database name ${database} as a schema, but on a server that schema has a different name. Remove the schema prefix.`,
   'locked-table': (session) =>

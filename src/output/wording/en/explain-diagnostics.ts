@@ -6,6 +6,7 @@ export interface Meaning {
   readonly why: string;
 }
 
+/** Keyed by stable diagnostic codes. In these codes, a `knob` is a program option, and `judged` means "checked". */
 export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   'yaml-syntax': {
     means: 'The file is not valid YAML: a bracket, quote, indent or colon is misplaced.',

@@ -10,6 +10,7 @@ export const verify = {
     'recovery-timeout':
       'How long verify waits for the service to recover before it reports a difference from the baseline. A timeout shorter than your leases or retry backoffs causes false positives. Set it with --recovery-timeout or in the service file; "patience" is an alias in both places.',
   },
+  /** Keyed by the codes in JSON output. `doubled` means "duplicated", and `no-occasion` means "cannot apply". */
   outcomes: {
     lost: 'After the fault, a write from the baseline run is missing. Common causes: the offset is committed before processing, an error is swallowed, or the inbox row is committed separately from the business data. This is a failure.',
     doubled:

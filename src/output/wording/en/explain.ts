@@ -52,7 +52,8 @@ export const en = {
   moreLessons: (count: number) => `and ${count} more`,
   didYouMean: (nearest: readonly string[]) => `Or did you mean ${nearest.join(', ')}?`,
   /** Turns an entry of `refusals.ts` into full sentences. */
-  refused: (why: string, instead: string) => `The statement is rejected because ${why}. What to do: ${instead}.`,
+  refused: (reason: string, alternative: string) =>
+    `The statement is rejected because ${reason}. What to do: ${alternative}.`,
   /** Warnings that only earlier releases print. */
   retiredWarnings: {
     'server-only':

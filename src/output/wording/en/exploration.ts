@@ -5,8 +5,10 @@ import { statelessSearch } from './stateless-search.js';
 /** Messages for `explore`. Callers format the numbers that they pass as strings. */
 export const exploration = {
   /** The limits of the search. `crashes` is null unless it is lower than `faults`. */
-  bound: (faults: number, kinds: string, crashes: number | null) =>
-    `At most ${pluralize(faults, 'fault')} per schedule (${kinds})${crashes === null ? '' : `, at most ${pluralize(crashes, 'crash', 'crashes')} among them`}.`,
+  bound: (faults: number, kinds: string, crashes: number | null) => {
+    const crashNote = crashes === null ? '' : `, at most ${pluralize(crashes, 'crash', 'crashes')} among them`;
+    return `At most ${pluralize(faults, 'fault')} per schedule (${kinds})${crashNote}.`;
+  },
   noFaults: 'No faults: only the order of the operations varies.',
   complete: (schedules: string, states: string, executedCount: string, queries: string) =>
     `Complete. Schedules: ${schedules}; states: ${states}; schedules run: ${executedCount}; queries: ${queries}.`,

@@ -26,7 +26,7 @@ export const grade = {
   notGraded: (id: string) => `${id} does not test the history consumer. check runs these lessons and trials:`,
   noConsumer: (file: string) =>
     `${file} has no process that your handler can replace. It needs a process with "program: history", or consumers that all run one program.`,
-  progress: (id: string, number: number, planned: number) => `${id}: schedule ${number} of ${planned}`,
+  progress: (id: string, number: number, total: number) => `${id}: schedule ${number} of ${total}`,
   violated: (invariant: string, evidence: string) => `${invariant} is violated: ${evidence}`,
   rowDiffers: (event: string, table: string) =>
     `The row of ${event} in ${table}, from the built-in variant (-) and from your handler (+):`,
@@ -36,7 +36,7 @@ export const grade = {
     'The program must start with the given command, and run until its input ends.\nFix the error shown at the end of its output. If a record fails, answer "unknown: TEXT" and keep reading.',
   notChecked:
     'Your handler was not checked: it processed no record successfully, or no invariant had anything to check. The scenario needs "invariants" and roles for its tables, because its expectations describe only the built-in programs.',
-  shownIn: (name: string, others: number) => `Seen in ${name}${others > 0 ? ` and ${others} more` : ''}:`,
+  shownIn: (name: string, otherCount: number) => `Seen in ${name}${otherCount > 0 ? ` and ${otherCount} more` : ''}:`,
   addedFault: (step: number, fault: string) => `Fault injected in step ${step}: ${fault}.`,
   pausedWrite: (step: number) => `The handler was paused in step ${step}, between an autocommit write and its commit.`,
   lastUnknown: (reason: string) => `The handler answered "unknown: ${reason}".`,

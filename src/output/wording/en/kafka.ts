@@ -5,7 +5,7 @@ import type { ProducerState, TransactionOutcome } from '../../../simulator/trace
 import { pluralize } from './pluralize.js';
 
 const marker = (outcome: TransactionOutcome): string => (outcome === 'committed' ? 'commit marker' : 'abort marker');
-const brokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
+const formatBrokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
 const mustRepeat = (call: string) => `${call} timed out, and the producer may only retry it`;
 
 /** Kafka's transactions, pauses, compaction and replicas. A `partitionNote` names a partition, or is empty. */
@@ -45,9 +45,9 @@ export const kafka = {
   tombstone: (key: string) => `the tombstone of ${key}`,
   skipsAborted: (records: string, count: number) =>
     `read_committed skips the aborted ${count === 1 ? 'record' : 'records'}: ${records}`,
-  movesPast: (offset: number, partitionNote: string, what: 'marker' | 'aborted' | 'gap') => {
+  movesPast: (offset: number, partitionNote: string, skippedItem: 'marker' | 'aborted' | 'gap') => {
     const descriptions = { marker: 'the transaction marker', aborted: 'aborted records', gap: 'a gap in the log' };
-    return `advances to offset ${offset}${partitionNote}, past ${descriptions[what]}`;
+    return `advances to offset ${offset}${partitionNote}, past ${descriptions[skippedItem]}`;
   },
   emptyTransaction: 'empty, so nothing is sent',
   /** Why a fetch returns nothing. */
@@ -115,7 +115,7 @@ export const kafka = {
   inSync: (partition: string, ids: readonly number[], total: number) =>
     ids.length === total
       ? `${partition}: all replicas are in sync`
-      : `${partition}: ${ids.length} of ${total} replicas ${ids.length === 1 ? 'is' : 'are'} in sync (${brokers(ids)})`,
+      : `${partition}: ${ids.length} of ${total} replicas ${ids.length === 1 ? 'is' : 'are'} in sync (${formatBrokers(ids)})`,
   belowMinimum: (minimum: number) =>
     `min.insync.replicas=${minimum} is not met, so the leader rejects writes with acks=all`,
   elected: (partition: string, leader: number) => `${partition}: broker ${leader} becomes the leader`,

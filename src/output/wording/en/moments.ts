@@ -35,11 +35,11 @@ export const moments = {
   positionLabel: (offset: number) => `reads from ${offset}`,
   /** `processes` is empty for a variant of the scenario's own definitions. */
   variant: (processes: readonly string[], name: string, isCorrect: boolean, summary: string) => {
-    const version = `the “${name}” variant${isCorrect ? '' : ', which has a deliberate bug'}`;
-    if (processes.length === 0) return `This run uses ${version}: ${summary}`;
+    const variantText = `the “${name}” variant${isCorrect ? '' : ', which has a deliberate bug'}`;
+    if (processes.length === 0) return `This run uses ${variantText}: ${summary}`;
     return processes.length === 1
-      ? `The process ${processes[0]} runs ${version}. It ${summary}`
-      : `The processes ${processes.join(', ')} run ${version}. Each ${summary}`;
+      ? `The process ${processes[0]} runs ${variantText}. It ${summary}`
+      : `The processes ${processes.join(', ')} run ${variantText}. Each ${summary}`;
   },
   group: {
     rebalancing: (group: string) => `Group ${group} is rebalancing: its partitions will be reassigned`,
@@ -81,7 +81,7 @@ export const moments = {
     run: (name: string, operation: string) => `${name} runs ${operation}`,
     send: (name: string, operation: string) => `${name} sends ${operation}`,
     delay: (name: string, operation: string) => `${name} sends ${operation}, but the request is delayed in the network`,
-    cannotSend: (name: string, operation: string, why: string) => `${name} cannot send ${operation}: ${why}`,
+    cannotSend: (name: string, operation: string, reason: string) => `${name} cannot send ${operation}: ${reason}`,
     cannotRollBack: (name: string) => `${name} tries ROLLBACK to clean up, but the connection is closed`,
     wait: (name: string, operation: string, holders: string) =>
       `${name} sends ${operation} and waits for a lock held by ${holders}`,

@@ -1,6 +1,6 @@
 import type { MistypedStep } from '../../../common/model/not-a-step.js';
 
-export function describeMistakenWord({ word, why, actor, right }: MistypedStep): string {
+export function describeMistakenWord({ word, why, actor, right: correctForm }: MistypedStep): string {
   const messages = {
     'share-groups': `"${word}" belongs to share groups (KIP-932), which are not simulated; use a consumer group with fetch and commit-offset`,
     'consumer-protocol': `"${word}" belongs to the consumer group protocol of KIP-848, which is not simulated; for incremental rebalances, set "partition.assignment.strategy: cooperative-sticky"`,
@@ -11,7 +11,7 @@ export function describeMistakenWord({ word, why, actor, right }: MistypedStep):
     heartbeat: `"${word}" is not a step: a member sends heartbeats automatically as time passes; to stop them, use "freeze"`,
     flush: `"${word}" is not a step: "produce" waits for its reply, and "ack" sends the records that "enqueue" has queued`,
     'world-step': `"${word}" is a step type, not an actor's operation; write "${word}: ${actor}"`,
-    'sql-word': `"${word}" is SQL, and ${actor} uses only Kafka; write "${actor}: ${right}", or give ${actor} a "database" in "actors"`,
+    'sql-word': `"${word}" is SQL, and ${actor} uses only Kafka; write "${actor}: ${correctForm}", or give ${actor} a "database" in "actors"`,
   };
   return messages[why];
 }

@@ -18,6 +18,6 @@ export const programFlag = {
   notInFile: '--program is not saved in the scenario file: pass it again when you run the file.',
   oneVariant: 'with --program, name one variant to compare with your handler',
   skippedScenarios: (count: number) => `Scenarios skipped because they have no consumer to replace: ${count}`,
-  waiting: (hasStarted: boolean, waited: string, limit: string) =>
-    `Waiting for your handler to ${hasStarted ? 'answer' : 'start'}: ${waited} of ${limit}`,
+  waiting: (hasStarted: boolean, elapsed: string, limit: string) =>
+    `Waiting for your handler to ${hasStarted ? 'answer' : 'start'}: ${elapsed} of ${limit}`,
 };

@@ -2,8 +2,8 @@ import type { RefusalCode } from '../../../common/model/refusal.js';
 
 const defineInSchema = 'define it in the database\'s "schema"';
 const removeIt = 'remove it';
-const sessionState = (what: string) => ({
-  why: `${what} belongs to a session, and the query of an invariant may only read rows`,
+const sessionStateRefusal = (stateName: string) => ({
+  why: `${stateName} belongs to a session, and the query of an invariant may only read rows`,
   instead: 'move it to a step or a handler, which may use it',
 });
 
@@ -31,10 +31,10 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
     instead: 'set the actor\'s database in "actors"',
   },
   notification: { why: 'notifications are not simulated', instead: 'poll with SELECT, or send a Kafka record' },
-  'prepared-statement': sessionState('a prepared statement'),
-  'cursor-with-hold': sessionState('a cursor WITH HOLD'),
-  'session-lock': sessionState('this lock'),
-  'sequence-memory': sessionState('the last value of a sequence'),
+  'prepared-statement': sessionStateRefusal('a prepared statement'),
+  'cursor-with-hold': sessionStateRefusal('a cursor WITH HOLD'),
+  'session-lock': sessionStateRefusal('this lock'),
+  'sequence-memory': sessionStateRefusal('the last value of a sequence'),
   'transaction-id': {
     why: 'a transaction id read as a number or text depends on what ran before',
     instead: 'use pg_current_xact_id() and pg_current_snapshot() without a cast',

@@ -100,7 +100,7 @@ export const en = {
     `group ${group} is still rebalancing (expected ${expected}${owners && `; not yet revoked from ${owners}`}). Use "advance" to let it finish; each member must poll to rejoin.`,
   unmetRows: (line: number, subject: string) =>
     `line ${line}: ${formatLocation(subject, 'en', 'alone')} (- expected, + found):`,
-  line: (line: number, what: string) => `line ${line}: ${what}`,
+  line: (line: number, problem: string) => `line ${line}: ${problem}`,
   subjects,
   /** `found` is an error code. */
   unexpectedError: (found: string) => `no error expected, found ${found}`,
@@ -108,18 +108,18 @@ export const en = {
     `${formatLocation(subject, 'en', 'alone')}: expected ${expected}, found ${found}`,
   unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
     `line ${line}: the fault ${kind} of step ${step} never triggered: no ${operation} number ${occurrence} was sent`,
-  skippedStep: (line: string, step: number, why: StepSkipped['why']) => {
-    if (why === 'never-came') return `line ${line}: step ${step} did not reach the operation in "until"`;
-    if (why === 'transaction-open')
+  skippedStep: (line: string, step: number, reason: StepSkipped['why']) => {
+    if (reason === 'never-came') return `line ${line}: step ${step} did not reach the operation in "until"`;
+    if (reason === 'transaction-open')
       return `line ${line}: step ${step}: custom invariants could not be checked because a transaction was open`;
-    return why === 'item-in-transaction' || why === 'no-column'
-      ? `line ${line}: the "writes" or "reads" of step ${step} could not be checked`
-      : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would never finish' : 'skipped'}`;
+    if (reason === 'item-in-transaction' || reason === 'no-column')
+      return `line ${line}: the "writes" or "reads" of step ${step} could not be checked`;
+    return `line ${line}: step ${step} was ${reason === 'endless' ? 'stopped: it would never finish' : 'skipped'}`;
   },
   nothingChecked: 'nothing to check: add "invariants", "end" or an "expect"',
   /** Reports a stopped step. `line` is `-` if all steps had finished; `why` is a message from `failure.stopped`. */
-  stoppedStep: (line: string, step: number, why: string) =>
-    line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
+  stoppedStep: (line: string, step: number, reason: string) =>
+    line === '-' ? `stopped after the steps: ${reason}` : `line ${line}: step ${step} was stopped: ${reason}`,
   noExpectationsFor: (variant: string) =>
     `The scenario has no expectations for ${variant}, so those for its default variant apply.`,
   atEnd: end,

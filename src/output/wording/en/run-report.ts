@@ -16,8 +16,8 @@ export const runReport = {
   ofGroup: (group: string) => `group ${group}`,
   inTopic: (topic: string) => `in topic ${topic}`,
   inLog: (log: string) => `in ${log}`,
-  repeats: (offset: number, isSame: boolean) =>
-    `the same event_id as at offset ${offset}, ${isSame ? 'and the same' : 'but different'} content`,
+  repeats: (offset: number, hasSameContent: boolean) =>
+    `the same event_id as at offset ${offset}, ${hasSameContent ? 'and the same' : 'but different'} content`,
   rows: (count: number) => (count === 0 ? 'no rows' : pluralize(count, 'row')),
   nothingChanged: 'no rows changed',
   markerNew: 'true: new event',
@@ -52,10 +52,10 @@ export const runReport = {
   notReplicated: 'no ack, because the record is not replicated',
   rolledBackInstead: 'the reply was ROLLBACK: the transaction had been aborted',
   connectionGone: 'the connection is closed',
-  refusedByClient: (call: string, why: string) => `${call} fails: ${why}`,
+  refusedByClient: (call: string, reason: string) => `${call} fails: ${reason}`,
   crashesBeforeCall: 'the process crashes just before this call',
   crashesAfterCall: 'the process crashes just after this call',
-  notSent: (operation: string, why: string) => `${operation} is not sent: ${why}`,
+  notSent: (operation: string, reason: string) => `${operation} is not sent: ${reason}`,
   waitsFor: (operation: string, sessions: string) => `${operation} waits for ${sessions}`,
   resumes: (operation: string) => `${operation} stops waiting`,
   ...sides,
@@ -76,10 +76,10 @@ export const runReport = {
   sizeWithUncommitted: (table: string, rows: number, inserted: number, isLowerBound: boolean) =>
     `${table} ${pluralize(rows, 'row')} + ${isLowerBound ? 'at least ' : ''}${inserted} uncommitted`,
   /** `topic` and `partition` are null if there is only one. */
-  logTitle: (topic: string | null, partition: number | null) =>
-    partition === null
-      ? `Kafka ${topic === null ? 'log' : `topic ${topic}`}`
-      : `Kafka ${topic === null ? '' : `${topic} `}partition ${partition}`,
+  logTitle: (topic: string | null, partition: number | null): string => {
+    if (partition === null) return topic === null ? 'Kafka log' : `Kafka topic ${topic}`;
+    return topic === null ? `Kafka partition ${partition}` : `Kafka ${topic} partition ${partition}`;
+  },
   emptyLog: 'empty',
   deletedRecords: 'deleted',
   committedOffset: (offset: number, group: string | null) =>
@@ -104,23 +104,24 @@ export const runReport = {
     `${count === 1 ? 'Step 1 is' : `Steps 1 to ${count} are`} the same as in the previous branch.`,
   routine: (actor: string, event: string | null, facts: { changesRows: boolean; commitsOffset: boolean }) => {
     const conjunction = facts.commitsOffset ? ',' : ' and';
-    const read = event === null ? '' : `reads ${event}${conjunction} `;
-    const write = facts.changesRows ? 'saves its changes' : 'changes no rows';
-    return `${actor} ${read}${write}${facts.commitsOffset ? ' and commits the offset' : ''}`;
+    const readClause = event === null ? '' : `reads ${event}${conjunction} `;
+    const writeClause = facts.changesRows ? 'saves its changes' : 'changes no rows';
+    return `${actor} ${readClause}${writeClause}${facts.commitsOffset ? ' and commits the offset' : ''}`;
   },
   skippedInRoutine: (operation: string) => `${operation}: skipped`,
   expandRoutines: 'To see these steps one by one, add --sql.',
   allBranches: 'All branches',
   branchColumns: ['branch', 'at the end', 'invariants'],
   invariantsHold: 'hold',
+  /** `not-as-announced` is the stored code for "not as expected". */
   branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive', refused: 'not run' },
   branchStopped: (step: number | null) =>
     `This branch stopped ${step === null ? 'after the steps' : `at step ${step}`} and was not checked.`,
   whatYouSaw: 'What you saw',
   violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
   /** Reports an invariant violation. `step` is null if the current step caused it. */
-  invariantFails: (name: string, step: number | null, what: string) =>
-    `Invariant ${name} ${step === null ? 'fails here' : `failed at step ${step}`}: ${what}`,
+  invariantFails: (name: string, step: number | null, evidence: string) =>
+    `Invariant ${name} ${step === null ? 'fails here' : `failed at step ${step}`}: ${evidence}`,
   foundRow: (row: string) => `the invariant's query returned ${row || 'a row'}`,
   isLost: (event: string) => `${event} is lost.`,
   newTerms: (command: string, count: number) => `New ${count === 1 ? 'term' : 'terms'}? ${command}`,

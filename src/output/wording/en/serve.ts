@@ -38,8 +38,8 @@ export const serve = {
   stoppedAt: (step: number) => `Step ${step} is not a producer step, so it and all later steps are skipped.`,
   settings: (settings: string) => `Broker settings: ${settings}.`,
   notApplied: (settings: string) => `Not applied to the real cluster: ${settings}.`,
-  preparing: (done: number) => `Preparing the scenario's records: ${done}`,
-  loading: (done: number, total: number) => `Sending the scenario's records: ${done} of ${total}`,
+  preparing: (doneCount: number) => `Preparing the scenario's records: ${doneCount}`,
+  loading: (doneCount: number, total: number) => `Sending the scenario's records: ${doneCount} of ${total}`,
 
   topicCreated: (topic: string, partitions: number, client: string | null) =>
     `topic ${topic} is created${byClient(client)}, with ${pluralize(partitions, 'partition')}`,
@@ -80,8 +80,8 @@ export const serve = {
       aborted: 'aborted record',
       marker: 'transaction marker',
     };
-    const removed = counts.map(([cause, count]) => pluralize(count, nouns[cause]));
-    return `${partitionName}: compaction removes ${removed.join(', ')}`;
+    const removedCounts = counts.map(([cause, count]) => pluralize(count, nouns[cause]));
+    return `${partitionName}: compaction removes ${removedCounts.join(', ')}`;
   },
   transactions: {
     initialized: (client: string, id: string, epoch: number, fencedProducer: string | null) =>
@@ -145,7 +145,7 @@ export const serve = {
   clientGetsReply: 'the client finally gets the reply',
   clientHasGone: 'the client disconnected and does not know the outcome',
 
-  refused: (client: string | null, why: string) => `${client ?? 'a client'} is rejected: ${why}`,
+  refused: (client: string | null, reason: string) => `${client ?? 'a client'} is rejected: ${reason}`,
   refusals: {
     tls: 'it uses TLS, which inbox-sim does not support. Set security.protocol=PLAINTEXT, or turn TLS off in the client.',
     sasl: 'it authenticates with SASL, which inbox-sim does not support. Set security.protocol=PLAINTEXT, or turn SASL off in the client.',
@@ -187,7 +187,7 @@ export const serve = {
     confirmed: (slot: string, unconfirmedCount: number) =>
       `slot ${slot}: position confirmed; unconfirmed transactions: ${unconfirmedCount}`,
     keepsLocks: 'PostgreSQL has not committed yet and still holds the locks',
-    refused: (why: string) => `a PostgreSQL client is rejected: ${why}`,
+    refused: (reason: string) => `a PostgreSQL client is rejected: ${reason}`,
     refusals: {
       replication:
         'it requests replication, and an abandoned slot could fill your server\'s disk. Use "--postgres local": the temporary server allows replication.',
@@ -216,7 +216,7 @@ export const serve = {
   nothingToExpire: 'not expired: there is no member to expire',
   noSuchMember: (requested: string, knownNames: string) =>
     `not expired: there is no member ${requested}; the members are ${knownNames}`,
-  notUnderstood: (line: string, why: string) => `not understood: "${line}". ${why}`,
+  notUnderstood: (line: string, reason: string) => `not understood: "${line}". ${reason}`,
   unknownCommand: `Write a rule such as ${exampleRule}, or release, disarm, expire CLIENT, time-out CLIENT, or stall, catch-up, stop or start with a broker's number.`,
   wrongRule: {
     operation: (choices: string) => `A rule begins with an operation: ${choices}. For example: ${exampleRule}.`,
@@ -257,17 +257,18 @@ export const serve = {
   /** This message and the next follow a colon. */
   topics: (names: string, count: number) => `${count === 1 ? 'topic' : 'topics'} ${names}`,
   groups: (names: string, count: number) => `${count === 1 ? 'group' : 'groups'} ${names}`,
-  removed: (what: string) => `Removed from the cluster: ${what || 'nothing, because this run created nothing'}.`,
-  left: (what: string) => `still in the cluster, delete manually: ${what}`,
-  cleanupInterrupted: (what: string) => `cleanup was interrupted; the cluster may still have: ${what}`,
+  removed: (resources: string) =>
+    `Removed from the cluster: ${resources || 'nothing, because this run created nothing'}.`,
+  left: (resources: string) => `still in the cluster, delete manually: ${resources}`,
+  cleanupInterrupted: (resources: string) => `cleanup was interrupted; the cluster may still have: ${resources}`,
 
-  wrongFlag: (rule: string, why: string) => `--fault "${rule}" is not understood.\n${why}`,
+  wrongFlag: (rule: string, reason: string) => `--fault "${rule}" is not understood.\n${reason}`,
   branchNeedsScenario: '--branch needs a scenario: the id of a lesson or a YAML file',
   topicOfScenario: (topic: string) => `the scenario already has the topic ${topic}; remove --topic ${topic}`,
   cannotListen: (port: number, reason: string, flag: string) =>
     `cannot use port ${port}: ${reason}; choose another with ${flag}, or omit the option to use a free port`,
-  clusterUnavailable: (address: string, why: string, detail: string) =>
-    `cannot use the Kafka cluster at ${address}: ${why} (${detail})`,
+  clusterUnavailable: (address: string, reason: string, detail: string) =>
+    `cannot use the Kafka cluster at ${address}: ${reason} (${detail})`,
   unavailable: {
     unreachable: "it does not respond; check the address and the cluster's advertised.listeners",
     tls: 'it requires TLS; use a PLAINTEXT listener',

@@ -30,11 +30,11 @@ export const statelessSearch = {
   heldSoFar: 'ok?',
   heldSoFarNote: 'ok?: held in the schedules that were run, but the search is incomplete',
   saved: (file: string, command: string) => `Saved as ${file}. It fails until the handler is fixed: ${command}`,
-  progress: (executedCount: string, queued: string | null, hasViolation: boolean) => {
-    const queuedNote = queued === null ? '' : `, ${queued} planned`;
+  progress: (executedCount: string, queuedCount: string | null, hasViolation: boolean) => {
+    const queuedNote = queuedCount === null ? '' : `, ${queuedCount} planned`;
     const violationNote = hasViolation ? ', violation found' : '';
     return `${executedCount} schedules run${queuedNote}${violationNote}`;
   },
-  seconds: (used: number, budget: number) => `${used}/${budget} s`,
+  seconds: (usedSeconds: number, budget: number) => `${usedSeconds}/${budget} s`,
   shortening: 'Minimizing the failing schedule',
 };

@@ -21,6 +21,8 @@ const notRun: Readonly<
   bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
 };
 
+const unusedSnapshots = (count: number) => (count === 1 ? 'an unused snapshot' : `${count} unused snapshots`);
+
 /** Messages for `test`. Callers must escape the names that they pass. */
 export const suite = {
   status,
@@ -39,7 +41,7 @@ export const suite = {
     removedBranch: 'removed',
     title: 'title',
     step: (number: number) => `step ${number}`,
-    movedStep: (number: number, stored: number) => `step ${number} (was ${stored})`,
+    movedStep: (number: number, storedNumber: number) => `step ${number} (was ${storedNumber})`,
     addedStep: (number: number) => `step ${number} added`,
     removedStep: (number: number) => `old step ${number} removed`,
     end: 'end',
@@ -56,8 +58,8 @@ export const suite = {
 
   /** `run` is the number of the repetition that differs, from 2. */
   repeatDiffers: (run: number) => `run ${run} differs from the first (- run 1, + run ${run}):`,
-  sameId: (id: string, other: string) =>
-    `the id "${id}" is already used by ${other}; change one of them, because results are named by id`,
+  sameId: (id: string, otherFile: string) =>
+    `the id "${id}" is already used by ${otherFile}; change one of them, because results are named by id`,
 
   /** Printed between a cause and the findings grouped with it. */
   consequences: 'Probably for the same reason:',
@@ -67,12 +69,13 @@ export const suite = {
     `If the scenario is meant to show this violation, list it in end.violates, as in "${yaml}".`,
   failures: 'not passed',
   totals: (counts: StatusCounts, notRun: number) => {
-    const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);
+    const runCount = Object.values(counts).reduce((sum, count) => sum + count, 0);
+    const total = runCount + notRun;
     const parts = CASE_STATUSES.toReversed().flatMap((caseStatus) =>
       counts[caseStatus] > 0 ? [`${counts[caseStatus]} ${status[caseStatus]}`] : [],
     );
     if (notRun > 0) parts.push(`${notRun} not run`);
-    return `${all} ${all === 1 ? 'case' : 'cases'}: ${parts.join(', ')}`;
+    return `${total} ${total === 1 ? 'case' : 'cases'}: ${parts.join(', ')}`;
   },
   snapshots: (written: number, updated: number) => {
     const parts: string[] = [];
@@ -81,9 +84,8 @@ export const suite = {
     return `snapshots: ${parts.join(', ')}`;
   },
   /** Printed above the names of unused snapshots. */
-  obsolete: (count: number) =>
-    `${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}; --prune removes ${count === 1 ? 'it' : 'them'}:`,
-  pruned: (count: number) => `removed ${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}:`,
+  obsolete: (count: number) => `${unusedSnapshots(count)}; --prune removes ${count === 1 ? 'it' : 'them'}:`,
+  pruned: (count: number) => `removed ${unusedSnapshots(count)}:`,
   isObsolete: 'no scenario uses this snapshot; --prune removes it',
   notRun,
 };

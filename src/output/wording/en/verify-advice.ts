@@ -1,6 +1,6 @@
 /** Messages that explain why a service cannot be fully verified, and what to add. */
 export const advice = {
-  cannotVerify: (why: string) => `Cannot verify: ${why}`,
+  cannotVerify: (reason: string) => `Cannot verify: ${reason}`,
   inFile: (file: string) => `In ${file}:`,
   needsFile: 'This needs a service file. Save the following as service.yaml and verify it:',
   inCommand: 'For example:',
@@ -11,7 +11,7 @@ export const advice = {
   portTaken: (port: number) => `port ${port} is already in use`,
   freePort:
     'Stop the program that uses the port. Better still, remove this "port" from the service file and read the address from an environment variable. On Linux, --isolate runs each instance in its own network, where all ports are free.',
-  exits: (process: string, status: string) => `the process ${process} keeps exiting (${status})`,
+  keepsExiting: (process: string, status: string) => `the process ${process} keeps exiting (${status})`,
   notFound: 'The shell cannot find or execute the command. Build the service first, and check the path.',
   missingCode: 'The service is missing a file or a library. Build it, install its dependencies, and check the path.',
   mustStayInForeground: 'The command must run in the foreground until it is stopped. Put migrations in "setup".',
@@ -26,7 +26,7 @@ export const advice = {
   slowStart: (timeout: string) => `If the service needs more than ${timeout} to start, increase the start timeout.`,
   stillStarting: (time: string) => `the service is still starting after ${time}`,
   startsSlowly: 'If the command compiles the service, build it beforehand. If startup is slow, increase start-timeout.',
-  seesTriggers: "the service failed to restart after finding verify's triggers in the system catalog",
+  failsOnTriggers: "the service failed to restart after finding verify's triggers in the system catalog",
   allowTriggers:
     'verify tracks commits with triggers whose names start with "!inbox_sim". Exclude them from your schema validation.',
   notListening: (process: string, port: number) => `the process ${process} is not listening on port ${port}`,
@@ -46,14 +46,14 @@ export const advice = {
     `even without faults, ${input} ${status === null ? 'gets no response' : `gets status ${status}`}`,
   response: (body: string) => `Response: ${body}`,
   reply: 'Response:',
-  commandFailed: (input: string, how: string) => `even without faults, ${input} fails (${how})`,
+  commandFailed: (input: string, exitStatus: string) => `even without faults, ${input} fails (${exitStatus})`,
   commandMustEnd: 'An input command must exit within start-timeout. Put long-running servers in "processes".',
   installProgram: 'The shell cannot find or execute the command. Install it, and check the path.',
-  nameProcess: (process: string) =>
+  passProcessAddress: (process: string) =>
     `Pass the process address to the command as \${processes.${process}.url}. verify then also waits until that process is listening.`,
   checkCommand:
     'The command must exit with code 0 when no fault is injected. Check what it sends and that the rows it needs exist.',
-  notSaved: (input: string, from: string) => `the response to ${input} has no ${from} to save`,
+  notSaved: (input: string, path: string) => `the response to ${input} has no ${path} to save`,
   checkSave: 'A saved value must be a string, a number or a boolean. Correct its path in "save".',
   helperExits: (process: string, status: string) => `the helper ${process} exited (${status})`,
   helperMustStayInForeground:
@@ -74,25 +74,25 @@ export const advice = {
   keepsChanging: 'Still changing:',
   ignoreBackground: 'If this is background work, exclude it from the comparison.',
   runsDiffer: 'two baseline runs (without faults) ended in different states',
-  secondRun: 'The second run, compared with the first:',
+  secondRunHeading: 'The second run, compared with the first:',
   ignoreRandom: 'If this value is random, exclude it from the comparison.',
   sharedState:
     'If the runs share a server, such as Redis, start it in "processes" with "helper: true". If they share a file, disable parallel runs and clear the file in the setup.',
   workVaries: 'Writes are lost or duplicated even without faults: two runs with the same input made different writes',
   workRepeats: (input: string) => `Writes are duplicated even without faults: the service keeps reprocessing ${input}`,
-  findLoop: 'Look for a row that is never marked as processed, or a message whose handler publishes it again.',
-  findRace:
+  lookForLoop: 'Look for a row that is never marked as processed, or a message whose handler publishes it again.',
+  lookForRace:
     'The same input must produce the same side effects. Look for an async call that is not awaited, a race condition or a random choice.',
-  unhandled: (input: string) => `Stuck at ${input}, even without faults`,
+  stuckAtInput: (input: string) => `Stuck at ${input}, even without faults`,
   recordUncommitted: (group: string, topic: string, recoveryTimeout: string) =>
     `The record had no effect, and group ${group} did not commit its offset within ${recoveryTimeout}. Later records in ${topic} are blocked too.`,
   poison: (lesson: string) =>
     `Likely cause: a poison record is retried forever. Send it to a dead-letter topic or table and commit its offset. Also commit the offsets of records that you skip. Lesson: ${lesson}`,
   unknownTopic: 'the service is waiting for a topic that does not exist',
-  nameTopic:
+  declareTopic:
     'Its Kafka client requests metadata for all topics, so verify cannot tell which one is missing. Declare the topics that the service produces to.',
-  refused: (server: 'kafka' | 'postgres', why: string) =>
-    `the service's ${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} client was rejected: ${why}`,
+  refused: (server: 'kafka' | 'postgres', reason: string) =>
+    `the service's ${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} client was rejected: ${reason}`,
   slotNotRead: (source: string) =>
     `the service uses a replication slot (${source}), but in this run it did not start reading the slot within the start timeout`,
   readSlotAtStart:
@@ -102,11 +102,11 @@ export const advice = {
 
   unsentOutbox: (table: string) =>
     `The table ${table} looks like an outbox, but some of its rows were never published in the baseline run, so their relay is not tested.`,
-  sentAgain: (topic: string, copies: number) =>
-    `In the baseline run, the service sent the same event to ${topic} ${copies} times.`,
+  sentAgain: (topic: string, sendCount: number) =>
+    `In the baseline run, the service sent the same event to ${topic} ${sendCount} times.`,
   relayFailsToMark:
     'Likely cause: the relay fails to mark the row as sent and resends it on every poll. If the duplicates are intended, ignore them:',
-  relayElsewhere:
+  startRelay:
     'Start the relay in "processes" and declare its topics in "topics". If you left the relay out on purpose, add this setting.',
   uncommitted: (group: string, topic: string, hasCommitted: boolean) =>
     hasCommitted
@@ -114,7 +114,7 @@ export const advice = {
       : `In the baseline run, group ${group} never committed an offset for ${topic}. Every restart redelivers the records, which can hide message loss.`,
   unconfirmed: (source: string) =>
     `In the baseline run, the relay left transactions unconfirmed in its replication slot (${source}). Every restart redelivers them, which can hide message loss.`,
-  confirmsRarely:
+  confirmMoreOften:
     'Confirm the position more often (offset.flush.interval.ms in Kafka Connect). If the relay stores its position elsewhere, add this setting.',
   singleSlotReader:
     'A replication slot allows only one reader, so no schedule starts a second instance. To test two instances of a consumer, verify it without the relay.',
@@ -130,9 +130,9 @@ export const advice = {
     `No partition of ${topic} has more than one record, so verify cannot detect a consumer that skips a failed record.`,
   commitWithoutFault: (table: string) =>
     `No faults are injected into a COMMIT that writes only to ${table}, because it also occurs without input or does not occur in every run.`,
-  opaqueRecords: (topic: string, varies: boolean) =>
+  opaqueRecords: (topic: string, variesBetweenRuns: boolean) =>
     `The values in ${topic} are binary and not Protobuf, so verify cannot decode their fields. ${
-      varies
+      variesBetweenRuns
         ? 'They differ even between baseline runs, so only the event count, keys, headers and embedded UUIDs are compared. A wrong amount would go undetected.'
         : 'They are compared byte for byte, except for embedded UUIDs.'
     }`,

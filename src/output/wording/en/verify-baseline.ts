@@ -1,12 +1,12 @@
 import { pluralize } from './pluralize.js';
 
-const changes = { insert: 'inserted into', update: 'updated in', delete: 'deleted from' };
+const verbByChange = { insert: 'inserted into', update: 'updated in', delete: 'deleted from' };
 
 /** Messages for the summary of what each input did. */
 export const effects = {
   heading: 'What each input did in the baseline:',
-  rows: (count: number, change: keyof typeof changes, table: string) =>
-    `${pluralize(count, 'row')} ${changes[change]} ${table}`,
+  rows: (count: number, change: keyof typeof verbByChange, table: string) =>
+    `${pluralize(count, 'row')} ${verbByChange[change]} ${table}`,
   otherRows: (count: number) => `${pluralize(count, 'other row')} changed`,
   events: (count: number, topic: string) => `${pluralize(count, 'event')} in ${topic}`,
   calls: (count: number, stub: string) => `${pluralize(count, 'call')} to ${stub}`,
@@ -17,7 +17,7 @@ export const effects = {
 };
 
 export const expectations = {
-  met: (count: number): string => {
+  allMet: (count: number): string => {
     if (count === 1) return 'The baseline meets the expectation.';
     return count === 2 ? 'The baseline meets both expectations.' : `The baseline meets all ${count} expectations.`;
   },
@@ -29,7 +29,7 @@ export const expectations = {
   expectedRow: (number: number, row: string) => `Expected row ${number}: ${row}`,
   foundRow: (number: number, row: string) => `Actual row ${number}:   ${row}`,
   needsOrder: 'Rows are compared in order, and the query has no ORDER BY.',
-  countsRows: (count: number) => `"count" is the number of rows. To check the value, write "rows: [[${count}]]".`,
+  countMeansRows: (count: number) => `"count" is the number of rows. To check the value, write "rows: [[${count}]]".`,
   error: (code: string, message: string) => `PostgreSQL error ${code}: ${message}`,
   timeout: (duration: string) => `The query did not finish within ${duration}.`,
   unknownColumn: (column: string, columns: string) =>
@@ -51,6 +51,6 @@ export const keyCheck = {
   useId: "Use the entity's id as the key.",
   splitKey: (key: string) =>
     `Events with the key "${key}" went to different partitions. Use a partitioner that hashes the key.`,
-  accept:
+  howToTurnOff:
     'If their order does not matter, or the topic will always have one partition, turn this check off for the topic.',
 };

@@ -57,7 +57,7 @@ export const evidence = {
   },
   outOfTime: 'The time budget ran out first.',
   fixedPort,
-  watched: (schedule: string, baseline: string) =>
+  watchTimes: (schedule: string, baseline: string) =>
     `Watched for late work for ${schedule} after each schedule, and ${baseline} after the baseline. If the service has longer timers, increase "watch-time".`,
   heldFor: (duration: string) => `The operation was held for ${duration}. A longer delay was not tested.`,
   outageLasted: (duration: string, attempts: number) =>

@@ -12,7 +12,7 @@ export const verifyPage = {
     inconclusive: 'Incomplete',
     invalid: 'Not verified',
   },
-  method:
+  methodSummary:
     'The service first processed its inputs without faults (the baseline). Each schedule is one more run of the same inputs, with an injected fault, a backlog or a race. Its final state must match the baseline.',
   replayed: (ids: string) => `Only these schedules were run: ${ids}.`,
   contents: 'Contents',
@@ -33,7 +33,7 @@ export const verifyPage = {
   needsScript: 'Timelines need JavaScript. The rest of the page works without it.',
   timelinesOmitted: (count: number) =>
     `To keep this file small, timelines are omitted for ${pluralize(count, 'schedule')}. To generate one, use --replay ID --format html.`,
-  shownBy: (count: number) => pluralize(count, 'schedule'),
+  scheduleCount: (count: number) => pluralize(count, 'schedule'),
   map: {
     about:
       'Each row is a side effect from the baseline run, and each column is a fault type. Each mark is one schedule; select it for details. Empty cells were not tested.',

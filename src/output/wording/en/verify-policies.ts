@@ -1,13 +1,15 @@
 import type { PolicyWarning } from '../../../verify/model/policy.js';
 
+const toSeconds = (milliseconds: number) => Math.round(milliseconds / 1000);
+
 /** Messages for the warnings about behavior that may be intended. */
 export const policies = {
   observed(warning: PolicyWarning): string {
     switch (warning.name) {
       case 'head-of-line':
-        return `During the ${Math.round(warning.milliseconds / 1000)} s stall, a database session waited for a lock, and no other message was sent. Nothing was lost.`;
+        return `During the ${toSeconds(warning.milliseconds)} s stall, a database session waited for a lock, and no other message was sent. Nothing was lost.`;
       case 'long-session':
-        return `In production, the dead member of group ${warning.group} would keep its partitions for up to ${Math.round(warning.milliseconds / 1000)} s. verify skipped that wait.`;
+        return `In production, the dead member of group ${warning.group} would keep its partitions for up to ${toSeconds(warning.milliseconds)} s. verify skipped that wait.`;
       case 'stops-on-fetch-error':
         if (warning.process === null) return 'The consumer stopped instead of retrying the fetch.';
         return `The process ${warning.process} exited instead of retrying the fetch.`;

@@ -7,7 +7,8 @@ export const safety = {
     envFile: (path: string) => `${path} may contain the addresses of real servers`,
     tooLarge: (path: string) => `${path} has too many folders to search them all for .env files`,
     listener: (port: number, server: string) => `a program is listening on port ${port}, the default ${server} port`,
-    why: 'verify passes the test server addresses in DATABASE_URL, PG* and KAFKA_BROKERS. If the service uses other addresses, it will write to those servers and be killed in the middle of its work.',
+    explanation:
+      'verify passes the test server addresses in DATABASE_URL, PG* and KAFKA_BROKERS. If the service uses other addresses, it will write to those servers and be killed in the middle of its work.',
     orIsolate: 'With --isolate, the service can reach only the test servers, and this prompt is skipped.',
     question: 'Start the service? Confirm only if it uses just the test addresses. (yes/no)',
     needsYes: 'nothing was started; if the service uses only the addresses that verify passes to it, add --yes',

@@ -4,7 +4,7 @@ import { pluralize } from './pluralize.js';
 /** Messages for stress schedules. */
 export const stress = {
   planned: (seed: number) => `bursts of inputs under random faults (seed ${seed})`,
-  ran: ({ inputs, instances, hasTransactions, hasSmallFetches }: StressSummary, faults: readonly string[]) => {
+  summary: ({ inputs, instances, hasTransactions, hasSmallFetches }: StressSummary, faults: readonly string[]) => {
     const parts = [`${pluralize(inputs, 'input')} in a stress run${instances === 2 ? ' on two instances' : ''}`];
     if (hasTransactions) parts.push('records are written in a Kafka transaction');
     if (hasSmallFetches) parts.push('fetches return few records');
@@ -21,7 +21,7 @@ export const stress = {
   passed: (seeds: number, inputs: number, faults: number) =>
     `Stress: ${pluralize(seeds, 'seed')} passed, with ${pluralize(inputs, 'input')} and ${pluralize(faults, 'random fault')}.`,
   tryMore: 'To try more seeds, add --stress 10m.',
-  noCopies:
+  inputCopiesIgnored:
     'Copies of the inputs did no new work, so stress used only the given inputs. Add "repeat: 200" to a "send" or "http" input in the service file, and put ${n} in its id.',
   problems: {
     'stress-no-inputs':

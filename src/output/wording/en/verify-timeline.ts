@@ -40,7 +40,7 @@ export const narration = {
     const instancesNote = hasTwoInstances ? ', with two instances running' : '';
     return `input ${otherInput} arrives${repeatNote} while ${sideEffect} for input ${heldInput} is delayed${instancesNote}`;
   },
-  andThen: (first: string, second: string) => `${first}, and then ${second}`,
+  twoFaults: (first: string, second: string) => `${first}, and then ${second}`,
   login: 'a PostgreSQL connection attempt',
   statement: (statement: string, failure: string) => `${statement} fails with ${failure}`,
   statementFailures: {
@@ -63,7 +63,7 @@ export const narration = {
   refusal: (input: number, statement: string) => `PostgreSQL always rejects input ${input} at ${statement}`,
   twice: 'each input is delivered twice',
 
-  /** Short event labels for the condensed timeline. */
+  /** Short event labels for the condensed timeline. Most keys are the `kind` or `what` of a timeline event. */
   brief: {
     input: (number: number, isRepeat: boolean) => `input ${number}${isRepeat ? ' again' : ''}`,
     response: (status: number | null) => (status === null ? 'no response' : `response ${status}`),
@@ -113,10 +113,10 @@ export const narration = {
     `the command for input ${input} ${code === null ? 'is terminated' : `exits with code ${code}`}`,
   inBackground: (sentence: string, count: number) => `${sentence} in the background (${count} in this run)`,
   commits: (sideEffect: string) => `the service executes ${sideEffect}`,
-  decoded: (source: string) => `the relay receives a transaction from its slot (${source})`,
+  receivedFromSlot: (source: string) => `the relay receives a transaction from its slot (${source})`,
   confirms: (source: string) => `the relay confirms its position to the slot (${source})`,
   calls: (stub: string, request: string) => `the service calls ${stub}: ${request}`,
-  injected: (code: string) => `the reply is error ${code}`,
+  injectedError: (code: string) => `the reply is error ${code}`,
   released: 'the delayed request is released',
   service: {
     killed: 'the service is killed (SIGKILL)',
@@ -140,7 +140,7 @@ export const narration = {
     secondInstanceNote:
       'The servers cannot distinguish the two instances, so the diagram may attribute activity to the wrong one.',
     same: 'The final state matches the baseline.',
-    again: 'Run this schedule again.',
+    runAgain: 'Run this schedule again.',
     lesson: 'The lesson about this bug.',
     /** The labels of marks in the diagram, by the `kind` or `what` of a timeline event. */
     labels: {

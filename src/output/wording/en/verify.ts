@@ -10,7 +10,7 @@ import { policies } from './verify-policies.js';
 import { stress } from './verify-stress.js';
 import { narration } from './verify-timeline.js';
 
-const schedules = (count: number) => pluralize(count, 'schedule');
+const countSchedules = (count: number) => pluralize(count, 'schedule');
 const itemNouns: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
 
 type Counts = Readonly<
@@ -33,15 +33,15 @@ export const verify = {
 
   opening: (target: string) => `Verifying ${target}, starting with a baseline run (no faults).`,
   baseline: 'Side effects in the baseline run:',
-  noChange: 'no side effects',
-  sameChanges: 'same side effects, not tested separately',
+  noSideEffects: 'no side effects',
+  sameSideEffects: 'same side effects, not tested separately',
   note: 'Note:',
   more: (count: number) => `and ${count} more`,
   planned: (count: number) =>
-    `Running ${schedules(count)}. A schedule is one test run of the same inputs with an injected fault, a backlog or a race. In an id such as 1a, the number identifies the side effect. The final state must match a fault-free run of the inputs in some order.`,
+    `Running ${countSchedules(count)}. A schedule is one test run of the same inputs with an injected fault, a backlog or a race. In an id such as 1a, the number identifies the side effect. The final state must match a fault-free run of the inputs in some order.`,
   plannedBriefly: (sideEffectCount: number, count: number) =>
-    `The baseline has ${pluralize(sideEffectCount, 'side effect')}. Running ${schedules(count)} (test runs with faults).`,
-  listed: (count: number) => `${schedules(count)}, grouped by kind. Pass ids or kinds to --replay.`,
+    `The baseline has ${pluralize(sideEffectCount, 'side effect')}. Running ${countSchedules(count)} (test runs with faults).`,
+  listHeading: (count: number) => `${countSchedules(count)}, grouped by kind. Pass ids or kinds to --replay.`,
   noFailures: 'Nothing failed last time, so all schedules will run.',
   parts: {
     quick: 'This was a quick run with one schedule of each kind. Run all schedules before you rely on a pass.',
@@ -49,11 +49,11 @@ export const verify = {
       'This run covered only the schedules that failed last time and new schedules of the same types. Run all schedules before you rely on a pass.',
   },
   followUps: (count: number) =>
-    `Recovery from some faults caused new side effects. Adding ${schedules(count)} to inject a second fault there.`,
+    `Recovery from some faults caused new side effects. Adding ${countSchedules(count)} to inject a second fault there.`,
   shard: (index: number, count: number) => `This is shard ${index} of ${count}.`,
   scheduleHeading: (id: string, description: string) => `Schedule ${id}: ${description}`,
 
-  /** The display name of each outcome code. */
+  /** The display name of each outcome code. The codes are stored in JSON, so some differ from their names. */
   names: {
     lost: 'Lost',
     doubled: 'Duplicated',
@@ -178,23 +178,23 @@ export const verify = {
   unusedEntry: (entry: string, list: string) =>
     `"${entry}" in "${list}" matched nothing in this run. Check its spelling.`,
   tableOfDatabase: (example: string) => `With several databases, a table is written as ${example}.`,
-  refused: (server: 'kafka' | 'postgres', why: string) =>
-    `${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} rejected a request from the service: ${why}`,
-  tested: (what: string) => `Tested: ${what}.`,
+  refused: (server: 'kafka' | 'postgres', reason: string) =>
+    `${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} rejected a request from the service: ${reason}`,
+  tested: (kinds: string) => `Tested: ${kinds}.`,
   notTestedKinds: (kinds: string) =>
     `${kinds === '' ? '' : `Not covered in this run: ${kinds}. `}Only stress schedules combine independent faults, or more than two inputs in a race. Other faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
   noRoute: (stub: string, request: string) =>
     `The HTTP stub "${stub}" has no route for ${request} and returned 404. Add the route to its "routes".`,
-  helpers: (outcomeNames: string) =>
-    `No faults were injected into helper processes (${outcomeNames}), and their data is not compared.`,
+  helpers: (helperNames: string) =>
+    `No faults were injected into helper processes (${helperNames}), and their data is not compared.`,
   noLongBacklog:
     'To test a long backlog, add "repeat: 200" to a "send" or "http" input in the service file, and put ${n} in its id.',
   oneInstance: 'Two instances were not tested, because the service file has "instances: 1".',
   exited: (process: string, ids: string) =>
     `The process ${process} exited after a fault (${ids}), and verify restarted it. Make sure that production restarts it too.`,
-  notRepeated: 'Requests not marked "idempotent: true" in the service file were sent only once.',
-  reused: (count: number) =>
-    `The service starts slowly, so ${schedules(count)} reused a running instance. Use --fresh to start a new instance for each schedule.`,
+  requestsSentOnce: 'Requests not marked "idempotent: true" in the service file were sent only once.',
+  reusedInstances: (count: number) =>
+    `The service starts slowly, so ${countSchedules(count)} reused a running instance. Use --fresh to start a new instance for each schedule.`,
   simulatedBroker:
     'Kafka was simulated: groups had no initial rebalance delay, dead members were removed immediately, and fetches waited at most 100 ms.',
   realBroker: 'Kafka was real, but dead group members were removed immediately, and fetches waited at most 100 ms.',
@@ -205,7 +205,7 @@ export const verify = {
     if (notTested > 0) parts.push(`${notTested} not tested`);
     if (inapplicable > 0) parts.push(`${inapplicable} cannot apply`);
     if (undecided > 0) parts.push(`${undecided} undecided`);
-    return `${schedules(all)}: ${parts.join(', ')}.`;
+    return `${countSchedules(all)}: ${parts.join(', ')}.`;
   },
   otherWarnings: (count: number) => `${pluralize(count, 'other warning')}.`,
   strict: 'With --strict, warnings count as failures.',
@@ -216,7 +216,7 @@ export const verify = {
   outOfTimeEarly: (budget: string) =>
     `The time budget of ${budget} ran out during the baseline run, so nothing was verified. Increase --budget.`,
   interrupted: (unfinishedCount: number) =>
-    unfinishedCount > 0 ? `Interrupted: ${schedules(unfinishedCount)} did not finish.` : 'Interrupted.',
+    unfinishedCount > 0 ? `Interrupted: ${countSchedules(unfinishedCount)} did not finish.` : 'Interrupted.',
   /** The test case name that represents the whole run in a reporter. */
   wholeRun: 'overall verification',
 
@@ -226,7 +226,10 @@ export const verify = {
     baseline: (input: number, inputs: number) => `Baseline: input ${input} of ${inputs}`,
     tail: 'Baseline: waiting for late side effects',
     schedules: (done: number, total: number) => `Schedules: ${done} of ${total} done`,
-    left: (seconds: number) => `about ${seconds < 90 ? `${seconds} s` : `${Math.round(seconds / 60)} min`} left`,
+    left: (seconds: number) => {
+      const duration = seconds < 90 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
+      return `about ${duration} left`;
+    },
     differing: (count: number) => `${count} to confirm`,
     waiting: (count: number) => `${count} recovering`,
     cleaningUp: 'Cleaning up',
@@ -241,7 +244,7 @@ export const verify = {
   needsUnix: 'verify stops and pauses processes with Unix signals; on Windows, run it in WSL',
   unquoted: (command: string) => `put the whole command in quotes: ${command}`,
   unknownSchedule: (id: string) => `this service has no schedule "${id}"; available schedules:`,
-  notStored: (topic: string, error: string) => `cannot produce the input to the topic ${topic}: ${error}`,
+  cannotProduce: (topic: string, error: string) => `cannot produce the input to the topic ${topic}: ${error}`,
   onlyNewTopics: 'verify only uses topics that it creates, so this topic must not already exist in the cluster.',
   pageWritten: (path: string) => `Open ${path} in a browser to view the report.`,
 };

@@ -6,7 +6,7 @@ export const brokerFacts = {
     `группа ${group} стабильна (generation ${generation}): ${assignments}`,
   groupEmpty: (group) => `в группе ${group} нет участников`,
   groupDeleted: (group) => `пустая группа ${group} удалена`,
-  removed: (member, group, why) => {
+  removed: (member, group, cause) => {
     const reasons = {
       left: 'его клиент отправил LeaveGroup',
       'session-timeout': 'нет heartbeat за session.timeout.ms',
@@ -14,7 +14,7 @@ export const brokerFacts = {
       'sync-timeout': 'он не успел забрать свои партиции',
       fenced: 'его group.instance.id занял другой участник',
     };
-    return `${member} больше не в группе ${group}: ${reasons[why]}`;
+    return `${member} больше не в группе ${group}: ${reasons[cause]}`;
   },
   logStart: (partition, oldStart, offset, cause) => {
     const deletedRecords =

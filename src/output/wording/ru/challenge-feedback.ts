@@ -155,7 +155,8 @@ export const challengeFeedback: FeedbackWording = {
   },
 
   win: {
-    sentence: (tried, untried) => `Код выдержал ${formatList(tried)}. Что не проверялось: ${formatList(untried)}.`,
+    sentence: (testedCases, untestedCases) =>
+      `Код выдержал ${formatList(testedCases)}. Что не проверялось: ${formatList(untestedCases)}.`,
     faultNames: {
       crash: 'падение',
       'crash-before': 'падение перед запросом',

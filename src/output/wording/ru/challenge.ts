@@ -46,7 +46,7 @@ export const challenge: ChallengeWording = {
       offset: (name, offset) => `${name} коммитит offset ${offset}`,
       begin: (name) => `${name} открывает транзакцию: BEGIN`,
       commit: (name) => `${name} коммитит транзакцию: COMMIT`,
-      other: (name, what) => `${name} выполняет ${what}`,
+      other: (name, operation) => `${name} выполняет ${operation}`,
     },
     faults: faultMoves.ru,
     move: (operation, fault) => `Выберите «${operation}». Затем: ${fault}.`,
@@ -58,7 +58,7 @@ export const challenge: ChallengeWording = {
       rows === expectedRows
         ? `От запуска без сбоя отличаются только значения в ${table}.`
         : `В ${table} в итоге ${pluralize(rows, 'строка', 'строки', 'строк')} вместо ${expectedRows}, но цель не в этом.`,
-    otherHarm: (harm) => `Сломалось другое: ${harm}`,
+    otherHarm: (violation) => `Сломалось другое: ${violation}`,
   },
 
   narration: {

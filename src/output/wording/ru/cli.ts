@@ -36,7 +36,8 @@ export const ru = {
     results: 'содержит результаты студента, и они пропали бы',
   },
   snapshotIsReadOnly: 'файл доступен только для чтения; чтобы перезаписать, добавьте --force',
-  duplicateSnapshotId: (other) => `у ${other} тот же id, а снапшот называется по id; поменяйте id в одном из файлов`,
+  duplicateSnapshotId: (otherFile) =>
+    `у ${otherFile} тот же id, а снапшот называется по id; поменяйте id в одном из файлов`,
 
   missingCommand: 'Может быть, вы имели в виду эту команду?',
   noScenario: (name, suggestions, path) => {
@@ -76,7 +77,7 @@ export const ru = {
     `${scenario} не подходит для explore: база ${replica} — реплика, а её отставание перебор не моделирует`,
   tooManyCrashes: (crashes, faults) =>
     `--crashes ${crashes} больше, чем --max-faults ${faults}; падение — тоже сбой, увеличьте и --max-faults`,
-  sameFile: (flag, other) => `${flag} и ${other} указывают на один файл; задайте разные`,
+  sameFile: (flag, otherFlag) => `${flag} и ${otherFlag} указывают на один файл; задайте разные`,
   nothingToSave: 'ничего не сохранено: не нашлось расписания, которое что-нибудь ломает',
   replay: {
     'no-token': () =>

@@ -33,7 +33,7 @@ export const ru: CourseWording = {
 
   list: {
     homework: 'Домашнее задание',
-    done: (done, total) => `прочитано ${done} из ${total}`,
+    done: (readCount, total) => `прочитано ${readCount} из ${total}`,
     next: 'Дальше:',
     chapter: 'Одна глава:',
     all: 'Все уроки:',
@@ -71,9 +71,9 @@ export const ru: CourseWording = {
         pluralize(questions, 'вопрос', 'вопроса', 'вопросов'),
       ].join(', '),
     notCounted: '* В итоги не входит: эту главу начали меньше половины студентов.',
-    ownSummary: (read, lessons, answered, questions, correct) =>
-      `Прочитано уроков: ${read} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${correct}.`,
-    ownWins: (won, total) => `Решено задач: ${won} из ${total}.`,
+    ownSummary: (readCount, lessons, answered, questions, correct) =>
+      `Прочитано уроков: ${readCount} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${correct}.`,
+    ownWins: (wonCount, total) => `Решено задач: ${wonCount} из ${total}.`,
     ownCheck: (passed, total) => `Последний check: пройдено ${passed} из ${total}.`,
     checkKept: 'Результат сохранён в вашем прогрессе. Посмотреть или сдать его:',
     wrongAnswer: (question, answer, students) =>

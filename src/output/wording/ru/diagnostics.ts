@@ -25,20 +25,21 @@ export const ru = {
       if (!step) return `неизвестный ключ «${key}»${suggest(nearest, known)}`;
       const hint =
         nearest.length > 0
-          ? suggest(nearest, [])
+          ? suggestNearest(nearest)
           : `; опишите его в "actors" или выберите из списка: ${formatNames(known)}`;
       return `«${key}» — не актор и не тип шага${hint}`;
     },
     'unquoted-text': ({ rest }) =>
       `«${rest}» читается как ключ без значения: в фигурных скобках запятая обрывает строку; если это часть строки, возьмите всю строку в кавычки`,
-    'look-alike-letter': ({ name, meant, letter, alphabet }) => {
+    'look-alike-letter': ({ name, meant: intendedName, letter, alphabet }) => {
       const foundAlphabet = alphabet === 'cyrillic' ? 'кириллическая' : 'латинская';
       const expectedAlphabet = alphabet === 'cyrillic' ? 'латинская' : 'кириллическая';
-      return `буква «${letter}» (${formatCodePoint(letter)}) в «${name}» ${foundAlphabet}, а в ${meant} на её месте похожая ${expectedAlphabet}; наберите её заново`;
+      return `буква «${letter}» (${formatCodePoint(letter)}) в «${name}» ${foundAlphabet}, а в ${intendedName} на её месте похожая ${expectedAlphabet}; наберите её заново`;
     },
     'actor-runs': ({ actor, example }) =>
       `${actor} — актор, программы у него нет; каждая его операция — отдельный шаг, например "${actor}: ${example}"`,
-    'operation-as-sql': ({ actor, found, right }) => `«${found}» — не SQL и не операция; напишите "${actor}: ${right}"`,
+    'operation-as-sql': ({ actor, found, right: correctForm }) =>
+      `«${found}» — не SQL и не операция; напишите "${actor}: ${correctForm}"`,
     'not-a-step': describeMistakenWord,
     'comment-cuts-text': () =>
       'знак "#" после пробела начинает комментарий YAML, и запрос обрывается внутри кавычек; возьмите весь запрос в кавычки или используйте блок "|"',
@@ -48,18 +49,22 @@ export const ru = {
         : `здесь стоит ${parts.oddCharacter(character)}; ${parts.oddCharacterFix[kind]}`,
     'each-missing': () =>
       `${'${each}'} работает только в шаге с "each"; добавьте "each: имя", чтобы перебрать строки или записи, сохранённые под этим именем`,
-    'duplicate-name': ({ what, name }) =>
-      `имя ${parts.named[what]} «${name}» встречается дважды; измените или удалите повтор`,
+    'duplicate-name': ({ what: nameKind, name }) =>
+      `имя ${parts.named[nameKind]} «${name}» встречается дважды; измените или удалите повтор`,
     'missing-key': ({ keys }) => `здесь не хватает ключа ${keys.map((key) => `«${key}»`).join(' или ')}; добавьте его`,
     'actor-lacks': describeMissingCapability,
     'process-acts': ({ process, action }) =>
       `${process} — процесс, он выполняет только свою программу; напишите "run: ${process}" или поручите ${action} актору`,
     'wrong-type': ({ expected, found }) => describeMismatch(expected, found),
     'wrong-value': ({ expected, found }) => describeMismatch(expected, found),
-    'unknown-name': ({ what, name, of, nearest, known }) =>
-      what === 'fault'
-        ? `неизвестный сбой «${name}»${suggest([], known)}${nearest.length > 0 ? suggest(nearest, []) : ''}`
-        : `нет ${parts.named[what]} «${name}»${of === undefined ? '' : ` у ${of}`}${suggest(nearest, known)}`,
+    'unknown-name': ({ what: nameKind, name, of: owner, nearest, known }) => {
+      if (nameKind === 'fault') {
+        const nearestHint = nearest.length > 0 ? suggestNearest(nearest) : '';
+        return `неизвестный сбой «${name}»${listAvailable(known)}${nearestHint}`;
+      }
+      const ownerNote = owner === undefined ? '' : ` у ${owner}`;
+      return `нет ${parts.named[nameKind]} «${name}»${ownerNote}${suggest(nearest, known)}`;
+    },
     'not-one-action': ({ actions }) =>
       actions.length === 0
         ? 'шагу нужно одно действие: актор с SQL или операцией либо слово run, crash, restart, advance, check, say и т. п.'
@@ -79,9 +84,9 @@ export const ru = {
     },
     'quoted-expression': ({ found }) =>
       `${found} в кавычках не подставляется; уберите кавычки, значение станет параметром запроса`,
-    'missing-parameter': ({ parameter, given }) => {
-      if (given === null) return `у инварианта нет параметров; вместо ${parameter} напишите само значение`;
-      const reason = given === 0 ? 'у шага нет "params"' : `значений в "params": ${given}`;
+    'missing-parameter': ({ parameter, given: valueCount }) => {
+      if (valueCount === null) return `у инварианта нет параметров; вместо ${parameter} напишите само значение`;
+      const reason = valueCount === 0 ? 'у шага нет "params"' : `значений в "params": ${valueCount}`;
       return `для ${parameter} нет значения (${reason}); добавьте его в "params" или напишите вместо ${parameter} выражение ${'${name}'}`;
     },
     'not-remembered': ({ actor, name, nearest, known }) => {
@@ -106,14 +111,15 @@ export const ru = {
     'not-simulated': ({ setting, value, reason }) =>
       `«${value === null ? setting : `${setting}: ${value}`}» не симулируется: ${parts.notSimulated[reason]}`,
     'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
-    'knobs-conflict': ({ program, knob, other, why }) =>
-      `в программе ${program} нельзя сочетать «${knob}» и «${other}»: ${why.ru}`,
+    // This stored code is about conflicting program options.
+    'knobs-conflict': ({ program, knob: option, other, why }) =>
+      `в программе ${program} нельзя сочетать «${option}» и «${other}»: ${why.ru}`,
     'wrong-code': ({ line, why }) => `в строке ${line} кода: ${why.ru}`,
     'wrong-challenge': ({ why }) => why.ru,
     'fault-never-fires': describeUnreachableFault,
     'never-produced': ({ event }) => `событие «${event}» не отправляет ни один шаг; отправьте его или уберите`,
-    'postgres-spelling': ({ found, right }) =>
-      `PostgreSQL печатает ${found} как ${right}; напишите так, а если это текст, возьмите ${found} в кавычки`,
+    'postgres-spelling': ({ found, right: correctForm }) =>
+      `PostgreSQL печатает ${found} как ${correctForm}; напишите так, а если это текст, возьмите ${found} в кавычки`,
     'unused-actor': ({ name, process }) =>
       process
         ? `ни один шаг не запускает «${name}»; добавьте "run: ${name}" или уберите процесс`
@@ -145,8 +151,8 @@ export const ru = {
       sign === '#'
         ? `«${lost}» после пробела YAML считает комментарием; если это часть текста, возьмите весь текст в кавычки, а если нет, поставьте пробел после "#"`
         : `«${lost}» YAML считает якорем, но ссылок на него нет; если это часть текста, возьмите весь текст в кавычки`,
-    'missing-translation': ({ what }) =>
-      `у «${what}» нет перевода, хотя другие тексты заданы как {en: ..., ru: ...}; добавьте перевод`,
+    'missing-translation': ({ what: nameKind }) =>
+      `у «${nameKind}» нет перевода, хотя другие тексты заданы как {en: ..., ru: ...}; добавьте перевод`,
     'numeric-event-id': () =>
       'event_id в этом JSON — число, а инварианты сравнивают id событий как строки; если нужна строка, добавьте кавычки',
     'no-event-id': ({ found }) =>
@@ -195,8 +201,8 @@ function describeMismatch(
   return found === null ? message : `${message}; найдено: ${parts.found(found)}`;
 }
 
-function describeMissingCapability({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
-  switch (lack) {
+function describeMissingCapability({ actor, lack: missingCapability, action }: DiagnosticArgs['actor-lacks']): string {
+  switch (missingCapability) {
     case 'database':
       return `у ${actor} нет базы для ${action}; напишите в "actors" {${actor}: {database: ...}}`;
     case 'group':
@@ -238,12 +244,18 @@ function describeUnreachableFault({
 const commaBeforeLastItem = /, ([^,]*)$/;
 
 function suggest(nearest: readonly string[], known: readonly string[]): string {
-  if (nearest.length > 0)
-    return `; возможно, имелось в виду ${nearest.join(', ').replace(commaBeforeLastItem, ' или $1')}?`;
+  return nearest.length > 0 ? suggestNearest(nearest) : listAvailable(known);
+}
+
+function suggestNearest(nearest: readonly string[]): string {
+  return `; возможно, имелось в виду ${nearest.join(', ').replace(commaBeforeLastItem, ' или $1')}?`;
+}
+
+function listAvailable(known: readonly string[]): string {
   return known.length > 0 ? `; доступны: ${formatNames(known)}` : '; сначала добавьте определение в сценарий';
 }
 
 function formatNames(names: readonly string[]): string {
-  const shown = names.slice(0, limits.shownNames).join(', ');
-  return names.length > limits.shownNames ? `${shown}, ...` : shown;
+  const shownNames = names.slice(0, limits.shownNames).join(', ');
+  return names.length > limits.shownNames ? `${shownNames}, ...` : shownNames;
 }

@@ -9,7 +9,7 @@ export const edits = {
   before: (operation) => `перед ${operation}`,
   beforeStep: (step) => `перед шагом ${step} исходного сценария`,
   atEnd: 'после последнего шага',
-  editSkipped: (edit, why) => `Изменение «${edit}» пропущено. ${why}`,
+  editSkipped: (edit, reason) => `Изменение «${edit}» пропущено. ${reason}`,
   why: {
     'no-point': 'В этом прогоне до него дело не доходит.',
     impossible: 'В этом прогоне так сделать нельзя.',

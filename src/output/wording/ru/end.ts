@@ -15,7 +15,7 @@ export const subjects = {
 export const end = {
   unmetInStep: (branch, step, line, problem) =>
     `${branch === null ? '' : `ветка ${branch}, `}шаг ${step}, строка ${line}: ${problem}`,
-  evidenceCut: (shown, omitted) => `показано нарушений: ${shown}, не показано: ${omitted}`,
+  evidenceCut: (shownCount, omittedCount) => `показано нарушений: ${shownCount}, не показано: ${omittedCount}`,
   furtherEvidence: (count) => `... ещё ${count}`,
   notExercised: notExercisedSentences('ru'),
   ranOn: (server) => `на ${server} (--postgres)`,

@@ -6,8 +6,8 @@ export const engineRefusals = {
     `${session} изменил настройку ${setting}, которой управляет симулятор: через настройки он задаёт базу сессии и виртуальное время. Не меняйте ${setting}.`,
   'too-many': (session) =>
     `${session} нужен backend, но у встроенного PostgreSQL их только ${limits.backends} для сессий с транзакцией, блокировкой или другим состоянием. Сначала завершите часть сессий или выполните сценарий на настоящем сервере: --postgres local.`,
-  'refused-sql': (session, statement, why) =>
-    `${session} отправляет ${statement}, а такой SQL inbox-sim не выполняет даже с --postgres: ${why}.`,
+  'refused-sql': (session, statement, explanation) =>
+    `${session} отправляет ${statement}, а такой SQL inbox-sim не выполняет даже с --postgres: ${explanation}.`,
   'own-schema': (session, database) =>
     `${session} указывает имя базы ${database} как схему, но на сервере эта схема называется иначе. Уберите имя схемы.`,
   'locked-table': (session) =>

@@ -45,7 +45,7 @@ export const ru = {
   onlyInLessons: (words) => `Термина «${words}» нет, но это встречается в уроках:`,
   moreLessons: (count) => `и ещё ${count}`,
   didYouMean: (nearest) => `Или вы имели в виду ${nearest.join(', ')}?`,
-  refused: (why, instead) => `Эта команда запрещена: ${why}. Что делать: ${instead}.`,
+  refused: (reason, alternative) => `Эта команда запрещена: ${reason}. Что делать: ${alternative}.`,
   retiredWarnings: {
     'server-only':
       'До версии 0.5.0 включительно сессионные блокировки, prepared statements, курсоры WITH HOLD и currval() работали только с --postgres. Теперь у каждой сессии свой backend, и они работают везде.',

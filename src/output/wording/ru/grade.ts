@@ -19,7 +19,7 @@ export const grade = {
   notGraded: (id) => `урок ${id} не проверяет консьюмер history. Для check подходят:`,
   noConsumer: (file) =>
     `в ${file} нет процесса, который можно заменить вашим обработчиком. Нужен процесс с "program: history" или консьюмеры с одной и той же программой.`,
-  progress: (id, number, planned) => `${id}: прогон ${number} из ${planned}`,
+  progress: (id, number, total) => `${id}: прогон ${number} из ${total}`,
   violated: (invariant, evidence) => `Нарушен ${invariant}: ${evidence}`,
   rowDiffers: (event, table) => `Строка ${event} в ${table} у встроенного варианта (-) и у вашего обработчика (+):`,
   invariantAdvice: (invariant, explanation) =>
@@ -28,7 +28,7 @@ export const grade = {
     'Программа должна запускаться указанной командой и работать до конца ввода.\nИсправьте ошибку из последних строк её вывода. Если запись не обработалась, ответьте "unknown: TEXT" и читайте дальше.',
   notChecked:
     'Обработчик не проверен: он не обработал ни одной записи или инвариантам было нечего проверять. В сценарии нужны "invariants" и роли таблиц: его expect и end описывают только встроенные программы.',
-  shownIn: (name, others) => `Проявляется в ${name}${others > 0 ? ` и ещё в ${others}` : ''}:`,
+  shownIn: (name, otherCount) => `Проявляется в ${name}${otherCount > 0 ? ` и ещё в ${otherCount}` : ''}:`,
   addedFault: (step, fault) => `На шаге ${step} внесён сбой: ${fault}.`,
   pausedWrite: (step) => `На шаге ${step} обработчик приостановлен между autocommit-запросом и его коммитом.`,
   lastUnknown: (reason) => `Обработчик ответил "unknown: ${reason}".`,

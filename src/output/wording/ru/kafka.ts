@@ -38,9 +38,9 @@ export const kafka = {
   tombstone: (key) => `tombstone ключа ${key}`,
   skipsAborted: (records, count) =>
     `в режиме read_committed ${count === 1 ? 'отменённая запись пропущена' : 'отменённые записи пропущены'}: ${records}`,
-  movesPast: (offset, partitionNote, what) => {
+  movesPast: (offset, partitionNote, skippedItem) => {
     const descriptions = { marker: 'маркер транзакции', aborted: 'отменённые записи', gap: 'пропуск в логе' };
-    return `переходит на offset ${offset}${partitionNote}, минуя ${descriptions[what]}`;
+    return `переходит на offset ${offset}${partitionNote}, минуя ${descriptions[skippedItem]}`;
   },
   emptyTransaction: 'она пуста, запрос не нужен',
   emptyFetchReasons: {

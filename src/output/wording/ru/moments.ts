@@ -33,9 +33,9 @@ export const moments = {
   skippedLabel: (keyword) => `без ${keyword}`,
   positionLabel: (offset) => `читает с ${offset}`,
   variant: (processes, name, isCorrect, summary) => {
-    const version = `вариант «${name}»${isCorrect ? '' : ' с намеренным багом'}`;
-    if (processes.length === 0) return `В этом прогоне работает ${version}: ${summary}`;
-    return `У ${processes.length === 1 ? 'процесса' : 'процессов'} ${processes.join(', ')} выбран ${version}. Он ${summary}`;
+    const variantText = `вариант «${name}»${isCorrect ? '' : ' с намеренным багом'}`;
+    if (processes.length === 0) return `В этом прогоне работает ${variantText}: ${summary}`;
+    return `У ${processes.length === 1 ? 'процесса' : 'процессов'} ${processes.join(', ')} выбран ${variantText}. Он ${summary}`;
   },
   group: {
     rebalancing: (group) => `В группе ${group} идёт ребаланс: партиции распределят заново`,
@@ -75,7 +75,7 @@ export const moments = {
     run: (name, operation) => `${name} выполняет ${operation}`,
     send: (name, operation) => `${name} отправляет ${operation}`,
     delay: (name, operation) => `${name} отправляет ${operation}, но запрос застревает в сети`,
-    cannotSend: (name, operation, why) => `${name} не может отправить ${operation}: ${why}`,
+    cannotSend: (name, operation, reason) => `${name} не может отправить ${operation}: ${reason}`,
     cannotRollBack: (name) => `${name} на всякий случай вызывает ROLLBACK, но соединения уже нет`,
     wait: (name, operation, holders) => `${name} отправляет ${operation} и ждёт блокировку, которую держит ${holders}`,
     skip: {

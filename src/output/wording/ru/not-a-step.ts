@@ -1,6 +1,6 @@
 import type { MistypedStep } from '../../../common/model/not-a-step.js';
 
-export function describeMistakenWord({ word, why, actor, right }: MistypedStep): string {
+export function describeMistakenWord({ word, why, actor, right: correctForm }: MistypedStep): string {
   const messages = {
     'share-groups': `«${word}» относится к share groups (KIP-932), а они не симулируются; используйте consumer group с fetch и commit-offset`,
     'consumer-protocol': `«${word}» относится к протоколу групп из KIP-848, а он не симулируется; для ребалансировки без остановки задайте "partition.assignment.strategy: cooperative-sticky"`,
@@ -11,7 +11,7 @@ export function describeMistakenWord({ word, why, actor, right }: MistypedStep):
     heartbeat: `«${word}» — не шаг: участник группы сам шлёт heartbeat, пока идёт время; остановить их можно шагом "freeze"`,
     flush: `«${word}» — не шаг: "produce" сам ждёт ответа, а записи после "enqueue" отправляет "ack"`,
     'world-step': `«${word}» — тип шага, а не операция актора; напишите "${word}: ${actor}"`,
-    'sql-word': `«${word}» — это SQL, а ${actor} работает только с Kafka; напишите "${actor}: ${right}" или добавьте ему "database" в "actors"`,
+    'sql-word': `«${word}» — это SQL, а ${actor} работает только с Kafka; напишите "${actor}: ${correctForm}" или добавьте ему "database" в "actors"`,
   };
   return messages[why];
 }

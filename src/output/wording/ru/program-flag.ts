@@ -19,6 +19,6 @@ export const programFlag = {
   notInFile: 'Команда в сценарии не сохраняется: запускайте его с тем же --program.',
   oneVariant: 'с --program нужен один вариант: он сравнивается с вашим обработчиком',
   skippedScenarios: (count) => `Пропущено сценариев без подходящего консьюмера: ${count}`,
-  waiting: (hasStarted, waited, limit) =>
-    `Ждём ${hasStarted ? 'ответа' : 'запуска'} вашего обработчика: ${waited} из ${limit}`,
+  waiting: (hasStarted, elapsed, limit) =>
+    `Ждём ${hasStarted ? 'ответа' : 'запуска'} вашего обработчика: ${elapsed} из ${limit}`,
 } satisfies typeof en;

@@ -2,8 +2,8 @@ import type * as en from '../en/refusals.js';
 
 const defineInSchema = 'опишите это в "schema" базы';
 const removeIt = 'уберите это';
-const sessionState = (what: string) => ({
-  why: `запрос инварианта может только читать строки, а ${what} принадлежит сессии`,
+const sessionStateRefusal = (stateName: string) => ({
+  why: `запрос инварианта может только читать строки, а ${stateName} принадлежит сессии`,
   instead: 'перенесите это в шаг или обработчик: там это разрешено',
 });
 
@@ -33,10 +33,10 @@ export const refusals = {
     why: 'уведомления не симулируются',
     instead: 'опрашивайте базу через SELECT или отправьте запись в Kafka',
   },
-  'prepared-statement': sessionState('prepared statement'),
-  'cursor-with-hold': sessionState('курсор WITH HOLD'),
-  'session-lock': sessionState('эта блокировка'),
-  'sequence-memory': sessionState('последнее значение sequence'),
+  'prepared-statement': sessionStateRefusal('prepared statement'),
+  'cursor-with-hold': sessionStateRefusal('курсор WITH HOLD'),
+  'session-lock': sessionStateRefusal('эта блокировка'),
+  'sequence-memory': sessionStateRefusal('последнее значение sequence'),
   'transaction-id': {
     why: 'номер транзакции в виде числа или текста зависит от того, что выполнялось раньше',
     instead: 'возьмите pg_current_xact_id() и pg_current_snapshot() и не приводите их к другому типу',

@@ -83,24 +83,24 @@ export const ru = {
   unmetInRebalance: (group, expected, owners) =>
     `в группе ${group} ещё идёт ребаланс (ожидалось ${expected}${owners && `; ещё не отозваны у ${owners}`}). Дождитесь его конца шагом "advance"; каждый участник должен сделать poll.`,
   unmetRows: (line, subject) => `строка ${line}: ${formatLocation(subject, 'ru', 'alone')} (- ожидалось, + получено):`,
-  line: (line, what) => `строка ${line}: ${what}`,
+  line: (line, problem) => `строка ${line}: ${problem}`,
   subjects,
   unexpectedError: (found) => `ошибки не ожидалось, получено ${found}`,
   unmet: (subject, expected, found) =>
     `${formatLocation(subject, 'ru', 'alone')}: ожидалось ${expected}, получено ${found}`,
   unfired: (line, step, operation, kind, occurrence) =>
     `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
-  skippedStep: (line, step, why) => {
-    if (why === 'never-came') return `строка ${line}: шаг ${step} не дошёл до операции из "until"`;
-    if (why === 'transaction-open')
+  skippedStep: (line, step, reason) => {
+    if (reason === 'never-came') return `строка ${line}: шаг ${step} не дошёл до операции из "until"`;
+    if (reason === 'transaction-open')
       return `строка ${line}: шаг ${step}: SQL-инварианты сценария не проверены, потому что была открыта транзакция`;
-    return why === 'item-in-transaction' || why === 'no-column'
-      ? `строка ${line}: не удалось проверить "writes" или "reads" шага ${step}`
-      : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он никогда не закончился бы' : 'пропущен'}`;
+    if (reason === 'item-in-transaction' || reason === 'no-column')
+      return `строка ${line}: не удалось проверить "writes" или "reads" шага ${step}`;
+    return `строка ${line}: шаг ${step} ${reason === 'endless' ? 'остановлен: он никогда не закончился бы' : 'пропущен'}`;
   },
   nothingChecked: 'проверять нечего: добавьте "invariants", "end" или "expect"',
-  stoppedStep: (line, step, why) =>
-    line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,
+  stoppedStep: (line, step, reason) =>
+    line === '-' ? `остановлено после шагов: ${reason}` : `строка ${line}: шаг ${step} остановлен: ${reason}`,
   noExpectationsFor: (variant) =>
     `Для варианта ${variant} в сценарии нет ожиданий, поэтому взяты ожидания основного варианта.`,
   atEnd: end,

@@ -19,8 +19,8 @@ export const runReport = {
   ofGroup: (group) => `группа ${group}`,
   inTopic: (topic) => `в топике ${topic}`,
   inLog: (log) => `в ${log}`,
-  repeats: (offset, isSame) =>
-    isSame
+  repeats: (offset, hasSameContent) =>
+    hasSameContent
       ? `это дубль записи с offset ${offset}: те же event_id и содержимое`
       : `event_id тот же, что у записи с offset ${offset}, но содержимое другое`,
   rows: (count) => (count === 0 ? 'строк нет' : rows(count)),
@@ -59,10 +59,10 @@ export const runReport = {
   notReplicated: 'ack не пришёл, потому что запись не дошла до реплики',
   rolledBackInstead: 'в ответ пришёл ROLLBACK, потому что транзакция уже прервана',
   connectionGone: 'соединения уже нет',
-  refusedByClient: (call, why) => `${call} завершается ошибкой ${why}`,
+  refusedByClient: (call, reason) => `${call} завершается ошибкой ${reason}`,
   crashesBeforeCall: 'процесс падает прямо перед этим вызовом',
   crashesAfterCall: 'процесс падает сразу после этого вызова',
-  notSent: (operation, why) => `${operation} не отправлен: ${why}`,
+  notSent: (operation, reason) => `${operation} не отправлен: ${reason}`,
   waitsFor: (operation, sessions) => `${operation} ждёт ${sessions}`,
   resumes: (operation) => `${operation} больше не ждёт`,
   ...sides,
@@ -107,9 +107,9 @@ export const runReport = {
   sharedSteps: (count) => `${count === 1 ? 'Шаг 1 тот же' : `Шаги 1–${count} те же`}, что в предыдущей ветке.`,
   routine: (actor, event, { changesRows, commitsOffset }) => {
     const conjunction = commitsOffset ? ',' : ' и';
-    const read = event === null ? '' : `читает ${event}${conjunction} `;
-    const write = changesRows ? 'сохраняет изменения' : 'ничего не меняет в базе';
-    return `${actor} ${read}${write}${commitsOffset ? ' и коммитит offset' : ''}`;
+    const readClause = event === null ? '' : `читает ${event}${conjunction} `;
+    const writeClause = changesRows ? 'сохраняет изменения' : 'ничего не меняет в базе';
+    return `${actor} ${readClause}${writeClause}${commitsOffset ? ' и коммитит offset' : ''}`;
   },
   skippedInRoutine: (operation) => `${operation}: пропущен`,
   expandRoutines: 'Чтобы увидеть эти шаги по одному, добавьте --sql.',
@@ -120,8 +120,8 @@ export const runReport = {
   branchStopped: (step) => `Эта ветка остановлена ${step === null ? 'после шагов' : `на шаге ${step}`} и не проверена.`,
   whatYouSaw: 'Итог',
   violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
-  invariantFails: (name, step, what) =>
-    `${step === null ? 'Здесь' : `На шаге ${step}`} нарушен инвариант ${name}: ${afterColon(what)}`,
+  invariantFails: (name, step, evidence) =>
+    `${step === null ? 'Здесь' : `На шаге ${step}`} нарушен инвариант ${name}: ${afterColon(evidence)}`,
   foundRow: (row) => `проверочный запрос вернул ${row || 'строку'}`,
   isLost: (event) => `событие ${event} потеряно.`,
   newTerms: (command, count) => `${count === 1 ? 'Термин' : 'Термины'}: ${command}`,

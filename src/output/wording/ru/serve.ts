@@ -33,8 +33,8 @@ export const serve = {
   stoppedAt: (step) => `Шаг ${step} выполняет не продюсер, поэтому он и следующие шаги не выполняются.`,
   settings: (settings) => `Настройки брокера: ${settings}.`,
   notApplied: (settings) => `К настоящему кластеру не применяются: ${settings}.`,
-  preparing: (done) => `Подготовка записей сценария: ${done}`,
-  loading: (done, total) => `Отправка записей сценария: ${done} из ${total}`,
+  preparing: (doneCount) => `Подготовка записей сценария: ${doneCount}`,
+  loading: (doneCount, total) => `Отправка записей сценария: ${doneCount} из ${total}`,
 
   topicCreated: (topic, partitions, client) =>
     `${client === null ? 'создан' : `${client} создал`} топик ${topic}: ${pluralize(partitions, 'партиция', 'партиции', 'партиций')}`,
@@ -60,7 +60,7 @@ export const serve = {
   share: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
   unassignedPartitions: (partitions) => `${partitions} до следующего ребаланса никто не читает`,
   compacted: (partitionName, counts) => {
-    const removed = counts.map(([cause, count]) => {
+    const removedCounts = counts.map(([cause, count]) => {
       const phrases = {
         superseded: pluralize(count, 'устаревшую запись', 'устаревшие записи', 'устаревших записей'),
         tombstone: `${count} tombstone`,
@@ -69,7 +69,7 @@ export const serve = {
       };
       return phrases[cause];
     });
-    return `${partitionName}: compaction удаляет ${removed.join(', ')}`;
+    return `${partitionName}: compaction удаляет ${removedCounts.join(', ')}`;
   },
   transactions: {
     initialized: (client, id, epoch, fencedProducer) =>
@@ -130,7 +130,7 @@ export const serve = {
   clientGetsReply: 'клиент наконец получил ответ',
   clientHasGone: 'клиент уже отключился и не знает результата',
 
-  refused: (client, why) => `отказ клиенту${client === null ? '' : ` ${client}`}: ${why}`,
+  refused: (client, reason) => `отказ клиенту${client === null ? '' : ` ${client}`}: ${reason}`,
   refusals: {
     tls: 'он подключается по TLS, а здесь TLS нет. Задайте security.protocol=PLAINTEXT или выключите TLS в клиенте.',
     sasl: 'он входит через SASL, а здесь нет аутентификации. Задайте security.protocol=PLAINTEXT или выключите SASL в клиенте.',
@@ -170,7 +170,7 @@ export const serve = {
     confirmed: (slot, unconfirmedCount) =>
       `слот ${slot}: позиция подтверждена; неподтверждённых транзакций: ${unconfirmedCount}`,
     keepsLocks: 'PostgreSQL ещё не закоммитил и держит блокировки',
-    refused: (why) => `отказ клиенту PostgreSQL: ${why}`,
+    refused: (reason) => `отказ клиенту PostgreSQL: ${reason}`,
     refusals: {
       replication:
         'ему нужна репликация, а забытый слот заполнил бы диск вашего сервера. Укажите "--postgres local": на временном сервере она разрешена.',
@@ -198,7 +198,7 @@ export const serve = {
   notExpired: (member, detail) => `не удалось исключить ${member} (${detail})`,
   nothingToExpire: 'исключать некого: участников нет',
   noSuchMember: (requested, knownNames) => `исключать некого: участника ${requested} нет; есть ${knownNames}`,
-  notUnderstood: (line, why) => `не понимаю "${line}". ${why}`,
+  notUnderstood: (line, reason) => `не понимаю "${line}". ${reason}`,
   unknownCommand: `Напишите правило, например ${exampleRule}, либо release, disarm, expire КЛИЕНТ, time-out КЛИЕНТ, либо stall, catch-up, stop или start с номером брокера.`,
   wrongRule: {
     operation: (choices) => `Правило начинается с операции: ${choices}. Например: ${exampleRule}.`,
@@ -239,16 +239,17 @@ export const serve = {
   cleaningUp: 'Удаляем из кластера то, что создал этот запуск. Прервать: Ctrl-C.',
   topics: (names, count) => `${count === 1 ? 'топик' : 'топики'} ${names}`,
   groups: (names, count) => `${count === 1 ? 'группа' : 'группы'} ${names}`,
-  removed: (what) => (what ? `Удалено из кластера: ${what}.` : 'Удалять нечего: этот запуск ничего не создал.'),
-  left: (what) => `осталось в кластере, удалите сами: ${what}`,
-  cleanupInterrupted: (what) => `очистка прервана; в кластере могли остаться: ${what}`,
+  removed: (resources) =>
+    resources ? `Удалено из кластера: ${resources}.` : 'Удалять нечего: этот запуск ничего не создал.',
+  left: (resources) => `осталось в кластере, удалите сами: ${resources}`,
+  cleanupInterrupted: (resources) => `очистка прервана; в кластере могли остаться: ${resources}`,
 
-  wrongFlag: (rule, why) => `не понимаю --fault "${rule}".\n${why}`,
+  wrongFlag: (rule, reason) => `не понимаю --fault "${rule}".\n${reason}`,
   branchNeedsScenario: 'для --branch нужен сценарий: id урока или файл YAML',
   topicOfScenario: (topic) => `топик ${topic} уже есть в сценарии; уберите --topic ${topic}`,
   cannotListen: (port, reason, flag) =>
     `не удалось открыть порт ${port}: ${reason}; укажите другой в ${flag} или уберите эту опцию, чтобы получить свободный`,
-  clusterUnavailable: (address, why, detail) => `не удалось подключиться к Kafka ${address}: ${why} (${detail})`,
+  clusterUnavailable: (address, reason, detail) => `не удалось подключиться к Kafka ${address}: ${reason} (${detail})`,
   unavailable: {
     unreachable: 'брокер не отвечает; проверьте адрес и advertised.listeners кластера',
     tls: 'там нужен TLS; укажите listener с PLAINTEXT',

@@ -12,13 +12,13 @@ export const skipped = {
     occurrence > 1
       ? `единица работы закончилась раньше, чем дошло до ${subject} № ${occurrence}; "occurrence" считается внутри одной единицы работы, поэтому для каждой предыдущей нужен свой шаг "run"`
       : `единица работы закончилась, а до операции ${subject} дело не дошло`,
-  'no-value': (subject, holds) =>
-    `шаг пропущен: у ${subject} здесь нет значения${holds ? describeSavedValue(holds) : ''}`,
+  'no-value': (subject, savedValue) =>
+    `шаг пропущен: у ${subject} здесь нет значения${savedValue ? describeSavedValue(savedValue) : ''}`,
   'nothing-to-replay': (subject) => `шаг пропущен: у ${subject} в очереди меньше коммитов, чем нужно накатить`,
   'item-in-transaction': (subject) =>
     `не проверено: у ${subject} открыта транзакция; ставьте writes на шаг с коммитом, а reads — на запрос вне транзакции`,
-  'no-column': (subject, holds) =>
-    `не проверено: в ответе нет столбца ${subject}${holds ? `; столбцы: ${holds.columns.join(', ') || 'нет'}` : ''}`,
+  'no-column': (subject, savedValue) =>
+    `не проверено: в ответе нет столбца ${subject}${savedValue ? `; столбцы: ${savedValue.columns.join(', ') || 'нет'}` : ''}`,
   refused: (subject) => `шаг пропущен: Kafka вернула ошибку ${subject}`,
   'transaction-open': (subject) =>
     `SQL-инварианты сценария нельзя проверить, пока у ${subject} открыта транзакция; сначала завершите её`,

@@ -30,11 +30,11 @@ export const statelessSearch = {
   heldSoFar: 'ок?',
   heldSoFarNote: 'ок? — в выполненных прогонах нарушений нет, но перебор неполный',
   saved: (file, command) => `Сохранено в ${file}. Сценарий будет падать, пока вы не исправите обработчик: ${command}`,
-  progress: (executedCount, queued, hasViolation) => {
-    const queuedNote = queued === null ? '' : `, в очереди: ${queued}`;
+  progress: (executedCount, queuedCount, hasViolation) => {
+    const queuedNote = queuedCount === null ? '' : `, в очереди: ${queuedCount}`;
     const violationNote = hasViolation ? ', есть нарушения' : '';
     return `прогонов: ${executedCount}${queuedNote}${violationNote}`;
   },
-  seconds: (used, budget) => `${used}/${budget} с`,
+  seconds: (usedSeconds, budget) => `${usedSeconds}/${budget} с`,
   shortening: 'Сокращаем найденный пример',
 } satisfies typeof en.statelessSearch;

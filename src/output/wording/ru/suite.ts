@@ -24,7 +24,7 @@ export const suite = {
     removedBranch: 'удалена',
     title: 'название',
     step: (number) => `шаг ${number}`,
-    movedStep: (number, stored) => `шаг ${number} (раньше ${stored})`,
+    movedStep: (number, storedNumber) => `шаг ${number} (раньше ${storedNumber})`,
     addedStep: (number) => `добавлен шаг ${number}`,
     removedStep: (number) => `удалён прежний шаг ${number}`,
     end: 'итог',
@@ -39,7 +39,8 @@ export const suite = {
   unwritable: (name, reason) => `не удалось записать ${name}: ${reason}`,
 
   repeatDiffers: (run) => `запуск ${run} отличается от первого (- запуск 1, + запуск ${run}):`,
-  sameId: (id, other) => `id "${id}" уже занят в ${other}; поменяйте один из них, иначе результаты не различить`,
+  sameId: (id, otherFile) =>
+    `id "${id}" уже занят в ${otherFile}; поменяйте один из них, иначе результаты не различить`,
 
   consequences: 'Вероятно, по той же причине:',
   invalidSqlAccepted: (line, message, code) =>
@@ -48,12 +49,12 @@ export const suite = {
     `Если сценарий и должен показать это нарушение, укажите его в end.violates, например: "${yaml}".`,
   failures: 'не прошли',
   totals: (counts, notRun) => {
-    const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);
+    const total = Object.values(counts).reduce((sum, count) => sum + count, notRun);
     const parts = CASE_STATUSES.toReversed().flatMap((caseStatus) =>
       counts[caseStatus] > 0 ? [`${status[caseStatus]} ${counts[caseStatus]}`] : [],
     );
     if (notRun > 0) parts.push(`не запускалось ${notRun}`);
-    return `всего ${all}: ${parts.join(', ')}`;
+    return `всего ${total}: ${parts.join(', ')}`;
   },
   snapshots: (written, updated) => {
     const parts: string[] = [];

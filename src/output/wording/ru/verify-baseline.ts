@@ -19,7 +19,7 @@ export const effects: typeof en.effects = {
 };
 
 export const expectations: typeof en.expectations = {
-  met: (count) => `Проверки из "expect" пройдены: ${count} из ${count}.`,
+  allMet: (count) => `Проверки из "expect" пройдены: ${count} из ${count}.`,
   violated: (count) =>
     `Эталонный прогон не прошёл ${pluralize(count, 'проверку', 'проверки', 'проверок')} из "expect", поэтому сбои не вносились.`,
   invalid: 'в "expect" есть ошибка.',
@@ -29,7 +29,7 @@ export const expectations: typeof en.expectations = {
   expectedRow: (number, row) => `Строка ${number}, ожидали:  ${row}`,
   foundRow: (number, row) => `Строка ${number}, получили: ${row}`,
   needsOrder: 'Строки сравниваются по порядку, а в запросе нет ORDER BY.',
-  countsRows: (count) => `"count" — это число строк. Чтобы проверить само значение, напишите "rows: [[${count}]]".`,
+  countMeansRows: (count) => `"count" — это число строк. Чтобы проверить само значение, напишите "rows: [[${count}]]".`,
   error: (code, message) => `Ошибка PostgreSQL ${code}: ${message}`,
   timeout: (duration) => `Запрос не выполнился за ${duration}.`,
   unknownColumn: (column, columns) => `В результате нет колонки "${column}". Есть такие: ${columns}.`,
@@ -48,5 +48,5 @@ export const keyCheck: typeof en.keyCheck = {
   twoKeys: (first, second) => `Ключи у них разные: "${first}" и "${second}".`,
   useId: 'Сделайте ключом id сущности.',
   splitKey: (key) => `События с ключом "${key}" ушли в разные партиции. Включите партиционирование по хешу ключа.`,
-  accept: 'Если порядок не важен или партиция всегда будет одна, отключите эту проверку для топика.',
+  howToTurnOff: 'Если порядок не важен или партиция всегда будет одна, отключите эту проверку для топика.',
 };

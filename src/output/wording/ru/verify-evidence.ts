@@ -55,7 +55,7 @@ export const evidence = {
   },
   outOfTime: 'Не хватило лимита времени.',
   fixedPort,
-  watched: (schedule, baseline) =>
+  watchTimes: (schedule, baseline) =>
     `Отложенную работу ждали ${schedule} после каждого расписания и ${baseline} после эталонного прогона. Если таймеры сервиса длиннее, увеличьте "watch-time".`,
   heldFor: (duration) => `Операцию задержали на ${duration}. Более долгая задержка не проверялась.`,
   outageLasted: (duration, attempts) =>

@@ -1,12 +1,14 @@
 import type { policies as en } from '../en/verify-policies.js';
 
+const toSeconds = (milliseconds: number) => Math.round(milliseconds / 1000);
+
 export const policies: typeof en = {
   observed(warning) {
     switch (warning.name) {
       case 'head-of-line':
-        return `Пока операция висела (${Math.round(warning.milliseconds / 1000)} с), сессия в базе ждала блокировку, и другие сообщения не уходили. Ничего не потеряно.`;
+        return `Пока операция висела (${toSeconds(warning.milliseconds)} с), сессия в базе ждала блокировку, и другие сообщения не уходили. Ничего не потеряно.`;
       case 'long-session':
-        return `В проде убитый участник группы ${warning.group} держал бы партиции до ${Math.round(warning.milliseconds / 1000)} с. verify это ожидание пропустил.`;
+        return `В проде убитый участник группы ${warning.group} держал бы партиции до ${toSeconds(warning.milliseconds)} с. verify это ожидание пропустил.`;
       case 'stops-on-fetch-error':
         if (warning.process === null) return 'Консьюмер остановился, вместо того чтобы повторить fetch.';
         return `Процесс ${warning.process} завершился, вместо того чтобы повторить fetch.`;

@@ -3,7 +3,7 @@ import { pluralize } from './pluralize.js';
 
 export const stress = {
   planned: (seed) => `входы пачками под случайными сбоями (seed ${seed})`,
-  ran: ({ inputs, instances, hasTransactions, hasSmallFetches }, faults) => {
+  summary: ({ inputs, instances, hasTransactions, hasSmallFetches }, faults) => {
     const parts = [
       `${pluralize(inputs, 'вход', 'входа', 'входов')} в стресс-прогоне${instances === 2 ? ' на двух инстансах' : ''}`,
     ];
@@ -20,7 +20,7 @@ export const stress = {
   differs: 'По сравнению с прогоном тех же входов по одному и без сбоев:',
   passed: (seeds, inputs, faults) => `Стресс: пройдено seed: ${seeds}, входов: ${inputs}, случайных сбоев: ${faults}.`,
   tryMore: 'Чтобы перебрать больше, добавьте --stress 10m.',
-  noCopies:
+  inputCopiesIgnored:
     'Копии входов не дали новой работы, поэтому в стрессе участвовали только заданные входы. Добавьте "repeat: 200" в "send" или "http" в файле сервиса и вставьте ${n} в id.',
   problems: {
     'stress-no-inputs':

@@ -39,7 +39,7 @@ export const narration = {
     const instancesNote = hasTwoInstances ? '; работают два инстанса' : '';
     return `${repeatNote}приходит вход ${otherInput}, пока задержан ${sideEffect} для входа ${heldInput}${instancesNote}`;
   },
-  andThen: (first, second) => `${first}, а затем ${second}`,
+  twoFaults: (first, second) => `${first}, а затем ${second}`,
   login: 'подключение к PostgreSQL',
   statement: (statement, failure) => `${statement} не проходит: ${failure}`,
   statementFailures: {
@@ -110,10 +110,10 @@ export const narration = {
   commandEnds: (code, input) => `команда входа ${input} ${code === null ? 'прервана' : `завершается с кодом ${code}`}`,
   inBackground: (sentence, count) => `${sentence} в фоне (всего за прогон: ${count})`,
   commits: (sideEffect) => `сервис выполняет ${sideEffect}`,
-  decoded: (source) => `relay получает транзакцию из слота (${source})`,
+  receivedFromSlot: (source) => `relay получает транзакцию из слота (${source})`,
   confirms: (source) => `relay подтверждает позицию в слоте (${source})`,
   calls: (stub, request) => `сервис вызывает ${stub}: ${request}`,
-  injected: (code) => `в ответ приходит ошибка ${code}`,
+  injectedError: (code) => `в ответ приходит ошибка ${code}`,
   released: 'задержанный запрос идёт дальше',
   service: {
     killed: 'сервис убит (SIGKILL)',
@@ -135,7 +135,7 @@ export const narration = {
     secondInstanceNote:
       'Серверы не различают инстансы, поэтому действия одного на схеме могут быть отнесены к другому.',
     same: 'Итоговое состояние совпадает с эталонным.',
-    again: 'Повторить это расписание.',
+    runAgain: 'Повторить это расписание.',
     lesson: 'Урок об этом баге.',
     labels: {
       response: 'ответ',

@@ -10,6 +10,7 @@ import { policies } from './verify-policies.js';
 import { stress } from './verify-stress.js';
 import { narration } from './verify-timeline.js';
 
+const capitalize = (text: string) => `${text[0]?.toUpperCase()}${text.slice(1)}`;
 const places = { table: 'таблица', topic: 'топик', stub: 'заглушка' };
 const items = {
   table: ['строка', 'строки', 'строк'],
@@ -32,15 +33,15 @@ export const verify = {
 
   opening: (target) => `Проверяем ${target}. Сначала эталонный прогон (без сбоев).`,
   baseline: 'Побочные эффекты эталонного прогона:',
-  noChange: 'побочных эффектов нет',
-  sameChanges: 'те же побочные эффекты, отдельно не проверяются',
+  noSideEffects: 'побочных эффектов нет',
+  sameSideEffects: 'те же побочные эффекты, отдельно не проверяются',
   note: 'Примечание:',
   more: (count) => `и ещё ${count}`,
   planned: (count) =>
     `Запускаем ${pluralize(count, 'расписание', 'расписания', 'расписаний')}. Расписание — это прогон тех же входных данных со сбоем, накопившейся очередью или гонкой. Id вроде 1a начинается с номера побочного эффекта. Итоговое состояние должно совпасть с прогоном без сбоев при каком-нибудь порядке входов.`,
   plannedBriefly: (sideEffectCount, count) =>
     `Побочных эффектов: ${sideEffectCount}. Запускаем ${pluralize(count, 'расписание', 'расписания', 'расписаний')} (прогоны со сбоями).`,
-  listed: (count) =>
+  listHeading: (count) =>
     `${pluralize(count, 'расписание', 'расписания', 'расписаний')} по видам. --replay принимает их id и названия видов.`,
   noFailures: 'В прошлый раз ошибок не было, поэтому выполняются все расписания.',
   parts: {
@@ -132,7 +133,7 @@ export const verify = {
     byGrouping: 'Возможно, сервис просто обработал несколько входов одним батчем.',
     howToAnswer: (file) => `Чтобы ответить, добавьте одну строку в ${file ?? 'файле сервиса'}.`,
     partialCommand: (input) =>
-      `${input[0]?.toUpperCase()}${input.slice(1)} даёт несколько побочных эффектов, и команда упала между ними. Если это отдельные запросы, вреда нет. Чтобы ответить, добавьте одну строку рядом с её "run".`,
+      `${capitalize(input)} даёт несколько побочных эффектов, и команда упала между ними. Если это отдельные запросы, вреда нет. Чтобы ответить, добавьте одну строку рядом с её "run".`,
     atomicOnPage: (input) =>
       `Команда входа ${input} упала, выполнив только часть побочных эффектов. Чтобы ответить, добавьте рядом с её "run" "atomic: false" или "atomic: true".`,
     ifHarmless: 'Если это безвредно:',
@@ -179,8 +180,9 @@ export const verify = {
   unusedEntry: (entry, list) =>
     `"${entry}" из "${list}" в этом прогоне ни с чем не совпало. Проверьте, нет ли опечатки.`,
   tableOfDatabase: (example) => `Когда баз несколько, таблицу пишут так: ${example}.`,
-  refused: (server, why) => `${server === 'kafka' ? 'Kafka отклонила' : 'PostgreSQL отклонил'} запрос сервиса: ${why}`,
-  tested: (what) => `Проверено: ${what}.`,
+  refused: (server, reason) =>
+    `${server === 'kafka' ? 'Kafka отклонила' : 'PostgreSQL отклонил'} запрос сервиса: ${reason}`,
+  tested: (kinds) => `Проверено: ${kinds}.`,
   notTestedKinds: (kinds) =>
     `${kinds === '' ? '' : `В этом прогоне не охвачено: ${kinds}. `}Независимые сбои и гонки более чем двух входов сочетаются только в стресс-расписаниях. Остальные сбои вносятся не более чем в два однотипных входа и в три одинаковых побочных эффекта одного входа.`,
   noRoute: (stub, request) =>
@@ -191,8 +193,8 @@ export const verify = {
   oneInstance: 'Два инстанса не проверялись, потому что в файле сервиса указано "instances: 1".',
   exited: (process, ids) =>
     `Процесс ${process} завершился после сбоя (${ids}), и verify перезапустил его. Убедитесь, что в проде его тоже перезапустят.`,
-  notRepeated: 'Запрос без "idempotent: true" отправлялся только один раз.',
-  reused: (count) =>
+  requestsSentOnce: 'Запрос без "idempotent: true" отправлялся только один раз.',
+  reusedInstances: (count) =>
     `Сервис запускается долго, поэтому часть расписаний (${count}) шла на уже работающем инстансе. С --fresh он запускается для каждого.`,
   simulatedBroker:
     'Вместо Kafka работал симулятор: группа стартует без начальной задержки, упавший участник исключается сразу, fetch ждёт не дольше 100 мс.',
@@ -223,7 +225,10 @@ export const verify = {
     baseline: (input, inputs) => `Эталонный прогон: вход ${input} из ${inputs}`,
     tail: 'Эталонный прогон: ждём отложенных эффектов',
     schedules: (done, total) => `Расписания: готово ${done} из ${total}`,
-    left: (seconds) => `ещё около ${seconds < 90 ? `${seconds} с` : `${Math.round(seconds / 60)} мин`}`,
+    left: (seconds) => {
+      const duration = seconds < 90 ? `${seconds} с` : `${Math.round(seconds / 60)} мин`;
+      return `ещё около ${duration}`;
+    },
     differing: (count) => `на перепроверке ${count}`,
     waiting: (count) => `в ожидании ${count}`,
     cleaningUp: 'Убираем за собой',
@@ -238,7 +243,7 @@ export const verify = {
   needsUnix: 'verify останавливает и замораживает процессы сигналами Unix; в Windows запускайте его в WSL',
   unquoted: (command) => `возьмите всю команду в кавычки: ${command}`,
   unknownSchedule: (id) => `у этого сервиса нет расписания "${id}"; есть такие:`,
-  notStored: (topic, error) => `не удалось записать входные данные в топик ${topic}: ${error}`,
+  cannotProduce: (topic, error) => `не удалось записать входные данные в топик ${topic}: ${error}`,
   onlyNewTopics: 'verify трогает только то, что создал сам, поэтому такого топика в кластере быть не должно.',
   pageWritten: (path) => `Откройте ${path} в браузере, чтобы пройти всё по шагам.`,
 } satisfies VerifyWording;

@@ -16,9 +16,9 @@ export const bugNumber = (bug: FoundBug, { results }: PageView): number => resul
 export function bugHeading(bug: FoundBug, baselineSummary: BaselineSummary, view: PageView): string {
   const { name } = buildBugEntry(bug, baselineSummary, view);
   const words = view.words.bug;
-  const failures = view.results.bugs.filter(({ severity }) => severity === 'failed').length;
+  const failureCount = view.results.bugs.filter(({ severity }) => severity === 'failed').length;
   return {
-    failed: words.numbered(bugNumber(bug, view), failures, name),
+    failed: words.numbered(bugNumber(bug, view), failureCount, name),
     inconclusive: words.suspected(name),
     known: words.known(name),
     warning: `${view.page.map.severities.warning}: ${name}`,
@@ -29,7 +29,7 @@ export function bugCards(baselineSummary: BaselineSummary, view: PageView): Cont
   const { bugs, timelines } = view.results;
   if (bugs.length === 0) return [];
   const suggestsKnownEntry = bugs.some((bug) =>
-    buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'),
+    buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'markAsKnown'),
   );
   const notes = [
     ...(suggestsKnownEntry ? [view.words.bug.howToAccept(view.service.file)] : []),
@@ -47,7 +47,7 @@ function bugCard(bug: FoundBug, baselineSummary: BaselineSummary, view: PageView
   const number = bugNumber(bug, view);
   const rows = facts.map(
     (fact) => html`<dt>${view.words.bug.labels[fact.key]}</dt>
-      <dd>${fact.key === 'shownBy' ? schedulesMarkup(bug.reproductions, view) : factMarkup(fact)}</dd>`,
+      <dd>${fact.key === 'schedules' ? schedulesMarkup(bug.reproductions, view) : factMarkup(fact)}</dd>`,
   );
   return html`<article class="report-bug" id="bug-${number}" data-weight="${bug.severity}" tabindex="-1">
     <header>
@@ -64,15 +64,15 @@ function factMarkup({ form, lines }: BugFact): Content {
   return lines.map((line) => (form === 'code' ? html`<p><code>${line}</code></p>` : html`<p>${line}</p>`));
 }
 
-function schedulesMarkup(shown: readonly ScheduleResult[], view: PageView): Markup {
-  const items = shown.map((result) => {
+function schedulesMarkup(reproductions: readonly ScheduleResult[], view: PageView): Markup {
+  const items = reproductions.map((result) => {
     const { id } = result.schedule;
     const sign = signMarkup(effectiveSeverity(view.results.bugs, result), view);
     return html`<li data-shown="${id}">${sign} <span>${outcomeSentence(result, view)}. ${timelineLink(id, view, 'link')}</span></li>`;
   });
   const ids = view.truncateList(
-    shown.map(({ schedule }) => schedule.id),
+    reproductions.map(({ schedule }) => schedule.id),
     maxListedIds,
   );
-  return html`<details><summary>${view.page.shownBy(shown.length)}: ${ids.join(', ')}</summary><ul>${items}</ul></details>`;
+  return html`<details><summary>${view.page.scheduleCount(reproductions.length)}: ${ids.join(', ')}</summary><ul>${items}</ul></details>`;
 }

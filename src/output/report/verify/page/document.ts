@@ -35,9 +35,9 @@ function renderVerificationPage(verification: ReportedVerification, subject: Rep
   const timelines = selectTimelines(verification, bugs, subject);
   const viewIn = (language: Language) => new PageView(subject, language, { verification, bugs, timelines });
   const view = viewIn(lang);
-  const others = LANGUAGES.filter((language) => language !== lang);
+  const otherLanguages = LANGUAGES.filter((language) => language !== lang);
   const body = html`<div id="report">${reportMarkup(view)}</div>
-    ${others.map((language) => html`<template>${reportMarkup(viewIn(language))}</template>`)}
+    ${otherLanguages.map((language) => html`<template>${reportMarkup(viewIn(language))}</template>`)}
     <div id="app"></div>`;
   const data: VerificationData = { lang, timelines: [...timelines.pictures].map(([id, picture]) => ({ id, picture })) };
   return htmlDocument({

@@ -21,11 +21,11 @@ export function buildMapRows(
   baselineSummary: BaselineSummary,
   schedules: readonly Schedule[],
 ): Map<number | null, MapRow[]> {
-  const rows = baselineSummary.numbered.flatMap((site, at): MapRow[] =>
-    site ? [{ input: site.input, site, number: at + 1, schedules: [] }] : [],
+  const rows = baselineSummary.numbered.flatMap((site, index): MapRow[] =>
+    site ? [{ input: site.input, site, number: index + 1, schedules: [] }] : [],
   );
   for (const schedule of schedules) {
-    const { input, site } = findPlace(schedule);
+    const { input, site } = findRowKey(schedule);
     const row = rows.find((candidate) => candidate.input === input && isSameFaultPoint(candidate.site, site));
     if (row) row.schedules.push(schedule);
     else rows.push({ input, site, number: null, schedules: [schedule] });
@@ -37,14 +37,13 @@ export function buildMapRows(
 }
 
 /** A schedule belongs to its first fault, unless its faults are random. */
-function findPlace(schedule: Schedule): Pick<MapRow, 'input' | 'site'> {
+function findRowKey(schedule: Schedule): Pick<MapRow, 'input' | 'site'> {
   const [fault] = schedule.faults;
   if (!fault || schedule.feed.way === 'stress') return { input: null, site: null };
   return { input: faultedInput(fault), site: firstFaultPoint(schedule) };
 }
 
 function isSameFaultPoint(one: FaultPoint | null, other: FaultPoint | null): boolean {
-  return one && other
-    ? one.occurrence === other.occurrence && isSameSideEffect(one.change, other.change)
-    : one === other;
+  if (!one || !other) return one === other;
+  return one.occurrence === other.occurrence && isSameSideEffect(one.change, other.change);
 }

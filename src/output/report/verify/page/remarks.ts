@@ -22,7 +22,7 @@ export function inputsMarkup(view: PageView): Content[] {
   const metCount = verification.baselineSummary ? view.service.expect?.length : 0;
   return [
     ...groupInputs(findInputEffects(verification), view).map(({ text }) => html`<p>${text}</p>`),
-    ...(metCount ? [html`<p>${signMarkup('passed', view)} ${view.words.expectations.met(metCount)}</p>`] : []),
+    ...(metCount ? [html`<p>${signMarkup('passed', view)} ${view.words.expectations.allMet(metCount)}</p>`] : []),
   ];
 }
 
@@ -37,7 +37,7 @@ export function warningsMarkup(view: PageView): Content[] {
   const { baselineSummary } = verification;
   const warnings = [
     ...(baselineSummary?.warnings ?? []).map((warning) => formatBaselineWarning(warning, view)),
-    // Without a baseline, no entry had a chance to match.
+    // Without a baseline, no `ignore` or `compare` entry had a chance to match.
     ...lateWarnings(baselineSummary ? verification : { ...verification, unusedEntries: [] }, view),
   ];
   return [
@@ -48,9 +48,11 @@ export function warningsMarkup(view: PageView): Content[] {
 
 export function coverageMarkup(view: PageView): Content[] {
   const { verification } = view.results;
-  return verification.results.some(hasFired)
-    ? linesMarkup([...coverageLines(verification, view, true), ...exitLines(verification.results, view)])
-    : [];
+  if (!verification.results.some(hasFired)) return [];
+  return linesMarkup([
+    ...coverageLines(verification, view, { showsLimits: true }),
+    ...exitLines(verification.results, view),
+  ]);
 }
 
 /**

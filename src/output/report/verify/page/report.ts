@@ -32,20 +32,20 @@ export function reportMarkup(view: PageView): Markup {
     tried: coverageMarkup(view),
     compared: ignoredItemsMarkup(view),
   };
-  const names = (Object.keys(contents) as (keyof typeof contents)[]).filter(
-    (verdictName) => contents[verdictName].length > 0,
+  const sections = (Object.keys(contents) as (keyof typeof contents)[]).filter(
+    (section) => contents[section].length > 0,
   );
   const languages = LANGUAGES.filter((language) => language !== lang).map(
     (language) =>
       html`<a href="#lang=${language}" lang="${language}" data-language>${pageWordings[language].languageName}</a>`,
   );
-  const links = names.map((verdictName) => html`<a href="#${verdictName}">${page.headings[verdictName]}</a>`);
+  const links = sections.map((section) => html`<a href="#${section}">${page.headings[section]}</a>`);
   return html`<main class="report" lang="${lang}">
     <header class="report-title"><h1>${title}</h1>${languages}</header>
     ${verdictMarkup(view)}
-    ${names.includes('map') && html`<p class="report-aside">${page.method}</p>`}
+    ${sections.includes('map') && html`<p class="report-aside">${page.methodSummary}</p>`}
     ${links.length > 1 && html`<nav aria-label="${page.contents}">${links}</nav>`}
-    ${names.map((verdictName) => html`<section id="${verdictName}"><h2>${page.headings[verdictName]}</h2>${contents[verdictName]}</section>`)}
+    ${sections.map((section) => html`<section id="${section}"><h2>${page.headings[section]}</h2>${contents[section]}</section>`)}
   </main>`;
 }
 
@@ -67,6 +67,6 @@ function verdictMarkup(view: PageView): Markup {
   return html`<div class="report-verdict" data-weight="${severity}">
     <h2><span aria-hidden="true">${severityStyle(severity, view).sign}</span> ${page.verdicts[verdictName]}</h2>
     ${schedules.length > 0 && html`<p>${text}</p>`}
-    ${caveats.map((limit) => limit && html`<p><b>${limit}</b></p>`)}
+    ${caveats.map((caveat) => caveat && html`<p><b>${caveat}</b></p>`)}
   </div>`;
 }
