@@ -97,15 +97,15 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     facts: [
       ...optionalFact('difference', 'data', differenceTexts(differences, view)),
       ...optionalFact('database', 'prose', [origin && words.bug.originatesIn(origin.database)]),
-      ...optionalFact('timeline', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
+      ...optionalFact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
       ...collectEvidence(representative, baselineSummary, view),
       ...optionalFact('fix', 'prose', [fixText]),
       ...optionalFact('lesson', 'code', [fix && subject.lessonCommand(lessonByFix[fix])]),
-      ...optionalFact('schedules', 'prose', [view.truncateList(ids, displayLimits.ids).join(', ')]),
+      ...optionalFact('shownBy', 'prose', [view.truncateList(ids, displayLimits.ids).join(', ')]),
       ...optionalFact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
       ...optionalFact('ifHarmless', 'code', [ignoreLine]),
       ...optionalFact('ifIntended', 'code', [suggestDeclaration(representative)]),
-      ...optionalFact('markAsKnown', 'code', [suggestKnownEntry(bug, view)]),
+      ...optionalFact('accept', 'code', [suggestKnownEntry(bug, view)]),
     ],
   };
 }

@@ -10,18 +10,8 @@ import type { ReportView } from './view.js';
 
 /** The few facts that are shown for an entry that is not a failure. */
 const briefFactKeys: Partial<Record<FoundBug['severity'], readonly BugFact['key'][]>> = {
-  warning: [
-    'difference',
-    'database',
-    'fix',
-    'lesson',
-    'schedules',
-    'replay',
-    'ifHarmless',
-    'ifIntended',
-    'markAsKnown',
-  ],
-  known: ['schedules'],
+  warning: ['difference', 'database', 'fix', 'lesson', 'shownBy', 'replay', 'ifHarmless', 'ifIntended', 'accept'],
+  known: ['shownBy'],
 };
 
 /** Renders a paragraph per bug. Failures are printed last, so that they stay on the screen. */

@@ -41,9 +41,7 @@ export function closingLines(verification: ReportedVerification, view: ReportVie
   const reportedBugs = isReplay ? bugs.filter(({ known }) => known) : bugs;
   const suggestsKnownEntry =
     baselineSummary &&
-    reportedBugs.some((bug) =>
-      buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'markAsKnown'),
-    );
+    reportedBugs.some((bug) => buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'));
   const advice: string[] = [];
   if (suggestsKnownEntry) advice.push(words.bug.howToAccept(view.service.file));
   if (!showsAll) advice.push(words.bug.verboseHint);

@@ -29,7 +29,7 @@ export function bugCards(baselineSummary: BaselineSummary, view: PageView): Cont
   const { bugs, timelines } = view.results;
   if (bugs.length === 0) return [];
   const suggestsKnownEntry = bugs.some((bug) =>
-    buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'markAsKnown'),
+    buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'),
   );
   const notes = [
     ...(suggestsKnownEntry ? [view.words.bug.howToAccept(view.service.file)] : []),
@@ -47,7 +47,7 @@ function bugCard(bug: FoundBug, baselineSummary: BaselineSummary, view: PageView
   const number = bugNumber(bug, view);
   const rows = facts.map(
     (fact) => html`<dt>${view.words.bug.labels[fact.key]}</dt>
-      <dd>${fact.key === 'schedules' ? schedulesMarkup(bug.reproductions, view) : factMarkup(fact)}</dd>`,
+      <dd>${fact.key === 'shownBy' ? schedulesMarkup(bug.reproductions, view) : factMarkup(fact)}</dd>`,
   );
   return html`<article class="report-bug" id="bug-${number}" data-weight="${bug.severity}" tabindex="-1">
     <header>
