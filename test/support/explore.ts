@@ -16,7 +16,12 @@ export function explored(server: DatabaseServer, source: string, wanted: Wanted)
   const scenario = loadValidScenario(source);
   const branch = scenario.branches[0]?.name ?? null;
   const world = { source, scenario, branch, variant: null, processes: 1, ...rest };
-  return explore(world, server, { bound, chooser, signal, shouldStop: ({ played }) => played >= schedules });
+  return explore(world, server, {
+    bound,
+    chooser,
+    signal,
+    shouldStop: ({ executedSchedules }) => executedSchedules >= schedules,
+  });
 }
 
 /** A history consumer and one event for each of the listed partitions. */

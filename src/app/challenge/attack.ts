@@ -121,7 +121,10 @@ function planSearches(challenge: FixChallenge, { name }: BranchSpec): SearchLimi
     challenge.searches.find(({ branch }) => branch === name) ?? {};
   if (instances.length > 0) return [{ maxFaults, processes: 1, instances: new Map(instances) }];
   // Fewer instances are searched too: each one gets every record, so one can repair what another loses.
-  return Array.from({ length: challenge.copies }, (_, index) => ({ maxFaults, processes: challenge.copies - index }));
+  return Array.from({ length: challenge.instanceCount }, (_, index) => ({
+    maxFaults,
+    processes: challenge.instanceCount - index,
+  }));
 }
 
 class Attacker {
@@ -200,7 +203,7 @@ class Attacker {
       signal,
       findsStall: true,
     });
-    this.runCount = this.runCount + search.played;
+    this.runCount = this.runCount + search.executedSchedules;
     this.#schedules = this.#schedules + search.schedules;
     for (const kind of search.fired) this.#firedFaults.add(kind);
     this.skipsInnerRaces ||= search.skipsInnerRaces;
@@ -246,7 +249,7 @@ class Attacker {
 
   #createStopCheck(): (progress: Progress) => Promise<boolean> {
     let schedulesAtFirstViolation = Number.POSITIVE_INFINITY;
-    return async ({ played: scheduleCount, foundViolation }) => {
+    return async ({ executedSchedules: scheduleCount, foundViolation }) => {
       if (foundViolation) schedulesAtFirstViolation = Math.min(schedulesAtFirstViolation, scheduleCount);
       if (platform.host.milliseconds() - this.#reportedAt >= progressMilliseconds) {
         this.options.onProgress?.(this.runCount + scheduleCount);

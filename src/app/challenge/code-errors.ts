@@ -133,7 +133,7 @@ function statementAt({ sql }: OperationDone, code: Code) {
 
 /** Whether the statement is outside the code's `on` sections. */
 function isInMainSection(operation: OperationDone, code: Code): boolean {
-  return Boolean(statementAt(operation, { ...code, catches: [] }));
+  return Boolean(statementAt(operation, { ...code, errorSections: [] }));
 }
 
 const noActiveTransaction = '25P01';

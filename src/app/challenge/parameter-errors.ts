@@ -2,7 +2,7 @@
 
 import type { LocalText } from '../../common/model/text.js';
 import { tokenize } from '../../servers/postgres/sql/lexer.js';
-import { placeholders } from '../../simulator/programs/written/code.js';
+import { placeholderPattern } from '../../simulator/programs/written/code.js';
 import { challengeTexts } from './texts.js';
 
 const messages = {
@@ -47,13 +47,13 @@ export function explainParameterError(statement: FailedStatement, fields: readon
   const command = tokens[0]?.value ?? '';
   const token = tokens.find(({ end }) => offset < end);
   const knownParameters = fields.map((field) => `:${field}`);
-  const placeholderIndex = [...sentText.matchAll(placeholders)].findIndex((match) => match.index === offset);
-  const name = parameterAt(sourceText.match(placeholders)?.[placeholderIndex] ?? '', 0);
+  const placeholderIndex = [...sentText.matchAll(placeholderPattern)].findIndex((match) => match.index === offset);
+  const name = parameterAt(sourceText.match(placeholderPattern)?.[placeholderIndex] ?? '', 0);
   if (token?.kind === 'string' || token?.kind === 'dollar-string' || token?.kind === 'identifier') {
     if (name && command === 'do') return messages.inDo(name);
     const quotedParameter =
       offset === token.start &&
-      token.text.match(placeholders)?.find((placeholder) => knownParameters.includes(placeholder));
+      token.text.match(placeholderPattern)?.find((placeholder) => knownParameters.includes(placeholder));
     return quotedParameter ? messages.inQuotes(quotedParameter) : null;
   }
   if (!name) return null;

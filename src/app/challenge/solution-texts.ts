@@ -22,7 +22,7 @@ export const solutionMessages = {
   }),
   saved: { en: 'The failing run is saved. To watch it:', ru: 'Прогон с нарушением сохранён. Посмотреть его:' },
   notFile: { en: 'this is not a regular file', ru: 'это не обычный файл' },
-  needsClass: (option: string) => ({
+  needsSolution: (option: string) => ({
     en: `${option} needs --solution`,
     ru: `${option} работает только с --solution`,
   }),

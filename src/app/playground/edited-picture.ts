@@ -66,7 +66,7 @@ export function invariantNames({ invariants }: Run, wanted: 'holds' | 'violated'
  */
 export function scriptNotes(executed: SpecResult): LocalText[] {
   const actors = evaluateEdits(executed) === 'violated' ? scriptedActors(executed.edited).join(', ') : '';
-  return actors ? [editText(({ scripted }) => scripted(actors))] : [];
+  return actors ? [editText(({ scriptedActors }) => scriptedActors(actors))] : [];
 }
 
 /**
@@ -93,7 +93,7 @@ function describeRunProblems({ trace }: Run): LocalText[] {
   return [
     ...(skippedSteps.length > 0 ? [editText((words) => words.skipped([...new Set(skippedSteps)]))] : []),
     ...eventsOf(trace, 'fault-unfired').map(({ fault, operation, step }) =>
-      editText(({ stepping }) => stepping.unfired(fault, operation, step)),
+      editText(({ stepping }) => stepping.faultNotTriggered(fault, operation, step)),
     ),
     ...sentences(({ wording }) => [
       ...eventsOf(trace, 'run-stopped').map((event) => stopText(event, wording)),

@@ -26,7 +26,7 @@ export async function keep(spec: RunSpec, context: PlaygroundContext): Promise<s
     { violates: invariantNames(run, 'violated') },
     describeRun(base, scenario, run),
   );
-  return `# ${editMessages[context.lang].keptAsIs}\n${text}`;
+  return `# ${editMessages[context.lang].savedButNotPassing}\n${text}`;
 }
 
 /** Omits the drain phase, because a saved scenario has none if `drained` had nothing to check. */

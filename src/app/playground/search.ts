@@ -63,7 +63,7 @@ export async function search(
   const loaded = loadSource(source, context.lang);
   const base = baseToExplore(loaded, target);
   const { server } = await context.engine({ withoutScenarioTimeout: true });
-  let latestProgress: Progress = { played: 0, states: 0, foundViolation: false };
+  let latestProgress: Progress = { executedSchedules: 0, states: 0, foundViolation: false };
   let reportedAt = Number.NEGATIVE_INFINITY;
   const shouldStop = async (progress: Progress) => {
     latestProgress = progress;
@@ -72,7 +72,7 @@ export async function search(
       await platform.host.nextTurn();
       reportedAt = platform.host.milliseconds();
     }
-    return signal.aborted || progress.played >= budget;
+    return signal.aborted || progress.executedSchedules >= budget;
   };
   const onShorten = () => context.onProgress({ ...latestProgress, foundViolation: true, isShortening: true });
   const options = { bound: resolveBound({ faults, maxFaults }), shouldStop, signal, onShorten };
@@ -87,7 +87,7 @@ export async function search(
   let endedBy: 'stop' | 'budget' | null = null;
   const hasViolation = Boolean(counterexample) || verdict === 'breaks';
   if (signal.aborted && (hasViolation || !complete)) endedBy = 'stop';
-  else if (!complete && latestProgress.played >= budget) endedBy = 'budget';
+  else if (!complete && latestProgress.executedSchedules >= budget) endedBy = 'budget';
   return {
     verdict,
     endedBy,

@@ -184,7 +184,7 @@ class Menu {
 
   async #browsePath(): Promise<void> {
     const chosen = await this.prompter.choose<CatalogEntry | 'homework' | 'recap' | null>(
-      pathWordings[this.lang].menu.whichStop,
+      pathWordings[this.lang].menu.whichLessonOrChallenge,
       [...pathChoices(this.#course, this.#progress(), this.lang), { value: null, name: cliMessages().menu.back }],
       this.#coursePosition().next ?? this.#lessons[0],
     );

@@ -93,7 +93,7 @@ export type PlainExpectation = (typeof PLAIN_EXPECTATIONS)[number];
 export type Expected =
   | PlainExpectation
   | { readonly is: 'described'; readonly text: LocalText }
-  | { readonly is: 'whole' | 'whole-or-duration'; readonly least: number; readonly most: number }
+  | { readonly is: 'whole' | 'whole-or-duration'; readonly min: number; readonly max: number }
   | { readonly is: 'words'; readonly words: readonly string[] }
   | { readonly is: 'mapping-with'; readonly keys: readonly string[] }
   | { readonly is: 'either'; readonly of: readonly Expected[] }
@@ -103,7 +103,7 @@ export type Expected =
   | { readonly is: 'arrival'; readonly labels: readonly string[] }
   | { readonly is: 'topic-of-group'; readonly topics: readonly string[] }
   | { readonly is: 'by-topic'; readonly example: string }
-  | { readonly is: 'answers'; readonly most: number }
+  | { readonly is: 'answers'; readonly max: number }
   | { readonly is: 'more-than'; readonly count: number }
   | { readonly is: 'at-most-databases'; readonly count: number }
   | { readonly is: 'value-for-columns'; readonly columns: readonly string[] }

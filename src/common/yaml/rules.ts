@@ -49,7 +49,7 @@ export function textMatching(pattern: RegExp, expects: Expected): Rule<Located<s
 
 /** An integer from `min` to `max`, inclusive. */
 export function integer(min: number, max: number): Rule<Located<number>> {
-  const expects: Expected = { is: 'whole', least: min, most: max };
+  const expects: Expected = { is: 'whole', min, max };
   return {
     expects,
     schema: { type: 'integer', minimum: min, maximum: max },

@@ -46,7 +46,7 @@ export async function searchSchedules(
     await yieldIfDue();
     if (signal.aborted) return true;
     return 'schedules' in budget
-      ? progress.played >= budget.schedules
+      ? progress.executedSchedules >= budget.schedules
       : nodeHost.milliseconds() - startedAt >= budget.milliseconds;
   };
   const bound = resolveBound(settings);

@@ -82,7 +82,7 @@ export class BrokerReader {
     const logs = this.logs(topic);
     return [
       `It has ${pluralize(logs.flatMap(readStable).length, 'record')}.`,
-      ...(logs.some((log) => log.firstUnstable !== null) ? ['An open transaction hides further records.'] : []),
+      ...(logs.some((log) => log.firstUnstableOffset !== null) ? ['An open transaction hides further records.'] : []),
     ];
   }
 

@@ -43,9 +43,9 @@ function readConfig(
   settings: Settings,
   otherNames: readonly string[] = [],
 ): ConfigValues {
-  const names = [...Object.keys(settings.known), ...otherNames];
+  const names = [...Object.keys(settings.simulated), ...otherNames];
   const entries = Object.entries(checkFields(path, config, names)).map(([name, rawValue]) => {
-    const setting = settings.known[name];
+    const setting = settings.simulated[name];
     if (!setting) return [name, readClientSetting(`${path}['${name}']`, name, rawValue)];
     const value = parseScalar(rawValue);
     if (validateSetting(settings, name, value) === null) return [name, value];

@@ -20,7 +20,7 @@ const shutdownMilliseconds = 2500;
 /** How long to wait for each step of a full cleanup. The next run drops any databases that remain on the user's server. */
 const cleanupMilliseconds = 120_000;
 
-export interface RunControl extends Pick<PipelineOptions, 'budget' | 'signal' | 'picks'> {
+export interface RunControl extends Pick<PipelineOptions, 'budget' | 'signal' | 'scheduleFilter'> {
   /** Set if the process exits after the run, so that slow cleanup can be left to the process reaper. */
   readonly exitsAfterwards?: boolean;
   /** Receives the cleanup to attempt if the process has to exit during the run. */
@@ -43,7 +43,7 @@ export interface VerificationRun {
 export async function runVerification(
   { service, replay, shard, part }: ReportSubject,
   settings: VerifySettings,
-  { budget, signal, picks, exitsAfterwards = false, onForcedExit }: RunControl,
+  { budget, signal, scheduleFilter, exitsAfterwards = false, onForcedExit }: RunControl,
   observer: VerificationObserver,
 ): Promise<VerificationRun> {
   const postgres = settings.postgres ?? localServer;
@@ -74,7 +74,7 @@ export async function runVerification(
       isQuick: part === 'quick',
       onlyLists: settings.list === true,
       stress: settings.stress,
-      ...(picks && { picks }),
+      ...(scheduleFilter && { scheduleFilter }),
       ...(settings.fresh && { reuse: false }),
       budget: limit.remainingMilliseconds,
       signal,

@@ -35,7 +35,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
       ...exampleLines(wording.wrong, wrong),
       ...exampleLines(wrong === null ? wording.example : wording.right, right),
       ...(isYaml ? ['', omissionNote] : []),
-      ...(shownBy === null ? [] : ['', wording.shownBy(shownBy)]),
+      ...(shownBy === null ? [] : ['', wording.watchIt(shownBy)]),
     ].join('\n');
   });
   return `${blocks.join('\n\n\n')}\n`;
@@ -58,11 +58,11 @@ export function renderFoundLessons(
 }
 
 function keyPathLines({ name, places = [] }: Term, language: Language, columns: number): string[] {
-  const { where, topLevel, placeholders } = explainWordings[language];
+  const { whereToWrite, topLevel, placeholders } = explainWordings[language];
   const localizePlaceholders = (path: string) =>
     path.replace(/<(\w+)>/g, (_, placeholder: keyof typeof placeholders) => placeholders[placeholder]);
   const texts = places.map((place) => (place === name ? topLevel : localizePlaceholders(place)));
-  return texts.length === 0 ? [] : ['', where, ...texts.flatMap((text) => wrapParagraph(text, 4, columns))];
+  return texts.length === 0 ? [] : ['', whereToWrite, ...texts.flatMap((text) => wrapParagraph(text, 4, columns))];
 }
 
 /** Lists the terms, grouped by kind. */

@@ -19,9 +19,11 @@ const settingFamilies: readonly { readonly settings: Settings; readonly parents:
 /** The terms for Kafka settings and their values. If a setting is not simulated, its entry explains why. */
 export function settingTerms(language: Language): Term[] {
   return settingFamilies.flatMap(({ settings, parents }) => [
-    ...Object.entries(settings.known).flatMap(([name, setting]) => buildSettingTerms(name, setting, parents, language)),
+    ...Object.entries(settings.simulated).flatMap(([name, setting]) =>
+      buildSettingTerms(name, setting, parents, language),
+    ),
     ...Object.entries(settings.notSimulated).map(([name, reason]) =>
-      plainTerm('setting', name, [`${settings.of}: ${whyNotSimulated(name, null, reason, language)}`]),
+      plainTerm('setting', name, [`${settings.component}: ${whyNotSimulated(name, null, reason, language)}`]),
     ),
   ]);
 }

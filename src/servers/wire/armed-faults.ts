@@ -14,7 +14,7 @@ export interface WireRule<Request> {
   /**
    * An extra predicate. It is called once for each request that matches the other conditions, so it can count requests.
    */
-  picks?(request: Request): boolean;
+  shouldInject?(request: Request): boolean;
 }
 
 /** The maximum `setTimeout` delay. Node fires a timer with a longer delay immediately. */
@@ -93,7 +93,7 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
     const request = this.isArmed ? describeRequest() : null;
     if (!request) return null;
     this.onRequest(request);
-    const armed = this.#rules.find(({ rule }) => this.matches(rule, request) && (rule.picks?.(request) ?? true));
+    const armed = this.#rules.find(({ rule }) => this.matches(rule, request) && (rule.shouldInject?.(request) ?? true));
     if (!armed) return null;
     armed.remainingTimes--;
     if (armed.remainingTimes <= 0) this.#rules = this.#rules.filter((other) => other !== armed);

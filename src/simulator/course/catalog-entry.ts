@@ -37,7 +37,7 @@ export function listTestedPrograms({
     // `copies` adds no instances of a program that handles requests.
     const takesRequests = programs.some(({ name, request }) => name === program && request);
     const instancesPerSearch = challenge.searches.map(({ instances }) => new Map(instances).get(process) ?? 1);
-    const defaultInstances = takesRequests ? 1 : challenge.copies;
+    const defaultInstances = takesRequests ? 1 : challenge.instanceCount;
     return { program, instances: Math.max(peers.length, defaultInstances, ...instancesPerSearch) };
   });
 }

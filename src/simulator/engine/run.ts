@@ -6,7 +6,7 @@ import { isViolationFinal, type NamedVerdict } from '../invariants/registry.js';
 import type { StepAnswer } from '../invariants/violations/checked-run.js';
 import { expectedViolationsFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
-import { branchInVariant, writtenVariant } from '../scenario/variants.js';
+import { branchInVariant, findBaselineVariant } from '../scenario/variants.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { SessionHistory } from '../trace/session-history.js';
 import type { WorldState } from '../trace/world-state.js';
@@ -104,7 +104,7 @@ export async function runBranch(
   const recorder = new Recorder(branch, onEvent, onStatement, sessions);
   const world = await World.create({ scenario, branch, variant, server, recorder });
   onStart?.(world);
-  const defaultVariant = writtenVariant(scenario, variant);
+  const defaultVariant = findBaselineVariant(scenario, variant);
   const checker = new ExpectationChecker(recorder, {
     variant,
     defaultVariant,

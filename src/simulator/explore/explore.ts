@@ -34,7 +34,7 @@ import type { Divergence } from './stateless/divergence.js';
 
 export interface Progress {
   /** The number of schedules actually run. */
-  readonly played: number;
+  readonly executedSchedules: number;
   readonly states: number;
   readonly foundViolation: boolean;
   /** The schedules that a stateless search still plans to run; null if it samples. */
@@ -70,7 +70,7 @@ export interface Exploration {
   readonly schedules: bigint;
   readonly states: number;
   /** The number of schedules actually run. */
-  readonly played: number;
+  readonly executedSchedules: number;
   /** The number of queries that missed the reply cache. */
   readonly queries: number;
   readonly ends: readonly ScheduleCount[];
@@ -142,7 +142,11 @@ export async function explore(
   let hasMore = true;
   while (hasMore && space.size < limits.explore.states) {
     if (
-      await shouldStop({ played: executedCounts.schedules, states: space.size, foundViolation: space.foundViolation })
+      await shouldStop({
+        executedSchedules: executedCounts.schedules,
+        states: space.size,
+        foundViolation: space.foundViolation,
+      })
     )
       break;
     hasMore = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
@@ -161,7 +165,7 @@ export async function explore(
     complete: root.done && space.refused.size === 0 && space.endlessPaths === 0,
     hitStateLimit: !root.done && space.size >= limits.explore.states,
     states: space.size,
-    played: executedCounts.schedules,
+    executedSchedules: executedCounts.schedules,
     queries: cachingServer.queries,
     refused: space.refused,
     skipsInnerRaces: explorer.innerRaces.found,
@@ -179,7 +183,7 @@ export function summarizeGraph(
   counterexample: Counterexample | null,
 ): Omit<
   Exploration,
-  'complete' | 'hitStateLimit' | 'states' | 'played' | 'queries' | 'refused' | 'skipsInnerRaces' | 'endless'
+  'complete' | 'hitStateLimit' | 'states' | 'executedSchedules' | 'queries' | 'refused' | 'skipsInnerRaces' | 'endless'
 > {
   const { base } = setup;
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));

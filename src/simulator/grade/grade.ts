@@ -166,17 +166,17 @@ async function findFailure(
  * fault moves to its BEGIN. Returns null if the database engine rejects the steps with that consumer.
  */
 async function runReference(withHandler: Scenario, variation: Variation, server: DatabaseServer): Promise<Run | null> {
-  const { added } = variation;
+  const { addedFault } = variation;
   const scenario = withBuiltInHandlers(withHandler);
   try {
     const run = await runVariation(scenario, variation.pausedWrite ? { branch: variation.branch } : variation, server);
     const isUnfired = eventsOf(run.trace, 'fault-unfired').some(
-      ({ step, operation }) => step === added?.step && operation === added.operation,
+      ({ step, operation }) => step === addedFault?.step && operation === addedFault.operation,
     );
-    if (!added || !isUnfired) return run;
+    if (!addedFault || !isUnfired) return run;
     return await runVariation(
       scenario,
-      { ...variation, added: { ...added, operation: 'begin', occurrence: 1 } },
+      { ...variation, addedFault: { ...addedFault, operation: 'begin', occurrence: 1 } },
       server,
     );
   } catch (error) {

@@ -18,17 +18,17 @@ export interface Variation {
   /** An index into the lesson's branches. */
   readonly branch: number;
   /** An extra fault. It replaces the lesson's fault on the same operation, if there is one. */
-  readonly added?: StepFault;
+  readonly addedFault?: StepFault;
   /** A fault that precedes `addedFault` in the same step. */
-  readonly earlier?: ScheduledFault;
+  readonly precedingFault?: ScheduledFault;
   /** Moves the step's pause to just before the commit of its nth autocommit write. */
   readonly pausedWrite?: { readonly step: number; readonly occurrence: number };
   /** Adds the invariant `drained`, and leaves out the processes that only other branches run. */
   readonly withDrain?: { readonly without: readonly string[] };
 }
 
-export function isUnchanged({ added, pausedWrite, withDrain }: Variation): boolean {
-  return !added && !pausedWrite && !withDrain;
+export function isUnchanged({ addedFault, pausedWrite, withDrain }: Variation): boolean {
+  return !addedFault && !pausedWrite && !withDrain;
 }
 
 /** An operation of the consumer that a fault of `step` can hit. */
@@ -54,16 +54,19 @@ export function runsProcess({ steps }: BranchSpec, name: string): boolean {
   return steps.some((step) => step.action === 'run' && step.actor === name);
 }
 
-export function applyVariation(branch: BranchSpec, { added, earlier, pausedWrite, withDrain }: Variation): BranchSpec {
+export function applyVariation(
+  branch: BranchSpec,
+  { addedFault, precedingFault, pausedWrite, withDrain }: Variation,
+): BranchSpec {
   const steps = branch.steps.map((step, index): Step => {
     if (pausedWrite?.step === index + 1 && step.action === 'run')
       return { ...step, until: { operation: IMPLICIT_COMMIT, occurrence: pausedWrite.occurrence } };
-    if (added?.step !== index + 1) return step;
-    const { operation, occurrence, fault } = added;
+    if (addedFault?.step !== index + 1) return step;
+    const { operation, occurrence, fault } = addedFault;
     const otherFaults = step.faults.filter(
       (plannedFault) => plannedFault.operation !== operation || plannedFault.occurrence !== occurrence,
     );
-    const faults = [...(earlier ? [earlier] : []), { operation, occurrence, fault }];
+    const faults = [...(precedingFault ? [precedingFault] : []), { operation, occurrence, fault }];
     return { ...step, faults: [...otherFaults, ...faults.map((scheduled) => ({ line: step.line, ...scheduled }))] };
   });
   return { ...branch, steps, invariants: withDrain ? [...branch.invariants, 'drained'] : branch.invariants };
@@ -81,7 +84,7 @@ export function variationToSchedule(branch: BranchSpec, variation: Variation): S
         faults,
         ...(variedStep.label && { label: variedStep.label }),
       };
-    return variation.added?.step === stepNumber ? { step: index, faults } : { step: index };
+    return variation.addedFault?.step === stepNumber ? { step: index, faults } : { step: index };
   });
   return { steps, without: variation.withDrain ? { processes: variation.withDrain.without } : {} };
 }
@@ -112,7 +115,7 @@ export function extraVariations(branch: number, run: Run): Variation[] {
     [...outcomes.values()].includes('unknown') &&
     canBuiltInRun(run.invariants);
   const addedFaults = [...movedCommitFaults, ...serverErrorFaults, ...planLossBeforeDuplicate(run, faultPoints)];
-  const faultVariations = addedFaults.map((added): Variation => ({ branch, added }));
+  const faultVariations = addedFaults.map((addedFault): Variation => ({ branch, addedFault }));
   return needsDrain ? [{ branch, withDrain: { without: unusedProcesses } }, ...faultVariations] : faultVariations;
 }
 
@@ -140,7 +143,7 @@ export function singleFaultVariations(
   return findFaultPoints(run).flatMap((point) =>
     faultsOf(point.operation)
       .filter((fault) => JSON.stringify(fault) !== JSON.stringify(point.fault))
-      .map((fault): Variation => ({ branch, added: { ...point, fault } })),
+      .map((fault): Variation => ({ branch, addedFault: { ...point, fault } })),
   );
 }
 
@@ -162,18 +165,18 @@ export function lastStepVariations(
     if (isDuplicate) return faults.filter(({ kind }) => !isCrash(kind) && effectOnRequest(kind) !== 'executed');
     return [...faults, ...(specialErrors[operation] ?? []).map((code): Fault => ({ kind: 'error', code }))];
   };
-  return singleFaultVariations(branch, run, faultsAt).filter(({ added }) => added?.step === lastStep);
+  return singleFaultVariations(branch, run, faultsAt).filter(({ addedFault }) => addedFault?.step === lastStep);
 }
 
 /**
  * Returns variations that inject a second fault into a program's retry, whose statements do not occur in a fault-free
  * run. This is done only after the two most commonly retried faults.
  */
-export function retryVariations({ branch, added, earlier }: Variation, run: Run): Variation[] {
-  if (added?.operation !== 'commit' || earlier) return [];
-  const isSerializationFailure = added.fault.kind === 'error' && added.fault.code === serializationFailure;
-  if (added.fault.kind !== 'lost-reply' && !isSerializationFailure) return [];
-  const { step, ...firstFault } = added;
+export function retryVariations({ branch, addedFault, precedingFault }: Variation, run: Run): Variation[] {
+  if (addedFault?.operation !== 'commit' || precedingFault) return [];
+  const isSerializationFailure = addedFault.fault.kind === 'error' && addedFault.fault.code === serializationFailure;
+  if (addedFault.fault.kind !== 'lost-reply' && !isSerializationFailure) return [];
+  const { step, ...firstFault } = addedFault;
   const faultPoints = findFaultPoints(run).filter((point) => point.step === step && isSqlOperation(point.operation));
   const firstFaultIndex = faultPoints.findIndex(({ fault }) => fault !== null);
   const retryPoints = faultPoints.slice(firstFaultIndex + 1);
@@ -183,8 +186,8 @@ export function retryVariations({ branch, added, earlier }: Variation, run: Run)
       [serverError, { kind: 'crash-before' } as const].map(
         (fault): Variation => ({
           branch,
-          earlier: firstFault,
-          added: { ...point, fault },
+          precedingFault: firstFault,
+          addedFault: { ...point, fault },
         }),
       ),
     );

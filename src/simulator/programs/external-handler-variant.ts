@@ -24,7 +24,7 @@ export const externalHandlerVariant = asVariant<ConsumerMemory>({
   claims: ['repository-contract'],
   newMemory: newConsumerMemory,
   async unit(ports, memory, programOptions) {
-    const handler = present(ports.ownHandler, 'external handler');
+    const handler = present(ports.externalHandler, 'external handler');
     const workResult = await consume(
       ports,
       memory,

@@ -15,7 +15,7 @@ export interface ProgramOption {
   readonly name: string;
   readonly summary: LocalText;
   /** The default value, in the format of {@link OptionValues}. Null if the option is off until a scenario sets it. */
-  readonly initial: string | null;
+  readonly defaultValue: string | null;
   readonly range: OptionRange;
 }
 
@@ -33,19 +33,19 @@ export function enumOption(
   summary: LocalText,
   meanings: Readonly<Record<string, LocalText>>,
 ): ProgramOption {
-  return { name, summary, initial: Object.keys(meanings)[0] ?? '', range: { kind: 'words', words: meanings } };
+  return { name, summary, defaultValue: Object.keys(meanings)[0] ?? '', range: { kind: 'words', words: meanings } };
 }
 
 export function rowCountOption(name: string, summary: LocalText, defaultValue: number): ProgramOption {
   return {
     name,
     summary,
-    initial: String(defaultValue),
+    defaultValue: String(defaultValue),
     range: { kind: 'whole', min: 1, max: limits.recordsPerFetch },
   };
 }
 
 /** Defines a duration option. `defaultValue` is in milliseconds of virtual time. */
 export function durationOption(name: string, summary: LocalText, defaultValue: number): ProgramOption {
-  return { name, summary, initial: String(defaultValue), range: { kind: 'duration' } };
+  return { name, summary, defaultValue: String(defaultValue), range: { kind: 'duration' } };
 }

@@ -161,7 +161,7 @@ export interface Ports {
   readonly changes: ChangeStream;
   readonly requests: RequestQueue;
   readonly clock: Clock;
-  readonly ownHandler?: ExternalHandlerPort | undefined;
+  readonly externalHandler?: ExternalHandlerPort | undefined;
   /** Returns the producer for a topic. Null means the process's own topic. */
   producerTo(topic: string | null): ProducerClient;
   /** Sends a response. The process cannot tell whether the client receives it. */

@@ -53,7 +53,9 @@ export function variantOptionNames({ variants }: Program): string[] {
 }
 
 function defaultOptionValues({ programOptions }: Program): OptionValues {
-  return Object.fromEntries(programOptions.flatMap(({ name, initial }) => (initial === null ? [] : [[name, initial]])));
+  return Object.fromEntries(
+    programOptions.flatMap(({ name, defaultValue }) => (defaultValue === null ? [] : [[name, defaultValue]])),
+  );
 }
 
 function allOptionValues(program: Program, { programOptions }: ProgramVariant): OptionValues {

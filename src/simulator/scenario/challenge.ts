@@ -68,7 +68,7 @@ export type Challenge = {
       readonly kind: 'mend';
       readonly maxFaults: number;
       /** The number of instances of each consumer and poller. */
-      readonly copies: number;
+      readonly instanceCount: number;
       readonly runsLast: readonly string[];
       readonly searches: readonly BranchSearch[];
       /** The branches that run only as written, without a search. */

@@ -34,7 +34,7 @@ export function branchInVariant(branch: BranchSpec, variant: string | null | und
  * Returns the variant that the expectations describe. If the scenario has both a program and `variants`, that variant
  * has two names, and `chosen` selects one.
  */
-export function writtenVariant({ variants, processes }: Scenario, chosen: string | undefined): string | undefined {
+export function findBaselineVariant({ variants, processes }: Scenario, chosen: string | undefined): string | undefined {
   const programVariant = processes[0]?.variant;
   if (!variants) return programVariant;
   return chosen === defaultVariantName || programVariant === undefined ? defaultVariantName : programVariant;

@@ -25,7 +25,7 @@ export class InternalSession {
   /** @throws ServerUnavailable */
   use<Result>(job: (connection: ServerConnection) => Promise<Result>): Promise<Result> {
     return this.#enqueue(async () => {
-      if (!this.#connection || this.#connection.lost) {
+      if (!this.#connection || this.#connection.isLost) {
         const settings = { ...commonSettings, ...this.settings };
         this.#connection = await ServerConnection.open(this.address, this.applicationName, settings);
       }

@@ -53,7 +53,7 @@ class FetchInjection extends Injection {
       operation: 'fetch',
       topic,
       fault: code === null ? { kind: 'lost-reply' } : { kind: 'error', code },
-      picks({ partitions }) {
+      shouldInject({ partitions }) {
         // The journal already has the records of this reply, which the service will not receive.
         for (const lostPartition of partitions) {
           const fetchIndex = journal.timeline.findLastIndex(

@@ -161,7 +161,7 @@ export interface PipelineOptions {
   /** Whether to run only one schedule of each kind. */
   readonly isQuick?: boolean;
   /** Selects the schedules to run. By default, all of them run. */
-  readonly picks?: (schedule: Schedule) => boolean;
+  readonly scheduleFilter?: (schedule: Schedule) => boolean;
   /**
    * Whether a running instance may be reused for the next schedule. By default, only slow-starting services are reused.
    */

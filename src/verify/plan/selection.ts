@@ -10,7 +10,7 @@ import { createStressSchedule } from '../stress/selection.js';
 import { isBusinessEffect } from './fault-points.js';
 import { mayRecover, parentScheduleId } from './recoveries.js';
 
-export type ScheduleSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'picks'>;
+export type ScheduleSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'scheduleFilter'>;
 
 /**
  * Orders the schedules round-robin by kind. Within a kind, the side effect with the fewest faults so far goes first.
@@ -69,10 +69,10 @@ export function selectSchedules(
   prioritized: readonly Schedule[],
   selection: ScheduleSelection,
 ): Schedule[] {
-  const { replay, shard, isQuick, picks } = selection;
+  const { replay, shard, isQuick, scheduleFilter } = selection;
   if (replay === null) {
     const isFirst = (schedule: Schedule) => prioritized.find(({ kind }) => kind === schedule.kind) === schedule;
-    const selected = plan.filter((schedule) => (!isQuick || isFirst(schedule)) && (picks?.(schedule) ?? true));
+    const selected = plan.filter((schedule) => (!isQuick || isFirst(schedule)) && (scheduleFilter?.(schedule) ?? true));
     const isInShard = (position: number) => !shard || position % shard.count === shard.index - 1;
     return selected.filter((_, position) => isInShard(position));
   }
@@ -97,13 +97,13 @@ export function selectRecoveries(
   plan: readonly Schedule[],
   selection: ScheduleSelection,
 ): Schedule[] {
-  const { replay, isQuick, picks } = selection;
+  const { replay, isQuick, scheduleFilter } = selection;
   const unknownName = replay?.find(
     (name) => parentScheduleId(name) !== name && !recoveries.some(({ id }) => id === name),
   );
   if (unknownName !== undefined) throw new UnknownSchedule(unknownName, [...plan, ...recoveries]);
   return recoveries.filter((schedule, position) => {
     if (!isRequested(schedule, selection) || (isQuick && position > 0)) return false;
-    return picks?.(schedule) ?? true;
+    return scheduleFilter?.(schedule) ?? true;
   });
 }

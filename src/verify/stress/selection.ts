@@ -6,7 +6,7 @@ import { formatStressId, parseStressId, type StressFeed } from '../model/stress.
 
 export type StressSchedule = Schedule & { readonly feed: StressFeed };
 
-type StressSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'picks' | 'stress'>;
+type StressSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'scheduleFilter' | 'stress'>;
 
 /** How far to look for the seed that failed last time. */
 const maxPickedSeed = 10_000;
@@ -19,7 +19,13 @@ export function createStressSchedule(seed: number, parts: string | null = null):
 export const isStressName = (name: string): boolean => name === 'stress' || parseStressId(name) !== null;
 
 /** Returns the schedules that are known at the start. With a duration, {@link nextSeed} follows them. */
-export function selectStressSchedules({ replay, shard, isQuick, picks, stress }: StressSelection): StressSchedule[] {
+export function selectStressSchedules({
+  replay,
+  shard,
+  isQuick,
+  scheduleFilter,
+  stress,
+}: StressSelection): StressSchedule[] {
   if (replay) {
     const ids = new Set(replay.map((name) => (name === 'stress' ? formatStressId(1, null) : name)));
     const feeds = [...ids].map(parseStressId);
@@ -28,9 +34,9 @@ export function selectStressSchedules({ replay, shard, isQuick, picks, stress }:
   const shardIndex = shard?.index ?? 1;
   const isOffByDefault = isQuick || shardIndex > 1;
   if (stress === 0 || (stress === undefined && isOffByDefault)) return [];
-  if (!picks || stress !== undefined) return [createStressSchedule(shardIndex)];
+  if (!scheduleFilter || stress !== undefined) return [createStressSchedule(shardIndex)];
   for (let seed = 1; seed <= maxPickedSeed; seed++)
-    if (picks(createStressSchedule(seed))) return [createStressSchedule(seed)];
+    if (scheduleFilter(createStressSchedule(seed))) return [createStressSchedule(seed)];
   return [];
 }
 

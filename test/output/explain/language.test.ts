@@ -31,7 +31,11 @@ describe.each(LANGUAGES)('in %s', (language) => {
 
   test('every key, value, operation and setting has an answer that says where to write it', () => {
     const settings = [topicSettings, brokerSettings, consumerSettings, producerSettings];
-    const words = [...wordsOfSchema(), ...allOperations, ...settings.flatMap(({ known }) => Object.keys(known))];
+    const words = [
+      ...wordsOfSchema(),
+      ...allOperations,
+      ...settings.flatMap(({ simulated }) => Object.keys(simulated)),
+    ];
     expect(words).toContain('fail-over');
     const aliases = [...new Set(words.filter((word) => !placed.some(({ name }) => name === word)))];
     expect(aliases).toEqual(['copies', 'patience', 'doubled']);

@@ -125,8 +125,8 @@ test('prints nothing if there are no diagnostics', () => {
 
 test('every kind of expected value has a distinct message in each language', () => {
   const others: readonly Expected[] = [
-    { is: 'whole', least: 1, most: 2 },
-    { is: 'whole-or-duration', least: 1, most: 2 },
+    { is: 'whole', min: 1, max: 2 },
+    { is: 'whole-or-duration', min: 1, max: 2 },
     { is: 'words', words: ['a', 'b'] },
     { is: 'mapping-with', keys: ['a', 'b'] },
     { is: 'either', of: ['text', 'list'] },

@@ -81,7 +81,9 @@ export function missingFromTables(): string[] {
   const hasOwnTable = (key: GrammarKey) => ofKind('keys').some(({ subject }) => subject === pathOf(key));
   return [
     ...keys.filter((key) => !shown.has(idOf(key)) && !isKnob(key) && !hasOwnTable(key)).map(pathOf),
-    ...allSettings.map(({ of }) => of).filter((of) => !ofKind('settings').some(({ subject }) => subject === of)),
+    ...allSettings
+      .map(({ component }) => component)
+      .filter((of) => !ofKind('settings').some(({ subject }) => subject === of)),
   ];
 }
 
@@ -197,14 +199,18 @@ function knobsOf({ subject }: Table) {
 
 function knobRows(table: Table): Row[] {
   const rows = knobsOf(table).flatMap((option): Row[] => {
-    const { name, summary, initial, range } = option;
+    const { name, summary, defaultValue, range } = option;
     const users = programs
       .filter(({ programOptions }) => programOptions.includes(option))
       .map((program) => code(program.name));
     const owner = table.subject.includes(' ') ? ` For ${users.join(', ')}.` : '';
     const values = Object.entries(range.kind === 'words' ? range.words : {});
     return [
-      [code(name), initial === null ? '' : code(formatOptionValue(option, initial)), `${sentence(summary.en)}${owner}`],
+      [
+        code(name),
+        defaultValue === null ? '' : code(formatOptionValue(option, defaultValue)),
+        `${sentence(summary.en)}${owner}`,
+      ],
       ...values.map(([value, meaning]) => [code(`${name}: ${value}`), '', sentence(meaning.en)]),
     ];
   });
@@ -212,11 +218,11 @@ function knobRows(table: Table): Row[] {
 }
 
 function settingRows({ subject }: Table): Row[] {
-  const { known } = present(
-    allSettings.find(({ of }) => of === subject),
+  const { simulated } = present(
+    allSettings.find(({ component }) => component === subject),
     `the settings of ${subject}`,
   );
-  const rows = Object.entries(known).map(([name, setting]) => {
+  const rows = Object.entries(simulated).map(([name, setting]) => {
     const initial = setting.type === 'duration-ms' ? formatDuration(setting.default) : setting.default;
     const values = setting.type === 'enum' ? setting.values : [];
     const text = withCode(present(explainWordings.en.settings[name], `the text of ${name}`), []);

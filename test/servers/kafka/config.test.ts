@@ -11,18 +11,18 @@ import { answer } from './rules/lab.js';
 
 const all: readonly Settings[] = [topicSettings, brokerSettings, consumerSettings, producerSettings];
 
-test.each(all.map((settings) => [settings.of, settings] as const))(
+test.each(all.map((settings) => [settings.component, settings] as const))(
   'the defaults of a %s are allowed',
   (_, settings) => {
-    for (const [name, setting] of Object.entries(settings.known))
+    for (const [name, setting] of Object.entries(settings.simulated))
       expect([name, validateSetting(settings, name, setting.default)]).toEqual([name, null]);
   },
 );
 
-test.each(all.map((settings) => [settings.of, settings] as const))(
+test.each(all.map((settings) => [settings.component, settings] as const))(
   'no %s setting is listed as both simulated and not simulated',
   (_, settings) => {
-    expect(Object.keys(settings.notSimulated).filter((name) => name in settings.known)).toEqual([]);
+    expect(Object.keys(settings.notSimulated).filter((name) => name in settings.simulated)).toEqual([]);
   },
 );
 

@@ -162,7 +162,7 @@ describe('each advance is a move', () => {
   test('the uncached search reaches the cleanup while it fills the fault table', async () => {
     const source = inbox(['advance: 3h', clean]);
     const base = { source, scenario: loadValidScenario(source), branch: null, variant: null, processes: 1 };
-    const shouldStop = ({ played }: Progress) => played >= 8;
+    const shouldStop = ({ executedSchedules }: Progress) => executedSchedules >= 8;
     const exploration = await exploreStateless(base, server, { bound: crash, programs: new Map(), shouldStop });
     expect(resultOf(exploration)).toEqual({ complete: false, violated: twice, unavoidable: [], hasExample: true });
   });

@@ -165,7 +165,7 @@ it('tries each given fault at each operation', async () => {
   const options = { everyFault: true, faultsOf: () => [fault] };
   expect(await grade(correct.inbox, 'duplicate-900', options)).toEqual({ failure: null, bugs: [], schedules: 13 });
   const { failure } = await grade(wrong.swallowsLostMarker, 'duplicate-900', options);
-  expect(failure?.variation).toEqual({ branch: 0, added: { step: 5, operation: 'begin', occurrence: 1, fault } });
+  expect(failure?.variation).toEqual({ branch: 0, addedFault: { step: 5, operation: 'begin', occurrence: 1, fault } });
 });
 
 it('reports where two runs diverged', async () => {

@@ -121,7 +121,7 @@ test.each<[Partial<PipelineOptions>, string[]]>([
   [{ shard: { index: 2, count: 3 }, stress: 1000 }, ['stress-2']],
   [{ replay: ['1a', 'stress', 'stress-1', 'stress-7_1k'] }, ['stress-1', 'stress-7_1k']],
   [{ replay: ['1a'] }, []],
-  [{ picks: ({ id }) => id === 'stress-4' }, ['stress-4']],
+  [{ scheduleFilter: ({ id }) => id === 'stress-4' }, ['stress-4']],
 ])('%o selects %o', (options, ids) => {
   expect(selectStressSchedules({ replay: null, shard: null, ...options }).map(({ id }) => id)).toEqual(ids);
 });

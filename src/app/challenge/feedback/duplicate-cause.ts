@@ -95,16 +95,16 @@ function explainEmptyLock(narrator: Narrator, { pass, line: write }: Write): str
 /** Explains why the code ran for the same event again. */
 export function explainRedelivery(narrator: Narrator, first: Pass, second: Pass): string {
   const { texts, event } = narrator;
-  if (!first.record || !second.record) return texts.again.handled(event);
+  if (!first.record || !second.record) return texts.repeatedDelivery.handled(event);
   const { topic, partition, offset } = first.record;
   if (topic !== second.record.topic || partition !== second.record.partition || offset !== second.record.offset)
-    return texts.again.duplicate(event, second.clock - first.clock);
+    return texts.repeatedDelivery.duplicate(event, second.clock - first.clock);
   const failure = findFailure(first);
   if (failure && failure.endedAt < second.startedAt)
-    return texts.again.afterFailure(narrator.describeFailure(failure), event);
-  if (first.actor !== second.actor) return texts.again.bothInstances(event);
+    return texts.repeatedDelivery.afterFailure(narrator.describeFailure(failure), event);
+  if (first.actor !== second.actor) return texts.repeatedDelivery.bothInstances(event);
   const commitsOffset = first.lines.some(({ instruction }) => instruction.kind === 'commit-offset');
-  return commitsOffset ? texts.again.handled(event) : texts.again.noOffsetCommit(event);
+  return commitsOffset ? texts.repeatedDelivery.handled(event) : texts.repeatedDelivery.noOffsetCommit(event);
 }
 
 function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, change: { table } }: Write): string {

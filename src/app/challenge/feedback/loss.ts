@@ -63,7 +63,7 @@ export async function explainLoss(
     if (stuckReason) sentences.push(stuckReason);
     if (!isCauseKnown) sentences.push(texts.unknown);
     const isProcessAmbiguous = editableProcesses.length !== 1 && processes.length > 1;
-    if (isProcessAmbiguous && mentionedInstructions.size > 0) sentences.push(texts.linesOf(process.name));
+    if (isProcessAmbiguous && mentionedInstructions.size > 0) sentences.push(texts.linesBelongTo(process.name));
     return sentences.join(' ');
   });
   const lineNumbers = [...new Set([...mentionedInstructions].flatMap(listLineNumbers))].sort(

@@ -49,7 +49,7 @@ function explainLostRecovery(narrator: Narrator, pass: Pass, failure: ExecutedLi
   const isRetried = narrator.attempts.length > 1;
   return [
     texts.forEvent(event, rollback),
-    ...(effects.length > 0 ? [texts.regardless(effects)] : []),
+    ...(effects.length > 0 ? [texts.continuedAnyway(effects)] : []),
     ...(isRetried ? [] : [texts.noRetry[process.role](event)]),
   ];
 }
@@ -102,7 +102,7 @@ function addConsequence(
     (line) => line.sentAt < failure.sentAt && isWork(line.instruction, work) && rowCount(line),
   );
   if (rolledBackLine) return texts.soRolledBack(clause, narrator.mention(rolledBackLine));
-  const sections = [process.code.main, ...process.code.catches.map(({ body }) => body)].map(flatten);
+  const sections = [process.code.main, ...process.code.errorSections.map(({ body }) => body)].map(flatten);
   const section = sections.find((section) => section.includes(failure.instruction)) ?? [];
   const instruction = section.slice(section.indexOf(failure.instruction)).find((candidate) => isWork(candidate, work));
   // The code continues after a failed offset commit.

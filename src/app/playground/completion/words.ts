@@ -127,9 +127,9 @@ const settings: readonly (readonly [string, Settings])[] = [
   ['/producer', producerSettings],
 ];
 
-function settingValues({ known }: Settings): FindWords {
+function settingValues({ simulated }: Settings): FindWords {
   return ({ node }) => {
-    const setting = known[node.key];
+    const setting = simulated[node.key];
     if (setting?.type === 'bool') return ['true', 'false'];
     return setting?.type === 'enum' ? setting.values : [];
   };
@@ -156,7 +156,7 @@ const keyRules: readonly WordRule[] = [
     /\/request$/,
     (context) => (enclosingProgram(context)?.request ?? []).map((label) => ({ label, declaredIn: 'program' })),
   ],
-  ...settings.map(([shape, { known }]): WordRule => [new RegExp(`${shape}$`), () => Object.keys(known)]),
+  ...settings.map(([shape, { simulated }]): WordRule => [new RegExp(`${shape}$`), () => Object.keys(simulated)]),
 ];
 
 const valueRules: readonly WordRule[] = [

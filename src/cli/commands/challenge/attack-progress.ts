@@ -11,8 +11,8 @@ export async function attackWithProgress(
   const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
   // A screen reader would announce every redraw.
   if (screen.isPlain && isTerminal && hasStatusLine()) return attack(loaded, texts, await server());
-  const { begun, progress } = screen.texts.attack;
-  let text = begun;
+  const { searching, progress } = screen.texts.attack;
+  let text = searching;
   const status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 2000 }).autoRefresh(() => text);
   const onProgress = (executed: number) => {
     text = progress(executed);

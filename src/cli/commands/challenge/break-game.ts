@@ -62,8 +62,9 @@ export class BreakGame implements Game {
       { value: () => true, name: menu.quit },
     ];
     const moveCount = this.#runsAfterMoves.length;
-    if (moveCount === 0) return screen.choose(moves.where, [...operations, this.#hints.choice(), ...closingChoices]);
-    return screen.choose(moves.further, [
+    if (moveCount === 0)
+      return screen.choose(moves.whereToInject, [...operations, this.#hints.choice(), ...closingChoices]);
+    return screen.choose(moves.undoOrAdd, [
       { value: () => this.#keepMoves(moveCount - 1), name: moves.undo },
       ...(moveCount > 1 ? [{ value: () => this.#keepMoves(0), name: menu.restart }] : []),
       this.#hints.choice(),
@@ -90,7 +91,7 @@ export class BreakGame implements Game {
   async #move(currentRun: EditedRun, { at, operation, faults }: MoveTarget): Promise<undefined> {
     const { screen, server } = this.context;
     const { format, texts } = screen;
-    const fault = await screen.choose(texts.moves.how, [
+    const fault = await screen.choose(texts.moves.whichFault, [
       ...faults.map((kind) => ({ value: kind, name: texts.moves.faults[kind](operation.actor) })),
       { value: null, name: texts.menu.back },
     ]);
@@ -106,7 +107,7 @@ export class BreakGame implements Game {
     else {
       const baseline = await this.#faultFreeRun();
       screen.say(
-        `○ ${texts.moves.missed(describeMissedGoal(nextRun.run, baseline.run, format))}`,
+        `○ ${texts.moves.goalNotReached(describeMissedGoal(nextRun.run, baseline.run, format))}`,
         format.paint.warning,
       );
     }

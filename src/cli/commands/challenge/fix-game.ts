@@ -59,12 +59,12 @@ export class FixGame implements Game {
         part.solution !== null || isUsedSchema(part) ? this.#renderPart(part) : [],
       ),
     );
-    if (this.#draft.isChanged) screen.say(screen.texts.editor.restored, screen.format.paint.quiet);
+    if (this.#draft.isChanged) screen.say(screen.texts.editor.codeRestored, screen.format.paint.quiet);
   }
 
   showFarewell(): void {
     const { screen } = this.context;
-    if (this.#draft.isChanged && this.#draft.isSaved) screen.say(screen.texts.editor.kept);
+    if (this.#draft.isChanged && this.#draft.isSaved) screen.say(screen.texts.editor.codeSaved);
   }
 
   chooseAction(): Promise<Action> {
@@ -116,7 +116,7 @@ export class FixGame implements Game {
 
   async #attack(): Promise<undefined> {
     const { screen } = this.context;
-    if (screen.isPlain) screen.say(screen.texts.attack.begun);
+    if (screen.isPlain) screen.say(screen.texts.attack.searching);
     await screen.flush();
     const result = await attackWithProgress(this.#draft.texts, this.context);
     this.#isAttacked = true;
@@ -135,7 +135,8 @@ export class FixGame implements Game {
     const { screen } = this.context;
     const { path, isChanged, isSaved } = this.#draft;
     screen.show(parts.flatMap((part) => this.#renderPart(part)));
-    if (path !== null && isChanged && !isSaved) screen.say(screen.texts.editor.notKept, screen.format.paint.warning);
+    if (path !== null && isChanged && !isSaved)
+      screen.say(screen.texts.editor.codeNotSaved, screen.format.paint.warning);
   }
 
   #replace(texts: PartTexts): undefined {
@@ -169,8 +170,8 @@ export class FixGame implements Game {
 
   async #restart(): Promise<undefined> {
     const { screen } = this.context;
-    const { confirmDiscard, keep, discard } = screen.texts.editor;
-    if (await screen.confirm(confirmDiscard, keep, discard))
+    const { confirmDiscard, keepChanges, discard } = screen.texts.editor;
+    if (await screen.confirm(confirmDiscard, keepChanges, discard))
       this.#replace(Object.fromEntries(this.#editableParts.map(({ id, start }) => [id, start])));
   }
 }

@@ -14,5 +14,5 @@ export function recordCheck(results: readonly CaseResult[], { progress, course, 
   const score = { passed: results.filter(({ status }) => status === 'passed').length, total: results.length };
   changeProgress(openProgressFile(process.env), currentCourse().id, (before) => withCheck(before, score));
   if (process.stderr.isTTY)
-    writeStderr(`${courseMessages().results.checkKept}\n  ${suggestCommand('results', { course, lang })}\n`);
+    writeStderr(`${courseMessages().results.checkSaved}\n  ${suggestCommand('results', { course, lang })}\n`);
 }

@@ -18,7 +18,7 @@ export function detectStubHandler({ failure }: LessonGrade): { readonly findings
     reason?.startsWith(notWrittenPrefix),
   );
   if (!stubOutcome?.reason) return null;
-  const { advice, symptom } = cliMessages().examples.unwritten;
+  const { advice, symptom } = cliMessages().examples.emptyHandler;
   const file = escapeControlChars(stubOutcome.reason.slice(notWrittenPrefix.length));
   const noLocation = { line: null, frame: [] };
   return {

@@ -88,7 +88,7 @@ function collectWarnings(students: readonly StudentResult[], changedLessons: rea
     .map(({ name, conflicts, files }) =>
       texts.conflicts(escapeControlChars(name), conflicts, escapeControlChars(files.join(', '))),
     );
-  const nameWarnings = findReorderedNames(students).map((names) => texts.reordered(names.map(escapeControlChars)));
+  const nameWarnings = findReorderedNames(students).map((names) => texts.similarNames(names.map(escapeControlChars)));
   const warnings = [...conflictWarnings, ...nameWarnings];
   if (outdatedCount > 0) {
     const lessonList = escapeControlChars(changedLessons.join(', '));

@@ -5,7 +5,7 @@ import { wordings } from '../../../output/wording/wordings.js';
 import type { Progress } from '../../../simulator/explore/explore.js';
 
 export function progressText(progress: Progress, milliseconds: number, budget: Budget, lang: Language): string {
-  const { played: executedCount, states, foundViolation, queued } = progress;
+  const { executedSchedules: executedCount, states, foundViolation, queued } = progress;
   const texts = wordings[lang].exploration;
   const format = (count: number) => formatCount(Math.round(count), lang);
   const executed = format(executedCount) + ('schedules' in budget ? `/${format(budget.schedules)}` : '');

@@ -21,7 +21,7 @@ export function redeliveryHints(trace: readonly TraceEvent[], stepNumber: number
   const { topic, partition, offset } = record;
   const group = world.groupOf(process);
   if (!group || !world.isInLog(record)) return [];
-  const { again: hints } = cliMessages().sandbox;
+  const { redeliveryHints: hints } = cliMessages().sandbox;
   const isScriptedConsumer = unit === 0;
   const readCommand = isScriptedConsumer ? `${process}: fetch` : `run ${process}`;
   const position = world.position(process, topic, partition) ?? Number.POSITIVE_INFINITY;

@@ -219,7 +219,7 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
   const { scenario, file, lang } = loaded;
   const report = new RunReport(scenario, options, textOptions);
   let runningWorld: { readonly step: number } | undefined;
-  const stepText = () => (runningWorld ? report.format.words.pager.playing(runningWorld.step) : null);
+  const stepText = () => (runningWorld ? report.format.words.pager.running(runningWorld.step) : null);
   const progress = showStepProgress(stepText, listExternalHandlers(scenario).size > 0);
   const write = (text: string) => {
     progress.clear();

@@ -21,7 +21,7 @@ export function armedFaults({ faults }: Step, { sentOperations }: Stop): string[
 
 export function unfiredFaults(events: readonly TraceEvent[]): string[] {
   return eventsOf(events, 'fault-unfired').map((event) =>
-    cliMessages().stepping.unfired(event.fault, occurrenceText(event), event.step),
+    cliMessages().stepping.faultNotTriggered(event.fault, occurrenceText(event), event.step),
   );
 }
 

@@ -120,7 +120,8 @@ export class Stepper {
     if (stop.sentOperations.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
     const { events } = this.manualRun.scenario;
     this.screen.showQuestion(step);
-    const text = step.action === 'say' ? texts.remark : escapeControlChars(stepText({ ...step, faults: [] }, events));
+    const text =
+      step.action === 'say' ? texts.authorComment : escapeControlChars(stepText({ ...step, faults: [] }, events));
     // Keep the prompt on one line.
     const maxLength = this.screen.columns - texts.nextStep('').length - marginColumns;
     return texts.nextStep(text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text);

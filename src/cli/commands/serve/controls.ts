@@ -90,7 +90,7 @@ export class Controls {
   }
 
   members(): NamedMember[] {
-    return this.cluster.members().map((member) => ({ ...member, name: this.narrator.names.of(member) }));
+    return this.cluster.members().map((member) => ({ ...member, name: this.narrator.names.nameOf(member) }));
   }
 
   /** Expires the members. Prints a notice if there are none, or if they have already left. */

@@ -44,7 +44,7 @@ export async function closePort({ port, backend, feed, words, signal }: Shutdown
   const leftoverNames = formatNames(closeResult.cleanup.left);
   const hasFailedCompletely = removedNames === '' && leftoverNames !== '';
   feed.finish(hasFailedCompletely ? [] : [{ text: words.removed(removedNames), tone: 'plain' }]);
-  if (leftoverNames !== '') warn(words.left(leftoverNames));
+  if (leftoverNames !== '') warn(words.notRemoved(leftoverNames));
   return leftoverNames === '';
 }
 

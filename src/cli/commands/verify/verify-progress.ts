@@ -61,16 +61,18 @@ function progressText(progress: Progress, view: ReportView): string {
   const words = view.words.progress;
   // The `clean-run` phase is the baseline.
   if (progress.phase === 'clean-run')
-    return progress.input < progress.inputs ? words.baseline(progress.input + 1, progress.inputs) : words.tail;
+    return progress.input < progress.inputs
+      ? words.baseline(progress.input + 1, progress.inputs)
+      : words.lateSideEffects;
   if (progress.phase !== 'schedules') return words[progress.phase];
   const { done, total, differing, waiting, left: remainingMilliseconds, unfinished } = progress;
   const stepsLeft = Math.max(1, Math.ceil(remainingMilliseconds / (estimateStepSeconds * 1000)));
-  const summary = [words.schedules(done, total), words.left(stepsLeft * estimateStepSeconds)];
+  const summary = [words.schedules(done, total), words.timeLeft(stepsLeft * estimateStepSeconds)];
   if (unfinished.length > 0 && unfinished.length <= maxNamedSchedules) {
     const ids = unfinished.join(', ');
     return [...summary, waiting > 0 ? words.recovering(ids) : words.running(ids)].join('; ');
   }
-  if (differing > 0) summary.push(words.differing(differing));
+  if (differing > 0) summary.push(words.toConfirm(differing));
   if (waiting > 0) summary.push(words.waiting(waiting));
   return summary.join('; ');
 }

@@ -105,7 +105,7 @@ async function runAndPrint(
     signal: interruptSignal(),
     onForcedExit: onInterrupt,
     exitsAfterwards: true,
-    ...(stderrView.subject.part === 'failed' && { picks: (schedule) => lastFailures.shouldRun(schedule) }),
+    ...(stderrView.subject.part === 'failed' && { scheduleFilter: (schedule) => lastFailures.shouldRun(schedule) }),
   };
   const run = await runVerification(stderrView.subject, flags, control, {
     onSection(render) {

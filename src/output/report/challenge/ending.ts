@@ -52,7 +52,7 @@ function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
  * picks the shortest message.
  */
 export function describeImpact({ invariants, trace }: Run, format: Formatter): string | null {
-  const { lacksWork, wrongResponse, nothing } = challengeWordings[format.language].narration;
+  const { workNotDone, wrongResponse, nothing } = challengeWordings[format.language].narration;
   const [shortestEvidence] = invariants
     .flatMap(({ verdict, evidence: [first] }) =>
       verdict === 'violated' && first ? format.wording.evidence[first.code](first.args, first.shownArgs) : [],
@@ -64,22 +64,26 @@ export function describeImpact({ invariants, trace }: Run, format: Formatter): s
     return wrongResponse(formatRows(failedExpectation.expected), formatRows(failedExpectation.found));
   if (shortestEvidence !== undefined) return shortestEvidence;
   return failedExpectation
-    ? lacksWork(failedExpectation.subject, formatRows(failedExpectation.expected), formatRows(failedExpectation.found))
+    ? workNotDone(
+        failedExpectation.subject,
+        formatRows(failedExpectation.expected),
+        formatRows(failedExpectation.found),
+      )
     : null;
 }
 
 /** Describes what happened in a run that missed the goal. `baseline` is the run without faults. */
 export function describeMissedGoal(run: Run, baseline: Run, format: Formatter): string {
-  const { otherHarm, otherTable, sameTables } = challengeWordings[format.language].moves;
+  const { otherViolation, otherTableDiffers, sameTables } = challengeWordings[format.language].moves;
   const impact = describeImpact({ ...run, trace: [] }, format);
-  if (impact) return otherHarm(impact);
+  if (impact) return otherViolation(impact);
   const contentOf = ({ table }: NamedTable) =>
     String([...table.rows()].map(({ values }) => JSON.stringify(values)).sort());
   const baselineTables = namedTables(baseline.world, null);
   for (const table of namedTables(run.world, null)) {
     const faultFreeTable = baselineTables.find(({ name }) => name === table.name);
     if (faultFreeTable && contentOf(faultFreeTable) !== contentOf(table))
-      return otherTable(table.name, table.table.size, faultFreeTable.table.size);
+      return otherTableDiffers(table.name, table.table.size, faultFreeTable.table.size);
   }
   return sameTables;
 }

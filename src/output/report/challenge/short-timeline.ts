@@ -37,12 +37,12 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
     (entry, index) =>
       entry.unit !== '' || interruptsWork(entry, index) || isFollowedByWork(entry, shown.slice(index + 1)),
   );
-  const { again } = challengeWordings[format.language].narration;
+  const { keepsRetrying } = challengeWordings[format.language].narration;
   const closingNotes = [
     ...(relevantEntries.length > maxMoments
       ? [format.wording.furtherOperations(relevantEntries.length - maxMoments)]
       : []),
-    ...[...repeatingActors].map(again),
+    ...[...repeatingActors].map(keepsRetrying),
   ];
   return [
     ...relevantEntries.slice(0, maxMoments).flatMap((entry) => renderEntry(entry, format)),

@@ -33,12 +33,14 @@ export function renderComparison(comparison: Comparison, display: Pick<TextOptio
   const names = processLabel || scenario.id;
   const notes = [variants.left, variants.right].map(({ name, correct, summary }) =>
     name === externalHandlerVariantName
-      ? wording.programReport.runs(names, summary[lang])
+      ? wording.programReport.handlerRunsAs(names, summary[lang])
       : words.variant(names, name, correct, summary[lang]),
   );
   const header = [
     ...format.prose(scenarioHeading(scenario, lang), 0).map(format.paint.heading),
-    ...[...notes, ...(server === null ? [] : [wording.atEnd.ranOn(server)])].flatMap((text) => format.item(text, 0)),
+    ...[...notes, ...(server === null ? [] : [wording.atEnd.ranOnServer(server)])].flatMap((text) =>
+      format.item(text, 0),
+    ),
   ];
   const blocks = branches.flatMap((branch) => [
     branch.branch.name === null
@@ -65,7 +67,7 @@ function branchNotes(
   compared: ComparedBranch,
   format: Formatter,
 ): string[] {
-  const { writtenFor, notInBranch } = format.wording.comparison;
+  const { writtenForVariant, notInBranch } = format.wording.comparison;
   const declaredVariants = (branch: ComparedBranch) => {
     const actingProcesses = comparedProcesses(scenario, branch).filter(({ name }) =>
       branch.branch.steps.some((step) => 'actor' in step && step.actor === name),
@@ -75,7 +77,7 @@ function branchNotes(
   if (new Set(branches.map(declaredVariants)).size < 2) return [];
   const branchVariants = declaredVariants(compared);
   return format
-    .prose(branchVariants ? writtenFor(branchVariants, variants.left.name, variants.right.name) : notInBranch)
+    .prose(branchVariants ? writtenForVariant(branchVariants, variants.left.name, variants.right.name) : notInBranch)
     .map(format.paint.warning);
 }
 

@@ -9,6 +9,6 @@ export function findHandlerBugs(run: Pick<Run, 'trace' | 'world'>): BugPattern[]
 
 /** Describes a bug pattern. The severity is `mistake` if it explains a violation, or `warning` if it caused none. */
 export function describeBugPattern(kind: BugPatternKind, severity: 'mistake' | 'warning', wording: Wording): string {
-  const { name, what: description, advice } = wording.programReport.mistakes[kind];
+  const { name, what: description, advice } = wording.programReport.bugPatterns[kind];
   return `${wording.exploration.stateless[severity](name)} ${description} ${advice}`;
 }

@@ -103,7 +103,7 @@ export function violationTexts(
     escapeControlChars(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
   );
   const handlerBugs = findHandlerBugs(run).map(({ kind }) => describeBugPattern(kind, 'mistake', wording));
-  const faultFreeNote = hasCrash(run) ? exploration.ownCrash : exploration.noFault;
+  const faultFreeNote = hasCrash(run) ? exploration.scenarioCrashSuffices : exploration.noFault;
   const notes = [...(faults === 0 ? [faultFreeNote] : []), ...handlerBugs];
   return [...new Set(findings), ...failures, ...notes];
 }

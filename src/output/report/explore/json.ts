@@ -94,13 +94,13 @@ export function explorationDocument(first: ExplorationWithToken, second?: Explor
 }
 
 function variantDocument({ exploration, token, warnings = [] }: ExplorationWithToken): VariantDocument {
-  const { base, complete, schedules, states, played, queries, ends, cells, counterexample } = exploration;
+  const { base, complete, schedules, states, executedSchedules, queries, ends, cells, counterexample } = exploration;
   return {
     variant: base.variant,
     complete,
     schedules,
     states,
-    played,
+    played: executedSchedules,
     misses: queries,
     ends,
     unavoidable: exploration.unavoidable,

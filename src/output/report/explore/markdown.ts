@@ -21,7 +21,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
       ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),
     ]),
     ...explorations.flatMap((exploration) => counterexampleParts(exploration, lang)),
-    ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.oneFault)}`]),
+    ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.singleFaultHeading)}`]),
     ...(rows.length === 0 ? [] : [renderTable([heading, ...rows.map(({ cells }) => cells)])]),
     ...buildFootnotes(matrix, wording).map(escapeMarkdown),
     ...explorations.flatMap((exploration) => statisticsParts(exploration, lang)),

@@ -96,11 +96,14 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
   const violated = violatedInvariants(exploration).join(', ');
   if (violated !== '') {
     const hasOnlyCode = exploration.scenario.processes.every(({ program }) => isInlineProgram(program));
-    const results = { holds: hasOnlyCode ? outcome.codeBreaks : outcome.breaks, breaks: outcome.breaksAsExpected };
-    const result = expected === null ? outcome.actorsBreak : results[expected];
+    const results = {
+      holds: hasOnlyCode ? outcome.violatedByCode : outcome.violatedUnexpectedly,
+      breaks: outcome.violatedAsExpected,
+    };
+    const result = expected === null ? outcome.violatedByActorOrder : results[expected];
     const hasActorFault = exploration.counterexample?.schedule.steps.some((step) => 'step' in step && step.faults);
     const hints = exploration.actors.flatMap(({ hints }) => hints.map(({ kind, line }) => hintTexts[kind](line)));
-    const headline = hasActorFault && expected !== 'breaks' ? outcome.actorFaultBreaks : result;
+    const headline = hasActorFault && expected !== 'breaks' ? outcome.violatedByActorFault : result;
     return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
   }
   const isPartial = hasCoverageGaps(exploration);
@@ -108,7 +111,7 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     const text = isPartial || !complete ? outcome.onlyExempt : outcome.holdsExceptExempt;
     return [text(notGuaranteed.join(', ')), ...(complete ? [] : [outcome.incomplete])];
   }
-  if (!complete) return [expected === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar, outcome.incomplete];
+  if (!complete) return [expected === 'breaks' ? outcome.holdsSoFarDespiteBug : outcome.holdsSoFar, outcome.incomplete];
   if (expected === 'breaks') return [outcome.holdsDespiteBug];
   if (exploration.unavoidable.schedules > 0n) return [outcome.onlyUnavoidable];
   if (isPartial) return [outcome.holdsInPart];
@@ -147,7 +150,7 @@ function externalHandlerTexts(
 
 /** Why a violation has no counterexample. */
 export function notFoundText({ stateless }: Exploration, { exploration: wording }: Wording): string {
-  return stateless ? wording.stateless.notRepeated : wording.notFound;
+  return stateless ? wording.stateless.notReproduced : wording.notFound;
 }
 
 const thousandsBoundary = /\B(?=(?:\d{3})+$)/g;
@@ -174,7 +177,7 @@ function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: W
 
 /** Describes what a stateless search ran and skipped. Returns null for the cached search. */
 function statelessTexts(exploration: Exploration, wording: Wording, language: Language): string[] | null {
-  const { stateless, complete, played: runCount, scenario } = exploration;
+  const { stateless, complete, executedSchedules: runCount, scenario } = exploration;
   if (!stateless) return null;
   const { queued, diverged, varyingStatements, unavoidable } = stateless;
   const texts = wording.exploration.stateless;
@@ -186,11 +189,11 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
   const sentences: string[] = [];
   if (hasExternalConsumer) sentences.push(texts.redelivery);
   sentences.push(texts[complete ? 'complete' : 'incomplete'](format(runCount)));
-  if (queued && participantCount > 1) sentences.push(texts.reduced);
+  if (queued && participantCount > 1) sentences.push(texts.equivalentOrdersMerged);
   if (withoutFaults + withFaults > 0) sentences.push(texts.unrunSchedules(format(withoutFaults), format(withFaults)));
   if (unavoidable.schedules > 0) sentences.push(texts.notCountedIn(format(unavoidable.schedules)));
   if (diverged > 0) sentences.push(texts.abandoned(format(diverged)));
-  sentences.push(...varyingStatements.map((statement) => texts.varying(escapeControlChars(statement))));
+  sentences.push(...varyingStatements.map((statement) => texts.valuesVary(escapeControlChars(statement))));
   if (complete && hasExternalConsumer && consumers.length === 1) sentences.push(texts.oneProcess);
   return sentences;
 }
@@ -203,7 +206,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
     hitStateLimit,
     schedules,
     states,
-    played: runCount,
+    executedSchedules: runCount,
     queries,
     refused,
     fired,

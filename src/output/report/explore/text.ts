@@ -128,10 +128,12 @@ function tableLines(
   name: string,
   { wording, paint, columns }: Context,
 ): string[] {
-  const { oneFault } = wording.exploration;
+  const { singleFaultHeading } = wording.exploration;
   return [
     '',
-    ...wrapParagraph(name === '' ? oneFault : `${name}: ${oneFault}`, 0, columns).map(paint.heading),
+    ...wrapParagraph(name === '' ? singleFaultHeading : `${name}: ${singleFaultHeading}`, 0, columns).map(
+      paint.heading,
+    ),
     ...(matrix.rows.length === 0 ? [] : renderTextTable(fitMatrix(rows, 1, columns), 1, columns)),
     ...buildFootnotes(matrix, wording).flatMap((note) => wrapParagraph(note, 3, columns)),
   ];

@@ -40,7 +40,7 @@ export function explorationView(name: string, exploration: Exploration, lang: La
       findings: [texts.drained, ...violationTexts(counterexample, ends, wording)],
     },
     matrix: {
-      title: texts.oneFault,
+      title: texts.singleFaultHeading,
       heading: matrix.heading,
       rows: matrix.rows,
       notes: buildFootnotes(matrix, wording),

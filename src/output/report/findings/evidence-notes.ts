@@ -12,7 +12,7 @@ export function evidenceNotes(runs: readonly Run[], file: string): string {
         const notes = evidence.flatMap(({ code, shownArgs }) =>
           shownArgs && !shownArgs.placeKind ? [sentences[code](shownArgs)] : [],
         );
-        if (furtherEvidence > 0) notes.push(atEnd.evidenceCut(evidence.length, furtherEvidence));
+        if (furtherEvidence > 0) notes.push(atEnd.evidenceTruncated(evidence.length, furtherEvidence));
         const location = branch.name === null ? file : `${file}: ${branch.name}`;
         return notes.map((note) => `${location}: ${name}: ${note}\n`);
       }),

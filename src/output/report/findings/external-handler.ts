@@ -27,7 +27,7 @@ export function comparisonNotes(invariants: Run['invariants'], { evidence }: Pic
 /** Describes the bugs detected in external handlers if the run did not pass. */
 export function describeHandlerBugs(run: Run, { programReport: texts }: Messages): string[] {
   return findBugsInFailedRun(run).map(({ kind, step }) => {
-    const { name, what: description, advice } = texts.mistakes[kind];
+    const { name, what: description, advice } = texts.bugPatterns[kind];
     return `${texts.bugInStep(step, name)} ${description} ${advice}`;
   });
 }

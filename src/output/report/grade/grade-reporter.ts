@@ -55,7 +55,7 @@ function isBugAdvice({ code }: LessonResult['findings'][number]): boolean {
 }
 
 function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
-  const { suggestedFix, noVerdict, shownIn } = gradeMessages[layout.lang];
+  const { suggestedFix, noVerdict, seenIn } = gradeMessages[layout.lang];
   const resultsByCause = new Map<string, LessonResult[]>();
   for (const result of results.filter(({ status }) => status !== 'passed')) {
     const { causeKey, text = '' } = result.findings[0] ?? {};
@@ -72,7 +72,7 @@ function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
     return [
       ...newAdvice.flatMap((text) => ['', ...textLines(text, 2, layout)]),
       '',
-      ...textLines(shownIn(escapeControlChars(firstResult?.name ?? ''), others.length), 2, layout).map(
+      ...textLines(seenIn(escapeControlChars(firstResult?.name ?? ''), others.length), 2, layout).map(
         layout.paint.quiet,
       ),
       ...textLines(reason?.brief ?? reason?.text ?? '', 4, layout),
@@ -92,7 +92,7 @@ function remarkLines({ results }: SuiteSummary, layout: Layout): string[] {
     .filter(({ text }, index) => findings.findIndex((finding) => finding.text === text) === index)
     .map(({ text, brief }) => (brief ? `${text}\n${brief}` : text));
   if (texts.length === 0) return [];
-  const heading = layout.paint.heading(gradeMessages[layout.lang].remarks);
+  const heading = layout.paint.heading(gradeMessages[layout.lang].warningsHeading);
   return [heading, ...texts.flatMap((text) => ['', ...textLines(text, 2, layout)])];
 }
 

@@ -138,7 +138,7 @@ function reasonLines(failure: Failure, lang: Language): string[] {
 }
 
 function addedFaultLines({ variation, run }: Failure, lang: Language): string[] {
-  const { added: addedFault, earlier: earlierFault, pausedWrite } = variation;
+  const { addedFault, precedingFault: earlierFault, pausedWrite } = variation;
   if (pausedWrite) return [gradeMessages[lang].pausedWrite(pausedWrite.step)];
   const step = addedFault && run.branch.steps[addedFault.step - 1];
   if (!addedFault || step?.action !== 'run') return [];

@@ -189,7 +189,7 @@ function processText(spec: ProcessSpec, wording: Wording): string {
   const { name, program, variant, database, consumer, topic, producer, programOptions } = spec;
   const changedOptions = programOf(spec).programOptions.flatMap((option) => {
     const value = programOptions[option.name];
-    if (value === undefined || value === option.initial || option.range.kind === 'code') return [];
+    if (value === undefined || value === option.defaultValue || option.range.kind === 'code') return [];
     return `${option.name} ${formatOptionValue(option, value)}`;
   });
   const parts = [

@@ -72,13 +72,15 @@ function optionLines({ processes }: Scenario, language: Language, columns: numbe
     programOptions.flatMap((option) => {
       const { range, summary } = option;
       const defaultNote =
-        range.kind === 'words' || option.initial === null ? '' : ` (${formatOptionValue(option, option.initial)})`;
+        range.kind === 'words' || option.defaultValue === null
+          ? ''
+          : ` (${formatOptionValue(option, option.defaultValue)})`;
       const heading = `${name} ${option.name}: ${summary[language]}${defaultNote}`;
       const words = range.kind === 'words' ? Object.entries(range.words) : [];
       return [
         ...wrapParagraph(heading, 3, columns),
         ...words.flatMap(([word, meaning]) =>
-          labeledLines(`${word === option.initial ? '     * ' : '       '}${word}`, meaning[language], columns),
+          labeledLines(`${word === option.defaultValue ? '     * ' : '       '}${word}`, meaning[language], columns),
         ),
       ];
     }),

@@ -23,7 +23,7 @@ export function stepText(step: Step, events: readonly EventSpec[]): string {
     step.reads ? readsText(step.reads) : '',
     step.label === null ? '' : `label ${step.label}`,
   ].filter((part) => part !== '');
-  return [stepType(step.action).script(step, events), ...modifiers].join(', ');
+  return [stepType(step.action).formatScriptLine(step, events), ...modifiers].join(', ');
 }
 
 /**

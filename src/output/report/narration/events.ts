@@ -37,7 +37,7 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
     const replica = world.replicas.get(event.database);
     if (!replica) return null;
     return standaloneMoment(event, databaseId(event.database), labelWriter('replay'), ({ wording }) =>
-      wording.moments.world.replays(event.database, replica.of),
+      wording.moments.environment.replays(event.database, replica.of),
     );
   },
   'session-ended': (event) =>
@@ -132,7 +132,9 @@ export function processMoment(event: ProcessChanged, state: ProcessChanged['stat
 export function timeMoment(event: ClockAdvanced, milliseconds: number): Moment {
   const duration: LazyText<string> = ({ language }) => durationText(milliseconds, language);
   const label: LazyText<string> = (format) => `+${duration(format)}`;
-  return standaloneMoment(event, null, label, (format) => format.wording.moments.world.timePasses(duration(format)));
+  return standaloneMoment(event, null, label, (format) =>
+    format.wording.moments.environment.timePasses(duration(format)),
+  );
 }
 
 /**
@@ -141,7 +143,7 @@ export function timeMoment(event: ClockAdvanced, milliseconds: number): Moment {
  */
 export function rollbackMoment(event: TraceEvent, { database, session }: TransactionChange): Moment {
   return standaloneMoment(event, databaseId(database), labelWriter('rollback'), ({ wording }) =>
-    wording.moments.world.rollsBack(session),
+    wording.moments.environment.rollsBack(session),
   );
 }
 

@@ -23,7 +23,7 @@ export function groupMoment(event: GroupChanged): Moment {
         const topics = formatTopicAssignments(member, wording);
         return topics
           ? wording.kafka.hasPartitions(name, topics)
-          : wording.moments.group.share(name, member.partitions);
+          : wording.moments.group.assignment(name, member.partitions);
       })
       .join('; ');
   const label = members.length === 0 ? 'emptyGroup' : 'rebalance';

@@ -87,7 +87,7 @@ export function headingMoment({ began, events }: StepEvents, heading: LocalText)
     actor: headingRoles[action] === 'broker-action' ? brokerId : actor,
     label: ({ wording }) => new Map(Object.entries(wording.moments.labels)).get(labelKey) ?? fallbackLabel(),
     sentences: ({ wording, words, language }) => [
-      action === 'check' ? wording.moments.world.check : heading[language],
+      action === 'check' ? wording.moments.environment.check : heading[language],
       subject.skippedBy !== undefined && words.skippedBy[subject.skippedBy],
     ],
     brief: () => [],

@@ -44,12 +44,14 @@ export function transactionMoment(event: TransactionChanged): Moment | null {
   if (state !== 'ready') return null;
   return previous === undefined
     ? kafkaMoment(event, brokerId, 'epoch', 'quiet', (words) => words.registered(id, owner, epoch))
-    : kafkaMoment(event, brokerId, 'epoch', 'warning', (words) => words.fences(id, owner, epoch, previous));
+    : kafkaMoment(event, brokerId, 'epoch', 'warning', (words) =>
+        words.registeredAndFenced(id, owner, epoch, previous),
+      );
 }
 
 export function markerMoment(event: MarkerAppended, { world }: StepContext): Moment {
   return kafkaMoment(event, brokerId, 'marker', 'plain', (words, format) =>
-    words.markerTakes(event.outcome, event.offset, partitionNote(event, world, format)),
+    words.markerTakesOffset(event.outcome, event.offset, partitionNote(event, world, format)),
   );
 }
 

@@ -53,7 +53,9 @@ export function operationMoment(request: Request, context: StepContext, causedMo
         aborted.length > 0
           ? [format.wording.kafka.skipsAborted(recordList(aborted, world, format), aborted.length)]
           : [];
-      const abortNotes = abortsInlineProgram(request) ? [format.wording.moments.world.endsCode(actor)] : [];
+      const abortNotes = abortsInlineProgram(request)
+        ? [format.wording.moments.environment.skipsRemainingCode(actor)]
+        : [];
       return [
         ...causedMoments.flatMap(({ brief }) => brief(format)),
         ...[...skippedNotes, ...abortNotes, ...recordNotes(request, format)].map(
@@ -218,7 +220,7 @@ function recordNotes({ operation, appended, world }: Request, { words, options }
   return [
     ...(options.payloads ? [`key: ${record.key ?? 'NULL'}`, `value: ${record.value ?? 'NULL'}`] : []),
     ...(firstCopy && firstCopy.offset < record.offset
-      ? [words.repeats(firstCopy.offset, firstCopy.value === record.value)]
+      ? [words.repeatsEventId(firstCopy.offset, firstCopy.value === record.value)]
       : []),
   ];
 }

@@ -43,7 +43,7 @@ export function outcomeMoment(
       const returnedError = programError || (reason && format.words.programError(reason));
       return [
         moments.outcome[outcome](process, format.record(record)),
-        returnedError && moments.world.returnsError(returnedError),
+        returnedError && moments.environment.returnsError(returnedError),
       ];
     },
     brief: (format) => [brief(format)],
@@ -57,7 +57,7 @@ export function outcomeMoment(
         ];
       }
       const isSkipped = outcome === 'unknown' && typeof status === 'object';
-      return isSkipped ? [{ text: wording.checkpointPasses(status.past), tone: 'bad' }] : [];
+      return isSkipped ? [{ text: wording.commitsPastRecord(status.past), tone: 'bad' }] : [];
     },
   };
 }
@@ -66,7 +66,7 @@ export function outcomeMoment(
 function retryMoment(event: RecordConcluded): Moment | null {
   if (event.outcome !== 'unknown') return null;
   const text: LazyText<string> = (format) =>
-    format.wording.moments.world.retries(event.process, format.record(event.record));
+    format.wording.moments.environment.retries(event.process, format.record(event.record));
   const moment = standaloneMoment(event, event.process, ({ wording }) => wording.moments.labels.retry, text);
   return { ...moment, kind: 'outcome', brief: (format) => [{ text: text(format), tone: 'warning' }] };
 }

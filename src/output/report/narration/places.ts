@@ -30,7 +30,7 @@ export function partitionNote(place: PartitionRef, world: WorldState, format: Fo
 /** Returns the suffix for a record whose transaction is open or aborted. */
 export function transactionNote(place: PartitionOffset, world: WorldState, { wording }: Formatter): string {
   const state = world.stored(place)?.transaction?.state ?? 'committed';
-  return state === 'committed' ? '' : wording.kafka.recordIn[state];
+  return state === 'committed' ? '' : wording.kafka.transactionNote[state];
 }
 
 /** Describes a record's content: its event, or a tombstone for its key. Returns null if it is neither. */

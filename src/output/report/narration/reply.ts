@@ -120,7 +120,7 @@ function sentRecordPosition(record: RecordRef, world: WorldState, format: Format
 function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, format: Formatter): string {
   const { words } = format;
   const count = parseRowCount(tag);
-  if (statementKindOf(name) === 'marker') return count ? words.markerNew : words.markerKnown;
+  if (statementKindOf(name) === 'marker') return count ? words.newEvent : words.duplicateEvent;
   if (count === null) return '';
   if (count === 0 && !tag.startsWith('SELECT')) return words.nothingChanged;
   const isActorStatement = subject !== null;

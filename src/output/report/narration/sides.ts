@@ -104,7 +104,7 @@ function describeReceivedReply(facts: OperationFacts, words: Messages, format: F
   const tag = result?.kind === 'sql' ? result.tag : '';
   if (name === 'fetch' && fetchedRecords(operation).length === 0) return words.client.noRecords;
   if (name === 'produce' && result?.kind === 'record' && !result.record) return words.client.sent;
-  if (statementKindOf(name) === 'marker') return parseRowCount(tag) ? words.client.markerNew : words.client.markerKnown;
+  if (statementKindOf(name) === 'marker') return parseRowCount(tag) ? words.client.newEvent : words.client.markerKnown;
   if (name === 'rollback' && facts.transaction === 'none') return words.client.got(tag);
   return isRead(operation) ? words.client.got(readText(facts, words, format)) : resultText(facts, words, format);
 }

@@ -54,14 +54,14 @@ function asResponse(message: Message, { client, subject }: OperationDone): Messa
   const isReceived = client === 'ok';
   const serverHas = localText((format) => {
     const { moments } = format.wording;
-    return isReceived ? moments.client.got(format.truncate(subject ?? '')) : moments.response.clientHasNothing;
+    return isReceived ? moments.client.got(format.truncate(subject ?? '')) : moments.response.clientWithoutResponse;
   });
   if (client === 'crashed') return { ...message, serverHas };
   return {
     ...message,
     client: 'ok',
     server: isReceived ? 'done' : 'nothing',
-    clientKnows: localText(({ wording }) => wording.moments.response.senderKnows),
+    clientKnows: localText(({ wording }) => wording.moments.response.senderState),
     serverHas,
     differs: !isReceived,
     oneWay: true,

@@ -84,7 +84,7 @@ function idleMoment({ began }: StepEvents, moments: readonly Moment[]): Moment {
     step: began.step,
     actor: null,
     label: localText(({ wording }) => wording.moments.labels.drain),
-    text: sentence(({ wording }) => wording.moments.world.idle),
+    text: sentence(({ wording }) => wording.moments.environment.idle),
     changes: moments
       .flatMap(({ changes }) => changes)
       .filter((change) => change.kind !== 'participant' || change.state === 'running'),

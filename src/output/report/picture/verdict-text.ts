@@ -11,11 +11,11 @@ export function verdictText(name: string, verdict: 'holds' | 'violated', { branc
   const dataInvariant = branch.dataInvariants.find((invariant) => invariant.name === name);
   const customInvariant = branch.customInvariants.find((invariant) => invariant.name === name);
   return sentence((format) => {
-    const { invariants, world } = format.wording.moments;
+    const { invariants, environment } = format.wording.moments;
     if (builtIn) return invariants[builtIn][verdict];
     if (dataInvariant) return dataSentences(dataInvariant, format)[verdict];
     if (customInvariant && verdict === 'violated') return toOneLine(customInvariant.message[format.language]);
-    return verdict === 'holds' ? format.words.holdingNames(name, 1) : world.violated(name);
+    return verdict === 'holds' ? format.words.holdingNames(name, 1) : environment.violated(name);
   });
 }
 

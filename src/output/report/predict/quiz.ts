@@ -71,7 +71,7 @@ function authoredQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
 }
 
 function generatedQuestions({ scenario, format }: RunReport, runs: readonly Run[]): QuizQuestion[][] {
-  const { next, ask, option, because } = format.wording.prediction;
+  const { next, questions: ask, answerLabels, explanations } = format.wording.prediction;
   return generateQuestions(runs).map((questions, index) =>
     questions.map(({ step, kind, actor, subject, place, options, right }) => {
       const nextStep = runs[index]?.branch.steps[step - 1];
@@ -80,9 +80,9 @@ function generatedQuestions({ scenario, format }: RunReport, runs: readonly Run[
         // `concludes` would give the answer away.
         lead: nextStep ? format.item(next(stepText({ ...nextStep, concludes: null }, scenario.events))) : [],
         text: ask[kind](actor, place ? formatSubject(subject, place, format) : subject),
-        options: options.map((code) => ({ code, words: option[`${kind} ${code}`] ?? code })),
+        options: options.map((code) => ({ code, words: answerLabels[`${kind} ${code}`] ?? code })),
         right,
-        because: because[`${kind} ${right}`] ?? because[kind] ?? '',
+        because: explanations[`${kind} ${right}`] ?? explanations[kind] ?? '',
       };
     }),
   );

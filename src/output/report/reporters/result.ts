@@ -142,7 +142,7 @@ function snapshotFinding(
   cause: LinkedFinding | undefined,
   wording: Wording,
 ): Omit<Finding, 'frame'> | null {
-  const { differs, missing, conflict, unreadable, unwritable, differsToo, toUpdate } = wording.suite;
+  const { differs, missing, conflict, unreadable, unwritable, alsoDiffers, toUpdate } = wording.suite;
   // -u stores only a run that ends as expected.
   const canUpdate = overallVerdict(runs) === 'as-announced' && !mismatch;
   const advice = canUpdate ? [toUpdate, `$ ${updateCommand}`] : [];
@@ -170,7 +170,7 @@ function snapshotFinding(
         line,
         text: lines.join('\n'),
         causeKey: cause?.causeKey ?? `snapshot ${line}`,
-        ...(hidesDiff && { brief: differsToo(name) }),
+        ...(hidesDiff && { brief: alsoDiffers(name) }),
       };
     }
     case 'missing':

@@ -12,7 +12,7 @@ export function deadLetterTexts(world: WorldState, format: Formatter): string[] 
   const texts = deadLetters
     .slice(0, limits.report.evidence)
     .map(({ group, event, record, copy }) =>
-      format.truncate(words.parked(group, event ?? format.record(record), format.record(copy))),
+      format.truncate(words.deadLettered(group, event ?? format.record(record), format.record(copy))),
     );
   return deadLetters.length > texts.length
     ? [...texts, wording.furtherItems(deadLetters.length - texts.length)]
@@ -28,7 +28,7 @@ export function deadLetterAdvice({ invariants, world }: Run, { words }: Formatte
     if (code !== 'lost-behind-offset' || topic === undefined || group?.deadLetter) return [];
     const isInGroupTopic = group && topicsOf(group).includes(topic);
     if (isInGroupTopic) return [];
-    return words.maybeParked(event, topic, name);
+    return words.maybeDeadLettered(event, topic, name);
   });
   return advice.slice(0, 1);
 }

@@ -17,7 +17,9 @@ export function commandNotes(scenario: Scenario, { wording }: Formatter): string
   const byCommand = new Map<string, string[]>();
   for (const [process, { command }] of listExternalHandlers(scenario))
     byCommand.set(command, [...(byCommand.get(command) ?? []), process]);
-  return [...byCommand].map(([command, processes]) => wording.programReport.runs(processes.join(', '), command));
+  return [...byCommand].map(([command, processes]) =>
+    wording.programReport.handlerRunsAs(processes.join(', '), command),
+  );
 }
 
 /** Lists the violations and untriggered faults that do not count against an external handler. */

@@ -142,7 +142,7 @@ function describeEntry(entry: StoredRecord | StoredMarker, { wording: { kafka } 
   const name = shorten(event ?? record.key ?? record.value ?? 'NULL', maxNameColumns);
   const tombstone = record.value === null && record.key !== null ? ` ${kafka.tombstoneCell}` : '';
   const state = transaction?.state ?? 'committed';
-  return name + tombstone + (state === 'committed' ? '' : kafka.recordIn[state]);
+  return name + tombstone + (state === 'committed' ? '' : kafka.transactionNote[state]);
 }
 
 /** Keeps the cells nearest to `focusOffset`, and replaces the others on each side with an ellipsis. */

@@ -38,7 +38,7 @@ export function momentLines(
   }
   const { total, list } = countOutcomes(hiddenEvents, format.words.outcome);
   const hiddenSummary =
-    total > 0 ? format.wording.furtherUnits(total, list) : format.wording.furtherOperations(hiddenEvents.length);
+    total > 0 ? format.wording.furtherRecords(total, list) : format.wording.furtherOperations(hiddenEvents.length);
   return [...writer.finish(), ...(hiddenEvents.length > 0 ? format.item(hiddenSummary).map(format.paint.quiet) : [])];
 }
 

@@ -105,7 +105,7 @@ export class RunReport {
     const notes = [
       ...commandNotes(scenario, format),
       ...variants,
-      ...(options.server ? [format.wording.atEnd.ranOn(options.server)] : []),
+      ...(options.server ? [format.wording.atEnd.ranOnServer(options.server)] : []),
     ];
     const title = format.prose(scenarioHeading(scenario, options.lang), 0).map(format.paint.heading);
     return `${[...title, ...this.overview(world), ...notes.flatMap((text) => format.item(text, 0))].join('\n')}\n`;

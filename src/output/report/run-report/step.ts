@@ -2,7 +2,7 @@ import { isApplied, isLocalCall } from '../../../common/model/names.js';
 import { widthOf } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
-import { headingFetch } from '../../../simulator/scenario/steps/world/run.js';
+import { findFetchInHeading } from '../../../simulator/scenario/steps/world/run.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import { emptyFetchReason } from '../../../simulator/trace/step-facts.js';
@@ -90,7 +90,7 @@ function buildHeadingResult(step: NarratedStep, world: WorldState, format: Forma
   const parts: string[] = [];
   const events: TraceEvent[] = action === 'seek' ? eventsOf(step.events, 'position-moved') : [];
   const [operation, ...otherOperations] = operationsSentByStep(step);
-  const fetch = headingFetch(step);
+  const fetch = findFetchInHeading(step);
   if (fetch) {
     if (!emptyFetchReason(fetch)) events.push(fetch);
     parts.push(

@@ -137,7 +137,7 @@ function kafkaLines(
 export function lagTexts({ replicas, commitCounts }: WorldState, { words }: Formatter): string[] {
   return [...replicas].flatMap(([name, { of: primary }]) => {
     const lag = (commitCounts.get(primary) ?? 0) - (commitCounts.get(name) ?? 0);
-    return lag > 0 ? [words.lags(name, lag)] : [];
+    return lag > 0 ? [words.replicaLag(name, lag)] : [];
   });
 }
 
@@ -273,9 +273,9 @@ function ledgerLines(world: WorldState, violationSubjects: ViolationSubjects, fo
     isViolating: row.sign !== '' && violationSubjects.hasCall(firstCallIndex + index),
   }));
   return [
-    ...format.item(format.wording.ledger),
+    ...format.item(format.wording.externalCalls),
     ...omittedNote(world.ledger.length - shownCounts.rows, format.wording.rowsAbove, format),
-    ...drawTable(format.words.ledgerColumns, rows, format),
+    ...drawTable(format.words.externalCallColumns, rows, format),
   ];
 }
 

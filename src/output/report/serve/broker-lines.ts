@@ -38,7 +38,7 @@ export function describeBrokerEvent(
       return () => recordTexts(event, words).map((text) => ['+', text, 'added']);
     case 'batch-repeated':
       return lazyEntry('=', 'warning', () =>
-        words.repeated(nameText(event.clientId), places.records(truncateTopicName(event), event.baseOffset)),
+        words.duplicateDropped(nameText(event.clientId), places.records(truncateTopicName(event), event.baseOffset)),
       );
     case 'topic-created':
       return lazyEntry('+', 'plain', () => words.topicCreated(event.topic, event.partitions, senderOf(event)));
@@ -64,7 +64,7 @@ export function describeBrokerEvent(
         facts.expired(nameText(event.group), formatPartition(event, 'inside'), event.offset),
       );
     case 'member-joined': {
-      const name = names.of(event);
+      const name = names.nameOf(event);
       return lazyEntry('·', 'quiet', () => words.joins(name, nameText(event.group)));
     }
     case 'member-removed': {
@@ -135,9 +135,9 @@ function recordTexts(event: EventOf<'batch-appended'>, words: ServeWording): str
 function groupText(view: GroupView, revoked: Assignment, names: MemberNames, words: ServeWording): string {
   const { group, generation, members, protocolType } = view;
   const assignmentTexts = members.map((member) => {
-    const name = names.of({ ...member, group });
+    const name = names.nameOf({ ...member, group });
     return protocolType === consumerProtocolType
-      ? words.share(name, formatAssignment(decodeAssignment(member.assignment)))
+      ? words.assignment(name, formatAssignment(decodeAssignment(member.assignment)))
       : name;
   });
   if (revoked.size > 0) assignmentTexts.push(words.unassignedPartitions(formatAssignment(revoked)));

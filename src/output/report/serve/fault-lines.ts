@@ -34,7 +34,8 @@ export function describeBothViews(
 ): LogEntry[] {
   const { fault } = event.rule;
   const bothViews: LogEntry = ['▶', `${clientSide(event, words)}; ${server}`, 'alarm'];
-  if (event.kind === 'released') return [['…', words.holdEnds(request, fault.kind === 'delay'), 'warning'], bothViews];
+  if (event.kind === 'released')
+    return [['…', words.messageReleased(request, fault.kind === 'delay'), 'warning'], bothViews];
   const text = `${request}: ${faultNote(fault, words, lang)}`;
   return ['milliseconds' in fault ? ['…', text, 'warning'] : ['✗', text, 'bad'], bothViews];
 }
@@ -67,7 +68,7 @@ function faultNote(fault: ServeRule['fault'], words: ServeWording, lang: Languag
 function clientSide(event: AnyFaultEvent, words: ServeWording): string {
   const { client } = words.sides;
   const { fault } = event.rule;
-  if (event.kind === 'released') return event.clientWaits ? words.clientGetsReply : words.clientHasGone;
+  if (event.kind === 'released') return event.clientWaits ? words.clientGetsReply : words.clientDisconnected;
   if ('code' in fault) return client.gets(fault.code);
   return 'milliseconds' in fault ? client.waits : client.knowsNothing;
 }

@@ -17,14 +17,14 @@ export class MemberNames {
   /** Members, keyed by group and then by member id. */
   readonly #groups = new Map<string, Map<string, MemberEntry>>();
 
-  of(member: GroupMember): string {
+  nameOf(member: GroupMember): string {
     const { clientId, number, isShared } = this.#entryFor(member);
     return nameText(clientId) + (isShared ? `#${number}` : '');
   }
 
   /** Removes a member and returns its display name. */
   remove(member: GroupMember): string {
-    const name = this.of(member);
+    const name = this.nameOf(member);
     const members = this.#groups.get(member.group);
     members?.delete(member.memberId);
     if (members?.size === 0) this.#groups.delete(member.group);

@@ -36,7 +36,7 @@ export const challengeFeedback = {
   why: {
     theEvent: 'this event',
     unknown: 'Follow the steps of the run to find the cause.',
-    linesOf: (process: string) => `These lines are in the ${process} code.`,
+    linesBelongTo: (process: string) => `These lines are in the ${process} code.`,
     failure: {
       crashBefore: (actor: string, line: number) => `${actor} crashed just before line ${line}`,
       crashAfter: (actor: string, line: number) => `${actor} crashed right after line ${line}`,
@@ -93,7 +93,7 @@ export const challengeFeedback = {
         `line ${line} had already used the same value (${values}) for a different event, ${otherEvent}`,
       kafkaKey: 'one Kafka key carries several events, so it cannot identify a duplicate',
     },
-    again: {
+    repeatedDelivery: {
       handled: (event: string) => `the code ran for ${event} again`,
       duplicate: (event: string, gapMilliseconds: number) =>
         `a duplicate of ${event} arrived in a new record${gapMilliseconds > 0 ? ` ${delayText(gapMilliseconds)} later` : ''}`,
@@ -125,7 +125,7 @@ export const challengeFeedback = {
     soRolledBack: (failure: string, line: number) => `${failure}, so line ${line} was rolled back`,
     meanwhile: (actor: string, clause: string) => `meanwhile, in ${actor}, ${clause}`,
     continued: (effects: readonly string[]) => `after that, ${formatList(effects)}`,
-    regardless: (effects: readonly string[]) => `${formatList(effects)} anyway`,
+    continuedAnyway: (effects: readonly string[]) => `${formatList(effects)} anyway`,
     noRetry: {
       handler: (event: string) => `Kafka never redelivered ${event}`,
       endpoint: (event: string) => `the client does not retry ${event}`,

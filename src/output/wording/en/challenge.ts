@@ -36,9 +36,9 @@ export const challenge = {
   },
 
   moves: {
-    where: 'Where do you want to inject a fault?',
-    further: 'Undo your move, or add another:',
-    how: 'What happens?',
+    whereToInject: 'Where do you want to inject a fault?',
+    undoOrAdd: 'Undo your move, or add another:',
+    whichFault: 'What happens?',
     undo: 'Undo the last move',
     undone: (remainingMoves: number) =>
       remainingMoves === 0 ? 'No faults left.' : `${pluralize(remainingMoves, 'move')} left.`,
@@ -55,19 +55,19 @@ export const challenge = {
     move: (operation: string, fault: string) => `Choose "${operation}". Then: ${fault}.`,
     won: (moves: number, fewestMoves: number) =>
       `Goal reached in ${pluralize(moves, 'move')}; the fewest possible is ${fewestMoves}.`,
-    missed: (actualResult: string) => `Not yet. ${actualResult}`,
+    goalNotReached: (actualResult: string) => `Not yet. ${actualResult}`,
     sameTables: 'The final tables are the same as without a fault.',
-    otherTable: (table: string, rows: number, expectedRows: number) =>
+    otherTableDiffers: (table: string, rows: number, expectedRows: number) =>
       rows === expectedRows
         ? `Only the values in ${table} differ from the run without faults.`
         : `${table} ends up with ${pluralize(rows, 'row')} instead of ${expectedRows}, but that is not the goal.`,
-    otherHarm: (violation: string) => `Something else went wrong: ${violation}`,
+    otherViolation: (violation: string) => `Something else went wrong: ${violation}`,
   },
 
   narration: {
-    again: (name: string) => `${name} keeps retrying, with the same result.`,
+    keepsRetrying: (name: string) => `${name} keeps retrying, with the same result.`,
     empty: (tables: string) => `Empty: ${tables}`,
-    lacksWork: (subject: string, expected: string, found: string) =>
+    workNotDone: (subject: string, expected: string, found: string) =>
       `The work is not done. ${subject} should have ${expected}, but has ${found}.`,
     wrongResponse: (expected: string, found: string) =>
       `The client should get ${expected}, but gets ${found === 'none' ? 'no response' : found}.`,
@@ -76,7 +76,7 @@ export const challenge = {
 
   attack: {
     start: 'Attack the code with faults',
-    begun: 'Trying every fault at every line…',
+    searching: 'Trying every fault at every line…',
     progress: (executedCount: number) => `schedules tried: ${executedCount}`,
     lost: (faults: number): string =>
       faults === 0 ? 'The code fails even without a fault:' : `The code fails after ${pluralize(faults, 'fault')}:`,
@@ -129,11 +129,11 @@ export const challenge = {
     errors: 'An error stops the code and rolls back its transaction.',
     fileNote: 'Change the lines below, save the file and close the editor. Keep the lines with "==".',
     failed: (editor: string) => `${editor} exited with an error, so the code is unchanged.`,
-    restored: 'This is your code from last time. "Start again" restores the original.',
-    kept: 'Your code is saved for next time.',
-    notKept: 'Your code could not be saved, so it will be gone when you quit.',
+    codeRestored: 'This is your code from last time. "Start again" restores the original.',
+    codeSaved: 'Your code is saved for next time.',
+    codeNotSaved: 'Your code could not be saved, so it will be gone when you quit.',
     confirmDiscard: 'Discard your changes?',
-    keep: 'No, keep them',
+    keepChanges: 'No, keep them',
     discard: 'Yes, start again',
   },
 };

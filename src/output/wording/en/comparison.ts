@@ -9,7 +9,7 @@ export const comparison = {
   notReached: 'the run has no such step',
   /** Shown for a branch without invariants. */
   noInvariants: 'No invariants are checked here.',
-  writtenFor: (variant: string, left: string, right: string) =>
+  writtenForVariant: (variant: string, left: string, right: string) =>
     `This branch is written for variant ${variant}, and its title and process names describe that variant. Here it runs with ${left} and with ${right}.`,
   notInBranch: 'No step in this branch runs a process that has these variants.',
 };

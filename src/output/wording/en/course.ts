@@ -73,7 +73,7 @@ export const en = {
       `Lessons read: ${readCount} of ${lessons}. Questions answered: ${answered} of ${questions}. Correct: ${correct}.`,
     ownWins: (wonCount: number, total: number) => `Challenges won: ${wonCount} of ${total}.`,
     ownCheck: (passed: number, total: number) => `Your last check: ${passed} of ${total} passed.`,
-    checkKept: 'This result is saved in your progress. To view or submit it:',
+    checkSaved: 'This result is saved in your progress. To view or submit it:',
     wrongAnswer: (question: string, answer: string, students: number) =>
       `Most common wrong answer (${pluralize(students, 'student')}): "${answer}", to "${question}"`,
     nothingYet:
@@ -112,7 +112,7 @@ export const en = {
       `it belongs to the course "${found}", not to "${expected}"; pass that course's file with --course`,
     conflicts: (name: string, count: number, files: string) =>
       `warning: the files of ${name} differ in ${pluralize(count, 'answer')}, counted as wrong: ${files}. If these are two students, change "name" in one file.`,
-    reordered: (names: readonly string[]) =>
+    similarNames: (names: readonly string[]) =>
       `warning: ${names.map((name) => `"${name}"`).join(' and ')} have separate rows. If this is one student, make "name" the same in the files.`,
     outdated: (count: number, students: number, lessons: string) =>
       `warning: not counted: ${pluralize(count, 'answer')} from ${pluralize(students, 'student')} to questions that were later changed or removed, in: ${lessons}`,

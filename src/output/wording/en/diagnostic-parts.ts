@@ -105,9 +105,9 @@ function describeExpected(expected: Expected): string {
     case 'described':
       return expected.text.en;
     case 'whole':
-      return `a whole number from ${expected.least} to ${expected.most}`;
+      return `a whole number from ${expected.min} to ${expected.max}`;
     case 'whole-or-duration':
-      return `a duration such as 500ms or 7d, or a whole number, from ${expected.least} to ${expected.most} ms`;
+      return `a duration such as 500ms or 7d, or a whole number, from ${expected.min} to ${expected.max} ms`;
     case 'words':
       return expected.words.join(', ');
     case 'mapping-with':
@@ -127,7 +127,7 @@ function describeExpected(expected: Expected): string {
     case 'by-topic':
       return `a value for each topic, such as ${expected.example}, because the group reads several`;
     case 'answers':
-      return `2 to ${expected.most} answers`;
+      return `2 to ${expected.max} answers`;
     case 'more-than':
       return `more partitions than the current ${expected.count}: Kafka cannot remove partitions`;
     case 'value-for-columns':

@@ -26,9 +26,10 @@ export const edits = {
   },
   skipped: (steps: readonly number[]) =>
     `With your changes, ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')} could not run as written.`,
-  scripted: (actors: string) =>
+  scriptedActors: (actors: string) =>
     `The steps of ${actors} are a fixed script that does not react to your changes. A real program might retry or stop.`,
-  keptAsIs: 'Some steps cannot run as written, so this scenario replays your run but does not pass as a test.',
+  savedButNotPassing:
+    'Some steps cannot run as written, so this scenario replays your run but does not pass as a test.',
   invalid: (max: number) => `These changes cannot be read, or there are more than ${max} of them.`,
   noBranch: (name: string) => `The scenario has no branch "${name}".`,
   noDatabase: (name: string) => `The scenario has no database "${name}".`,

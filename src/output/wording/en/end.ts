@@ -20,12 +20,12 @@ export const end = {
     `${branch === null ? '' : `branch ${branch}, `}step ${step}, line ${line}: ${problem}`,
   /** Counts the omitted evidence of a violation. */
   furtherEvidence: (count: number) => `... ${count} more`,
-  evidenceCut: (shownCount: number, omittedCount: number) =>
+  evidenceTruncated: (shownCount: number, omittedCount: number) =>
     `showing ${shownCount} violations; ${omittedCount} more omitted`,
   /** For each invariant, why the run did not exercise it. */
   notExercised: notExercisedSentences('en'),
   /** Names the server above a report, such as `PostgreSQL 18.4`. */
-  ranOn: (server: string) => `on ${server} (--postgres)`,
+  ranOnServer: (server: string) => `on ${server} (--postgres)`,
   /** Lists the sessions that are still blocked at the end of a run. */
   stillBlocked: (names: string) => `still blocked: ${names}`,
   /** Why the run did not exercise a custom SQL invariant. */

@@ -15,7 +15,7 @@ export const examples = {
   next: 'Prepare the program and check it:',
   handler: (file: string) => `The handler is in ${file}.`,
   task: (file: string) => `check fails until you write the handler. The task is in ${file}.`,
-  unwritten: {
+  emptyHandler: {
     advice: (file: string) =>
       `The handler is not written yet. Open ${file}: the task is in the comment above the handler. Write its body, rebuild if necessary, and run check again.`,
     symptom: 'The handler stores nothing and answers "unknown", as the template does.',

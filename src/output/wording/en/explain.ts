@@ -46,7 +46,7 @@ export const en = {
   restOmitted: '(The rest of the scenario is omitted.)',
   /** Shows how to look up the YAML key with the same name. */
   asKey: (name: string) => `As a key in a file: inbox-sim explain ${name}:`,
-  shownBy: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
+  watchIt: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
   mentionedIn: 'It also comes up in these lessons:',
   onlyInLessons: (words: string) => `There is no term "${words}", but these lessons mention it:`,
   moreLessons: (count: number) => `and ${count} more`,
@@ -63,7 +63,7 @@ export const en = {
   /** Ends the list, which omits the kinds that have too many names. */
   alsoExplained:
     'It also explains every scenario key (until), service file key (recovery-timeout), value (earliest), variant (no-inbox), Kafka setting (session.timeout.ms) and PostgreSQL error code (40001).',
-  where: 'Where to write it:',
+  whereToWrite: 'Where to write it:',
   topLevel: 'at the top level of the file',
   /** Placeholders for user-defined parts of a key path. */
   placeholders: { name: '<name>', actor: '<actor>', operation: '<operation>' },

@@ -60,7 +60,7 @@ export const exploration = {
   nothing: 'nothing',
 
   /** The heading of the fault matrix. */
-  oneFault: 'Effect of a single fault at each operation',
+  singleFaultHeading: 'Effect of a single fault at each operation',
   operation: 'operation',
   /** Explains the number in a row such as `begin 2`. */
   repeated: (operation: string) => `${operation} 2: the second ${operation} for the same record, batch or request`,
@@ -78,7 +78,7 @@ export const exploration = {
   /** This message and the next replace `shortest` and `noFault` if the scenario's own steps include a crash. */
   shortestWithCrash: (steps: number) =>
     `Shortest counterexample: the scenario's own crash, ${pluralize(steps, 'step')}`,
-  ownCrash: 'The crash in the scenario is enough: the search injected no fault.',
+  scenarioCrashSuffices: 'The crash in the scenario is enough: the search injected no fault.',
   drained: 'Then every process restarts and runs until idle.',
   /** Follows a violation that appears only after the final restart. */
   afterRestart: ' (after the restart)',
@@ -96,15 +96,15 @@ export const exploration = {
       `All invariants hold except ${invariants}: no transaction can roll back an external call.`,
     onlyExempt: (invariants: string) =>
       `Only ${invariants} is violated: no transaction can roll back an external call.`,
-    breaks: 'Violation found, although the variant is supposed to be correct.',
-    codeBreaks: 'Violation found in the code of this scenario.',
-    breaksAsExpected: 'Violation found, as expected: the variant has a deliberate bug.',
+    violatedUnexpectedly: 'Violation found, although the variant is supposed to be correct.',
+    violatedByCode: 'Violation found in the code of this scenario.',
+    violatedAsExpected: 'Violation found, as expected: the variant has a deliberate bug.',
     holdsDespiteBug:
       'No violations within the limits below, although the variant has a deliberate bug. Try more --faults, --max-faults or --processes.',
-    notBrokenYet: 'No violations so far, although the variant has a deliberate bug.',
+    holdsSoFarDespiteBug: 'No violations so far, although the variant has a deliberate bug.',
     actorsHold: "No violations in any order of the actors' steps.",
-    actorsBreak: "Violation found in at least one order of the actors' steps.",
-    actorFaultBreaks: "Violation found when a fault is injected into an actor's step.",
+    violatedByActorOrder: "Violation found in at least one order of the actors' steps.",
+    violatedByActorFault: "Violation found when a fault is injected into an actor's step.",
     /** This message and the next are appended to one of the messages above. */
     violated: (invariants: string) => `Violated: ${invariants}.`,
     incomplete: 'The search is incomplete; a larger --budget may find more.',

@@ -36,7 +36,7 @@ export const grade = {
     'The program must start with the given command, and run until its input ends.\nFix the error shown at the end of its output. If a record fails, answer "unknown: TEXT" and keep reading.',
   notChecked:
     'Your handler was not checked: it processed no record successfully, or no invariant had anything to check. The scenario needs "invariants" and roles for its tables, because its expectations describe only the built-in programs.',
-  shownIn: (name: string, otherCount: number) => `Seen in ${name}${otherCount > 0 ? ` and ${otherCount} more` : ''}:`,
+  seenIn: (name: string, otherCount: number) => `Seen in ${name}${otherCount > 0 ? ` and ${otherCount} more` : ''}:`,
   addedFault: (step: number, fault: string) => `Fault injected in step ${step}: ${fault}.`,
   pausedWrite: (step: number) => `The handler was paused in step ${step}, between an autocommit write and its commit.`,
   lastUnknown: (reason: string) => `The handler answered "unknown: ${reason}".`,
@@ -47,7 +47,7 @@ export const grade = {
   suggestedFix: 'Suggested fix',
   noVerdict: 'Why there is no verdict',
   notRun: 'not run',
-  remarks: 'Warnings (these do not fail any lesson)',
+  warningsHeading: 'Warnings (these do not fail any lesson)',
   totals: (lessons: Count, trials: Count, schedules: number) => {
     const score = ({ passed, all }: Count, word: string) => `${passed} of ${pluralize(all, word)}`;
     const parts: string[] = [];

@@ -26,7 +26,7 @@ export const kafka = {
   topic: (name: string, _form: PhraseForm) => `topic ${name}`,
   registered: (id: string, owner: string, epoch: number) =>
     `the broker assigns the id ${id} to ${owner}, with epoch ${epoch}`,
-  fences: (id: string, owner: string, epoch: number, previousOwner: string) =>
+  registeredAndFenced: (id: string, owner: string, epoch: number, previousOwner: string) =>
     `the broker assigns the id ${id} to ${owner}, with epoch ${epoch}: ${previousOwner === owner ? 'its old producer' : previousOwner} is fenced`,
   abortedBy: {
     timeout: (owner: string) => `the broker aborts the transaction of ${owner}: transaction.timeout.ms expired`,
@@ -34,14 +34,14 @@ export const kafka = {
   },
   flushed: (event: string | null, offset: number, partitionNote: string) =>
     `first, ${event ?? 'a record'}, which was still in flight, takes offset ${offset}${partitionNote}`,
-  markerTakes: (outcome: TransactionOutcome, offset: number, partitionNote: string) =>
+  markerTakesOffset: (outcome: TransactionOutcome, offset: number, partitionNote: string) =>
     `the ${marker(outcome)} takes offset ${offset}${partitionNote}`,
   offsetPending: (group: string, offset: number, partitionNote: string) =>
     `group ${group} gets offset ${offset}${partitionNote} only if the transaction commits`,
   offsetCommitted: (group: string, offset: number, partitionNote: string) =>
     `group ${group} now has the committed offset ${offset}${partitionNote}`,
   /** Appended to a record's position. */
-  recordIn: { open: ' (transaction open)', aborted: ' (aborted)' },
+  transactionNote: { open: ' (transaction open)', aborted: ' (aborted)' },
   tombstone: (key: string) => `the tombstone of ${key}`,
   skipsAborted: (records: string, count: number) =>
     `read_committed skips the aborted ${count === 1 ? 'record' : 'records'}: ${records}`,

@@ -45,7 +45,7 @@ export const moments = {
     rebalancing: (group: string) => `Group ${group} is rebalancing: its partitions will be reassigned`,
     stable: (group: string, generation: number, assignments: string) =>
       `Group ${group} rebalanced (generation ${generation}): ${assignments}`,
-    share: (member: string, partitions: readonly number[]) => {
+    assignment: (member: string, partitions: readonly number[]) => {
       if (partitions.length === 0) return `${member} has no partition`;
       return `${member} has partition${partitions.length > 1 ? 's' : ''} ${partitions.join(', ')}`;
     },
@@ -103,7 +103,7 @@ export const moments = {
     noRecords: 'No new records',
     error: (error: string) => `Error ${error}`,
     got: (reply: string) => `Got ${reply}`,
-    markerNew: 'The event is new',
+    newEvent: 'The event is new',
     markerKnown: 'The event was seen before',
   },
   response: {
@@ -112,8 +112,8 @@ export const moments = {
     crashesFirst: (name: string) => `${name} crashes before it responds`,
     lost: 'the response is lost in the network',
     clientUnsure: 'the client gets no response, and cannot tell whether its request was executed',
-    senderKnows: 'Responded, but cannot tell whether the response arrived',
-    clientHasNothing: 'No response, so the result is unknown',
+    senderState: 'Responded, but cannot tell whether the response arrived',
+    clientWithoutResponse: 'No response, so the result is unknown',
   },
   server: {
     nothing: (operation: string) => `Never received this ${operation}`,
@@ -140,14 +140,14 @@ export const moments = {
     effect: 'Done; no rollback can undo it',
     done: 'Done',
   },
-  world: {
+  environment: {
     timePasses: (duration: string) => `The clock advances by ${duration}`,
     replays: (replica: string, primary: string) => `${replica} replays a commit of ${primary}`,
     rollsBack: (session: string) => `The session of ${session} ended, so PostgreSQL rolls back its transaction`,
     check: 'The stored data at this point',
     idle: 'Final check: after one more restart, no work is left',
     retries: (name: string, event: string) => `${name} stops at the error, and will read ${event} again`,
-    endsCode: (name: string) => `${name} gets an error and skips the rest of its code`,
+    skipsRemainingCode: (name: string) => `${name} gets an error and skips the rest of its code`,
     returnsError: (error: string) => `The handler returns ${error}`,
     violated: (name: string) => `Invariant ${name} is violated`,
   },

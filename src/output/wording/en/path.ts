@@ -41,7 +41,7 @@ export const path = {
     deeper: 'advanced: the other chapters ...',
     recap: 'recap: rules to take to a code review',
     nextChallenge: (title: string) => `next challenge: ${title}`,
-    whichStop: 'Which lesson or challenge?',
+    whichLessonOrChallenge: 'Which lesson or challenge?',
     whichChapter: 'Which chapter?',
   },
 };

@@ -58,15 +58,15 @@ export const prediction = {
   yourAnswer: 'Your answer',
   /** Introduces a question; `step` is written in the scenario language. */
   next: (step: string) => `Next step: ${step}`,
-  ask: questions,
+  questions,
   /** Answer labels, keyed by question kind and answer code. Numeric answers need no label. */
-  option: answerLabels,
+  answerLabels: answerLabels,
   right: 'Correct.',
   wrong: 'Wrong.',
   /** Shown after a wrong or missing answer. */
   correctAnswer: (answer: string) => `The answer is: ${answer}`,
   /** Explains the correct answer. Keyed by question kind and answer code, or by kind alone for numeric answers. */
-  because: explanations,
+  explanations: explanations,
   score: (correct: number, total: number) => `Correct answers: ${correct} of ${total}.`,
   /** For a line of redirected input that matches no answer. */
   invalidAnswer: (line: string, answers: string) => `"${line}" is not a valid answer; the choices are ${answers}`,

@@ -7,7 +7,7 @@ const noMigrations =
 
 /** Report messages about an external handler. */
 export const programReport = {
-  runs: (processes: string, command: string) => `Your handler runs as ${processes}: ${command}`,
+  handlerRunsAs: (processes: string, command: string) => `Your handler runs as ${processes}: ${command}`,
   answersUnknown: (process: string, reason: string) => `${process} answers "unknown: ${reason}"`,
   /** `as-announced` is the stored code for "as expected". */
   verdict: {
@@ -19,7 +19,7 @@ export const programReport = {
   faultUnused: (step: number, operation: string, fault: string) =>
     `Step ${step}: ${fault} never triggered, because your handler did not reach ${operation}.`,
   bugInStep: (step: number, name: string) => `Bug in step ${step}: ${name}.`,
-  mistakes: bugPatterns,
+  bugPatterns,
   log: (process: string) => `The last lines that ${process} printed:`,
   statements: (step: number) => `Your handler in step ${step}:`,
   compare: (variant: string) => `compare your handler with the correct variant ${variant}`,

@@ -65,7 +65,7 @@ export const en = {
       `the server ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
     brokerDown: 'the broker is down',
   },
-  ledger: 'external calls',
+  externalCalls: 'external calls',
 
   /** The reply to an operation, printed after its name. */
   reply: {
@@ -75,8 +75,8 @@ export const en = {
     offset: (offset: number) => `offset ${offset}`,
     nothingNew: 'nothing new',
   },
-  checkpointPasses: (offset: number) => `the program skips the record anyway and commits offset ${offset}`,
-  furtherUnits: (count: number, outcomes: string) => `... ${count} more records: ${outcomes}`,
+  commitsPastRecord: (offset: number) => `the program skips the record anyway and commits offset ${offset}`,
+  furtherRecords: (count: number, outcomes: string) => `... ${count} more records: ${outcomes}`,
   furtherOperations: (count: number) => `... ${count} more operations`,
 
   verdict: { holds: 'holds', violated: 'violated', 'not-exercised': 'not exercised' } satisfies Record<
@@ -95,7 +95,7 @@ export const en = {
     inconclusive: 'The run is inconclusive.',
   } satisfies Record<RunVerdict, string>,
   /** Replaces the verdict when the scenario expects the violation. */
-  brokenOnPurpose: 'The scenario is designed to show this failure.',
+  expectedFailure: 'The scenario is designed to show this failure.',
   unmetInRebalance: (group: string, expected: string, owners: string) =>
     `group ${group} is still rebalancing (expected ${expected}${owners && `; not yet revoked from ${owners}`}). Use "advance" to let it finish; each member must poll to rejoin.`,
   unmetRows: (line: number, subject: string) =>

@@ -16,19 +16,19 @@ export const runReport = {
   ofGroup: (group: string) => `group ${group}`,
   inTopic: (topic: string) => `in topic ${topic}`,
   inLog: (log: string) => `in ${log}`,
-  repeats: (offset: number, hasSameContent: boolean) =>
+  repeatsEventId: (offset: number, hasSameContent: boolean) =>
     `the same event_id as at offset ${offset}, ${hasSameContent ? 'and the same' : 'but different'} content`,
   rows: (count: number) => (count === 0 ? 'no rows' : pluralize(count, 'row')),
   nothingChanged: 'no rows changed',
-  markerNew: 'true: new event',
-  markerKnown: 'false: already seen',
+  newEvent: 'true: new event',
+  duplicateEvent: 'false: already seen',
   outcome: { applied: 'applied', 'already-applied': 'already applied', unknown: 'unknown', rejected: 'rejected' },
   rejects: (process: string, reason: string | null) => `${process} rejects the record${reason ? `: ${reason}` : ''}`,
   missingIds: (topic: string, place: string, example: string) =>
     `No record of ${topic} has an event id in ${place}. Set its location on the topic, as in "event-id: ${example}".`,
-  maybeParked: (event: string, topic: string, group: string) =>
+  maybeDeadLettered: (event: string, topic: string, group: string) =>
     `${event} is also in ${topic}. If that is the dead-letter topic of ${group}, write "dead-letter: ${topic}" in the group.`,
-  parked: (group: string, record: string, copy: string) => `Group ${group} dead-lettered ${record} as ${copy}.`,
+  deadLettered: (group: string, record: string, copy: string) => `Group ${group} dead-lettered ${record} as ${copy}.`,
   returnsUnknown: (process: string, error: string | null) =>
     `${process} returns unknown${error === null ? '' : ` with ${error}`}`,
   errorOf: (operation: string, error: string) => `the ${operation} error, ${error}`,
@@ -88,14 +88,14 @@ export const runReport = {
   effects: (count: number) => (count === 0 ? 'no external call' : pluralize(count, 'external call')),
   inKafka: (records: number) => `${pluralize(records, 'record')} in Kafka`,
   committed: (offset: number | null) => (offset === null ? 'no offset committed' : `group at offset ${offset}`),
-  ledgerColumns: ['call', 'event', 'called by'],
+  externalCallColumns: ['call', 'event', 'called by'],
   initialKafka: 'Kafka at the start',
   rebalancing: (group: string) => `group ${group} is still rebalancing`,
   awaitsGap: (relay: string, seq: string) => `${relay} waits for the missing seq ${seq} until gap-timeout expires`,
   awaitsReplication: (record: string) => `${record} is not replicated yet`,
   groupAt: (group: string, offset: number | null) =>
     `group ${group} ${offset === null ? 'has no offset' : `at offset ${offset}`}`,
-  lags: (replica: string, commits: number) => `${replica} is ${pluralize(commits, 'commit')} behind`,
+  replicaLag: (replica: string, commits: number) => `${replica} is ${pluralize(commits, 'commit')} behind`,
   openTransaction: (session: string, tables: string) =>
     `${session} still has a transaction open${tables === '' ? '' : `; not committed: ${tables}`}`,
 
@@ -146,7 +146,7 @@ export const runReport = {
   },
   pager: {
     keys: 'Space next · b back · a all · q quit',
-    playing: (step: number) => `running step ${step} …`,
+    running: (step: number) => `running step ${step} …`,
   },
   unknownBranch: (requested: string, knownNames: string) =>
     `there is no branch "${requested}"; ${knownNames === '' ? 'this scenario has no branches' : `choose ${knownNames} or all`}`,

@@ -25,7 +25,7 @@ export const sandbox = {
   availableNames: (kind: 'processes' | 'actors' | 'events' | 'databases' | 'faults', names: string) =>
     `${kind}: ${names}`,
   /** How to get a record again after the outcome `unknown`. */
-  again: {
+  redeliveryHints: {
     next: (read: string) => `To get the record again, type "${read}".`,
     afterRestart: (process: string, restart: string, read: string) =>
       `${process} has read past the record. To get it again, type "${restart}", then "${read}".`,

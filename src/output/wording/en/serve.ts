@@ -57,7 +57,7 @@ export const serve = {
   },
   batch: (count: number, first: string) => `${count} records; the first has ${first}`,
   bytes: (count: number) => `${count} bytes`,
-  repeated: (client: string, place: string) =>
+  duplicateDropped: (client: string, place: string) =>
     `${client} sends ${place} again; the producer is idempotent, so the broker drops the duplicate`,
   committed: (
     group: string,
@@ -71,7 +71,7 @@ export const serve = {
   joins: (member: string, group: string) => `${member} joins group ${group}`,
   rebalanced: (group: string, generation: number, assignments: string) =>
     `group ${group} has rebalanced (generation ${generation}): ${assignments}`,
-  share: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
+  assignment: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
   unassignedPartitions: (partitions: string) => `${partitions} unassigned until the next rebalance`,
   compacted: (partitionName: string, counts: readonly (readonly [CompactionCause, number])[]) => {
     const nouns = {
@@ -141,9 +141,10 @@ export const serve = {
   storedOnly: (partitions: string) => `the broker has stored only the records for ${partitions}`,
   heldFor: (note: string, duration: string | null) =>
     `${note} ${duration === null ? 'until you release it' : `for ${duration}`}`,
-  holdEnds: (request: string, isRequest: boolean) => `${request}: the ${isRequest ? 'request' : 'reply'} is released`,
+  messageReleased: (request: string, isRequest: boolean) =>
+    `${request}: the ${isRequest ? 'request' : 'reply'} is released`,
   clientGetsReply: 'the client finally gets the reply',
-  clientHasGone: 'the client disconnected and does not know the outcome',
+  clientDisconnected: 'the client disconnected and does not know the outcome',
 
   refused: (client: string | null, reason: string) => `${client ?? 'a client'} is rejected: ${reason}`,
   refusals: {
@@ -259,7 +260,7 @@ export const serve = {
   groups: (names: string, count: number) => `${count === 1 ? 'group' : 'groups'} ${names}`,
   removed: (resources: string) =>
     `Removed from the cluster: ${resources || 'nothing, because this run created nothing'}.`,
-  left: (resources: string) => `still in the cluster, delete manually: ${resources}`,
+  notRemoved: (resources: string) => `still in the cluster, delete manually: ${resources}`,
   cleanupInterrupted: (resources: string) => `cleanup was interrupted; the cluster may still have: ${resources}`,
 
   wrongFlag: (rule: string, reason: string) => `--fault "${rule}" is not understood.\n${reason}`,

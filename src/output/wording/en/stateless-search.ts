@@ -13,7 +13,7 @@ export const statelessSearch = {
     `Complete. Schedules run: ${executedCount}, each with a fresh database and fresh processes.`,
   incomplete: (executedCount: string) =>
     `Incomplete. Schedules run: ${executedCount}, each with a fresh database and fresh processes.`,
-  reduced: 'Interleavings that differ only in the order of independent operations count as one.',
+  equivalentOrdersMerged: 'Interleavings that differ only in the order of independent operations count as one.',
   unrunSchedules: (withoutFaults: string, withFaults: string) =>
     `Planned schedules not run: ${withoutFaults} without faults and ${withFaults} with faults. Each may lead to more.`,
   redelivery: 'A failed record is also redelivered without a restart.',
@@ -24,9 +24,9 @@ export const statelessSearch = {
   diverged: (process: string, after: string, first: string, second: string) =>
     `Two runs diverged after these operations of ${process}: ${after}. One continued with "${first}", the other with "${second}".`,
   abandoned: (count: string) => `Schedules abandoned because runs diverged: ${count}.`,
-  varying: (statement: string) =>
+  valuesVary: (statement: string) =>
     `The values in "${statement}" differ between runs. The search ignores this difference.`,
-  notRepeated: 'The violation did not recur when its schedule was replayed.',
+  notReproduced: 'The violation did not recur when its schedule was replayed.',
   heldSoFar: 'ok?',
   heldSoFarNote: 'ok?: held in the schedules that were run, but the search is incomplete',
   saved: (file: string, command: string) => `Saved as ${file}. It fails until the handler is fixed: ${command}`,

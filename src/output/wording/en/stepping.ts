@@ -11,7 +11,7 @@ export const stepping = {
   nextStep: (step: string) => `Next: ${step}`,
   /** A line of the prompt: a fault of this step that has not fired yet. */
   armed: (fault: string, operation: string) => `Fault scheduled: ${fault} at ${operation}`,
-  unfired: (fault: string, operation: string, step: number) =>
+  faultNotTriggered: (fault: string, operation: string, step: number) =>
     `The fault ${fault} never triggered: step ${step} did not send ${operation}. A fault applies only to its own step.`,
   scenarioEnded: 'End of the scenario',
   choices: {
@@ -56,5 +56,5 @@ export const stepping = {
   notSaved: 'Not saved: these steps do not pass when they run as a scenario.',
   fileExists: (name: string) => `${name} already exists. Choose another name.`,
   /** Describes a `say` step. */
-  remark: "the author's comment",
+  authorComment: "the author's comment",
 };

@@ -31,7 +31,7 @@ export const suite = {
 
   /** `name` is the name of the snapshot file. */
   differs: (name: string) => `${name} does not match (- stored, + this run):`,
-  differsToo: (name: string) => `${name} does not match`,
+  alsoDiffers: (name: string) => `${name} does not match`,
   /** The labels of a snapshot diff's hunks. */
   diff: {
     header: 'header',

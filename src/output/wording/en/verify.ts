@@ -224,13 +224,13 @@ export const verify = {
     setup: 'Preparing the database',
     starting: 'Starting the service',
     baseline: (input: number, inputs: number) => `Baseline: input ${input} of ${inputs}`,
-    tail: 'Baseline: waiting for late side effects',
+    lateSideEffects: 'Baseline: waiting for late side effects',
     schedules: (done: number, total: number) => `Schedules: ${done} of ${total} done`,
-    left: (seconds: number) => {
+    timeLeft: (seconds: number) => {
       const duration = seconds < 90 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
       return `about ${duration} left`;
     },
-    differing: (count: number) => `${count} to confirm`,
+    toConfirm: (count: number) => `${count} to confirm`,
     waiting: (count: number) => `${count} recovering`,
     cleaningUp: 'Cleaning up',
     elapsed: (seconds: number) => `${seconds} s`,

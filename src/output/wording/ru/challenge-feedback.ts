@@ -37,7 +37,7 @@ export const challengeFeedback: FeedbackWording = {
   why: {
     theEvent: 'без id',
     unknown: 'Чтобы найти причину, посмотрите прогон по шагам.',
-    linesOf: (process) => `Это строки из кода ${process}.`,
+    linesBelongTo: (process) => `Это строки из кода ${process}.`,
     failure: {
       crashBefore: (actor, line) => `${actor} упал перед строкой ${line}`,
       crashAfter: (actor, line) => `${actor} упал сразу после строки ${line}`,
@@ -94,7 +94,7 @@ export const challengeFeedback: FeedbackWording = {
         `то же значение (${values}) строка ${line} уже использовала для другого события, ${otherEvent}`,
       kafkaKey: 'с одним ключом Kafka приходят разные события, поэтому искать по нему дубли нельзя',
     },
-    again: {
+    repeatedDelivery: {
       handled: (event) => `код обработал событие ${event} ещё раз`,
       duplicate: (event, gapMilliseconds) =>
         `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)} ` : ''}отдельной записью пришёл дубль ${event}`,
@@ -124,7 +124,7 @@ export const challengeFeedback: FeedbackWording = {
     soRolledBack: (failure, line) => `${failure}, поэтому результат строки ${line} откатился`,
     meanwhile: (actor, clause) => `тем временем у ${actor} ${clause}`,
     continued: (effects) => `после этого ${effects.join(', а ')}`,
-    regardless: (effects) => `при этом ${effects.join(', а ')}`,
+    continuedAnyway: (effects) => `при этом ${effects.join(', а ')}`,
     noRetry: {
       handler: (event) => `повторно событие ${event} уже не пришло`,
       endpoint: (event) => `клиент запрос ${event} не повторяет`,

@@ -34,9 +34,9 @@ export const challenge: ChallengeWording = {
   },
 
   moves: {
-    where: 'Где случится сбой?',
-    further: 'Отмените ход или добавьте ещё один:',
-    how: 'Что произойдёт?',
+    whereToInject: 'Где случится сбой?',
+    undoOrAdd: 'Отмените ход или добавьте ещё один:',
+    whichFault: 'Что произойдёт?',
     undo: 'Отменить последний ход',
     undone: (remainingMoves) => (remainingMoves === 0 ? 'Сбоев больше нет.' : `Осталось ходов: ${remainingMoves}.`),
     impossible: 'Такой сбой здесь невозможен. Выберите другой.',
@@ -52,19 +52,20 @@ export const challenge: ChallengeWording = {
     move: (operation, fault) => `Выберите «${operation}». Затем: ${fault}.`,
     won: (moves, fewestMoves) =>
       `Цель достигнута за ${pluralize(moves, 'ход', 'хода', 'ходов')}; возможный минимум — ${fewestMoves}.`,
-    missed: (actualResult) => `Пока нет. ${actualResult}`,
+    goalNotReached: (actualResult) => `Пока нет. ${actualResult}`,
     sameTables: 'В таблицах в итоге то же, что и без сбоя.',
-    otherTable: (table, rows, expectedRows) =>
+    otherTableDiffers: (table, rows, expectedRows) =>
       rows === expectedRows
         ? `От запуска без сбоя отличаются только значения в ${table}.`
         : `В ${table} в итоге ${pluralize(rows, 'строка', 'строки', 'строк')} вместо ${expectedRows}, но цель не в этом.`,
-    otherHarm: (violation) => `Сломалось другое: ${violation}`,
+    otherViolation: (violation) => `Сломалось другое: ${violation}`,
   },
 
   narration: {
-    again: (name) => `${name} бесконечно ретраит, и результат не меняется.`,
+    keepsRetrying: (name) => `${name} бесконечно ретраит, и результат не меняется.`,
     empty: (tables) => `Пусто: ${tables}`,
-    lacksWork: (subject, expected, found) => `Работа не сделана. ${subject}: должно быть ${expected}, а там ${found}.`,
+    workNotDone: (subject, expected, found) =>
+      `Работа не сделана. ${subject}: должно быть ${expected}, а там ${found}.`,
     wrongResponse: (expected, found) =>
       `Клиент должен получить ${expected}, а ${found === 'none' ? 'ответа нет' : `получает ${found}`}.`,
     nothing: 'пусто',
@@ -72,7 +73,7 @@ export const challenge: ChallengeWording = {
 
   attack: {
     start: 'Атаковать код сбоями',
-    begun: 'Пробуем каждый сбой на каждой строке…',
+    searching: 'Пробуем каждый сбой на каждой строке…',
     progress: (executedCount) => `проверено прогонов: ${executedCount}`,
     lost: (faults) =>
       faults === 0
@@ -123,11 +124,11 @@ export const challenge: ChallengeWording = {
     errors: 'Ошибка прерывает код и откатывает его транзакцию.',
     fileNote: 'Измените строки ниже, сохраните файл и закройте редактор. Строки с «==» оставьте.',
     failed: (editor) => `${editor} завершился с ошибкой, поэтому код не изменён.`,
-    restored: 'Это ваш код с прошлого раза. «Начать заново» вернёт исходный.',
-    kept: 'Ваш код сохранён до следующего раза.',
-    notKept: 'Сохранить код не удалось: после выхода он пропадёт.',
+    codeRestored: 'Это ваш код с прошлого раза. «Начать заново» вернёт исходный.',
+    codeSaved: 'Ваш код сохранён до следующего раза.',
+    codeNotSaved: 'Сохранить код не удалось: после выхода он пропадёт.',
     confirmDiscard: 'Сбросить ваши изменения?',
-    keep: 'Нет, оставить',
+    keepChanges: 'Нет, оставить',
     discard: 'Да, начать заново',
   },
 };

@@ -8,7 +8,7 @@ export const comparison = {
   notInVariant: 'в этом варианте такого шага нет',
   notReached: 'в этом прогоне такого шага нет',
   noInvariants: 'Инварианты здесь не проверяются.',
-  writtenFor: (variant, left, right) =>
+  writtenForVariant: (variant, left, right) =>
     `Ветка написана для варианта ${variant}: заголовок и имена процессов относятся к нему. Здесь она запущена с вариантами ${left} и ${right}.`,
   notInBranch: 'В этой ветке нет шагов процесса с такими вариантами.',
 } satisfies typeof en.comparison;

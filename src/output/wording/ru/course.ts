@@ -75,7 +75,7 @@ export const ru: CourseWording = {
       `Прочитано уроков: ${readCount} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${correct}.`,
     ownWins: (wonCount, total) => `Решено задач: ${wonCount} из ${total}.`,
     ownCheck: (passed, total) => `Последний check: пройдено ${passed} из ${total}.`,
-    checkKept: 'Результат сохранён в вашем прогрессе. Посмотреть или сдать его:',
+    checkSaved: 'Результат сохранён в вашем прогрессе. Посмотреть или сдать его:',
     wrongAnswer: (question, answer, students) =>
       `Самый частый неверный ответ (${pluralize(students, 'студент', 'студента', 'студентов')}): «${answer}» на вопрос «${question}»`,
     nothingYet:
@@ -111,7 +111,7 @@ export const ru: CourseWording = {
     otherCourse: (found, expected) => `он от курса «${found}», а не «${expected}»; укажите файл того курса в --course`,
     conflicts: (name, count, files) =>
       `предупреждение: в файлах с именем ${name} расходятся ответы (${count}), они засчитаны как неверные: ${files}. Если это два разных студента, измените "name" в одном из файлов.`,
-    reordered: (names) =>
+    similarNames: (names) =>
       `предупреждение: ${names.map((name) => `«${name}»`).join(' и ')} попали в разные строки. Если это один студент, сделайте "name" в файлах одинаковым.`,
     outdated: (count, students, lessons) =>
       `предупреждение: не засчитаны ответы на вопросы, которые с тех пор изменены или удалены (ответов: ${count}, студентов: ${students}); уроки: ${lessons}`,

@@ -102,9 +102,9 @@ function describeExpected(expected: Expected): string {
     case 'described':
       return expected.text.ru;
     case 'whole':
-      return `целое число от ${expected.least} до ${expected.most}`;
+      return `целое число от ${expected.min} до ${expected.max}`;
     case 'whole-or-duration':
-      return `длительность, например 500ms или 7d, или целое число миллисекунд, в пределах от ${expected.least} до ${expected.most}`;
+      return `длительность, например 500ms или 7d, или целое число миллисекунд, в пределах от ${expected.min} до ${expected.max}`;
     case 'words':
       return `одно из значений ${expected.words.join(', ')}`;
     case 'mapping-with':
@@ -124,7 +124,7 @@ function describeExpected(expected: Expected): string {
     case 'by-topic':
       return `значение для каждого топика, например ${expected.example}: группа читает несколько топиков`;
     case 'answers':
-      return `от 2 до ${expected.most} ответов`;
+      return `от 2 до ${expected.max} ответов`;
     case 'more-than':
       return `больше партиций, чем сейчас (${expected.count}): в Kafka их число нельзя уменьшить`;
     case 'value-for-columns':

@@ -15,10 +15,10 @@ export const subjects = {
 export const end = {
   unmetInStep: (branch, step, line, problem) =>
     `${branch === null ? '' : `ветка ${branch}, `}шаг ${step}, строка ${line}: ${problem}`,
-  evidenceCut: (shownCount, omittedCount) => `показано нарушений: ${shownCount}, не показано: ${omittedCount}`,
+  evidenceTruncated: (shownCount, omittedCount) => `показано нарушений: ${shownCount}, не показано: ${omittedCount}`,
   furtherEvidence: (count) => `... ещё ${count}`,
   notExercised: notExercisedSentences('ru'),
-  ranOn: (server) => `на ${server} (--postgres)`,
+  ranOnServer: (server) => `на ${server} (--postgres)`,
   stillBlocked: (names) => `всё ещё ждёт блокировку: ${names}`,
   queryNeverRan: 'Его запрос ни разу не выполнялся.',
   howToExercise: 'Добавьте шаги, которые проверят инвариант, или уберите его из "invariants".',

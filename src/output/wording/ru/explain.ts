@@ -40,7 +40,7 @@ export const ru = {
   example: 'Пример:',
   restOmitted: '(Остальная часть сценария не показана.)',
   asKey: (name) => `Как ключ в файле: inbox-sim explain ${name}:`,
-  shownBy: (scenario) => `Урок об этом: inbox-sim run ${scenario}`,
+  watchIt: (scenario) => `Урок об этом: inbox-sim run ${scenario}`,
   mentionedIn: 'Ещё встречается в уроках:',
   onlyInLessons: (words) => `Термина «${words}» нет, но это встречается в уроках:`,
   moreLessons: (count) => `и ещё ${count}`,
@@ -53,7 +53,7 @@ export const ru = {
   heading: 'inbox-sim explain <термин или код> расскажет подробнее:',
   alsoExplained:
     'Ещё можно спросить про любой ключ сценария (until) или файла сервиса (recovery-timeout), значение (earliest), вариант (no-inbox), настройку Kafka (session.timeout.ms) и код ошибки PostgreSQL (40001).',
-  where: 'Где пишется:',
+  whereToWrite: 'Где пишется:',
   topLevel: 'на верхнем уровне файла',
   placeholders: { name: '<имя>', actor: '<актор>', operation: '<операция>' },
   innerKeys: (names) => `Вложенные ключи: ${names}.`,

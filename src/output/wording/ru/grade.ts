@@ -28,7 +28,7 @@ export const grade = {
     'Программа должна запускаться указанной командой и работать до конца ввода.\nИсправьте ошибку из последних строк её вывода. Если запись не обработалась, ответьте "unknown: TEXT" и читайте дальше.',
   notChecked:
     'Обработчик не проверен: он не обработал ни одной записи или инвариантам было нечего проверять. В сценарии нужны "invariants" и роли таблиц: его expect и end описывают только встроенные программы.',
-  shownIn: (name, otherCount) => `Проявляется в ${name}${otherCount > 0 ? ` и ещё в ${otherCount}` : ''}:`,
+  seenIn: (name, otherCount) => `Проявляется в ${name}${otherCount > 0 ? ` и ещё в ${otherCount}` : ''}:`,
   addedFault: (step, fault) => `На шаге ${step} внесён сбой: ${fault}.`,
   pausedWrite: (step) => `На шаге ${step} обработчик приостановлен между autocommit-запросом и его коммитом.`,
   lastUnknown: (reason) => `Обработчик ответил "unknown: ${reason}".`,
@@ -38,7 +38,7 @@ export const grade = {
   suggestedFix: 'Как исправить',
   noVerdict: 'Почему нет вердикта',
   notRun: 'не выполнен',
-  remarks: 'На результат не повлияло, но стоит исправить',
+  warningsHeading: 'На результат не повлияло, но стоит исправить',
   totals: (lessons, trials, schedules) => {
     const score = ({ passed, all }: typeof lessons, word: string) => `${word}: ${passed} из ${all}`;
     const parts: string[] = [];

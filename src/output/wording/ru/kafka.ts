@@ -21,7 +21,7 @@ export const kafka = {
 
   topic: (name, form) => `${form === 'alone' ? 'топик' : 'топика'} ${name}`,
   registered: (id, owner, epoch) => `брокер закрепляет id ${id} за ${owner}, эпоха ${epoch}`,
-  fences: (id, owner, epoch, previousOwner) =>
+  registeredAndFenced: (id, owner, epoch, previousOwner) =>
     `брокер закрепляет id ${id} за ${owner}, эпоха ${epoch}: ${previousOwner === owner ? 'его старый продюсер' : previousOwner} больше не может писать (fencing)`,
   abortedBy: {
     timeout: (owner) => `брокер отменяет транзакцию ${owner}: истёк transaction.timeout.ms`,
@@ -29,12 +29,12 @@ export const kafka = {
   },
   flushed: (event, offset, partitionNote) =>
     `сначала доходит отправленная ранее запись${event === null ? '' : ` ${event}`}: offset ${offset}${partitionNote}`,
-  markerTakes: (outcome, offset, partitionNote) => `${marker(outcome)} занимает offset ${offset}${partitionNote}`,
+  markerTakesOffset: (outcome, offset, partitionNote) => `${marker(outcome)} занимает offset ${offset}${partitionNote}`,
   offsetPending: (group, offset, partitionNote) =>
     `группа ${group} получит offset ${offset}${partitionNote} только после коммита транзакции`,
   offsetCommitted: (group, offset, partitionNote) =>
     `у группы ${group} теперь закоммичен offset ${offset}${partitionNote}`,
-  recordIn: { open: ', транзакция открыта', aborted: ', транзакция отменена' },
+  transactionNote: { open: ', транзакция открыта', aborted: ', транзакция отменена' },
   tombstone: (key) => `tombstone ключа ${key}`,
   skipsAborted: (records, count) =>
     `в режиме read_committed ${count === 1 ? 'отменённая запись пропущена' : 'отменённые записи пропущены'}: ${records}`,

@@ -41,7 +41,7 @@ export const moments = {
     rebalancing: (group) => `В группе ${group} идёт ребаланс: партиции распределят заново`,
     stable: (group, generation, assignments) =>
       `Ребаланс группы ${group} завершён (generation ${generation}): ${assignments}`,
-    share: (member, partitions) => {
+    assignment: (member, partitions) => {
       if (partitions.length === 0) return `у ${member} партиций нет`;
       return `у ${member} ${partitions.length > 1 ? 'партиции' : 'партиция'} ${partitions.join(', ')}`;
     },
@@ -96,7 +96,7 @@ export const moments = {
     noRecords: 'Новых записей нет',
     error: (error) => `Ошибка ${error}`,
     got: (reply) => `Ответ: ${reply}`,
-    markerNew: 'Событие новое',
+    newEvent: 'Событие новое',
     markerKnown: 'Событие уже было',
   },
   response: {
@@ -105,8 +105,8 @@ export const moments = {
     crashesFirst: (name) => `${name} падает, не успев ответить клиенту`,
     lost: 'ответ потерялся в сети',
     clientUnsure: 'клиент не получил ответа и не знает, выполнен ли его запрос',
-    senderKnows: 'Ответил, но не знает, дошёл ли ответ',
-    clientHasNothing: 'Ответа нет, результат неизвестен',
+    senderState: 'Ответил, но не знает, дошёл ли ответ',
+    clientWithoutResponse: 'Ответа нет, результат неизвестен',
   },
   server: {
     nothing: (operation) => (operation === 'produce' ? 'Запись не пришла' : `${operation} не пришёл`),
@@ -133,14 +133,14 @@ export const moments = {
     effect: 'Выполнено, откатить нельзя',
     done: 'Выполнено',
   },
-  world: {
+  environment: {
     timePasses: (duration) => `Проходит ${duration}`,
     replays: (replica, primary) => `${replica} применяет коммит из ${primary}`,
     rollsBack: (session) => `Сессия ${session} закрылась, поэтому PostgreSQL откатывает её транзакцию`,
     check: 'Данные, сохранённые к этому моменту',
     idle: 'Последняя проверка: после ещё одного перезапуска работы не осталось',
     retries: (name, event) => `${name} прерывает обработку из-за ошибки и прочитает ${event} снова`,
-    endsCode: (name) => `${name} получает ошибку и пропускает оставшиеся строки кода`,
+    skipsRemainingCode: (name) => `${name} получает ошибку и пропускает оставшиеся строки кода`,
     returnsError: (error) => `Обработчик возвращает ${error}`,
     violated: (name) => `Инвариант ${name} нарушен`,
   },

@@ -41,7 +41,7 @@ export const path = {
     deeper: 'дополнительно: остальные главы ...',
     recap: 'памятка: что проверять на код-ревью',
     nextChallenge: (title) => `следующая задача: ${title}`,
-    whichStop: 'Какой урок или задача?',
+    whichLessonOrChallenge: 'Какой урок или задача?',
     whichChapter: 'Какая глава?',
   },
 } satisfies typeof en.path;

@@ -5,7 +5,7 @@ export const prediction = {
   branch: (number, total) => `Ветка ${number} из ${total}${number > 1 ? ': начинаем заново' : ''}`,
   yourAnswer: 'Ваш ответ',
   next: (step) => `Следующий шаг: ${step}`,
-  ask: {
+  questions: {
     'try-inbox': (actor, event) => `${actor} вызывает tryInbox для ${event}. Что вернётся?`,
     waits: (actor) => `Что получит ${actor}?`,
     server: (_, operation) => `Выполнит ли сервер ${operation}?`,
@@ -17,7 +17,7 @@ export const prediction = {
     records: (_, topic) => `Сколько записей будет после этого в ${topic}?`,
     offset: (_, place) => `Какой offset будет закоммичен после этого (${place})?`,
   },
-  option: {
+  answerLabels: {
     'try-inbox true': 'true: событие новое',
     'try-inbox false': 'false: оно уже было',
     'waits at-once': 'ответ, сразу',
@@ -37,7 +37,7 @@ export const prediction = {
   right: 'Верно.',
   wrong: 'Неверно.',
   correctAnswer: (answer) => `Правильный ответ: ${answer}`,
-  because: {
+  explanations: {
     'try-inbox true': 'Этого события в inbox не было. Теперь запись вставлена, но ещё не закоммичена',
     'try-inbox false': 'Событие уже было в inbox, поэтому строка не вернулась',
     'waits at-once': 'Нужную блокировку не держит ни одна сессия',

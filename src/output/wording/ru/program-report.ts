@@ -5,7 +5,7 @@ const answerFormatHint = 'На каждую запись нужна одна с�
 const noMigrations = 'Таблицы уже создал сценарий, поэтому отключите Flyway, Liquibase и другие миграции при старте.';
 
 export const programReport = {
-  runs: (processes, command) => `Ваш обработчик в роли ${processes}: ${command}`,
+  handlerRunsAs: (processes, command) => `Ваш обработчик в роли ${processes}: ${command}`,
   answersUnknown: (process, reason) => `${process} отвечает "unknown: ${reason}"`,
   verdict: {
     'as-announced': 'Ваш обработчик прошёл этот сценарий.',
@@ -17,7 +17,7 @@ export const programReport = {
   faultUnused: (step, operation, fault) =>
     `Шаг ${step}: ваш обработчик не дошёл до ${operation}, где был запланирован ${fault}.`,
   bugInStep: (step, name) => `Баг на шаге ${step}: ${name}.`,
-  mistakes: bugPatterns,
+  bugPatterns,
   log: (process) => `Последние строки вывода ${process}:`,
   statements: (step) => `Ваш обработчик на шаге ${step}:`,
   compare: (variant) => `сравнить ваш обработчик с корректным вариантом ${variant}`,

@@ -55,7 +55,7 @@ export const ru = {
       `сервер завершил сессию ${session}${timeout ? ` (${timeout})` : ''}, клиент об этом ещё не знает`,
     brokerDown: 'брокер недоступен',
   },
-  ledger: 'внешние вызовы',
+  externalCalls: 'внешние вызовы',
 
   reply: {
     error: (code) => `ошибка ${code}`,
@@ -64,8 +64,8 @@ export const ru = {
     offset: (offset) => `offset ${offset}`,
     nothingNew: 'новых записей нет',
   },
-  checkpointPasses: (offset) => `программа всё равно пропускает запись и коммитит offset ${offset}`,
-  furtherUnits: (count, outcomes) => `... ещё записей: ${count} (${outcomes})`,
+  commitsPastRecord: (offset) => `программа всё равно пропускает запись и коммитит offset ${offset}`,
+  furtherRecords: (count, outcomes) => `... ещё записей: ${count} (${outcomes})`,
   furtherOperations: (count) => `... ещё операций: ${count}`,
 
   verdict: { holds: 'соблюдён', violated: 'нарушен', 'not-exercised': 'не проверялся' },
@@ -79,7 +79,7 @@ export const ru = {
     'not-as-announced': 'Прогон закончился не так, как описано в сценарии.',
     inconclusive: 'Вывод сделать нельзя.',
   },
-  brokenOnPurpose: 'Именно эту проблему сценарий и должен был показать.',
+  expectedFailure: 'Именно эту проблему сценарий и должен был показать.',
   unmetInRebalance: (group, expected, owners) =>
     `в группе ${group} ещё идёт ребаланс (ожидалось ${expected}${owners && `; ещё не отозваны у ${owners}`}). Дождитесь его конца шагом "advance"; каждый участник должен сделать poll.`,
   unmetRows: (line, subject) => `строка ${line}: ${formatLocation(subject, 'ru', 'alone')} (- ожидалось, + получено):`,

@@ -19,14 +19,14 @@ export const runReport = {
   ofGroup: (group) => `группа ${group}`,
   inTopic: (topic) => `в топике ${topic}`,
   inLog: (log) => `в ${log}`,
-  repeats: (offset, hasSameContent) =>
+  repeatsEventId: (offset, hasSameContent) =>
     hasSameContent
       ? `это дубль записи с offset ${offset}: те же event_id и содержимое`
       : `event_id тот же, что у записи с offset ${offset}, но содержимое другое`,
   rows: (count) => (count === 0 ? 'строк нет' : rows(count)),
   nothingChanged: 'затронуто 0 строк',
-  markerNew: 'true: событие новое',
-  markerKnown: 'false: уже было',
+  newEvent: 'true: событие новое',
+  duplicateEvent: 'false: уже было',
   outcome: {
     applied: 'обработано',
     'already-applied': 'уже обработано',
@@ -36,9 +36,9 @@ export const runReport = {
   rejects: (process, reason) => `${process} отклоняет запись${reason ? `: ${reason}` : ''}`,
   missingIds: (topic, place, example) =>
     `Ни у одной записи ${topic} нет id события в ${place}. Укажите у топика, где он лежит, например "event-id: ${example}".`,
-  maybeParked: (event, topic, group) =>
+  maybeDeadLettered: (event, topic, group) =>
     `${event} есть и в ${topic}. Если это DLQ группы ${group}, напишите у неё "dead-letter: ${topic}".`,
-  parked: (group, record, copy) => `Группа ${group} отправила ${record} в DLQ: ${copy}.`,
+  deadLettered: (group, record, copy) => `Группа ${group} отправила ${record} в DLQ: ${copy}.`,
   returnsUnknown: (process, error) => `${process} не знает результата${error === null ? '' : ` и возвращает ${error}`}`,
   errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
   programError: (message) => `ошибку "${message}"`,
@@ -93,13 +93,13 @@ export const runReport = {
     count === 0 ? 'внешних вызовов нет' : pluralize(count, 'внешний вызов', 'внешних вызова', 'внешних вызовов'),
   inKafka: (count) => `${records(count)} в Kafka`,
   committed: (offset) => (offset === null ? 'offset не закоммичен' : `группа на offset ${offset}`),
-  ledgerColumns: ['вызов', 'событие', 'кто'],
+  externalCallColumns: ['вызов', 'событие', 'кто'],
   initialKafka: 'Kafka до первого шага',
   rebalancing: (group) => `в группе ${group} ещё идёт ребаланс`,
   awaitsGap: (relay, seq) => `${relay} ждёт недостающий seq ${seq}, пока не истечёт gap-timeout`,
   awaitsReplication: (record) => `запись на ${record} ещё не дошла до реплики`,
   groupAt: (group, offset) => `группа ${group} ${offset === null ? 'без offset' : `на offset ${offset}`}`,
-  lags: (replica, commits) => `${replica} отстаёт на ${pluralize(commits, 'коммит', 'коммита', 'коммитов')}`,
+  replicaLag: (replica, commits) => `${replica} отстаёт на ${pluralize(commits, 'коммит', 'коммита', 'коммитов')}`,
   openTransaction: (session, tables) =>
     `у ${session} всё ещё открыта транзакция${tables === '' ? '' : `; не закоммичено: ${tables}`}`,
 
@@ -142,7 +142,7 @@ export const runReport = {
   },
   pager: {
     keys: 'Пробел дальше · b назад · a всё · q выйти',
-    playing: (step) => `идёт шаг ${step} …`,
+    running: (step) => `идёт шаг ${step} …`,
   },
   unknownBranch: (requested, knownNames) =>
     `ветки "${requested}" нет; ${knownNames === '' ? 'в этом сценарии нет веток' : `выберите ${knownNames} или all`}`,

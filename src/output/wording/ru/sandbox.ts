@@ -29,7 +29,7 @@ export const sandbox = {
   forExample: (line) => `Например: ${line}`,
   seeHelp: 'Примеры шагов и список имён — в "help".',
   availableNames: (kind, names) => `${kinds[kind]}: ${names}`,
-  again: {
+  redeliveryHints: {
     next: (read) => `Чтобы получить запись ещё раз, введите "${read}".`,
     afterRestart: (process, restart, read) =>
       `${process} эту запись уже прочитал. Чтобы получить её снова, введите "${restart}", затем "${read}".`,

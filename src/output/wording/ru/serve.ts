@@ -50,14 +50,15 @@ export const serve = {
   },
   batch: (count, first) => `${records(count)}; первая: ${first}`,
   bytes: (count) => pluralize(count, 'байт', 'байта', 'байт'),
-  repeated: (client, place) => `${client} снова отправил ${place}; продюсер идемпотентный, и брокер отбросил дубль`,
+  duplicateDropped: (client, place) =>
+    `${client} снова отправил ${place}; продюсер идемпотентный, и брокер отбросил дубль`,
   committed: (group, partitionName, offset, client, previousOffset) =>
     `группа ${group}: ${client === null ? 'закоммичен' : `${client} закоммитил`} offset ${offset} в ${partitionName}${previousOffset === null ? '' : `, откат с ${previousOffset}`}`,
   groupDeleted: (group) => `группа ${group} удалена`,
   joins: (member, group) => `${member} вступает в группу ${group}`,
   rebalanced: (group, generation, assignments) =>
     `ребаланс группы ${group} завершён (generation ${generation}): ${assignments}`,
-  share: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
+  assignment: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
   unassignedPartitions: (partitions) => `${partitions} до следующего ребаланса никто не читает`,
   compacted: (partitionName, counts) => {
     const removedCounts = counts.map(([cause, count]) => {
@@ -126,9 +127,9 @@ export const serve = {
   injectedPartitionError: 'в ответе ошибка для партиций из правила',
   storedOnly: (partitions) => `брокер сохранил только записи для ${partitions}`,
   heldFor: (note, duration) => (duration === null ? `${note}, пока вы его не отпустите` : `${note} на ${duration}`),
-  holdEnds: (request, isRequest) => `${request}: ${isRequest ? 'запрос' : 'ответ'} отпущен`,
+  messageReleased: (request, isRequest) => `${request}: ${isRequest ? 'запрос' : 'ответ'} отпущен`,
   clientGetsReply: 'клиент наконец получил ответ',
-  clientHasGone: 'клиент уже отключился и не знает результата',
+  clientDisconnected: 'клиент уже отключился и не знает результата',
 
   refused: (client, reason) => `отказ клиенту${client === null ? '' : ` ${client}`}: ${reason}`,
   refusals: {
@@ -241,7 +242,7 @@ export const serve = {
   groups: (names, count) => `${count === 1 ? 'группа' : 'группы'} ${names}`,
   removed: (resources) =>
     resources ? `Удалено из кластера: ${resources}.` : 'Удалять нечего: этот запуск ничего не создал.',
-  left: (resources) => `осталось в кластере, удалите сами: ${resources}`,
+  notRemoved: (resources) => `осталось в кластере, удалите сами: ${resources}`,
   cleanupInterrupted: (resources) => `очистка прервана; в кластере могли остаться: ${resources}`,
 
   wrongFlag: (rule, reason) => `не понимаю --fault "${rule}".\n${reason}`,

@@ -4,7 +4,7 @@ export const stepping = {
   next: (actor, operation) => `Дальше: ${actor} · ${operation}`,
   nextStep: (step) => `Дальше: ${step}`,
   armed: (fault, operation) => `Запланирован сбой: ${fault} на ${operation}`,
-  unfired: (fault, operation, step) =>
+  faultNotTriggered: (fault, operation, step) =>
     `Сбой ${fault} не сработал: на шаге ${step} до ${operation} дело не дошло. На следующие шаги сбой не переносится.`,
   scenarioEnded: 'Сценарий закончился',
   choices: {
@@ -50,5 +50,5 @@ export const stepping = {
   impossible: 'Так не получится: изменение конфликтует с остальными шагами.',
   notSaved: 'Не сохранено: сценарий из этих шагов не проходит проверку.',
   fileExists: (name) => `Файл ${name} уже есть. Укажите другое имя.`,
-  remark: 'комментарий автора',
+  authorComment: 'комментарий автора',
 } satisfies typeof en.stepping;

@@ -15,7 +15,7 @@ export const suite = {
   updated: 'снапшот обновлён',
 
   differs: (name) => `результат не совпал с ${name} (- снапшот, + этот запуск):`,
-  differsToo: (name) => `результат не совпал с ${name}`,
+  alsoDiffers: (name) => `результат не совпал с ${name}`,
   diff: {
     header: 'заголовок',
     branch: (number, title) => `ветка ${number} (${title})`,

@@ -223,13 +223,13 @@ export const verify = {
     setup: 'Готовим базу',
     starting: 'Запускаем сервис',
     baseline: (input, inputs) => `Эталонный прогон: вход ${input} из ${inputs}`,
-    tail: 'Эталонный прогон: ждём отложенных эффектов',
+    lateSideEffects: 'Эталонный прогон: ждём отложенных эффектов',
     schedules: (done, total) => `Расписания: готово ${done} из ${total}`,
-    left: (seconds) => {
+    timeLeft: (seconds) => {
       const duration = seconds < 90 ? `${seconds} с` : `${Math.round(seconds / 60)} мин`;
       return `ещё около ${duration}`;
     },
-    differing: (count) => `на перепроверке ${count}`,
+    toConfirm: (count) => `на перепроверке ${count}`,
     waiting: (count) => `в ожидании ${count}`,
     cleaningUp: 'Убираем за собой',
     elapsed: (seconds) => `${seconds} с`,

@@ -34,7 +34,7 @@ export function SearchStatus({ search, isCurrent, lang }: Props) {
         <div>
           <progress aria-labelledby="search-counts" />
           <p id="search-counts" class="playground-hint search-counts">
-            {labels.counts(progress.played.toLocaleString(lang), progress.states.toLocaleString(lang))}
+            {labels.counts(progress.executedSchedules.toLocaleString(lang), progress.states.toLocaleString(lang))}
           </p>
         </div>
       )}

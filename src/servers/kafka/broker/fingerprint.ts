@@ -81,7 +81,7 @@ function fingerprintLog(log: PartitionLog, scope: FingerprintScope): unknown {
     retryingProducers.map((clientId) => log.producers.fingerprint(clientId)),
     isCompacted && [log.cleanedUntil, batches.map(({ deleteHorizon }) => deleteHorizon ?? null)],
     log.transactions.isUsed && [
-      log.firstUnstable,
+      log.firstUnstableOffset,
       log.between(log.start).map(({ transaction }) => transaction?.transactionalId ?? null),
       log.transactions.fingerprint(),
     ],

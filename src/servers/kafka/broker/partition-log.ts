@@ -61,11 +61,11 @@ export class PartitionLog {
 
   /** `read_committed` consumers read only below this offset (rule L5). */
   get lastStableOffset(): number {
-    return Math.min(this.firstUnstable ?? Number.POSITIVE_INFINITY, this.highWatermark);
+    return Math.min(this.firstUnstableOffset ?? Number.POSITIVE_INFINITY, this.highWatermark);
   }
 
   /** The first offset of the oldest transaction that is open or has an unreplicated marker; null if there is none. */
-  get firstUnstable(): number | null {
+  get firstUnstableOffset(): number | null {
     const first = this.transactions.firstUnstableOffset(this.highWatermark);
     return first === null ? null : Math.max(first, this.#log.at(this.start)?.offset ?? this.start);
   }

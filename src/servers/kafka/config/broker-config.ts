@@ -33,8 +33,8 @@ const topicTable = {
 
 /** Mirrors Kafka's `TopicConfig`. */
 export const topicSettings: Settings<typeof topicTable> = {
-  of: 'topic',
-  known: topicTable,
+  component: 'topic',
+  simulated: topicTable,
   notSimulated: {
     'compression.type': 'uncompressed',
     'file.delete.delay.ms': 'no-files',
@@ -81,8 +81,8 @@ const brokerTable = {
 } as const satisfies SettingTable;
 
 export const brokerSettings: Settings<typeof brokerTable> = {
-  of: 'broker',
-  known: brokerTable,
+  component: 'broker',
+  simulated: brokerTable,
   notSimulated: {
     'delete.topic.enable': 'no-deletion',
     'group.consumer.session.timeout.ms': 'classic-protocol',

@@ -40,8 +40,8 @@ const consumerTable = {
 
 /** Mirrors Kafka's `ConsumerConfig`. */
 export const consumerSettings: Settings<typeof consumerTable> = {
-  of: 'consumer',
-  known: consumerTable,
+  component: 'consumer',
+  simulated: consumerTable,
   notSimulated: {
     'auto.offset.reset': 'said-by-group',
     'bootstrap.servers': 'one-cluster',
@@ -95,8 +95,8 @@ const producerTable = {
 
 /** Mirrors Kafka's `ProducerConfig`. */
 export const producerSettings: Settings<typeof producerTable> = {
-  of: 'producer',
-  known: producerTable,
+  component: 'producer',
+  simulated: producerTable,
   notSimulated: {
     'bootstrap.servers': 'one-cluster',
     'buffer.memory': 'no-size-limit',

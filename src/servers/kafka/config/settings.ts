@@ -26,8 +26,8 @@ export type SettingTable = Readonly<Record<string, Setting>>;
 /** The settings of one component: the simulated ones, and the others with the reason for omitting them. */
 export interface Settings<T extends SettingTable = SettingTable> {
   /** The component: `topic`, `broker`, `consumer` or `producer`. */
-  readonly of: string;
-  readonly known: T;
+  readonly component: string;
+  readonly simulated: T;
   readonly notSimulated: Readonly<Record<string, NotSimulatedReason>>;
 }
 
@@ -57,7 +57,7 @@ export type SettingProblem =
 export function validateSetting(settings: Settings, name: string, value: unknown): SettingProblem | null {
   const reason = Object.hasOwn(settings.notSimulated, name) ? settings.notSimulated[name] : undefined;
   if (reason !== undefined) return { kind: 'not-simulated', setting: name, reason };
-  const setting = Object.hasOwn(settings.known, name) ? settings.known[name] : undefined;
+  const setting = Object.hasOwn(settings.simulated, name) ? settings.simulated[name] : undefined;
   if (!setting) return { kind: 'unknown-name' };
   if (isValidValue(setting, value)) return null;
   const valueReason = setting.type === 'enum' ? setting.notSimulated?.[String(value)] : undefined;
@@ -91,7 +91,7 @@ const defaultsCache = new WeakMap<Settings, Readonly<Record<string, unknown>>>()
 function defaultsOf(settings: Settings): Readonly<Record<string, unknown>> {
   const defaults =
     defaultsCache.get(settings) ??
-    Object.fromEntries(Object.entries(settings.known).map(([name, setting]) => [name, setting.default]));
+    Object.fromEntries(Object.entries(settings.simulated).map(([name, setting]) => [name, setting.default]));
   defaultsCache.set(settings, defaults);
   return defaults;
 }

@@ -36,7 +36,7 @@ const integerPattern = /^[+-]?\d{1,30}$/;
 const throttledReplicaPattern = /^(?:\d+:\d+)?$/;
 /** The broker's `message.max.bytes`. */
 export const defaultBatchBytes = 1_048_588;
-const { known: simulatedSettings } = topicSettings;
+const { simulated: simulatedSettings } = topicSettings;
 
 function integerSetting(
   type: 'int' | 'long',

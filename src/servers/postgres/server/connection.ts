@@ -103,7 +103,7 @@ export class ServerConnection {
   }
 
   /** Whether the connection is closed or broken. */
-  get lost(): boolean {
+  get isLost(): boolean {
     return this.#lostError !== null;
   }
 

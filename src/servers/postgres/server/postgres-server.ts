@@ -306,7 +306,7 @@ export class PostgresServer implements DatabaseServer {
   /** Reconnects first if the admin connection is lost. That assigns a new run id, so the old one is read beforehand. */
   async #cleanUp(): Promise<void> {
     const { runId } = this.#openedServer;
-    if (this.#openedServer.admin.lost) this.#openedServer = await this.open();
+    if (this.#openedServer.admin.isLost) this.#openedServer = await this.open();
     await this.#endConnections();
     if (!this.#hasObjects) return;
     const { admin, facts } = this.#openedServer;

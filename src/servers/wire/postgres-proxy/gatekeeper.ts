@@ -27,7 +27,7 @@ export class Gatekeeper {
 
   connect(): Promise<ServerConnection> {
     const previous = this.#connection?.catch(() => null) ?? Promise.resolve(null);
-    this.#connection = previous.then((connection) => (connection && !connection.lost ? connection : this.#open()));
+    this.#connection = previous.then((connection) => (connection && !connection.isLost ? connection : this.#open()));
     return this.#connection;
   }
 
@@ -57,7 +57,7 @@ export class Gatekeeper {
   async query(sql: string): Promise<TypedResult['rows']> {
     const connection = await this.connect();
     const { rows } = await connection.runInternal(sql).catch(async (error: unknown) => {
-      if (!connection.lost || this.#isClosed) throw error;
+      if (!connection.isLost || this.#isClosed) throw error;
       return (await this.connect()).runInternal(sql);
     });
     return rows;

@@ -238,7 +238,7 @@ export class Process extends Participant<ProcessIncarnation> {
     const { name, world, spec } = this;
     return {
       ...createPorts({ name, world, topic: spec.topic }, incarnation, send),
-      ownHandler: incarnation.host?.handler(send),
+      externalHandler: incarnation.host?.handler(send),
       conclude: (record, outcome, error) => this.#reportOutcome(record, outcome, error),
     };
   }

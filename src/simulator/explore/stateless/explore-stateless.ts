@@ -35,7 +35,7 @@ export async function exploreStateless(
   let hasMore = true;
   while (hasMore && tree.size < limits.explore.states && !cannotRun()) {
     const progress: Progress = {
-      played: search.executedSchedules,
+      executedSchedules: search.executedSchedules,
       states: tree.size,
       foundViolation: violations.size > 0,
       queued: chooser ? null : tree.queued,
@@ -63,7 +63,7 @@ export async function exploreStateless(
     complete,
     hitStateLimit: tree.queued > 0 && tree.size >= limits.explore.states,
     states: tree.size,
-    played: search.executedSchedules,
+    executedSchedules: search.executedSchedules,
     queries: 0,
     refused,
     skipsInnerRaces: search.innerRaces.found,

@@ -105,7 +105,7 @@ const gapTimeoutOption: ProgramOption = {
     en: 'how long id-cursor waits for a missing seq before it skips it; by default it does not wait',
     ru: 'сколько id-cursor ждёт недостающий seq, прежде чем пропустить его; по умолчанию не ждёт',
   },
-  initial: null,
+  defaultValue: null,
   range: { kind: 'duration' },
 };
 
@@ -115,7 +115,7 @@ const startAfterSeqOption: ProgramOption = {
     en: 'the start value of id-cursor; only rows with a higher seq are sent',
     ru: 'начальное значение id-cursor; отправляются только строки, у которых seq больше',
   },
-  initial: null,
+  defaultValue: null,
   range: { kind: 'whole', min: 0, max: 999_999_999_999 },
 };
 
@@ -125,7 +125,7 @@ const startAfterTimeOption: ProgramOption = {
     en: 'the start value of timestamp-cursor; only rows created later are sent',
     ru: 'начальное значение timestamp-cursor; отправляются только строки, созданные позже',
   },
-  initial: null,
+  defaultValue: null,
   range: { kind: 'instant' },
 };
 

@@ -33,7 +33,7 @@ export type ErrorKind = 'duplicate' | 'bad data' | 'any error';
 export interface Code {
   readonly main: readonly Instruction[];
   /** The `on` sections. The first one that matches an error handles it. */
-  readonly catches: readonly { readonly error: ErrorKind; readonly body: readonly Instruction[] }[];
+  readonly errorSections: readonly { readonly error: ErrorKind; readonly body: readonly Instruction[] }[];
 }
 
 /** An error in program code. `line` is 1-based. */
@@ -59,7 +59,7 @@ const respondPattern = /^respond(?: (?<status>[2-5]\d\d))?$/;
 /** The words before the transaction modes, such as `BEGIN WORK` or `START TRANSACTION`. */
 const beginKeywordsPattern = /^\w+(?:\s+(?:work|transaction))?\s*/i;
 /** Matches a parameter as the code has it, or as it is sent. */
-export const placeholders = /\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi;
+export const placeholderPattern = /\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi;
 
 interface OpenBlock {
   readonly line: Line;
@@ -72,7 +72,7 @@ interface OpenBlock {
 export function parseCode(text: string, role: CodeRole): Code {
   const lines = splitInstructions(text);
   const main: Instruction[] = [];
-  const errorSections: Code['catches'][number][] = [];
+  const errorSections: Code['errorSections'][number][] = [];
   const openBlocks: OpenBlock[] = [];
   let body = main;
   let hasBegun = false;
@@ -119,7 +119,7 @@ export function parseCode(text: string, role: CodeRole): Code {
     }
   }
   requireEnd();
-  return { main, catches: errorSections };
+  return { main, errorSections };
 }
 
 function parseInstruction({ number: line, words, text, tokens }: Line, role: CodeRole): Instruction {
@@ -148,7 +148,7 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
 }
 
 /** Returns all instructions except `if` and loops, including those nested in blocks. */
-export function listInstructions({ main, catches: errorSections }: Code): Instruction[] {
+export function listInstructions({ main, errorSections }: Code): Instruction[] {
   const flatten = (instructions: readonly Instruction[]): Instruction[] =>
     instructions.flatMap((instruction) => {
       if (instruction.kind === 'if') return flatten([...instruction.ifRowBody, ...instruction.ifNoRowBody]);
@@ -159,14 +159,14 @@ export function listInstructions({ main, catches: errorSections }: Code): Instru
 
 /** Finds the statement that was sent to PostgreSQL as `sent`. */
 export function findStatement(code: Code, sentText: string): (Instruction & { readonly kind: 'sql' }) | undefined {
-  const withoutParameters = (text: string) => text.replace(placeholders, '?');
+  const withoutParameters = (text: string) => text.replace(placeholderPattern, '?');
   return listInstructions(code)
     .filter((instruction) => instruction.kind === 'sql')
     .find(({ text }) => withoutParameters(text) === withoutParameters(sentText));
 }
 
 /** Whether any error-free path through the code ends inside a transaction. */
-export function leavesTransactionOpen({ main, catches: errorSections }: Code): boolean {
+export function leavesTransactionOpen({ main, errorSections }: Code): boolean {
   const sections = [main, ...errorSections.map(({ body }) => body)];
   return sections.some((section) => mayBeOpenAfter(section, false));
 }

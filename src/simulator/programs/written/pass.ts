@@ -211,6 +211,9 @@ function toNamedRows(result: SqlResult | null): Fields[] {
 }
 
 /** Finds the `on` section that handles an error. */
-export function findErrorSection(errorCode: string, { catches }: Code): Code['catches'][number] | undefined {
-  return catches.find(({ error }) => errorMatchers[error](errorCode));
+export function findErrorSection(
+  errorCode: string,
+  { errorSections }: Code,
+): Code['errorSections'][number] | undefined {
+  return errorSections.find(({ error }) => errorMatchers[error](errorCode));
 }

@@ -104,7 +104,7 @@ function parseCached(text: string, role: CodeRole): Code {
 const codeOption: Program['programOptions'][number] = {
   name: 'code',
   summary: { en: 'the lines that the program runs', ru: 'строки, которые выполняет программа' },
-  initial: null,
+  defaultValue: null,
   range: { kind: 'code' },
 };
 

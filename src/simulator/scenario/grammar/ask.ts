@@ -41,9 +41,9 @@ export const ask: Rule<ParsedAsk> = {
     const { question, answers, right, because } = parsed;
     const count = answers.value.length;
     if (count < 2 || count > limits.answers)
-      return reader.wrongValue(answers.span, { is: 'answers', most: limits.answers }, String(count));
+      return reader.wrongValue(answers.span, { is: 'answers', max: limits.answers }, String(count));
     if (right.value > count)
-      return reader.wrongValue(right.span, { is: 'whole', least: 1, most: count }, String(right.value));
+      return reader.wrongValue(right.span, { is: 'whole', min: 1, max: count }, String(right.value));
     const quiz = { answers: answers.value.map(toLocalText), right: right.value, because: toLocalText(because) };
     return { question, quiz, texts: [question, ...answers.value, because] };
   },

@@ -76,7 +76,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       ...common,
       kind: 'mend',
       maxFaults: parsed['max-faults']?.value ?? 1,
-      copies: parsed.instances?.value ?? 1,
+      instanceCount: parsed.instances?.value ?? 1,
       runsLast: (parsed['runs-last'] ?? []).map((name) => linkProcessName(name, scenario, reader)),
       searches: linkSearches(parsed, scenario, reader),
       scripted: linkScripted(parsed, scenario, reader),

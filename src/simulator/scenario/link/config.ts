@@ -36,11 +36,11 @@ export function linkConfig(
   const settings: Settings = settingsByOwner[owner];
   const values: Record<string, string | number | boolean> = {};
   for (const { name, value } of entries ?? []) {
-    const setting = Object.hasOwn(settings.known, name.value) ? settings.known[name.value] : undefined;
+    const setting = Object.hasOwn(settings.simulated, name.value) ? settings.simulated[name.value] : undefined;
     const parsed = setting ? parseSetting(name.value, setting, value.value) : value.value;
     const problem = reclassifyByPrefix(validateSetting(settings, name.value, parsed), name.value);
     if (!problem) values[name.value] = parsed;
-    else if (problem.kind === 'unknown-name') reader.unknownName('setting', name, Object.keys(settings.known));
+    else if (problem.kind === 'unknown-name') reader.unknownName('setting', name, Object.keys(settings.simulated));
     else if (problem.kind === 'not-simulated') {
       const { reason } = problem;
       const unsupportedPart = setting ? value : name;
@@ -90,7 +90,7 @@ function reportInvalidValue({ value, span }: Located<string>, setting: Setting, 
     case 'int':
     case 'duration-ms': {
       const expectedKind = setting.type === 'int' ? 'whole' : 'whole-or-duration';
-      reader.wrongValue(span, { is: expectedKind, least: setting.min, most: setting.max }, value);
+      reader.wrongValue(span, { is: expectedKind, min: setting.min, max: setting.max }, value);
     }
   }
 }

@@ -61,7 +61,7 @@ export interface StepType<Parsed, Action, Subject extends StepSubject, Context> 
   /** The operations that the step sends, which a fault can hit. */
   operations?(action: Action, symbols: SymbolTable): readonly Operation[];
   /** The step as `inbox-sim show` prints it, without its modifiers. */
-  script(action: Action, events: readonly EventSpec[]): string;
+  formatScriptLine(action: Action, events: readonly EventSpec[]): string;
   /** The data that the headings need. Reports read only the trace, never the action. */
   subject?(action: Action): Subject;
   /** The heading in the report. If the action has an `actor`, the report puts that name first. */

@@ -61,7 +61,7 @@ export function warnOfIdleCleaner({ topics, branches }: Scenario, parsed: Parsed
     // A segment's age is based on its record timestamps.
     const mayRoll =
       rollSettings.some((setting) => setting in config) ||
-      longestBranchMs >= topicSettings.known['segment.ms'].default ||
+      longestBranchMs >= topicSettings.simulated['segment.ms'].default ||
       [...records, ...sentRecords].some(({ timestamp }) => timestamp !== null);
     const settings = parsed.topics?.find((topic) => topic.name.value === name)?.value.config;
     const policy = settings?.find((setting) => setting.name.value === 'cleanup.policy');

@@ -50,7 +50,7 @@ export class SideEffectInjection extends Injection {
             operation: 'commit',
             times,
             fault: this.#wireFault(action.isPersistent ? errorCategories.lasting : errorCategories.passing),
-            picks: ({ rows }) => !action.isExempt?.(rowTexts(rows)) && this.#matches(toCommitEffect(rows)),
+            shouldInject: ({ rows }) => !action.isExempt?.(rowTexts(rows)) && this.#matches(toCommitEffect(rows)),
           }),
         );
         break;
@@ -59,7 +59,7 @@ export class SideEffectInjection extends Injection {
           withListener({
             times,
             fault: this.#wireFault(''),
-            picks: ({ source }) => this.#matches({ kind: 'confirm', source }),
+            shouldInject: ({ source }) => this.#matches({ kind: 'confirm', source }),
           }),
         );
         break;
@@ -68,7 +68,7 @@ export class SideEffectInjection extends Injection {
           withListener({
             times,
             fault: this.#wireFault(String(stubErrorStatus)),
-            picks: ({ stub, method, body }) =>
+            shouldInject: ({ stub, method, body }) =>
               !action.isExempt?.([body]) && this.#matches({ kind: 'call', stub, method }),
           }),
         );
@@ -79,7 +79,7 @@ export class SideEffectInjection extends Injection {
             operation: change.kind === 'offset-commit' ? 'commit-offset' : change.kind,
             times,
             fault: this.#wireFault(kafkaError),
-            picks: (request) =>
+            shouldInject: (request) =>
               requestSideEffects(request, journal.kafka).some((sideEffect) => this.#matches(sideEffect)),
           }),
         );

@@ -15,7 +15,9 @@ describe.each(['en', 'ru'] as const)('a break challenge on a terminal, in %s', (
       const student = new Student([id, '--lang', lang], folder);
       expect(await student.read()).toContain('1  INSERT INTO payments VALUES (:event_id, :customer, :amount)');
       expect(await student.pick("('order-1', 'Anna', '500')")).not.toContain(moves.faults.error('billing'));
-      expect(oneLine(await student.pick(crashAfter))).toContain(moves.missed(moves.otherTable('payments', 3, 2)));
+      expect(oneLine(await student.pick(crashAfter))).toContain(
+        moves.goalNotReached(moves.otherTableDiffers('payments', 3, 2)),
+      );
       expect(await student.pick(menu.hint(1, 2))).toContain(menu.hint(2, 2));
       await student.pick(moves.undo);
       const [chosen] = /✔.*\n/.exec(await student.pick('offset 2')) ?? [];

@@ -37,11 +37,11 @@ withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
         const mistake = await student.pick(attack.start);
         expect(mistake).toContain('▶ 8  SELECT :nothing');
         expect(mistake).toContain(attack.cannotRun);
-        await student.pick(menu.quit, new RegExp(editor.kept));
+        await student.pick(menu.quit, new RegExp(editor.codeSaved));
         expect(await student.terminal.ended).toBe(3);
 
         student = new Student([id, '--lang', lang], folder);
-        expect(oneLine(await student.read())).toContain(`8 SELECT :nothing ${editor.restored}`);
+        expect(oneLine(await student.read())).toContain(`8 SELECT :nothing ${editor.codeRestored}`);
         await student.pick(editor.change.code('billing'));
         await student.pick('SELECT :nothing');
         await student.pick(editor.actions.delete);

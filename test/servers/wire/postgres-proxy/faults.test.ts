@@ -146,11 +146,11 @@ describe('a held commit', () => {
 });
 
 describe('a rule', () => {
-  it('skips commits that write nothing, write other tables, or do not match `picks`', async () => {
+  it('skips commits that write nothing, write other tables, or do not match `shouldInject`', async () => {
     const asked: unknown[] = [];
     arm(
       { kind: 'error', code: '53100' },
-      { table: 'payments', times: 2, picks: ({ rows }) => asked.push(rows[0]?.after) > 1 },
+      { table: 'payments', times: 2, shouldInject: ({ rows }) => asked.push(rows[0]?.after) > 1 },
     );
     const client = await bench.client();
     const codes = [];

@@ -94,7 +94,7 @@ test('the first schedule of two processes finds SELECT, then INSERT', { tags: 's
   const roles = '{marker: inbox, effect: history_events}';
   const keyless = source.replace('schema: history', `schema: "${tables}", roles: ${roles}`);
   const changes = { source: keyless, scenario: loadValidScenario(keyless), processes: 2 };
-  const found = await explored(handler, { shouldStop: ({ played }) => played >= 1 }, changes);
+  const found = await explored(handler, { shouldStop: ({ executedSchedules }) => executedSchedules >= 1 }, changes);
   expect([evaluateExploration(found), found.counterexample?.faults]).toEqual(['not-as-expected', 0]);
   expect(found.text).toContain('SELECT, then INSERT');
 });
@@ -106,7 +106,7 @@ test('changing values do not stop the search, and the fault is injected into eac
     return inboxHandler(record, context);
   });
   // One run without faults, seven with one fault, and five in which the failed record is redelivered without a restart.
-  expect([found.complete, found.played, evaluateExploration(found)]).toEqual([true, 13, 'as-expected']);
+  expect([found.complete, found.executedSchedules, evaluateExploration(found)]).toEqual([true, 13, 'as-expected']);
   expect(found.callSites.map(({ operation, verdict }) => [operation, verdict])).toEqual(
     ['fetch', 'sql', 'begin', 'tryInbox', 'saveHistory', 'commit', 'commit-offset'].map((name) => [name, 'held']),
   );
@@ -176,7 +176,7 @@ test('says where two runs diverged', async () => {
 });
 
 test('reports what was skipped because of the budget', async () => {
-  const { text } = await explored(inboxHandler, { shouldStop: ({ played }) => played >= 3 });
+  const { text } = await explored(inboxHandler, { shouldStop: ({ executedSchedules }) => executedSchedules >= 3 });
   expect(text).toMatch(/begin +ok\?\n +tryInbox +\?\n/);
   expect(text).toContain('not run: 0 without faults and 5 with faults');
 });
@@ -184,9 +184,9 @@ test('reports what was skipped because of the budget', async () => {
 test('samples random schedules', async () => {
   const found = await explored(inboxHandler, {
     chooser: createSeededChooser(1),
-    shouldStop: ({ played }) => played >= 3,
+    shouldStop: ({ executedSchedules }) => executedSchedules >= 3,
   });
-  expect([found.played, found.complete, found.stateless?.queued, evaluateExploration(found)]).toEqual([
+  expect([found.executedSchedules, found.complete, found.stateless?.queued, evaluateExploration(found)]).toEqual([
     3,
     false,
     null,
@@ -199,7 +199,7 @@ test('stops at once if the program cannot run, and shows its log', async () => {
     log.push('no such module');
     return { kind: 'exited', code: 1, signal: null };
   });
-  expect([found.played, found.ends, evaluateExploration(found)]).toEqual([
+  expect([found.executedSchedules, found.ends, evaluateExploration(found)]).toEqual([
     1,
     [{ violated: ['program-failed'], count: 1n }],
     'not-as-expected',

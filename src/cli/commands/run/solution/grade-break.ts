@@ -27,7 +27,7 @@ export async function gradeBreakSolution(
   const fewestMoves = challenge.solution.length;
   const message = isWon
     ? texts.moves.won(result.moves, fewestMoves)
-    : texts.moves.missed(describeMissedGoal(run, baseline.run, format));
+    : texts.moves.goalNotReached(describeMissedGoal(run, baseline.run, format));
   const toScenario = async () => {
     const saved = await scenarioToSave({ ...base, asWritten: true }, steps, server);
     return saved && { text: saved.text, branch: null };

@@ -32,7 +32,7 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
   const { flags, lang } = command;
   const { solution: path, moreSolutions = [], format, save, out } = flags;
   if (path === undefined && save !== undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
-  if (path === undefined) throw new UsageError(solutionMessages.needsClass(findClassOnlyOption(flags) ?? '')[lang]);
+  if (path === undefined) throw new UsageError(solutionMessages.needsSolution(findClassOnlyOption(flags) ?? '')[lang]);
   if (!loaded.scenario.challenge)
     throw new UsageError(solutionMessages.notChallenge(escapeControlChars(loaded.file.target))[lang]);
   if (format !== 'text' && format !== 'json' && format !== 'csv')

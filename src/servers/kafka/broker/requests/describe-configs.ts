@@ -44,7 +44,7 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
 }
 
 function describeBroker({ config }: BrokerState): DescribedSetting[] {
-  const settings = Object.entries(brokerSettings.known).map(([name, setting]) => {
+  const settings = Object.entries(brokerSettings.simulated).map(([name, setting]) => {
     const isLong = setting.type !== 'bool' && setting.max > maxInt32;
     const numberType = isLong ? configTypes.long : configTypes.int;
     const configType = setting.type === 'bool' ? configTypes.boolean : numberType;

@@ -8,7 +8,7 @@ export const ack = defineActorStep({
   modifiers: ['fault', 'as', 'each', 'concludes'],
   expectKeys: ['records', ...REQUEST_KEYS],
   operations: () => ['produce'],
-  script: ({ actor, name }) => `${actor}: ack ${name}`,
+  formatScriptLine: ({ actor, name }) => `${actor}: ack ${name}`,
   subject: ({ name }) => ({ text: name }),
   heading({ text }, step) {
     const event = sentEventsText(step) || text;

@@ -16,7 +16,8 @@ export const commitOffset = defineActorStep({
   modifiers: ['fault', 'each', 'concludes'],
   expectKeys: REQUEST_KEYS,
   operations: () => ['commit-offset'],
-  script: (commit) => `${commit.actor}: commit-offset ${formatOffsets(commit)}${commit.async ? ', async' : ''}`,
+  formatScriptLine: (commit) =>
+    `${commit.actor}: commit-offset ${formatOffsets(commit)}${commit.async ? ', async' : ''}`,
   subject: (commit) => offsetsSubject(commit),
   heading(_, step) {
     const committed = operationsSentByStep(step).flatMap(({ result }) =>

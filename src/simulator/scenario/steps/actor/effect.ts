@@ -19,7 +19,7 @@ export const effect = defineActorStep({
   modifiers: ['fault', 'each', 'unless', 'concludes'],
   expectKeys: REQUEST_KEYS,
   operations: () => ['effect'],
-  script: ({ actor, effect, event }) =>
+  formatScriptLine: ({ actor, effect, event }) =>
     `${actor}: effect ${effect}${event === lastFetched ? '' : ` for ${templateText(event)}`}`,
   subject: ({ effect }) => ({ text: effect }),
   heading: ({ text }) => ({ en: `makes an external call: ${text}`, ru: `делает внешний вызов: ${text}` }),

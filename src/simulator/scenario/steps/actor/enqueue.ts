@@ -8,7 +8,7 @@ export const enqueue = defineActorStep({
   link: linkSend,
   modifiers: ['as', 'each', 'concludes'],
   expectKeys: ['records', ...REQUEST_KEYS],
-  script: (send, events) => `${send.actor}: enqueue ${sendText(send, events)}`,
+  formatScriptLine: (send, events) => `${send.actor}: enqueue ${sendText(send, events)}`,
   subject: sendSubject,
   heading({ count }, step) {
     const event = sentEventsText(step);

@@ -16,7 +16,7 @@ export const fetch = defineActorStep({
   modifiers: ['fault', 'as', 'each', 'concludes'],
   expectKeys: ['records', ...REQUEST_KEYS],
   operations: () => ['fetch'],
-  script(action) {
+  formatScriptLine(action) {
     const selectedPartitions = selectionText(selectionSubject(action));
     const limitClause = action.max === null ? '' : ` at most ${action.max}`;
     const sourceClause = selectedPartitions ? ` from ${selectedPartitions.en}` : '';

@@ -8,6 +8,6 @@ export const join = defineActorStep({
   modifiers: ['fault', 'each', 'concludes'],
   expectKeys: REQUEST_KEYS,
   operations: () => ['join'],
-  script: ({ actor }) => `${actor}: join`,
+  formatScriptLine: ({ actor }) => `${actor}: join`,
   heading: () => ({ en: 'joins the group', ru: 'входит в группу' }),
 });

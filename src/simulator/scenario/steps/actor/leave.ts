@@ -8,6 +8,6 @@ export const leave = defineActorStep({
   modifiers: ['fault', 'each', 'concludes'],
   expectKeys: REQUEST_KEYS,
   operations: () => ['leave'],
-  script: ({ actor }) => `${actor}: leave`,
+  formatScriptLine: ({ actor }) => `${actor}: leave`,
   heading: () => ({ en: 'leaves the group', ru: 'выходит из группы' }),
 });

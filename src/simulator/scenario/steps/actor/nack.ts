@@ -19,7 +19,7 @@ export const nack = defineActorStep({
   },
   modifiers: ['each', 'concludes'],
   expectKeys: ['records', ...REQUEST_KEYS],
-  script: ({ actor, name, error }) => `${actor}: nack ${name} (${error})`,
+  formatScriptLine: ({ actor, name, error }) => `${actor}: nack ${name} (${error})`,
   subject: ({ name }) => ({ text: name }),
   heading({ text }, step) {
     const event = sentEventsText(step) || text;

@@ -10,7 +10,8 @@ function definePauseStep(word: 'pause' | 'resume', description: string, verb: Lo
     link: (parsed, context) => linkSelection(parsed ?? {}, context),
     modifiers: ['concludes'],
     expectKeys: REQUEST_KEYS,
-    script: (action) => `${action.actor}: ${word} ${selectionText(selectionSubject(action))?.en ?? ''}`.trimEnd(),
+    formatScriptLine: (action) =>
+      `${action.actor}: ${word} ${selectionText(selectionSubject(action))?.en ?? ''}`.trimEnd(),
     subject: selectionSubject,
     heading(subject) {
       const { en, ru } = selectionText(subject) ?? { en: 'all its partitions', ru: 'всех своих партиций' };

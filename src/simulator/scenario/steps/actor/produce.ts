@@ -9,7 +9,7 @@ export const produce = defineActorStep({
   modifiers: ['fault', 'as', 'each', 'unless', 'concludes', 'writes'],
   expectKeys: ['records', ...REQUEST_KEYS],
   operations: () => ['produce'],
-  script: (send, events) => `${send.actor}: produce ${sendText(send, events)}`,
+  formatScriptLine: (send, events) => `${send.actor}: produce ${sendText(send, events)}`,
   subject: sendSubject,
   heading({ count }, step) {
     const event = sentEventsText(step);

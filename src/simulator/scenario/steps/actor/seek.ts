@@ -27,7 +27,7 @@ export const seek = defineActorStep({
   },
   modifiers: ['each', 'concludes'],
   expectKeys: REQUEST_KEYS,
-  script: ({ actor, topic, partition, offset }) =>
+  formatScriptLine: ({ actor, topic, partition, offset }) =>
     `${actor}: seek partition ${partition}${topic === null ? '' : ` of ${topic}`} to ${templateText(offset)}`,
   subject: ({ topic, partition, offset }) => ({
     partition,

@@ -49,7 +49,7 @@ export const sql = defineActorStep({
   modifiers: RESTRICTED_MODIFIERS,
   expectKeys: ['rows', 'count', 'tag', 'constraint', 'blocked', ...REQUEST_KEYS],
   operations: ({ operation }) => [operation],
-  script: ({ actor, session, statement }) => `${sessionName(actor, session)}: ${oneLine(statement.source)}`,
+  formatScriptLine: ({ actor, session, statement }) => `${sessionName(actor, session)}: ${oneLine(statement.source)}`,
   subject: ({ statement, session }) => ({ text: statement.source, ...(session === '' ? {} : { session }) }),
   heading({ text }) {
     const { verb, table } = summarizeSql(text);

@@ -19,7 +19,7 @@ function defineBareStep(word: TransactionOperation | 'begin-transaction', descri
     modifiers: ['fault', 'concludes'],
     expectKeys: REQUEST_KEYS,
     operations: () => [word],
-    script: ({ actor }) => `${actor}: ${word}`,
+    formatScriptLine: ({ actor }) => `${actor}: ${word}`,
     heading: () => heading,
   });
 }
@@ -57,7 +57,7 @@ export const sendOffsets = defineActorStep({
   modifiers: ['fault', 'each', 'concludes'],
   expectKeys: REQUEST_KEYS,
   operations: () => ['send-offsets'],
-  script: (send) => `${send.actor}: send-offsets ${formatOffsets(send)}`,
+  formatScriptLine: (send) => `${send.actor}: send-offsets ${formatOffsets(send)}`,
   subject: offsetsSubject,
   heading(_, step) {
     const sent = operationsSentByStep(step).flatMap(({ result }) => (result?.kind === 'offsets' ? result.offsets : []));

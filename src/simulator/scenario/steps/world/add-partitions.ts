@@ -18,7 +18,7 @@ export const addPartitions = defineWorldStep({
     return { topic: topic.value, partitions: partitions.value };
   },
   expectKeys: ['resumed'],
-  script: ({ topic, partitions }) => `add-partitions ${topic}: ${partitions}`,
+  formatScriptLine: ({ topic, partitions }) => `add-partitions ${topic}: ${partitions}`,
   subject: ({ topic, partitions }) => ({ topic, count: partitions }),
   heading: ({ topic, count }) => ({
     en: `${topic} now has ${count} partitions`,

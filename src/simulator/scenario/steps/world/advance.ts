@@ -8,7 +8,7 @@ export const advance = defineWorldStep({
   grammar: described('Advances the simulated clock.', duration),
   link: ({ value }) => ({ milliseconds: value }),
   expectKeys: ['resumed'],
-  script: ({ milliseconds }) => `advance ${formatDuration(milliseconds)}`,
+  formatScriptLine: ({ milliseconds }) => `advance ${formatDuration(milliseconds)}`,
   subject: ({ milliseconds }) => ({ milliseconds, text: formatDuration(milliseconds) }),
   heading: ({ text }) => ({
     en: `${text} later`,

@@ -59,7 +59,7 @@ export const broker = defineWorldStep({
     return change && { change };
   },
   expectKeys: ['resumed'],
-  script: ({ change }) => `broker ${brokerText(change)}`,
+  formatScriptLine: ({ change }) => `broker ${brokerText(change)}`,
   subject: ({ change }) => ({ text: brokerText(change) }),
   heading({ text }) {
     const [word = '', ...rest] = text.split(' ');

@@ -7,6 +7,6 @@ export const check = defineWorldStep({
   grammar: described('Checks the state of tables, topics and groups at this point.', stateExpectation),
   link: (parsed, { symbols }) => ({ state: linkState(parsed, symbols) }),
   expectKeys: ['resumed'],
-  script: () => 'check',
+  formatScriptLine: () => 'check',
   heading: () => ({ en: 'current state', ru: 'текущее состояние' }),
 });

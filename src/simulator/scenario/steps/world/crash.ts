@@ -5,6 +5,6 @@ export const crash = defineWorldStep({
   grammar: described('Kills a process or an actor: it loses its memory and its connections.', text),
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
   expectKeys: REQUEST_KEYS,
-  script: ({ actor }) => `crash ${actor}`,
+  formatScriptLine: ({ actor }) => `crash ${actor}`,
   heading: () => ({ en: 'crashes', ru: 'падает' }),
 });

@@ -16,7 +16,7 @@ export const deleteRecords = defineWorldStep({
     return { topic: topic.value, partition: partition.value, before: offset };
   },
   expectKeys: ['resumed'],
-  script: ({ topic, partition, before }) =>
+  formatScriptLine: ({ topic, partition, before }) =>
     `delete-records ${topic} partition ${partition} before ${before < 0 ? 'the end' : before}`,
   subject: ({ topic, partition, before }) => ({ topic, partition, offset: before }),
   heading: ({ topic = '', partition = 0, offset }) => ({

@@ -5,6 +5,6 @@ export const freeze = defineWorldStep({
   grammar: described('Pauses a process or an actor, heartbeats included, like a long GC pause.', text),
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
   expectKeys: REQUEST_KEYS,
-  script: ({ actor }) => `freeze ${actor}`,
+  formatScriptLine: ({ actor }) => `freeze ${actor}`,
   heading: () => ({ en: 'freezes: no poll, no heartbeat', ru: 'зависает: ни poll, ни heartbeat' }),
 });

@@ -9,7 +9,7 @@ export const killSession = defineWorldStep({
     return parseSessionName(name.value);
   },
   expectKeys: REQUEST_KEYS,
-  script: ({ actor, session }) => `kill-session ${sessionName(actor, session)}`,
+  formatScriptLine: ({ actor, session }) => `kill-session ${sessionName(actor, session)}`,
   subject: ({ session }) => (session === '' ? {} : { session }),
   heading: () => ({ en: 'loses its database session', ru: 'теряет сессию в базе' }),
 });

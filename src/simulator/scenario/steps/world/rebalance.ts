@@ -16,7 +16,8 @@ export const rebalance = defineWorldStep({
     return { group: group.value, without: without.map(({ value }) => value) };
   },
   expectKeys: ['resumed'],
-  script: ({ group, without }) => `rebalance ${group}${without.length > 0 ? ` without ${without.join(', ')}` : ''}`,
+  formatScriptLine: ({ group, without }) =>
+    `rebalance ${group}${without.length > 0 ? ` without ${without.join(', ')}` : ''}`,
   subject: ({ group, without }) => ({ group, ...(without.length > 0 ? { text: without.join(', ') } : {}) }),
   heading: ({ group, text: without }) => ({
     en: `group ${group} rebalances${without ? `, which ${without} does not notice` : ''}`,

@@ -10,7 +10,7 @@ export const recreateSlot = defineWorldStep({
     return names.includes(name.value) ? { actor: name.value } : reader.unknownName('slot', name, names);
   },
   expectKeys: ['resumed'],
-  script: ({ actor }) => `recreate-slot ${actor}`,
+  formatScriptLine: ({ actor }) => `recreate-slot ${actor}`,
   heading: () => ({
     en: 'loses its replication slot and gets a new one',
     ru: 'теряет слот репликации и получает новый',

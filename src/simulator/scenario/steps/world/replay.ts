@@ -14,7 +14,7 @@ export const replay = defineWorldStep({
     return { replica: replica.value, commits: commits?.value ?? null };
   },
   expectKeys: ['resumed'],
-  script: ({ replica, commits }) => `replay ${replica}${commits === null ? '' : `: ${commits}`}`,
+  formatScriptLine: ({ replica, commits }) => `replay ${replica}${commits === null ? '' : `: ${commits}`}`,
   subject: ({ replica, commits }) => ({ replica, ...(commits === null ? {} : { count: commits }) }),
   heading: ({ replica, count }) =>
     count === undefined

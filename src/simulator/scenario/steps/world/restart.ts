@@ -5,6 +5,6 @@ export const restart = defineWorldStep({
   grammar: described('Starts a process or an actor again. Stops it first if it is running.', text),
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
   expectKeys: REQUEST_KEYS,
-  script: ({ actor }) => `restart ${actor}`,
+  formatScriptLine: ({ actor }) => `restart ${actor}`,
   heading: () => ({ en: 'restarts', ru: 'перезапускается' }),
 });

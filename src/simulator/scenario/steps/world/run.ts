@@ -47,7 +47,7 @@ export const run = defineWorldStep({
   expectKeys: RESULT_KEYS,
   operations: ({ actor }, symbols) =>
     targetableOperations(present(findByName(symbols.processes, actor), 'process'), symbols),
-  script: ({ actor, until, request }) =>
+  formatScriptLine: ({ actor, until, request }) =>
     `run ${actor}${until ? ` until ${untilText(until)}` : ''}${request ? ` request ${requestText(request)}` : ''}`,
   subject: ({ until, request }) => ({
     ...(until ? { until: until === 'idle' ? 'idle' : until.operation } : {}),
@@ -62,7 +62,7 @@ export const run = defineWorldStep({
         : { en: `${en}, pauses before ${until}`, ru: `${ru}, пауза перед ${until}` };
     if (request !== undefined)
       return withPause({ en: `handles a request (${request})`, ru: `принимает запрос (${request})` });
-    const fetch = headingFetch(step);
+    const fetch = findFetchInHeading(step);
     if (!fetch) {
       const [first] = operationsSentByStep(step);
       const isContinuation = first && describeOperation(first.name).isFollowUp;
@@ -80,7 +80,7 @@ export const run = defineWorldStep({
 });
 
 /** The fetch that the heading of a `run` step already reports. */
-export function headingFetch(step: StepEvents): OperationDone | undefined {
+export function findFetchInHeading(step: StepEvents): OperationDone | undefined {
   const { action, subject } = step.began;
   if (action !== 'run' || subject.until === 'idle') return undefined;
   return operationsSentByStep(step).find(({ name, client, error }) => name === 'fetch' && client === 'ok' && !error);

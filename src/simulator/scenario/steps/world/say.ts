@@ -7,6 +7,6 @@ export const say = defineWorldStep({
   grammar: described('Prints a comment.', localText),
   link: () => ({}),
   expectKeys: ['resumed'],
-  script: () => 'say',
+  formatScriptLine: () => 'say',
   heading: (_, { began }) => began.say ?? { en: '', ru: '' },
 });

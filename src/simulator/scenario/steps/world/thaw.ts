@@ -6,6 +6,6 @@ export const thaw = defineWorldStep({
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
   // Replies that arrived during the freeze are delivered in this step.
   expectKeys: RESULT_KEYS,
-  script: ({ actor }) => `thaw ${actor}`,
+  formatScriptLine: ({ actor }) => `thaw ${actor}`,
   heading: () => ({ en: 'wakes up, unaware that time has passed', ru: 'отвисает и не знает, что прошло время' }),
 });
