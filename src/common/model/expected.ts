@@ -73,6 +73,7 @@ export const PLAIN_EXPECTATIONS = [
   'other-primary',
   'other-topic',
   'no-cascade',
+  /** A lag above zero. */
   'some-lag',
   'lsn',
   'lsn-of-replica',
@@ -116,6 +117,9 @@ export type Expected =
 /** The "found ..." part of that diagnostic; null if the message omits it. */
 export type FoundValue = null | 'mapping' | 'list' | 'alias' | 'nothing' | 'other' | { readonly text: string };
 
+/** The stored code for a value that must be one of several words. */
+export const enumValueCode = 'knob-value';
+
 /** The kinds of things that a scenario refers to by name. */
 export const NAME_KINDS = [
   'topic',
@@ -142,8 +146,7 @@ export const NAME_KINDS = [
   'operation',
   'fault',
   'outcome',
-  /** A value of a program option. */
-  'knob-value',
+  enumValueCode,
   'end-of-run',
   'broker-change',
   'broker-error',

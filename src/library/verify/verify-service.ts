@@ -42,8 +42,8 @@ export async function checkAndVerify(serviceFile: string | URL, options: VerifyO
 /** @throws UsageError */
 function loadService(path: string, settings: VerifySettings): { view: ReportView; warnings: string } {
   if (platform.isWindows()) throw new UsageError(verifyWordings.en.needsUnix);
-  // `readText` throws the error for a missing file. The loader would mistake a path with a space for a command.
-  if (!platform.files.exists(path)) readText(path, path);
+  // The loader would mistake a missing path with a space for a command.
+  assertFileExists(path);
   const invocation = toInvocation(path, settings);
   const { recoveryTimeout, isolate } = settings;
   const warnings: string[] = [];
@@ -93,4 +93,10 @@ async function runAndCollect(
     text: escapeText([...sections, summary].join('')),
     notes: escapeText(notes),
   };
+}
+
+/** @throws UsageError with the system's reason, from the failed read. */
+function assertFileExists(path: string): void {
+  const shownName = path;
+  if (!platform.files.exists(path)) readText(path, shownName);
 }

@@ -21,19 +21,19 @@ const unlistedKinds: readonly TermKind[] = [
 export function renderTerms(terms: readonly Term[], language: Language, columns: number): string {
   const wording = explainWordings[language];
   const blocks = terms.map((term) => {
-    const { kind, name, displayName, paragraphs, wrong, right, shownBy } = term;
+    const { kind, name, displayName, paragraphs, incorrectExample, correctExample, shownBy } = term;
     const title = isTranslated(term) ? `${displayName} (${name})` : displayName;
     const exampleLines = (label: string, text: string | null) =>
       text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
     // Only YAML examples have a valid version. The example for a rejected statement is plain SQL.
-    const isYaml = right !== null;
+    const isYaml = correctExample !== null;
     const omissionNote = term.isForServiceFile ? wording.service.restOmitted : wording.restOmitted;
     return [
       `${title} · ${wording.kinds[kind].one}`,
       ...paragraphs.flatMap((text) => ['', ...wrapParagraph(text, 0, columns)]),
       ...keyPathLines(term, language, columns),
-      ...exampleLines(wording.wrong, wrong),
-      ...exampleLines(wrong === null ? wording.example : wording.right, right),
+      ...exampleLines(wording.wrong, incorrectExample),
+      ...exampleLines(incorrectExample === null ? wording.example : wording.right, correctExample),
       ...(isYaml ? ['', omissionNote] : []),
       ...(shownBy === null ? [] : ['', wording.watchIt(shownBy)]),
     ].join('\n');

@@ -49,12 +49,12 @@ export function grammarTerms(wording: ExplainWording): Term[] {
     ...grammarKeys().flatMap((key) => buildKeyTerms(key, wording)),
     {
       ...plainTerm('step', 'sql', [wording.keys['steps.sql'] ?? ''], ['steps.<actor>', 'define.<name>.sql']),
-      right: stepExamples.sql ?? null,
+      correctExample: stepExamples.sql ?? null,
     },
     ...oneWordStatements.map((name) => plainTerm('value', name, [wording.oneWordSql], [`steps.<actor>: ${name}`])),
     ...Object.entries(builtInSchemas).map(([name, { sql, tables }]) => ({
       ...plainTerm('value', name, [wording.builtInSchema(tables.join(', '))], [`databases.<name>.schema: ${name}`]),
-      right: `schema: |\n  ${sql.replace(/\n+/g, '\n  ')}`,
+      correctExample: `schema: |\n  ${sql.replace(/\n+/g, '\n  ')}`,
     })),
     plainTerm('value', 'later', [wording.later], delayPaths),
     ...Object.entries(wording.selectors).map(([name, text]) => plainTerm('word', name, [text])),
@@ -82,7 +82,7 @@ function buildKeyTerms(key: GrammarKey, wording: ExplainWording): Term[] {
     {
       ...plainTerm(isInStep && stepTypes.includes(name) ? 'step' : 'key', name, paragraphs, places),
       otherNames: key.aliases,
-      right: isInStep ? (stepExamples[name] ?? null) : null,
+      correctExample: isInStep ? (stepExamples[name] ?? null) : null,
     },
     ...values.map((value) => {
       const kind = kindOfValue.get(value);

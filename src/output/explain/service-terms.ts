@@ -46,7 +46,7 @@ export function serviceTerms({ service, innerKeys: listKeys }: ExplainWording): 
   return [
     {
       ...plainTerm('word', 'service-file', [service.file, listKeys(Object.keys(serviceFileGrammar.fields).join(', '))]),
-      right: example,
+      correctExample: example,
       isForServiceFile: true,
     },
     plainTerm('word', 'template', [service.template, ...addressTemplates, service.otherTemplates]),

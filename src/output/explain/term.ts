@@ -12,10 +12,9 @@ export interface Term {
   readonly paragraphs: readonly string[];
   /** The key paths at which this word may appear in a scenario. */
   readonly places?: readonly string[];
-  /** An example of incorrect usage. */
-  readonly wrong: string | null;
-  /** A correct example in YAML. */
-  readonly right: string | null;
+  readonly incorrectExample: string | null;
+  /** In YAML. */
+  readonly correctExample: string | null;
   /** Whether the examples are service file fragments. */
   readonly isForServiceFile?: boolean;
   /** The id of the lesson that demonstrates the term. */
@@ -29,5 +28,15 @@ export function plainTerm(
   paragraphs: readonly string[],
   places: readonly string[] = [],
 ): Term {
-  return { kind, name, displayName: name, otherNames: [], paragraphs, places, wrong: null, right: null, shownBy: null };
+  return {
+    kind,
+    name,
+    displayName: name,
+    otherNames: [],
+    paragraphs,
+    places,
+    incorrectExample: null,
+    correctExample: null,
+    shownBy: null,
+  };
 }

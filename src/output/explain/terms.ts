@@ -34,9 +34,9 @@ export function termsIn(language: Language): readonly Term[] {
 
 function createTerms(language: Language): readonly Term[] {
   const wording = explainWordings[language];
-  const basicTerm = (kind: TermKind, name: string, text: string, right: string | null = null): Term => ({
+  const basicTerm = (kind: TermKind, name: string, text: string, correctExample: string | null = null): Term => ({
     ...plainTerm(kind, name, [text]),
-    right,
+    correctExample,
   });
   const aliasesAndLesson = (name: keyof typeof lessonByTerm): Partial<Term> => ({
     otherNames: aliases[name] ?? [],
@@ -77,12 +77,18 @@ function createTerms(language: Language): readonly Term[] {
       const isForServiceFile = SERVICE_CODES.includes(name);
       const errorKind = isForServiceFile ? 'service-diagnostic' : 'diagnostic';
       const kind = isWarning(name) ? 'warning' : errorKind;
-      return { ...basicTerm(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name], isForServiceFile };
+      const { wrong: incorrectExample, right: correctExample } = diagnosticExamples[name];
+      return {
+        ...basicTerm(kind, name, '', correctExample),
+        paragraphs: [means, why],
+        incorrectExample,
+        isForServiceFile,
+      };
     }),
     ...Object.entries(wording.retiredWarnings).map(([name, text]) => basicTerm('warning', name, text)),
     ...REFUSAL_CODES.map((name): Term => {
       const { why, instead } = diagnosticWordings[language].refusals[name];
-      return { ...basicTerm('refusal', name, wording.refused(why, instead)), wrong: refusalExamples[name] };
+      return { ...basicTerm('refusal', name, wording.refused(why, instead)), incorrectExample: refusalExamples[name] };
     }),
   ];
 }

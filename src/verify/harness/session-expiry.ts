@@ -11,7 +11,8 @@ export class SessionExpiry {
 
   /** Restarts the session timeout of every member. */
   renew(): void {
-    this.getCluster().setSessionExpiry?.(this.#disableCount === 0);
+    const canExpire = this.#disableCount === 0;
+    this.getCluster().restartSessionTimers?.({ canExpire });
   }
 
   /** If `work` rejects, the run is over, and expiry stays off. */

@@ -26,8 +26,8 @@ export function partialCommandQuestions(
   for (const index of failedInputs) {
     const input = harness.service.input[index];
     if (input?.kind !== 'run' || input.atomic === true || !explainsFinding(harness, baseline, index, finding)) continue;
-    const { differences } = finding;
-    return input.atomic === null ? [{ entry: `input ${index + 1}`, isByName: false, command: index, differences }] : [];
+    if (input.atomic === false) return [];
+    return [{ entry: `input ${index + 1}`, isByName: false, command: index, differences: finding.differences }];
   }
   return null;
 }
@@ -39,11 +39,11 @@ function explainsFinding({ journal }: Harness, baseline: Baseline, index: number
   const writtenTables = expectedSteps.flatMap(({ effect }) =>
     effect?.kind === 'commit' ? effect.writes.map(({ table }) => table) : [],
   );
-  const lacksCommandWork = finding.differences.some(
+  const differsInCommandTables = finding.differences.some(
     ({ place }) => place.kind === 'table' && writtenTables.includes(place.name),
   );
   // A relay must publish the events of completed requests, even if the command failed later.
-  if (name === 'half-done' && hasRelay(baseline) && !lacksCommandWork) return false;
+  if (name === 'half-done' && hasRelay(baseline) && !differsInCommandTables) return false;
   const { steps: actualSteps, hasOtherInputs } = stepsSince(journal.timeline, index);
   // With side effects from other inputs mixed in, we cannot tell how far the command got.
   if (hasOtherInputs) return true;
@@ -54,7 +54,10 @@ function explainsFinding({ journal }: Harness, baseline: Baseline, index: number
     step.effect?.kind === 'commit' &&
     !isRelayUpdate(step.effect, baseline) &&
     countMatching(actualSteps, step) > countMatching(baselineEffects, step);
-  if (name === 'doubled' && (!lacksCommandWork || actualSteps.some(isRepeat))) return false;
+  if (name === 'doubled') {
+    const isRealDuplicate = !differsInCommandTables || actualSteps.some(isRepeat);
+    if (isRealDuplicate) return false;
+  }
   return (
     expectedSteps.some((step) => countMatching(actualSteps, step) > 0) &&
     expectedSteps.some((step) => countMatching(actualSteps, step) < countMatching(expectedSteps, step))
@@ -77,11 +80,15 @@ function commandSteps(baseline: Baseline, index: number): InputStep[] {
     if (effect.kind !== 'commit' || isBackground(effect, baseline) || isRelayUpdate(effect, baseline)) return false;
     return !(followsFetch && effect.writes.some(({ table }) => inboxes.includes(table)));
   };
-  return firstRunSteps.filter(
-    (step, stepIndex) =>
-      mayBeFromCommand(step) &&
-      countMatching(firstRunSteps.slice(0, stepIndex), step) < countMatching(secondRunSteps, step),
-  );
+  return intersectSteps(firstRunSteps, secondRunSteps).filter(mayBeFromCommand);
+}
+
+/** Keeps each step of `steps` at most as often as it occurs in `otherSteps`. */
+function intersectSteps(steps: readonly InputStep[], otherSteps: readonly InputStep[]): InputStep[] {
+  return steps.filter((step, index) => {
+    const earlierOccurrences = countMatching(steps.slice(0, index), step);
+    return earlierOccurrences < countMatching(otherSteps, step);
+  });
 }
 
 function hasRelay({ checker, subscriptions }: Baseline): boolean {

@@ -1,4 +1,5 @@
 import { limits } from '../../common/base/limits.js';
+import { enumValueCode } from '../../common/model/expected.js';
 import { oneOfWithAliases } from '../../common/yaml/aliases.js';
 import {
   entries,
@@ -62,12 +63,12 @@ const file = scalarOr(
 );
 
 const postgres = scalarOr(
-  oneOf('knob-value', ['none']),
+  oneOf(enumValueCode, ['none']),
   mapping({
     port: fixedPort,
     connects: key(
       'When the service first connects: at-start (the default) or later. With "later", inputs are sent without waiting for a connection.',
-      oneOf('knob-value', ['at-start', 'later']),
+      oneOf(enumValueCode, ['at-start', 'later']),
     ),
   }),
 );
@@ -95,12 +96,12 @@ const topic = mapping({
   ),
 });
 
-const elsewhere = oneOf('knob-value', ['elsewhere']);
+const elsewhere = oneOf(enumValueCode, ['elsewhere']);
 
 const knownBug = mapping({
   is: requiredKey(
     'The outcomes that the bug causes, such as lost or duplicated.',
-    oneOrMore(oneOfWithAliases('knob-value', knownOutcomes, outcomeAliases)),
+    oneOrMore(oneOfWithAliases(enumValueCode, knownOutcomes, outcomeAliases)),
   ),
   in: key('The tables, topics and stubs that differ.', oneOrMore(text)),
   pending: key(
@@ -109,7 +110,7 @@ const knownBug = mapping({
   ),
   after: requiredKey(
     'What triggers the bug: kill, error, repeat, overlap, poison or stress.',
-    oneOrMore(oneOf('knob-value', triggers)),
+    oneOrMore(oneOf(enumValueCode, triggers)),
   ),
 });
 
@@ -162,23 +163,23 @@ export const serviceFileGrammar = mapping({
   ),
   'on-poison': key(
     'The intended behavior for a poison record, if the service does not dead-letter it: "blocks" or "drops".',
-    oneOf('knob-value', ['blocks', 'drops']),
+    oneOf(enumValueCode, ['blocks', 'drops']),
   ),
   'on-slow-dependency': key(
     'Set to "blocks" if one slow write or call is meant to delay all later work, as in a relay that keeps a total order.',
-    oneOf('knob-value', [policies['head-of-line'].value]),
+    oneOf(enumValueCode, [policies['head-of-line'].value]),
   ),
   'on-consumer-crash': key(
     'Set to "waits" if the partitions of a crashed consumer are meant to stay unread for minutes, until its session expires.',
-    oneOf('knob-value', [policies['long-session'].value]),
+    oneOf(enumValueCode, [policies['long-session'].value]),
   ),
   'on-fetch-error': key(
     'Set to "stops" if the service is meant to exit when the broker returns an error for a fetch.',
-    oneOf('knob-value', [policies['stops-on-fetch-error'].value]),
+    oneOf(enumValueCode, [policies['stops-on-fetch-error'].value]),
   ),
   'on-retention': key(
     'Set to "stops" if the service is meant to exit when retention has deleted records that it did not consume.',
-    oneOf('knob-value', [policies['stops-after-retention'].value]),
+    oneOf(enumValueCode, [policies['stops-after-retention'].value]),
   ),
   known: key(
     'Known bugs that should not fail verification. Copy each entry from the "Mark as known" line of the report.',

@@ -24,7 +24,7 @@ export function selectStressSchedules({
   shard,
   isQuick,
   scheduleFilter,
-  stress,
+  stress: stressMilliseconds,
 }: StressSelection): StressSchedule[] {
   if (replay) {
     const ids = new Set(replay.map((name) => (name === 'stress' ? formatStressId(1, null) : name)));
@@ -33,8 +33,9 @@ export function selectStressSchedules({
   }
   const shardIndex = shard?.index ?? 1;
   const isOffByDefault = isQuick || shardIndex > 1;
-  if (stress === 0 || (stress === undefined && isOffByDefault)) return [];
-  if (!scheduleFilter || stress !== undefined) return [createStressSchedule(shardIndex)];
+  if (stressMilliseconds === 0 || (stressMilliseconds === undefined && isOffByDefault)) return [];
+  const rerunsFailedSeed = scheduleFilter !== undefined && stressMilliseconds === undefined;
+  if (!rerunsFailedSeed) return [createStressSchedule(shardIndex)];
   for (let seed = 1; seed <= maxPickedSeed; seed++)
     if (scheduleFilter(createStressSchedule(seed))) return [createStressSchedule(seed)];
   return [];

@@ -97,7 +97,7 @@ export class Confirmations<Run extends ScheduleRun> {
 
   #confirmationKeys(schedule: Schedule, finding: Finding): ConfirmationKeys {
     const signature = findingSignature(finding);
-    const decidesVerdict = findingSeverity(finding) === 'failed' && !this.hasKnownBugs;
-    return { alone: decidesVerdict ? 'failure' : signature, anyRun: `${signature} ${scheduleTrigger(schedule)}` };
+    const isAnyFailureEnough = findingSeverity(finding) === 'failed' && !this.hasKnownBugs;
+    return { alone: isAnyFailureEnough ? 'failure' : signature, anyRun: `${signature} ${scheduleTrigger(schedule)}` };
   }
 }

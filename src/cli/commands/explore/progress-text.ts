@@ -9,7 +9,9 @@ export function progressText(progress: Progress, milliseconds: number, budget: B
   const texts = wordings[lang].exploration;
   const format = (count: number) => formatCount(Math.round(count), lang);
   const executed = format(executedCount) + ('schedules' in budget ? `/${format(budget.schedules)}` : '');
-  if (queued === undefined) {
+  // Only the stateless search has a queue of schedules.
+  const isStateless = queued !== undefined;
+  if (!isStateless) {
     const statesPerSecond = (states / Math.max(1, milliseconds)) * 1000;
     return texts.progress(executed, format(states), format(statesPerSecond), foundViolation);
   }

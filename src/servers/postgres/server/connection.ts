@@ -53,9 +53,10 @@ export class ServerConnection {
     });
     const { connectionParameters } = this.#client as unknown as { connectionParameters: { database: string } };
     if (address.database !== undefined) connectionParameters.database = address.database;
-    let forward: (messages: Uint8Array) => void = () => {};
+    // The data path is socket -> #reader -> the parser of `pg`, whose listener is known only after connecting.
+    let sendToPgParser: (messages: Uint8Array) => void = () => {};
     this.#reader = new ReplyReader(null, (messages) =>
-      forward(withHexColumns(messages, this.#currentExchange?.query.binaryColumns)),
+      sendToPgParser(withHexColumns(messages, this.#currentExchange?.query.binaryColumns)),
     );
     // `pg` would buffer rows of any size, so route the socket through a reader that drops rows beyond the limits.
     const { connection } = this.#client as unknown as { connection: { attachListeners(stream: ByteStream): void } };
@@ -63,7 +64,7 @@ export class ServerConnection {
     connection.attachListeners = (stream) => {
       attach({
         on: (event, listener) => {
-          if (event === 'data') forward = listener;
+          if (event === 'data') sendToPgParser = listener;
           else stream.on(event, listener);
         },
       });

@@ -82,7 +82,7 @@ export interface Cluster {
   /** Removes a member immediately, as a session timeout would. */
   expire(member: GroupMember): Promise<void>;
   /** Only the simulated broker can turn session timeouts off. */
-  setSessionExpiry?(isOn: boolean): void;
+  restartSessionTimers?(options: { readonly canExpire: boolean }): void;
   transactions(): readonly OpenTransaction[];
   /** Aborts a transaction immediately and fences its producer, as if `transaction.timeout.ms` had expired. */
   timeOut(transaction: OpenTransaction): Promise<void>;

@@ -37,7 +37,9 @@ const retriableErrors: readonly ErrorName[] = [
   'UNKNOWN_TOPIC_OR_PARTITION',
 ];
 const noLeaderEpoch = -1;
-const timeoutMs = 20_000;
+/** How long the broker may take to execute a request. */
+const brokerMilliseconds = 20_000;
+const retryDeadlineMilliseconds = 20_000;
 const replyMilliseconds = 30_000;
 const retryMilliseconds = 100;
 
@@ -62,7 +64,7 @@ export class KafkaWriteFailed extends Error {
  */
 export class InternalClient {
   constructor(
-    readonly port: Address,
+    readonly bootstrapAddress: Address,
     readonly versions: Cluster['versions'],
     readonly signal: AbortSignal,
     readonly clientId = internalClientId,
@@ -80,7 +82,9 @@ export class InternalClient {
     ];
     return this.#retry(
       topic.name,
-      async () => (await this.#request(this.port, 'CreateTopics', { topics, timeoutMs })).topics[0],
+      async () =>
+        (await this.#request(this.bootstrapAddress, 'CreateTopics', { topics, timeoutMs: brokerMilliseconds }))
+          .topics[0],
     );
   }
 
@@ -90,7 +94,7 @@ export class InternalClient {
       const { responses } = await this.#request(leader, 'Produce', {
         transactionalId,
         acks: -1,
-        timeoutMs,
+        timeoutMs: brokerMilliseconds,
         topicData,
       });
       return responses[0]?.partitionResponses[0];
@@ -105,7 +109,7 @@ export class InternalClient {
     const transactionalId = this.clientId;
     const retryAtCoordinator = (attempt: (coordinator: Address) => Promise<Result | undefined>) =>
       this.#retry(writes[0]?.topic ?? '', async () => {
-        const coordinator = await this.#request(this.port, 'FindCoordinator', {
+        const coordinator = await this.#request(this.bootstrapAddress, 'FindCoordinator', {
           key: transactionalId,
           keyType: coordinatorTypes.transaction,
         });
@@ -152,13 +156,14 @@ export class InternalClient {
   deleteRecords(name: string, partitionIndex: number, offset = -1): Promise<void> {
     return this.#retryAtLeader(name, partitionIndex, async (leader) => {
       const topics = [{ name, partitions: [{ partitionIndex, offset }] }];
-      return (await this.#request(leader, 'DeleteRecords', { topics, timeoutMs })).topics[0]?.partitions[0];
+      return (await this.#request(leader, 'DeleteRecords', { topics, timeoutMs: brokerMilliseconds })).topics[0]
+        ?.partitions[0];
     });
   }
 
   commitOffset(group: string, topic: string, partitionIndex: number, committedOffset: number): Promise<void> {
     return this.#retry(topic, async () => {
-      const coordinator = await this.#request(this.port, 'FindCoordinator', { key: group });
+      const coordinator = await this.#request(this.bootstrapAddress, 'FindCoordinator', { key: group });
       if (coordinator.errorCode !== 0) return coordinator;
       const topics = [{ name: topic, partitions: [{ partitionIndex, committedOffset }] }];
       return (await this.#request(coordinator, 'OffsetCommit', { groupId: group, topics })).topics[0]?.partitions[0];
@@ -171,7 +176,7 @@ export class InternalClient {
     attempt: (leader: Address) => Promise<Result | undefined>,
   ): Promise<void> {
     return this.#retry(name, async () => {
-      const { brokers, topics } = await this.#request(this.port, 'Metadata', {
+      const { brokers, topics } = await this.#request(this.bootstrapAddress, 'Metadata', {
         topics: [{ name }],
         allowAutoTopicCreation: false,
       });
@@ -183,7 +188,7 @@ export class InternalClient {
 
   /** Retries until the timeout. `attempt` returns undefined while the partition has no leader. */
   async #retry(topic: string, attempt: () => Promise<Result | undefined>): Promise<void> {
-    const deadline = performance.now() + timeoutMs;
+    const deadline = performance.now() + retryDeadlineMilliseconds;
     while (true) {
       this.signal.throwIfAborted();
       const result = await attempt().catch((error: Error) => {

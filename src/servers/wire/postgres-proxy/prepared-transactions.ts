@@ -58,11 +58,14 @@ export function parsePreparedName(query: string, statementIndex: number): string
   return isWord(verb, 'prepare') && isWord(object, 'transaction') ? (name?.value ?? null) : null;
 }
 
+/** The first word of a failing request, which PostgreSQL quotes in its error. */
+export const failingRequestMarker = 'refused';
+
 /**
  * Builds a replacement for a Query or Execute that is certain to fail: its text is neither valid SQL nor a portal name.
  */
 export function buildFailingRequest(request: Buffer): Buffer {
   const type = messageType(request);
   const rowLimitField = Buffer.alloc(type === requestType.execute ? 4 : 0);
-  return encodeMessage(type, Buffer.from('refused by inbox-sim\0'), rowLimitField);
+  return encodeMessage(type, Buffer.from(`${failingRequestMarker} by inbox-sim\0`), rowLimitField);
 }

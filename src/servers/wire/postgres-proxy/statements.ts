@@ -3,7 +3,7 @@ import { isWord, splitStatements } from '../../postgres/sql/split.js';
 import { classifyTransactionControl } from '../../postgres/sql/statement.js';
 import { requestType } from '../postgres-framing/message-types.js';
 import { sqlState } from '../postgres-framing/sql-state.js';
-import { buildFailingRequest } from './prepared-transactions.js';
+import { buildFailingRequest, failingRequestMarker } from './prepared-transactions.js';
 import type { InjectedError } from './real-errors.js';
 
 /** A Query or Execute that is about to be forwarded to the server. */
@@ -84,7 +84,7 @@ export class StatementTracker {
   /** Returns the injected error to send instead of this server error, if {@link replaceWithFailure} caused it. */
   findInjectedError(code: string, message: string): InjectedError | null {
     const hasExpectedCode = code === sqlState.invalidCursorName || code === sqlState.syntaxError;
-    return hasExpectedCode && message.includes('refused') ? this.#error : null;
+    return hasExpectedCode && message.includes(failingRequestMarker) ? this.#error : null;
   }
 }
 

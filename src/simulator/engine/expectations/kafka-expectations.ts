@@ -64,7 +64,7 @@ function topicsOfGroup(name: string, { groups }: WorldState): readonly string[] 
 /** Formats a partition list, with topic names only if there are several topics. */
 function printPartitions(partitions: ExpectedPartitions, topics: readonly string[]): string {
   const names = topics.flatMap((topic) => {
-    const inTopic = partitions.filter((entry) => (entry.topic ?? topic) === topic);
+    const inTopic = partitions.filter((entry) => !entry.topic || entry.topic === topic);
     const numbers = sortNumbers(inTopic.map(({ partition }) => partition));
     return numbers.map((partition) => (topics.length > 1 ? `${topic}-${partition}` : partition));
   });

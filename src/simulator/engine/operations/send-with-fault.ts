@@ -151,7 +151,8 @@ function deliverLateReply(operation: PendingOperation, timing: ResultTiming, res
 function receiveReply(operation: PendingOperation, timing: ResultTiming, result: ServerResult): ClientResult {
   const { failure, reply } = result;
   const { client } = operation.call;
-  if (failure && failure.exception !== null) {
+  const clientThrows = failure && failure.exception !== null;
+  if (clientThrows) {
     const error = client.errorFor(failure);
     recordOperation(operation, timing, failure.sent === false ? 'not-sent' : 'error', result, error);
     return { kind: 'error', error };

@@ -76,7 +76,10 @@ export function prepareSetup(base: BaseScenario): RunSetup {
   const stepsWithOriginalIndexes = new Map(
     [...reloadedScript.steps].map(([actor, actorSteps]) => [
       actor,
-      actorSteps.map(({ index, step }) => ({ ...present(scriptedSteps[index], 'step'), step })),
+      actorSteps.map(({ index: reloadedIndex, step: reloadedStep }) => {
+        const original = present(scriptedSteps[reloadedIndex], 'step');
+        return { ...original, step: reloadedStep };
+      }),
     ]),
   );
   const script = { ...originalScript, requests: reloadedScript.requests, steps: stepsWithOriginalIndexes };

@@ -1,6 +1,7 @@
 import { isSeq } from 'yaml';
 import { limits } from '../../../common/base/limits.js';
 import type { Span } from '../../../common/model/diagnostic.js';
+import { enumValueCode } from '../../../common/model/expected.js';
 import { OUTCOMES } from '../../../common/model/names.js';
 import {
   entries,
@@ -29,9 +30,6 @@ import {
 import { byTopic } from './by-topic.js';
 import { brokerId, databaseName, name, numberOrNone, offset, partition, partitionKey, topicName } from './names.js';
 
-/** The stored code with which a diagnostic refers to one of several allowed words. */
-const enumValue = 'knob-value';
-
 const seedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = {
   ...sqlValue,
   read: (node, reader) => {
@@ -55,12 +53,15 @@ export const record = scalarOr(
     value: optional(sqlValue),
     timestamp: optional(text),
     marker: optional(
-      described('A transaction marker in place of a record: commit or abort.', oneOf(enumValue, ['commit', 'abort'])),
+      described(
+        'A transaction marker in place of a record: commit or abort.',
+        oneOf(enumValueCode, ['commit', 'abort']),
+      ),
     ),
     transaction: optional(
       described(
         "The state of the record's Kafka transaction: open, committed, aborted, or none.",
-        oneOf(enumValue, ['open', 'committed', 'aborted', 'none']),
+        oneOf(enumValueCode, ['open', 'committed', 'aborted', 'none']),
       ),
     ),
   }),
@@ -131,7 +132,7 @@ const stateFields = {
   transactions: optional(
     described(
       "The coordinator's state of each transactional.id: none, ready, open, committed or aborted.",
-      entries(text, oneOf(enumValue, ['none', 'ready', 'open', 'committed', 'aborted'])),
+      entries(text, oneOf(enumValueCode, ['none', 'ready', 'open', 'committed', 'aborted'])),
     ),
   ),
   'last-stable-offset': optional(

@@ -1,5 +1,6 @@
 import { isMap, isScalar, type Node } from 'yaml';
 import type { Span } from '../../../common/model/diagnostic.js';
+import { enumValueCode } from '../../../common/model/expected.js';
 import {
   type Entry,
   type Field,
@@ -88,7 +89,7 @@ function optionRule({ range, summary }: ProgramOption): Rule<Located<string>> {
 
 function rangeRule(range: ProgramOption['range']): Rule<Located<string> | Located<number>> {
   // `knob-value` is the stored diagnostic code for the value of an option.
-  if (range.kind === 'words') return oneOf('knob-value', Object.keys(range.words));
+  if (range.kind === 'words') return oneOf(enumValueCode, Object.keys(range.words));
   if (range.kind === 'whole') return integer(range.min, range.max);
   const rulesByKind = { duration, instant, code: text };
   return rulesByKind[range.kind];

@@ -166,6 +166,7 @@ function linkRoles(
       const { table, event, pending, group } = binding;
       if (tables && !tables.includes(table.value)) reader.unknownName('table', table, tables);
       if (group && !groups.includes(group.value)) reader.unknownName('group', group, groups);
+      // These two stored codes name the rule that was broken: no group in a source, and `pending` only in a source.
       if (group && role === 'source') reader.wrongValue(group.span, 'group-not-in-source');
       const [misplacedPending] = role === 'source' ? [] : (pending ?? []);
       if (misplacedPending) reader.wrongValue(misplacedPending.name.span, 'pending-in-source');

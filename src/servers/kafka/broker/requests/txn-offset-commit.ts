@@ -46,7 +46,7 @@ function addPendingOffset(
     return 'INVALID_COMMIT_OFFSET_SIZE';
   coordinator.ensureGroup(group, now);
   offsets.pending.add(body.transactionalId, pending);
-  emit({ kind: 'offset-sent', clientId, group, topic, partition, offset, ...producer.name }, now);
+  emit({ kind: 'offset-sent', clientId, group, topic, partition, offset, ...producer.transactionRef }, now);
   return null;
 }
 

@@ -56,7 +56,7 @@ export function verifyBatch(
   const error = isOngoing ? null : verifyWithCoordinator(state, request, sender, { logs: [log] });
   // Older clients do not retry this error on Produce, so map it to one that they do retry.
   if (error === 'CONCURRENT_TRANSACTIONS' && !usesTransactionV2(request)) return { errorCode: 'NOT_ENOUGH_REPLICAS' };
-  return { errorCode: error, transaction: producer?.name };
+  return { errorCode: error, transaction: producer?.transactionRef };
 }
 
 /**

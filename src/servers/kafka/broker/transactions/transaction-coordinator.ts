@@ -99,12 +99,15 @@ export class TransactionCoordinator {
     producer.startedAt = null;
     producer.groups.clear();
     this.#writeMarkers(producer, now);
-    const { transactionalId, clientId, name } = producer;
+    const { transactionalId, clientId, transactionRef } = producer;
     for (const { group, ...committed } of this.offsets.pending.end(transactionalId, outcome === 'commit')) {
       const { topic, partition, offset } = committed;
       const previous = this.offsets.get(group, topic, partition)?.offset ?? null;
       this.offsets.set(group, committed);
-      this.emit({ kind: 'offset-committed', clientId, group, topic, partition, previous, offset, ...name }, now);
+      this.emit(
+        { kind: 'offset-committed', clientId, group, topic, partition, previous, offset, ...transactionRef },
+        now,
+      );
     }
   }
 
@@ -148,7 +151,7 @@ export class TransactionCoordinator {
   /** Appends a transaction marker. Returns null if the partition is not accepting writes. */
   #writeMarker(producer: TransactionMetadata, log: PartitionLog, now: Instant): WrittenMarker | null {
     if (log.isClosed || log.isOffline || log.replicas?.isUnderMinInSync) return null;
-    const { producerId, epoch: producerEpoch, clientId, name } = producer;
+    const { producerId, epoch: producerEpoch, clientId, transactionRef } = producer;
     const outcome = producer.state === 'PrepareCommit' ? 'commit' : 'abort';
     const batch: RecordBatch = {
       baseOffset: 0,
@@ -162,12 +165,15 @@ export class TransactionCoordinator {
       marker: { outcome, timestamp: now },
     };
     producer.firstAttempts.delete(log);
-    const { baseOffset: offset } = log.append(batch, now, clientId, name);
-    this.emit({ kind: 'marker-appended', topic: log.topic, partition: log.partition, offset, outcome, ...name }, now);
+    const { baseOffset: offset } = log.append(batch, now, clientId, transactionRef);
+    this.emit(
+      { kind: 'marker-appended', topic: log.topic, partition: log.partition, offset, outcome, ...transactionRef },
+      now,
+    );
     return { offset, leaderEpoch: log.epochs.current };
   }
 }
 
-function toEventFields({ name, clientId, producerId, epoch }: TransactionMetadata) {
-  return { ...name, clientId, producerId, producerEpoch: epoch };
+function toEventFields({ transactionRef, clientId, producerId, epoch }: TransactionMetadata) {
+  return { ...transactionRef, clientId, producerId, producerEpoch: epoch };
 }

@@ -53,7 +53,7 @@ export class TransactionMetadata {
     public updatedAt: Instant,
   ) {}
 
-  get name(): TransactionName {
+  get transactionRef(): TransactionName {
     return { transactionalId: this.transactionalId, transaction: this.transaction };
   }
 

@@ -134,8 +134,8 @@ class SimulatedCluster implements Cluster {
       .flatMap(({ group, members }) => members.map(({ memberId, clientId }) => ({ group, memberId, clientId })));
   }
 
-  setSessionExpiry(isOn: boolean): void {
-    this.#ticker.run((now) => this.#broker.setSessionExpiry(isOn, now));
+  restartSessionTimers({ canExpire }: { readonly canExpire: boolean }): void {
+    this.#ticker.run((now) => this.#broker.setSessionExpiry(canExpire, now));
   }
 
   async expire({ group, memberId }: GroupMember): Promise<void> {
