@@ -79,7 +79,7 @@ describe('aliases in a challenge', () => {
 
   test.each(['instances', 'copies'])('"%s" sets the number of instances', (key) => {
     const text = released.replace('copies: 2', `${key}: 3`);
-    expect(loadScenario(text)).toMatchObject({ scenario: { challenge: { copies: 3 } } });
+    expect(loadScenario(text)).toMatchObject({ scenario: { challenge: { instanceCount: 3 } } });
     expect(matchesSchema(parse(text))).toBe(true);
   });
 
