@@ -14,7 +14,7 @@ const usage = `Usage: npm run bench -- [figures] [options]
 Without names it measures every figure.
 
   --against FOLDER  measure another built checkout too, and compare the two
-  --pairs N         take at least N pairs of each figure, however long that takes
+  --pairs N         take exactly N pairs of each figure, however long that takes
   --short           measure few figures, once and small, to see that it runs
 
 Figures:
@@ -31,7 +31,7 @@ function refuse(problem) {
 function readArguments() {
   const options = {
     against: { type: 'string' },
-    pairs: { type: 'string', default: '1' },
+    pairs: { type: 'string' },
     short: { type: 'boolean' },
     help: { type: 'boolean', short: 'h' },
   };
@@ -48,21 +48,20 @@ if (options.help) {
   process.exit(0);
 }
 for (const name of names) if (!figures.some((figure) => figure.name === name)) refuse(`Unknown figure "${name}".`);
-if (!/^[1-9]\d*$/.test(options.pairs)) refuse('--pairs needs a whole number from 1 on.');
+if (!/^[1-9]\d*$/.test(options.pairs ?? '1')) refuse('--pairs needs a whole number from 1 on.');
 // npm runs a script in the root of the package, not where the user stands.
 const other = options.against === undefined ? null : resolve(process.env.INIT_CWD ?? '', options.against);
 if (other && !existsSync(join(other, 'dist'))) refuse(`${other} has no dist; run "npm install" there.`);
 
 /** The speed of a machine drifts, so with --pairs two checkouts take turns. */
-const rounds = other ? Number(options.pairs) : 1;
+const rounds = other ? Number(options.pairs ?? 1) : 1;
 
 /** The pairs of one measurement, from a process of its own. */
 async function pairsIn(folder, { run, figures }) {
   const how = {
     isShort: options.short,
     isCompared: other !== null,
-    fewestPairs: Number(options.pairs) / rounds,
-    isSingle: rounds > 1,
+    pairCount: options.pairs === undefined ? null : Number(options.pairs) / rounds,
   };
   try {
     const { printed } = await measure([join(folder, 'measurement.mjs'), run, JSON.stringify(how)]);

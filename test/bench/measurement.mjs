@@ -2,8 +2,9 @@
 import { measurements } from './figures.mjs';
 
 const { file, run, seconds } = measurements.find((measurement) => measurement.run === process.argv[2]);
-const { isShort, isCompared, fewestPairs, isSingle } = JSON.parse(process.argv[3]);
-const mostPairs = isShort || isSingle ? 1 : 15;
+const { isShort, isCompared, pairCount } = JSON.parse(process.argv[3]);
+const fewestPairs = pairCount ?? 1;
+const mostPairs = pairCount ?? (isShort ? 1 : 15);
 
 /** Calls `takePair` `fewestPairs` times, and again while another call fits into the time of the measurement. */
 async function repeat(takePair) {
