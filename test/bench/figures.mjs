@@ -8,7 +8,7 @@ const memory = (name, limit) => ({ name, unit: 'MiB', limit });
 /**
  * `file` exports the function `run`, which returns a list of pairs. Each pair maps the name of a figure to
  * `[measured, floor]`. A measurement starts no further pair that would take it beyond `seconds`.
- * `limit` is the highest acceptable ratio; a figure without one has no floor.
+ * `limit` is the highest acceptable ratio, if there is one.
  * `needs` says what another checkout must have for it; see `obstaclesIn`.
  */
 export const measurements = [

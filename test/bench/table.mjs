@@ -37,11 +37,14 @@ export const ownTable = tableOf(
   ['Figure', 'Pairs', 'Measured', 'Floor', 'Ratio', 'Limit'],
   ({ unit, limit, seconds }, pairs) => {
     const cells = [String(pairs.length), amountOf(pairs, 0, unit)];
-    if ((limit ?? seconds) === undefined || pairs.length === 0) return cells;
+    const hasFloor = pairs.some(([, floor]) => typeof floor === 'number');
+    if (!hasFloor) return cells;
     const ratio = median(pairs.map(([measured, floor]) => measured / floor));
+    cells.push(amountOf(pairs, 1, unit), ratioOf(ratio));
+    if ((limit ?? seconds) === undefined) return cells;
     const isBeyond = seconds ? median(pairs.map(([measured]) => measured)) > 1000 * seconds : ratio > limit;
     const highest = seconds ? `${seconds} s` : ratioOf(limit);
-    return [...cells, amountOf(pairs, 1, unit), ratioOf(ratio), `${isBeyond ? 'BEYOND ' : ''}${highest}`];
+    return [...cells, `${isBeyond ? 'BEYOND ' : ''}${highest}`];
   },
 );
 
