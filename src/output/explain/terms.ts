@@ -110,9 +110,10 @@ export function findTerms(input: string, language: Language): readonly Term[] {
  * matches.
  */
 function resolveWordForm(searchName: string): string {
-  const [mention] = [searchName, searchName.replaceAll('-', ' ')]
+  const spellings = [searchName, searchName.replaceAll('-', ' ')];
+  const mention = spellings
     .flatMap((text) => LANGUAGES.flatMap((language) => termsInSentence(text, language)))
-    .filter(({ start, end }) => end - start === searchName.length);
+    .find(({ start, end }) => end - start === searchName.length);
   return normalizeName(mention?.term ?? searchName);
 }
 

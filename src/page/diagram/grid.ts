@@ -39,7 +39,7 @@ function measureCard(member: PictureNode, reservedSpace: ReservedSpace): Widths 
 function measureBroker(reservedSpace: ReservedSpace): Widths {
   const widths = topicsIn(reservedSpace).map((topic) => topicWidth(reservedSpace, topic));
   const contentWidth = widths.reduce((sum, width) => sum + width + topicGap, 0);
-  // Topics side by side halve the height.
+  // A wider broker fits two topics in one row, which halves its height.
   const { preferred, highestMax } = widths.length > 1 ? brokerWidths.severalTopics : brokerWidths.oneTopic;
   const max = clamp(brokerWidths.lowestMax, maxStretch.broker * contentWidth, highestMax);
   return { min: brokerWidths.min, preferred, max };

@@ -19,9 +19,10 @@ export function findReorderings(expected: readonly Fact[], found: readonly Fact[
       const firstDifference = actualOrder.findIndex(
         (fact, index) => normalizeFact(fact) !== normalizeFact(expectedOrder[index] ?? fact),
       );
-      const [early, late] = [actualOrder[firstDifference], expectedOrder[firstDifference]].map(
-        (fact) => fact && partners.get(fact)?.entry,
-      );
+      const earlyFact = actualOrder[firstDifference];
+      const lateFact = expectedOrder[firstDifference];
+      const early = earlyFact && partners.get(earlyFact)?.entry;
+      const late = lateFact && partners.get(lateFact)?.entry;
       if (!early || !late) return [];
       const count = { found: expectedOrder.length, expected: expectedOrder.length };
       return [{ place: early.place, kind: 'early', item: early.item, before: late.item, count }];
