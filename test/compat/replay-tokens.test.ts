@@ -1,14 +1,24 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { cli } from '../support/cli.js';
 import { summarizePicture } from './open-link.js';
 import { pathOf, stored } from './stored.js';
 
-const replays: { target: string; token: string }[] = JSON.parse(stored('v0.5.0/replay-tokens.json'));
+interface Replay {
+  readonly target: string;
+  /** The options of the `explore` command that printed the token. */
+  readonly options?: string;
+  readonly token: string;
+}
 
-test.each(replays)('a token for $target replays the same schedule', async ({ target, token, ...expected }) => {
-  const { code, out, err } = await cli(['run', target, '--replay', token, '--format', 'json'], {
-    cwd: pathOf('v0.5.0'),
+describe.each(['v0.5.0', 'v0.6.0'])('release %s', (release) => {
+  const replays: Replay[] = JSON.parse(stored(`${release}/replay-tokens.json`));
+
+  test.each(replays)('a token for $target replays the same schedule', async (replay) => {
+    const { target, options, token, ...expected } = replay;
+    const { code, out, err } = await cli(['run', target, '--replay', token, '--format', 'json'], {
+      cwd: pathOf(release),
+    });
+    expect(out, err).not.toBe('');
+    expect({ exitCode: code, ...summarizePicture(JSON.parse(out).picture) }, options).toEqual(expected);
   });
-  expect(out, err).not.toBe('');
-  expect({ exitCode: code, ...summarizePicture(JSON.parse(out).picture) }).toEqual(expected);
 });

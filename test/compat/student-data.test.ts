@@ -66,7 +66,7 @@ test('the page restores the progress and the drafts', () => {
   }).toEqual(Object.fromEntries(Object.entries(items).map(([key, value]) => [key, JSON.parse(value)])));
 });
 
-const links: { lesson: string; address: string }[] = ['v0.4.0', 'v0.5.0'].flatMap((release) =>
+const links: { lesson: string; address: string }[] = ['v0.4.0', 'v0.5.0', 'v0.6.0'].flatMap((release) =>
   JSON.parse(stored(`${release}/links.json`)),
 );
 

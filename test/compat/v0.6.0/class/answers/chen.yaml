@@ -1,0 +1,4 @@
+code:
+  billing: |
+    INSERT INTO paymets VALUES (:event_id, :customer, :amount)
+    commit offset

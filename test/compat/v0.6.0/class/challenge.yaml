@@ -1,0 +1,119 @@
+id: challenge-move-the-commit
+title:
+  en: Move the COMMIT
+  ru: Передвиньте COMMIT
+teaches:
+  en: >-
+    Whatever marks an order as paid must be committed together with the payment. If that marker is a row in a separate
+    table, this is called the transactional inbox pattern.
+  ru: >-
+    Признак того, что заказ оплачен, нужно коммитить вместе с платежом. Если это строка в отдельной таблице, получается
+    паттерн transactional inbox.
+
+challenge:
+  goal:
+    en: >-
+      Nobody pays twice here, but after a crash somebody may not pay at all. Make sure that every order is paid exactly
+      once. Ids can arrive out of order, and a duplicate can be a day late.
+    ru: >-
+      Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый заказ
+      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки.
+  scripted: [late-duplicate]
+  losses:
+    every-order-is-paid-once:
+      duplicated:
+        en: ${customer} paid ${times} for ${event_id}.
+        ru: ${customer} ${times} платит за ${event_id}.
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+    drained:
+      stuck:
+        en: billing never gets past ${customer}'s ${event_id}.
+        ru: billing застрял на заказе ${event_id} (${customer}).
+  hints:
+    - en: Attack the code as it is, and see what the inbox contains when billing restarts.
+      ru: >-
+        Атакуйте код как есть и посмотрите, что лежит в inbox, когда billing запускается снова.
+    - en: The payment comes after COMMIT, so it is outside the transaction. Move the COMMIT line below "end".
+      ru: >-
+        Платёж идёт после COMMIT, то есть вне транзакции. Перенесите строку COMMIT ниже «end».
+  solution:
+    schema:
+      billing:
+    code:
+      billing: |
+        BEGIN
+        INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+        if row
+          INSERT INTO payments VALUES (:event_id, :customer, :amount)
+        end
+        COMMIT
+        commit offset
+
+databases:
+  billing:
+    schema: |
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+      CREATE TABLE inbox (event_id text PRIMARY KEY);
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 1 }
+events:
+  order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+  vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+      COMMIT
+      if row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      commit offset
+invariants:
+  - once-per-fact:
+      name: every-order-is-paid-once
+      table: billing.payments
+      fact: [event_id, customer, amount]
+      topic: orders
+  - one-row-per-event
+  - drained
+
+branches:
+  main:
+    title: { en: Anna and Boris, ru: Анна и Борис }
+    steps:
+      - shop: { produce: order-1 }
+      - shop: { produce: order-2 }
+      - run: billing
+      - run: billing
+  other-orders:
+    title: { en: Other orders, ru: Другие заказы }
+    steps:
+      - shop: { produce: vera-1 }
+      - shop: { produce: vera-2 }
+      - run: billing
+      - run: billing
+  late-duplicate:
+    title: { en: A duplicate a day later, ru: Дубль через сутки }
+    steps:
+      - shop: { produce: order-2 }
+      - run: billing
+      - advance: 25h
+      # A new order first, because the code may clean its inbox after it handles a record.
+      - shop: { produce: vera-1 }
+      - run: billing
+      - shop: { produce: order-2 }
+      - run: billing
