@@ -17,7 +17,7 @@ export interface ExploreTarget {
   readonly variant?: string | undefined;
   /** A second variant to compare with. */
   readonly against?: string;
-  /** Defaults to the first branch. */
+  /** A name, or a number from 1. Defaults to the first branch. */
   readonly branch?: string | undefined;
   readonly processes: number;
 }
@@ -30,7 +30,9 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   checkVariant(scenario, target.variant);
   checkVariant(scenario, target.against);
   const branchNames = scenario.branches.flatMap(({ name }) => name ?? []);
-  const branch = target.branch ?? branchNames[0] ?? null;
+  const requested = target.branch ?? branchNames[0] ?? '1';
+  const numberedBranch = scenario.branches.find((_, index) => String(index + 1) === requested);
+  const branch = numberedBranch && !branchNames.includes(requested) ? numberedBranch.name : requested;
   if (branch !== null && !branchNames.includes(branch)) {
     throw new UsageError(
       cliMessages().noBranch(

@@ -250,7 +250,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .option('--against <name>', help.explore.against)
     .addOption(programOption())
     .addOption(programTimeoutOption())
-    .option('--branch <name>', help.explore.branch)
+    .option('--branch <branch>', help.explore.branch)
     .addOption(
       new Option('--faults <kinds>', help.explore.faults)
         .argParser(parseFaults)

@@ -3,6 +3,7 @@ import type { FaultKind } from '../../common/model/fault.js';
 import type { Language } from '../../common/model/text.js';
 import { hasCoverageGaps, violatedInvariants } from '../../output/report/explore/summary.js';
 import { type ExplorationView, explorationView } from '../../output/report/explore/view.js';
+import { exercisedNothing } from '../../simulator/explore/coverage.js';
 import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
 import { programOf } from '../../simulator/programs/registry.js';
 import { expectedViolationsFor } from '../../simulator/scenario/expectation.js';
@@ -106,7 +107,7 @@ function searchVerdict(exploration: Exploration): SearchResult['verdict'] {
   if (violatedInvariants(exploration).length > 0) return 'breaks';
   const { complete, ends, expected } = exploration;
   const isExhaustive = complete && ends.length > 0 && !hasCoverageGaps(exploration);
-  return isExhaustive && expected !== 'breaks' ? 'holds' : 'open';
+  return isExhaustive && !exercisedNothing(exploration.coverage) && expected !== 'breaks' ? 'holds' : 'open';
 }
 
 /**

@@ -40,6 +40,13 @@ export const limits = {
   attemptsPerRecord: 10,
   /** Virtual time that consumer groups get at the end of a run to finish rebalancing. */
   settlingMilliseconds: 3_600_000,
+  recovery: {
+    /** The default virtual time that missing work gets at the end of a run. */
+    milliseconds: 86_400_000,
+    firstStepMilliseconds: 1000,
+    /** Units of work for each row and record. A process that needs more makes work for itself. */
+    unitsPerItem: 25,
+  },
   explore: {
     /** Failed attempts at one record without an injected fault. More attempts would show nothing new. */
     failedAttempts: 2,

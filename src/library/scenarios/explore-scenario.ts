@@ -73,8 +73,8 @@ function toResult(result: ExplorationWithToken, warnings: string): ExplorationRe
   const { scenario, variant, bound, complete, schedules, ends, unavoidable, skippedSteps, counterexample } =
     explorationDocument(result);
   const violated = violatedInvariants(result.exploration);
-  const { invariants, customInvariants } = result.exploration.branch;
-  const isTested = complete && ends.length > 0 && invariants.length + customInvariants.length > 0;
+  const { invariants } = result.exploration.coverage;
+  const isTested = complete && invariants.some(({ isDeclared, isExercised }) => isDeclared && isExercised);
   let verdict: 'violated' | 'held' | 'inconclusive' = 'inconclusive';
   if (violated.length > 0) verdict = 'violated';
   else if (isTested) verdict = 'held';

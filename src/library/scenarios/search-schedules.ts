@@ -6,6 +6,7 @@ import { escapeControlChars } from '../../common/text/visible.js';
 import { findHandlerBugs } from '../../output/report/explore/bug-patterns.js';
 import type { ExplorationWithToken } from '../../output/report/explore/json.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
 import { explore, type Progress } from '../../simulator/explore/explore.js';
 import type { FreeRun } from '../../simulator/explore/free-run/free-run.js';
 import { encodeReplayToken } from '../../simulator/explore/replay.js';
@@ -60,13 +61,14 @@ export async function searchSchedules(
   const search = isStateless ? exploreStateless : explore;
   const exploration = await withOriginalLineNumbers(search(base, server, options), base, server);
   const { counterexample } = exploration;
-  const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
+  const encode = (example: Counterexample) => encodeReplayToken(exploration.base, example, programs.size > 0);
   const commands = [...new Set([...programs.values()].map(({ command }) => escapeControlChars(command)))].join(', ');
   const allInvariantsHold = exploration.ends.every(({ violated }) => violated.length === 0);
   return {
     name: commands || exploredName(base),
     exploration,
-    token,
+    token: counterexample && encode(counterexample),
+    errorTokens: exploration.errors.map(({ example }) => encode(example)),
     warnings: allInvariantsHold ? [...bugPatterns] : [],
   };
 }

@@ -21,7 +21,7 @@ export interface ExploreOptions
 /** Except for `verdict`, `violated`, `text` and `notes`, the properties come from `inbox-sim explore --format json`. */
 export interface ExplorationResult {
   /**
-   * `held` needs a complete search and at least one invariant. A deliberately buggy variant is `violated`, although the
+   * `held` needs a complete search that exercised a declared invariant. A deliberately buggy variant is `violated`, although the
    * command exits with 0.
    */
   readonly verdict: 'held' | 'violated' | 'inconclusive';

@@ -47,6 +47,8 @@ export class Recorder {
   readonly notes: ErrorNote[] = [];
   /** The server's error messages, by operation id. */
   readonly serverMessages = new Map<number, string>();
+  /** The databases with commits that the `always` invariants have not checked yet. */
+  readonly uncheckedDatabases = new Set<string>();
   #lastOperation = 0;
 
   constructor(
@@ -64,6 +66,7 @@ export class Recorder {
     this.events.push(event);
     this.sessions?.addEvent(event);
     if (event.kind === 'concluded') this.lastConcluded.set(event.process, event);
+    if (event.kind === 'rows-committed') this.uncheckedDatabases.add(event.database);
     this.monitor.observe(event);
     this.onEvent(event, this.monitor.world);
   }

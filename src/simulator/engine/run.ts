@@ -2,7 +2,7 @@ import type { InvariantVerdict } from '../../common/model/names.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import { matchesBuiltIn } from '../invariants/matches-built-in.js';
-import { isViolationFinal, type NamedVerdict } from '../invariants/registry.js';
+import type { NamedVerdict } from '../invariants/registry.js';
 import type { StepAnswer } from '../invariants/violations/checked-run.js';
 import { expectedViolationsFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
@@ -118,7 +118,7 @@ export async function runBranch(
   );
   const isComplete = completion !== 'stopped';
   if (isComplete) {
-    recorder.emit({ kind: 'run-ended', unfinished: world.unfinishedParticipants(), blocked: world.blockedSessions() });
+    recorder.emit(world.describeEnd());
     checker.checkState(completion === 'complete' ? branch.end : { ...branch.end, violates: null });
   }
   const expectedViolations = expectedViolationsFor(branch.end.violates, variant);
@@ -130,15 +130,16 @@ export async function runBranch(
   const mayLeaveUnexercised = isBuggyVariant || isFixChallenge;
   const invariants = recorder.monitor
     .verdicts()
-    .map((invariant) => (isComplete ? invariant : partialVerdict(invariant)))
+    .map((invariant) => (isComplete ? invariant : partialVerdict(invariant, recorder)))
     .map((invariant): CheckedInvariant => {
       const isExpected = expectedViolations.includes(invariant.name);
       return { ...invariant, needed: invariant.applies && (isExpected || !mayLeaveUnexercised), announced: isExpected };
     });
   const handlerVerdicts = isComplete ? await checkExternalHandlers(world) : [];
   for (const verdict of handlerVerdicts) invariants.push({ ...verdict, needed: false, announced: false });
-  const violatedCustomInvariants = branch.customInvariants.filter(({ name }) =>
-    invariants.some((invariant) => invariant.name === name && invariant.verdict === 'violated'),
+  const violatedCustomInvariants = branch.customInvariants.filter(
+    ({ name, when }) =>
+      !when && invariants.some((invariant) => invariant.name === name && invariant.verdict === 'violated'),
   );
   const needsRerun =
     withViolationSteps &&
@@ -165,7 +166,7 @@ export async function runBranch(
  */
 async function runToCompletion(
   { databases, processes }: Scenario,
-  { invariants, customInvariants, steps }: BranchSpec,
+  { invariants, customInvariants, steps, recoveryMilliseconds }: BranchSpec,
   world: World,
   runner: StepRunner,
   onLastStepEnded: RunOptions['onLastStepEnded'],
@@ -173,9 +174,9 @@ async function runToCompletion(
   try {
     for (const step of steps) await runner.run(step);
     onLastStepEnded?.(world);
-    await runner.finish(invariants.includes('drained'));
+    await runner.finish(invariants.includes('drained') || recoveryMilliseconds !== undefined);
     await world.verifyTables();
-    return (await world.queryInvariants()) ? 'complete' : 'invariants-skipped';
+    return (await world.queryInvariants('end')) ? 'complete' : 'invariants-skipped';
   } catch (error) {
     // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.
     const hasUserSql =
@@ -195,8 +196,8 @@ async function runToCompletion(
 }
 
 /** In a run that stopped early, only a violation that later events cannot repair counts. */
-function partialVerdict<V extends NamedVerdict>(invariant: V): V {
-  if (invariant.verdict === 'violated' && isViolationFinal(invariant.name)) return invariant;
+function partialVerdict<V extends NamedVerdict>(invariant: V, { monitor }: Recorder): V {
+  if (invariant.verdict === 'violated' && monitor.checkTimeOf(invariant.name) === 'always') return invariant;
   return { ...invariant, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 };
 }
 

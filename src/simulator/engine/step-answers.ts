@@ -25,8 +25,10 @@ export async function queryAfterEachStep(
   const query = async (step: number) => {
     if (!hasChanged || world.unfinishedParticipants().length > 0) return;
     hasChanged = false;
-    for (const invariant of invariants)
-      answers.push({ ...(await queryInvariant(invariant, world.database(invariant.database))), step });
+    for (const invariant of invariants) {
+      const answer = await queryInvariant(invariant, world.database(invariant.database));
+      if (answer) answers.push({ ...answer, step });
+    }
   };
   const runner = new StepRunner(world, new ExpectationChecker(recorder));
   try {

@@ -14,6 +14,7 @@ import { ProgramStopped } from './external-handler/program-stopped.js';
 import { FaultPlan } from './operations/fault-plan.js';
 import { Actor } from './participants/actor.js';
 import { NoValue } from './participants/memory.js';
+import { recover } from './recovery.js';
 import { isActorStep } from './steps/actor-steps.js';
 import { StepExecutor } from './steps/step-executor.js';
 import type { World } from './world/world.js';
@@ -92,7 +93,7 @@ export class StepRunner {
 
   /**
    * Delivers everything still in flight. With `drain`, every process then finishes its work, restarts once and runs
-   * until idle, without further faults.
+   * until idle, without further faults. The branch's recovery follows.
    */
   async finish(drain: boolean): Promise<void> {
     const { world } = this;
@@ -109,6 +110,10 @@ export class StepRunner {
       await this.#checkFinishedSteps(() => true);
       if (drain) await this.#executor.drain();
       await world.lockWaits.resumeSenders();
+      if (drain && world.options.branch.recoveryMilliseconds !== undefined) {
+        await world.queryInvariants('recovery');
+        await recover(world);
+      }
     });
     await this.#end();
   }
@@ -170,7 +175,7 @@ export class StepRunner {
       }
       const events = recorder.events.slice(firstEvent);
       // Query the invariants only now, so that they see the changes of a delayed request.
-      const canCheckAll = !step.expect?.state.violates || (await this.world.queryInvariants());
+      const canCheckAll = !step.expect?.state.violates || (await this.world.queryInvariants('step'));
       const operations = findStepOperations(step, events, plan.operationIds);
       // An external handler deals with errors itself, including when a `thaw` or `kill-session` step resumes it.
       if (!isExternalHandler) checkStep(this.checker, canCheckAll ? step : withoutViolates(step), events, operations);
@@ -185,6 +190,7 @@ export class StepRunner {
     try {
       await this.#interruptWaits();
       await act();
+      await this.world.checkCommits();
       driverSessions.throwRefusal();
     } catch (error) {
       if (error instanceof EngineRefusal)

@@ -9,11 +9,15 @@ import type { DatabaseServer, EngineRefusal } from '../../servers/postgres/datab
 import type { NamedVerdict } from '../invariants/registry.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
-import type { Counterexample } from './counterexample/counterexample.js';
+import { type Counterexample, toScenario } from './counterexample/counterexample.js';
 import { findCounterexample } from './counterexample/find-counterexample.js';
+import { type ErrorExample, findErrors } from './counterexample/find-errors.js';
 import { findStall } from './counterexample/find-stall.js';
+import { recordSteps } from './counterexample/schedule-recorder.js';
+import { measureCoverage, type SearchCoverage } from './coverage.js';
 import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
 import { notGuaranteedBy, prepareSetup, type RunSetup, runsBuggyVariant, selectedBranch } from './free-run/setup.js';
+import { planRecovery } from './plan-recovery.js';
 import { CachingServer } from './reply-cache/caching-server.js';
 import { findUnusedSurrogateKeys } from './reply-cache/surrogate-keys.js';
 import type { FaultBound } from './search/bound.js';
@@ -53,6 +57,8 @@ export interface ExploreOptions {
   readonly onShorten?: () => void;
   /** Whether to look for {@link Exploration.stall} if no invariant is violated. */
   readonly findsStall?: boolean;
+  /** Leaves {@link Exploration.errors} empty, which lets more states merge. */
+  readonly ignoresErrors?: boolean;
 }
 
 /** The result of a complete or partial search. */
@@ -100,6 +106,9 @@ export interface Exploration {
   /** Invariants that the running variants do not guarantee, even if they are correct. */
   readonly notGuaranteed: readonly InvariantName[];
   readonly counterexample: Counterexample | null;
+  /** Schedules with an error that no fault caused. They do not affect the verdict. */
+  readonly errors: readonly ErrorExample[];
+  readonly coverage: SearchCoverage;
   /** A schedule that leaves a process waiting for a lock until the holder restarts. */
   readonly stall?: Counterexample;
   /** Present if every schedule was run from the start, without the caches. */
@@ -133,9 +142,9 @@ export interface StatelessFacts {
 export async function explore(
   base: BaseScenario,
   server: DatabaseServer,
-  { bound, shouldStop, chooser, signal, onShorten, findsStall }: ExploreOptions,
+  { bound, shouldStop, chooser, signal, onShorten, findsStall, ignoresErrors }: ExploreOptions,
 ): Promise<Exploration> {
-  const setup = prepareSetup(base);
+  const setup = { ...prepareSetup(await planRecovery(base, server)), tracksErrors: !ignoresErrors };
   const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
   const explorer = await Explorer.open(setup, cachingServer, bound);
   const { root, space, executedCounts } = explorer;
@@ -159,7 +168,13 @@ export async function explore(
     ? await findCounterexample(setup, root, states, cachingServer, server, signal)
     : null;
   const stall = findsStall && !foundViolation && (await findStall(explorer, states, cachingServer, server));
+  const errors = await findErrors(root, states, async (moves) => {
+    const steps = await recordSteps(setup, moves, cachingServer);
+    cachingServer.release();
+    return toScenario(setup.base, { steps, without: {} }, server);
+  });
   return {
+    errors,
     ...summarizeGraph(setup, bound, root, states, ends, counterexample),
     ...(stall && { stall }),
     complete: root.done && space.refused.size === 0 && space.endlessPaths === 0,
@@ -183,7 +198,15 @@ export function summarizeGraph(
   counterexample: Counterexample | null,
 ): Omit<
   Exploration,
-  'complete' | 'hitStateLimit' | 'states' | 'executedSchedules' | 'queries' | 'refused' | 'skipsInnerRaces' | 'endless'
+  | 'complete'
+  | 'hitStateLimit'
+  | 'states'
+  | 'executedSchedules'
+  | 'queries'
+  | 'refused'
+  | 'skipsInnerRaces'
+  | 'endless'
+  | 'errors'
 > {
   const { base } = setup;
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
@@ -208,6 +231,7 @@ export function summarizeGraph(
     counterexample,
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
+    coverage: measureCoverage(setup, states),
     actors: exploredActors(setup),
     omittedSteps: setup.script.omitted,
     time: setup.script.advances.length === 0 ? null : timeUse,

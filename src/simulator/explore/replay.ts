@@ -12,18 +12,23 @@ const version = '1';
 const hashChars = 12;
 
 /** The keys are stored in tokens. `asWritten` marks a schedule from a manual run or from `check`, not from a search. */
-interface TokenPayload extends Schedule, Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'asWritten'> {
+interface TokenPayload
+  extends Schedule,
+    Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'asWritten' | 'recovery'> {
   readonly violates: readonly string[];
   /** Set if the schedule was found with an external handler. The token never contains the handler's command. */
   readonly needsProgram?: true;
+  /** Set if `processes` counts the instances of each inline program. */
+  readonly byCode?: true;
 }
 
 /** Encodes a schedule for `run --replay`. The token is valid only while the scenario file is unchanged. */
 export function encodeReplayToken(
-  { scenario, branch, variant, processes, asWritten }: BaseScenario,
+  { scenario, branch, variant, processes, asWritten, recovery }: BaseScenario,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
   needsProgram = false,
 ): string {
+  const hasInlineCode = scenario.processes.some(({ programOptions }) => programOptions.code !== undefined);
   const payload: TokenPayload = {
     ...schedule,
     branch,
@@ -31,6 +36,8 @@ export function encodeReplayToken(
     processes,
     ...(needsProgram ? { violates: [], needsProgram } : { violates: violated }),
     ...(asWritten && { asWritten }),
+    ...(recovery && { recovery }),
+    ...(hasInlineCode && processes > 1 && { byCode: true }),
   };
   const packed = platform.deflate(JSON.stringify(payload));
   return [version, scenario.hash.slice(0, hashChars), packed].join('.');
@@ -58,9 +65,18 @@ export function applyReplayToken(
   const branch = payload?.branch ?? (isReworded ? firstBranch : null);
   if (!payload || !scenario.branches.some(({ name }) => name === branch)) return { problem: 'no-token' };
   if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
-  const { variant, processes, violates } = payload;
+  const { variant, processes, violates, recovery } = payload;
   try {
-    const base = { source, scenario, branch, variant, processes, asWritten: payload.asWritten === true };
+    const base = {
+      source,
+      scenario,
+      branch,
+      variant,
+      processes,
+      recovery,
+      ignoresCode: !payload.byCode,
+      asWritten: payload.asWritten === true,
+    };
     // A token from `check` changes only one step of a lesson, so keep the lesson's title.
     const { title, teaches } = scenario;
     return {

@@ -15,28 +15,40 @@ export const customEvidence = {
 
 type Code = keyof typeof customEvidence;
 
+export const CHECK_TIMES = ['always', 'eventually'] as const;
+
+/** `always` declares a safety property, and `eventually` a liveness property. */
+export type CheckTime = (typeof CHECK_TIMES)[number];
+
 /** An invariant that a scenario defines as a query. The engine runs the query, and each returned row is a violation. */
 export interface CustomInvariantInfo {
   readonly name: string;
   readonly message: LocalText;
+  readonly when?: CheckTime;
 }
 
 interface State {
-  /** The query's latest result. */
+  /** The query's latest result. With `always`, its first result that had rows. */
   lastResult: QueryAnswered | null;
 }
 
+const hasRows = ({ lastResult }: State) => lastResult !== null && lastResult.rows.length > 0;
+
 const unnamedColumnPrefix = /^\?column\?=/;
 
-export function createCustomInvariant({ name, message }: CustomInvariantInfo): Invariant<State, Code> {
+export function createCustomInvariant({ name, message, when }: CustomInvariantInfo): Invariant<State, Code> {
   return {
     name,
+    ...(when === 'always' && { isViolationFinal: true }),
+    ...(when === 'eventually' && { waitsForWork: true }),
     initial: () => ({ lastResult: null }),
     step: (state, event) => {
+      if (when === 'always' && hasRows(state)) return;
       if (event.kind === 'query-answered' && event.invariant === name) state.lastResult = event;
       // The query could not run, so its previous result is out of date.
       if (event.kind === 'step-skipped' && event.why === 'transaction-open') state.lastResult = null;
     },
+    fingerprint: hasRows,
     interest: ({ kind }) => (kind === 'query-answered' || kind === 'step-skipped' ? 'event' : 'nothing'),
     verdict: ({ lastResult }) => {
       const findings = newFindings<Code>();

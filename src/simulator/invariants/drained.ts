@@ -78,6 +78,7 @@ export const drained: BuiltInInvariant<State, Code> = {
   texts,
   // Outcomes only make the evidence more precise.
   needs: [],
+  waitsForWork: true,
   initial: () => ({
     isDrained: false,
     resolved: newDictionary(),

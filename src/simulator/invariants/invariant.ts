@@ -52,6 +52,8 @@ export interface Invariant<State, Code extends string> {
   readonly requiresClaim?: true;
   /** No later event can undo a violation, so a run that stops early still reports it. */
   readonly isViolationFinal?: true;
+  /** More work can repair a violation, unless it is a duplicate. */
+  readonly waitsForWork?: true;
   initial(): State;
   step(state: State, event: CheckedEvent, world: WorldState): void;
   verdict(state: State, world: WorldState): Verdict<Code>;

@@ -60,6 +60,7 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
   name: 'no-lost-event',
   texts,
   needs: [],
+  waitsForWork: true,
   initial: () => ({
     readOffsets: newReadOffsets(),
     lastRecords: newDictionary(),

@@ -4,7 +4,8 @@ import type { Observation, TraceEvent } from '../trace/event.js';
 import { WorldState } from '../trace/world-state.js';
 import { isCheckedEvent } from './checked-event.js';
 import { contiguousCheckpoint } from './contiguous-checkpoint.js';
-import { type CustomInvariantInfo, createCustomInvariant, customEvidence } from './custom-invariant.js';
+import { type CheckTime, type CustomInvariantInfo, createCustomInvariant, customEvidence } from './custom-invariant.js';
+import { inTransitTexts } from './data/in-transit.js';
 import { createDataInvariant, type DataEvidenceCode, dataEvidence } from './data/registry.js';
 import type { DataInvariantSpec } from './data/spec.js';
 import { drained } from './drained.js';
@@ -73,9 +74,14 @@ export function notExercisedSentences(language: Language): Readonly<Record<Invar
   return Object.fromEntries(sentences);
 }
 
-export function isViolationFinal(name: string): boolean {
-  return Object.values(builtInInvariants).some((invariant) => invariant.name === name && invariant.isViolationFinal);
-}
+/** Evidence of duplicates, which missing work cannot cause. In these stored codes, a "fact" is an event. */
+export const duplicateCodes: readonly EvidenceCode[] = [
+  'rows-of-one-fact',
+  'calls-for-one-fact',
+  'records-of-one-fact',
+  'fact-of-aborted',
+  'copy-repeats-row',
+];
 
 export interface NamedVerdict extends Verdict<EvidenceCode> {
   readonly name: string;
@@ -92,6 +98,7 @@ export class InvariantMonitor {
     readonly invariant: Invariant<unknown, EvidenceCode>;
     readonly state: unknown;
   }[];
+  readonly #finalVerdicts = new Map<string, NamedVerdict>();
   #unobserved: readonly Observation[] = [];
 
   constructor(
@@ -135,11 +142,31 @@ export class InvariantMonitor {
     });
   }
 
+  /** `end` means that only the final state counts, and that the invariant does not wait for work. */
+  checkTimeOf(name: string): CheckTime | 'end' {
+    const invariant = this.#invariantStates.find((entry) => entry.invariant.name === name)?.invariant;
+    if (invariant?.isViolationFinal) return 'always';
+    return invariant?.waitsForWork ? 'eventually' : 'end';
+  }
+
+  /** Whether the invariant fails, or has no verdict yet, only because work is missing. */
+  lacksWork({ name, verdict, evidence, reason }: NamedVerdict): boolean {
+    if (verdict !== 'violated') return reason !== undefined && reason.code in inTransitTexts;
+    return this.checkTimeOf(name) === 'eventually' && !evidence.some(({ code }) => duplicateCodes.includes(code));
+  }
+
+  /** Keeps this verdict, whatever happens later. */
+  finalize(verdict: NamedVerdict): void {
+    this.#finalVerdicts.set(verdict.name, verdict);
+  }
+
   /** The verdicts on the trace so far, in registry order. */
   verdicts(): readonly NamedVerdict[] {
     const claims: readonly string[] = [...this.world.processes.values()].flatMap((process) => process.claims);
     return this.#invariantStates.map(({ invariant, state }) => {
       const { name, requiresClaim, needs = [] } = invariant;
+      const finalVerdict = this.#finalVerdicts.get(name);
+      if (finalVerdict) return finalVerdict;
       const unobserved = needs.filter((need) => this.#unobserved.includes(need));
       const applies = !requiresClaim || claims.includes(name);
       if (unobserved.length > 0) return { name, applies, ...toVerdict(newFindings<EvidenceCode>()), unobserved };

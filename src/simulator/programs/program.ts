@@ -48,6 +48,8 @@ export interface ProgramVariant<Memory = unknown> extends VariantSchema {
   /** Overrides entries of `Program.sends`. */
   readonly sends?: OperationCounts;
   newMemory(): Memory;
+  /** Present if the program stops polling only so that a run can end. It undoes that stop. */
+  keepPolling?(memory: Memory): void;
   unit(ports: Ports, memory: Memory, programOptions: OptionValues): Promise<WorkResult>;
 }
 

@@ -62,6 +62,8 @@ export interface BranchSpec {
   readonly invariants: readonly InvariantName[];
   readonly dataInvariants: readonly DataInvariantSpec[];
   readonly customInvariants: readonly CustomInvariantSpec[];
+  /** The virtual time that missing work gets after the drain. Absent if the run has no recovery. */
+  readonly recoveryMilliseconds?: number;
   readonly steps: readonly Step[];
   readonly end: StateExpectation;
   /**
@@ -129,4 +131,8 @@ export type Step = StepAction & {
 /** The scenario with the code that runs in one of its branches. */
 export function withBranchCode(scenario: Scenario, branch: BranchSpec | undefined): Scenario {
   return branch?.processes ? { ...scenario, processes: branch.processes } : scenario;
+}
+
+export function listInvariants({ invariants, dataInvariants, customInvariants }: BranchSpec): string[] {
+  return [...invariants, ...[...dataInvariants, ...customInvariants].map(({ name }) => name)];
 }

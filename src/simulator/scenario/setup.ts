@@ -5,6 +5,7 @@ import type { ResetPolicy } from '../../common/model/names.js';
 import type { Headers, NewRecord } from '../../common/model/record.js';
 import type { RoleBinding, Row } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
+import type { CheckTime } from '../invariants/custom-invariant.js';
 import type { OptionValues } from '../programs/option.js';
 
 /** Settings under their Kafka names. Durations are in the setting's unit, usually milliseconds. */
@@ -61,6 +62,7 @@ export interface CustomInvariantSpec {
   readonly database: string;
   readonly sql: string;
   readonly message: LocalText;
+  readonly when?: CheckTime;
 }
 
 export interface TopicSpec {

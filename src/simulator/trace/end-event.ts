@@ -41,6 +41,8 @@ export interface RunStopped {
 /** Starts the drain, in which every process finishes its work, restarts once and runs until idle. */
 export interface DrainBegan {
   readonly kind: 'drain-began';
+  /** Marks the second phase of a drain that left work unfinished, in which time passes. */
+  readonly isRecovery?: true;
 }
 
 export interface RunEnded {

@@ -110,11 +110,14 @@ async function exploreVariant(
       status.update(() => progressText(progress, milliseconds, budget, lang)),
     onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
   }).finally(() => status.end());
-  const { counterexample } = result.exploration;
-  const replay =
-    counterexample &&
-    suggestRunCommand(`${quoteArgument(file.target)} --replay ${result.token}`, counterexample, flags);
-  return { ...result, replay };
+  const { counterexample, errors } = result.exploration;
+  const suggestReplay = (example: Counterexample, token: string | null | undefined) =>
+    suggestRunCommand(`${quoteArgument(file.target)} --replay ${token}`, example, flags);
+  return {
+    ...result,
+    replay: counterexample && suggestReplay(counterexample, result.token),
+    errorReplays: errors.map(({ example }, index) => suggestReplay(example, result.errorTokens?.[index])),
+  };
 }
 
 /** Rebuilds the `--program` flags, because a counterexample may have more or fewer processes than the user named. */

@@ -1,10 +1,13 @@
+import { scenarioStart } from '../../../common/base/time.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
+import { durationText } from '../../../common/text/duration.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { rankByImpact } from '../../../simulator/explore/counterexample/impact.js';
 import type { CallSite, ScheduleCount } from '../../../simulator/explore/search/state-graph.js';
-import type { OperationDone } from '../../../simulator/trace/event.js';
+import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
+import { findRecoveryStart } from '../../../simulator/trace/recovery-events.js';
 import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import type { Wording } from '../../wording/wordings.js';
@@ -29,6 +32,15 @@ export function shortestTitle({ run, faults, schedule: { steps } }: Counterexamp
   return faults === 0 && hasCrash(run)
     ? exploration.shortestWithCrash(steps.length)
     : exploration.shortest(faults, steps.length);
+}
+
+/** Says what happens after the steps. */
+export function drainText({ run: { trace } }: Counterexample, { exploration }: Wording, language: Language): string {
+  const start = findRecoveryStart(trace);
+  const clockAfter = (events: readonly TraceEvent[]) =>
+    eventsOf(events, 'clock-advanced').at(-1)?.clock ?? scenarioStart;
+  const milliseconds = start < 0 ? 0 : clockAfter(trace) - clockAfter(trace.slice(0, start));
+  return milliseconds === 0 ? exploration.drained : exploration.recovered(durationText(milliseconds, language));
 }
 
 /** Whether a process crashed. The search does not count a scenario's `crash` step as a fault, but a reader would. */
@@ -82,7 +94,7 @@ export function summarizeSteps(
  * fault was needed, and any bugs detected in an external handler.
  */
 export function violationTexts(
-  { run, schedule, faults }: Counterexample,
+  { run, schedule, faults, violated }: Counterexample,
   ends: readonly ScheduleCount[],
   wording: Wording,
 ): string[] {
@@ -90,7 +102,7 @@ export function violationTexts(
   const describeWhen = (step: number) =>
     step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step);
   const findings = run.invariants
-    .filter(({ name, verdict }) => verdict === 'violated' && ends.some(({ violated }) => violated.includes(name)))
+    .filter(({ name, verdict }) => verdict === 'violated' && ends.some((end) => end.violated.includes(name)))
     .toSorted((one, other) => rankByImpact(one.name) - rankByImpact(other.name))
     .flatMap(({ name, evidence: [first, ...otherEvidence], furtherEvidence }) => {
       if (!first) return [];
@@ -104,6 +116,13 @@ export function violationTexts(
   );
   const handlerBugs = findHandlerBugs(run).map(({ kind }) => describeBugPattern(kind, 'mistake', wording));
   const faultFreeNote = hasCrash(run) ? exploration.scenarioCrashSuffices : exploration.noFault;
-  const notes = [...(faults === 0 ? [faultFreeNote] : []), ...handlerBugs];
+  const unwaitedQueries = run.branch.customInvariants
+    .filter(({ name, when }) => !when && violated.includes(name))
+    .map(({ name }) => name);
+  const notes = [
+    ...(faults === 0 ? [faultFreeNote] : []),
+    ...(unwaitedQueries.length > 0 ? [exploration.suggestEventually(unwaitedQueries.join(', '))] : []),
+    ...handlerBugs,
+  ];
   return [...new Set(findings), ...failures, ...notes];
 }

@@ -1,7 +1,9 @@
 import type { FaultKind } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import { toEscapedJson } from '../../../common/text/escaped-json.js';
+import type { SearchCoverage } from '../../../simulator/explore/coverage.js';
 import type { Exploration, StatelessFacts } from '../../../simulator/explore/explore.js';
+import type { UninjectedError } from '../../../simulator/explore/free-run/error-tracker.js';
 import type { CallSite, UnavoidableViolations } from '../../../simulator/explore/search/state-graph.js';
 import type { BugPattern, BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
@@ -53,6 +55,14 @@ interface VariantDocument {
     readonly mistakes?: readonly BugPattern[];
     readonly programFailure?: ProgramFailed | null;
   } | null;
+  readonly coverage: SearchCoverage;
+  /** The shortest schedules with an error that no fault caused. */
+  readonly errors: readonly (UninjectedError & {
+    readonly faults: number;
+    readonly steps: readonly string[];
+    readonly token: string;
+    readonly scenario: string;
+  })[];
   /** Present with `--program` or `--postgres`. */
   readonly stateless?: StatelessFacts & { readonly warnings: readonly BugPatternKind[] };
 }
@@ -74,6 +84,8 @@ export interface ExplorationDocument extends VariantDocument {
 
 export interface ExplorationWithToken extends NamedExploration {
   readonly token: string | null;
+  /** The replay tokens of `exploration.errors`. */
+  readonly errorTokens?: readonly string[];
 }
 
 export function renderExplorationJson([first, second]: readonly [ExplorationWithToken, ExplorationWithToken?]): string {
@@ -93,7 +105,12 @@ export function explorationDocument(first: ExplorationWithToken, second?: Explor
   };
 }
 
-function variantDocument({ exploration, token, warnings = [] }: ExplorationWithToken): VariantDocument {
+function variantDocument({
+  exploration,
+  token,
+  errorTokens = [],
+  warnings = [],
+}: ExplorationWithToken): VariantDocument {
   const { base, complete, schedules, states, executedSchedules, queries, ends, cells, counterexample } = exploration;
   return {
     variant: base.variant,
@@ -115,6 +132,14 @@ function variantDocument({ exploration, token, warnings = [] }: ExplorationWithT
       scenario: counterexample.text,
       ...externalHandlerFields(counterexample),
     },
+    coverage: exploration.coverage,
+    errors: exploration.errors.map(({ error, example }, index) => ({
+      ...error,
+      faults: example.faults,
+      steps: stepTexts(example),
+      token: errorTokens[index] ?? '',
+      scenario: example.text,
+    })),
     ...(exploration.stateless && { stateless: { ...exploration.stateless, warnings } }),
   };
 }

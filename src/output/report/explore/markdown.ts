@@ -3,7 +3,9 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import { wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/external-handler.js';
 import { describeBugPattern } from './bug-patterns.js';
-import { shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { drainText, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { passCoverageTexts } from './coverage.js';
+import { summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix } from './matrix.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
@@ -18,9 +20,13 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
     ...explorations.flatMap(({ name, exploration, warnings = [] }) => [
       `## ${escapeMarkdown(formatHeading(exploration, name, lang))}`,
       escapeMarkdown(verdictText(exploration, wording)),
+      passCoverageTexts(exploration, wording)
+        .map((text) => `- ${escapeMarkdown(text)}`)
+        .join('\n'),
       ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),
     ]),
     ...explorations.flatMap((exploration) => counterexampleParts(exploration, lang)),
+    ...explorations.flatMap((exploration) => errorParts(exploration, lang)),
     ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.singleFaultHeading)}`]),
     ...(rows.length === 0 ? [] : [renderTable([heading, ...rows.map(({ cells }) => cells)])]),
     ...buildFootnotes(matrix, wording).map(escapeMarkdown),
@@ -36,19 +42,36 @@ function counterexampleParts({ name, exploration, replay }: NamedExploration, la
     const hasViolations = ends.some(({ violated }) => violated.length > 0);
     return hasViolations ? [escapeMarkdown(`${name}: ${notFoundText(exploration, wording)}`)] : [];
   }
-  const steps = summarizeSteps(counterexample, callSites, wording, lang).map((step, index) => {
-    const details = [step.operations, ...step.faults].filter((detail) => detail !== '').join(' — ');
-    return `${index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
-  });
   return [
     `### ${escapeMarkdown(`${name}: ${shortestTitle(counterexample, wording)}`)}`,
-    steps.join('\n'),
-    ...[wording.exploration.drained, ...violationTexts(counterexample, ends, wording)].map(escapeMarkdown),
+    renderSteps(summarizeSteps(counterexample, callSites, wording, lang)),
+    ...[drainText(counterexample, wording, lang), ...violationTexts(counterexample, ends, wording)].map(escapeMarkdown),
     logLines(counterexample.run, wording)
       .map((line) => `    ${escapeControlChars(line)}`)
       .join('\n'),
-    ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
+    renderCommand(replay),
   ];
+}
+
+function errorParts({ name, exploration, errorReplays = [] }: NamedExploration, lang: Language): string[] {
+  return summarizeErrors(exploration, wordings[lang], lang).flatMap(({ title, steps, finding }, index) => [
+    `### ${escapeMarkdown(`${name}: ${title}`)}`,
+    renderSteps(steps),
+    escapeMarkdown(finding),
+    renderCommand(errorReplays[index] ?? null),
+  ]);
+}
+
+function renderSteps(steps: readonly StepSummary[]): string {
+  const lines = steps.map((step, index) => {
+    const details = [step.operations, ...step.faults].filter((detail) => detail !== '').join(' — ');
+    return `${index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
+  });
+  return lines.join('\n');
+}
+
+function renderCommand(command: string | null): string {
+  return command === null ? '' : `\`\`\`\n${command}\n\`\`\``;
 }
 
 function statisticsParts({ name, exploration }: NamedExploration, lang: Language): string[] {

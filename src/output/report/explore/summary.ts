@@ -1,6 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { exercisedNothing } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
 import type { Wording } from '../../wording/wordings.js';
@@ -16,7 +17,8 @@ export function evaluateExploration(exploration: Exploration): ExplorationVerdic
   const { ends, expected } = exploration;
   if (ends.length === 0) return 'inconclusive';
   const hasViolation = violatedInvariants(exploration).length > 0;
-  if (!hasViolation && exploration.stateless?.divergence) return 'inconclusive';
+  if (!hasViolation && (exploration.stateless?.divergence || exercisedNothing(exploration.coverage)))
+    return 'inconclusive';
   if (expected === null) return 'as-expected';
   const expectsViolation = expected === 'breaks';
   return hasViolation === expectsViolation ? 'as-expected' : 'not-as-expected';
@@ -32,11 +34,14 @@ export function violatedInvariants({ ends, expected, notGuaranteed }: Exploratio
 
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
 export function verdictText(exploration: Exploration, { exploration: wording, evidence }: Wording): string {
-  const { ends, omittedSteps, unavoidable, scenario, stateless } = exploration;
+  const { base, ends, omittedSteps, unavoidable, scenario, stateless } = exploration;
   const skippedStepList = [...new Set(omittedSteps.map((step) => stepText(step, scenario.events)))].join('; ');
   const skippedTexts = skippedStepList === '' ? [] : [wording.skippedSteps(skippedStepList)];
   if (ends.length === 0) return [wording.nothingExplored, ...skippedTexts].join(' ');
   const violated = violatedInvariants(exploration);
+  const otherBranches = base.scenario.branches.flatMap(({ name }) =>
+    name === null || name === base.branch ? [] : name,
+  );
   const onlyUnavoidable = unavoidable.violated.filter((name) => !violated.includes(name));
   return [
     ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, wording)),
@@ -46,12 +51,13 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
       ? [escapeControlChars(evidence[stateless.notCompared.code](stateless.notCompared.args))]
       : []),
     ...(violated.length === 0 ? coverageCaveats(exploration, wording) : []),
+    ...(otherBranches.length > 0 ? [wording.otherBranches(otherBranches.join(', '))] : []),
   ].join(' ');
 }
 
 /** Says what a search that found no violation did not check. */
 function coverageCaveats(exploration: Exploration, wording: Wording['exploration']): string[] {
-  const { base, stateless } = exploration;
+  const { stateless } = exploration;
   const caveats: string[] = [];
   const actorsWithoutFaults = actorsMissingFaults(exploration);
   if (actorsWithoutFaults.length > 0) caveats.push(wording.withoutFaults(actorsWithoutFaults.join(', ')));
@@ -60,10 +66,6 @@ function coverageCaveats(exploration: Exploration, wording: Wording['exploration
   const topics = replicatedTopics(exploration);
   if (topics.length > 0) caveats.push(wording.withoutElections(topics.join(', ')));
   if (stateless?.onlyOneEvent) caveats.push(wording.stateless.onlyOneEvent);
-  const otherBranches = base.scenario.branches.flatMap(({ name }) =>
-    name === null || name === base.branch ? [] : name,
-  );
-  if (otherBranches.length > 0) caveats.push(wording.otherBranches(otherBranches.join(', ')));
   return caveats;
 }
 
@@ -106,10 +108,17 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     const headline = hasActorFault && expected !== 'breaks' ? outcome.violatedByActorFault : result;
     return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
   }
+  const { coverage } = exploration;
+  const budgetHint = complete ? [] : [outcome.incomplete];
+  if (exercisedNothing(coverage)) return [outcome.nothingExercised, ...budgetHint];
+  if (coverage.invariants.every(({ isDeclared }) => !isDeclared)) {
+    const hasCheckedDrain = coverage.invariants.some(({ isExercised }) => isExercised);
+    return [hasCheckedDrain ? outcome.onlyDrained : outcome.noInvariants, ...budgetHint];
+  }
   const isPartial = hasCoverageGaps(exploration);
   if (ends.some((end) => end.violated.length > 0)) {
     const text = isPartial || !complete ? outcome.onlyExempt : outcome.holdsExceptExempt;
-    return [text(notGuaranteed.join(', ')), ...(complete ? [] : [outcome.incomplete])];
+    return [text(notGuaranteed.join(', ')), ...budgetHint];
   }
   if (!complete) return [expected === 'breaks' ? outcome.holdsSoFarDespiteBug : outcome.holdsSoFar, outcome.incomplete];
   if (expected === 'breaks') return [outcome.holdsDespiteBug];
@@ -194,7 +203,6 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
   if (unavoidable.schedules > 0) sentences.push(texts.notCountedIn(format(unavoidable.schedules)));
   if (diverged > 0) sentences.push(texts.abandoned(format(diverged)));
   sentences.push(...varyingStatements.map((statement) => texts.valuesVary(escapeControlChars(statement))));
-  if (complete && hasExternalConsumer && consumers.length === 1) sentences.push(texts.oneProcess);
   return sentences;
 }
 

@@ -9,7 +9,9 @@ import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/external-handler.js';
 import { describeBugPattern } from './bug-patterns.js';
-import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { drainText, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { passCoverageTexts } from './coverage.js';
+import { summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
 import {
   coverageTexts,
@@ -26,6 +28,8 @@ export interface NamedExploration {
   readonly exploration: Exploration;
   /** The command that replays the counterexample, if there is one. */
   readonly replay: string | null;
+  /** The commands that replay the schedules in `exploration.errors`. */
+  readonly errorReplays?: readonly string[];
   /** Bug patterns detected in an external handler that violated no invariant. */
   readonly warnings?: readonly BugPatternKind[];
 }
@@ -57,6 +61,7 @@ export function renderExploration(
       ...resultLines(exploration, context),
     ]),
     ...explorations.flatMap((exploration) => counterexampleLines(exploration, hasSeveralVariants, context)),
+    ...explorations.flatMap((exploration) => errorLines(exploration, hasSeveralVariants, context)),
     ...matrixLines(explorations, context),
     ...explorations.flatMap((exploration) => statisticsLines(exploration, hasSeveralVariants, context)),
   ];
@@ -71,6 +76,7 @@ function resultLines(
   return [
     ...wrapParagraph(formatHeading(exploration, name, lang), 0, columns).map(paint.heading),
     ...wrapParagraph(verdictText(exploration, wording), 0, columns).map(color[evaluateExploration(exploration)]),
+    ...passCoverageTexts(exploration, wording).flatMap((text) => wrapParagraph(text, 3, columns)),
     ...warnings.flatMap((kind) =>
       wrapParagraph(describeBugPattern(kind, 'warning', wording), 0, columns).map(paint.warning),
     ),
@@ -158,11 +164,26 @@ function counterexampleLines(
     '',
     ...wrapParagraph(hasSeveralVariants ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
     ...steps,
-    ...wrapParagraph(wording.exploration.drained, 3, columns),
+    ...wrapParagraph(drainText(counterexample, wording, context.lang), 3, columns),
     ...violationTexts(counterexample, ends, wording).flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
     ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${escapeControlChars(line)}`)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];
+}
+
+function errorLines(
+  { name, exploration, errorReplays = [] }: NamedExploration,
+  hasSeveralVariants: boolean,
+  context: Context,
+): string[] {
+  const { wording, paint, columns, lang } = context;
+  return summarizeErrors(exploration, wording, lang).flatMap(({ title, steps, finding }, index) => [
+    '',
+    ...wrapParagraph(hasSeveralVariants ? `${name}: ${title}` : title, 0, columns).map(paint.warning),
+    ...stepLines(steps, context),
+    ...wrapHanging(`! ${finding}`, 3, columns).map(paint.warning),
+    ...(errorReplays[index] ? [`${wording.exploration.replay} ${errorReplays[index]}`] : []),
+  ]);
 }
 
 function stepLines(steps: readonly StepSummary[], { paint, columns }: Context): string[] {

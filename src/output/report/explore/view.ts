@@ -1,7 +1,9 @@
 import type { Language } from '../../../common/model/text.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
-import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { drainText, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { passCoverageTexts } from './coverage.js';
+import { type ErrorSummary, summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix, type Matrix } from './matrix.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
 
@@ -9,6 +11,9 @@ import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } 
 export interface ExplorationView {
   readonly heading: string;
   readonly verdict: string;
+  /** What a pass covered. */
+  readonly covered: readonly string[];
+  readonly errors: readonly ErrorSummary[];
   readonly shortest: {
     readonly title: string;
     readonly steps: readonly StepSummary[];
@@ -34,10 +39,12 @@ export function explorationView(name: string, exploration: Exploration, lang: La
     verdict: [verdictText(exploration, wording), ...(lacksExample ? [notFoundText(exploration, wording)] : [])].join(
       ' ',
     ),
+    covered: passCoverageTexts(exploration, wording),
+    errors: summarizeErrors(exploration, wording, lang),
     shortest: counterexample && {
       title: shortestTitle(counterexample, wording),
       steps: summarizeSteps(counterexample, callSites, wording, lang),
-      findings: [texts.drained, ...violationTexts(counterexample, ends, wording)],
+      findings: [drainText(counterexample, wording, lang), ...violationTexts(counterexample, ends, wording)],
     },
     matrix: {
       title: texts.singleFaultHeading,
@@ -57,6 +64,10 @@ export function explorationView(name: string, exploration: Exploration, lang: La
 /** Replaces the messages that suggest command-line flags, which a page does not have. */
 function withoutFlags(wording: Wording): Wording {
   const { exploration } = wording;
-  const { notFound, ...outcome } = exploration.inPage;
-  return { ...wording, exploration: { ...exploration, notFound, outcome: { ...exploration.outcome, ...outcome } } };
+  const { notFound, options, ...outcome } = exploration.inPage;
+  const coverage = { ...exploration.coverage, options: { ...exploration.coverage.options, ...options } };
+  return {
+    ...wording,
+    exploration: { ...exploration, notFound, coverage, outcome: { ...exploration.outcome, ...outcome } },
+  };
 }

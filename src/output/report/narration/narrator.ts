@@ -3,6 +3,7 @@ import { isScenarioVariant, overriddenProcesses } from '../../../simulator/engin
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
+import { withoutIdleRecovery } from '../../../simulator/trace/recovery-events.js';
 import type { SessionHistory } from '../../../simulator/trace/session-history.js';
 import { emptyFetchReason, isEmptyPoll, transientGroupStates } from '../../../simulator/trace/step-facts.js';
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../../simulator/trace/steps.js';
@@ -79,7 +80,7 @@ export class Narrator {
     const reportedByCall = new Set<TraceEvent>([...brokerEventsByCall.values()].flat());
     // The trace reports an appended record before the operation that sent it.
     let appended: RecordAppended | null = null;
-    return withElectionsFirst(step.events).flatMap((event) => {
+    return withElectionsFirst(withoutIdleRecovery(step.events)).flatMap((event) => {
       this.#positions.add(event);
       if (reportedByCall.has(event)) return [];
       if (event.kind === 'replicas-changed' && this.#unusedTopics.has(event.topic)) return [];

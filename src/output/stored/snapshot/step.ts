@@ -1,5 +1,6 @@
 import { isoInstant } from '../../../common/base/time.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { withoutIdleRecovery } from '../../../simulator/trace/recovery-events.js';
 import {
   checkpointStatus,
   countOutcomes,
@@ -22,7 +23,8 @@ import { stateLines } from './state.js';
 
 /** A step's question, heading, narration, events and state changes. */
 export function stepLines({ began, events }: StepEvents, world: WorldState): string[] {
-  const shownEvents = began.action === 'drain' ? events.filter((event) => !isEmptyPoll(event)) : events;
+  const shownEvents =
+    began.action === 'drain' ? withoutIdleRecovery(events).filter((event) => !isEmptyPoll(event)) : events;
   return [
     ...(began.ask ? [line(3, wording.question(began.ask.en)), ''] : []),
     String(began.step).padEnd(3) + line(0, stepHeading({ began, events })).trimStart(),

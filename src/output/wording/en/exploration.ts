@@ -80,6 +80,36 @@ export const exploration = {
     `Shortest counterexample: the scenario's own crash, ${pluralize(steps, 'step')}`,
   scenarioCrashSuffices: 'The crash in the scenario is enough: the search injected no fault.',
   drained: 'Then every process restarts and runs until idle.',
+  recovered: (duration: string) => `Then every process restarts and runs for ${duration}.`,
+  suggestEventually: (names: string) =>
+    `The search did not wait for ${names}. If later work may repair that, add "when: eventually".`,
+  /** What a pass covered. */
+  coverage: {
+    instances: (list: string) => `Instances: ${list}.`,
+    checked: (groups: string) => `Checked ${groups}.`,
+    times: { always: 'throughout', end: 'only at the end', eventually: 'at the end, after recovery' },
+    suggestAlways: 'To check a query after every commit, add "when: always".',
+    notExercised: (names: string) => `Nothing to check for ${names}.`,
+    noPendingWork:
+      'drained sees no pending work in the tables. To find a stranded job, add a query for unfinished jobs with "when: eventually".',
+    toTestMore: (option: string) => `To test more, ${option}.`,
+    options: {
+      processes: (count: number) => `use --processes ${count}`,
+      advance: 'add an "advance" step, so that time passes between operations',
+      faults: 'allow faults',
+      request: (endpoint: string) => `send ${endpoint} a second request`,
+      branch: (name: string) => `use --branch ${name}`,
+      maxFaults: (count: number) => `use --max-faults ${count}`,
+    },
+  },
+  /** Errors that no fault caused. */
+  errors: {
+    title: (kind: string, faults: number, steps: number) =>
+      `Warning: ${kind} (${faults === 0 ? 'no fault' : pluralize(faults, 'fault')}, ${pluralize(steps, 'step')})`,
+    kinds: { deadlock: 'a deadlock is possible', 'failed-request': 'a request fails in some interleavings' },
+    operationFails: (actor: string, operation: string, code: string) => `${actor} gets error ${code} at ${operation}.`,
+    succeedsOtherwise: (request: string) => `The request (${request}) fails here, but succeeds in another order.`,
+  },
   /** Follows a violation that appears only after the final restart. */
   afterRestart: ' (after the restart)',
   noFault: 'This happens without any fault.',
@@ -90,6 +120,9 @@ export const exploration = {
     /** Followed by a description of what the search did not cover. */
     holdsInPart: 'No violations in the schedules that were tried.',
     onlyUnavoidable: 'No preventable violations within the limits below.',
+    nothingExercised: 'Inconclusive: no schedule gave any invariant something to check. Add rows, records or requests.',
+    noInvariants: 'No invariant was checked, because the scenario declares none.',
+    onlyDrained: 'The scenario declares no invariant, so the search checked only that no work is left.',
     holdsSoFar: 'No violations so far.',
     /** Used if the only violated invariants are those that no variant of the program can guarantee. */
     holdsExceptExempt: (invariants: string) =>
@@ -111,6 +144,11 @@ export const exploration = {
   },
   /** Browser replacements for the messages that mention a command-line flag. */
   inPage: {
+    options: {
+      processes: (count: number) => `run ${count} processes`,
+      branch: (name: string) => `search the branch ${name}`,
+      maxFaults: (count: number) => `allow ${count} faults`,
+    },
     notFound: 'The search found no short example of the violation.',
     holdsDespiteBug:
       'No violations within the limits below, although the variant has a deliberate bug. Try more faults or processes.',

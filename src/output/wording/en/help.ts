@@ -74,7 +74,7 @@ export const help = {
       'explore runs the processes without following the scripted steps. It tries every interleaving of their operations and injects faults at every point. One interleaving with its faults is called a schedule. The simulated clock moves only in "advance" steps.',
     variant: 'explore another variant of the built-in program',
     against: 'explore this variant too and compare the two',
-    branch: 'the branch of the scenario to explore (default: the first)',
+    branch: 'the branch to explore, by number or name (default: the first)',
     faults: 'faults to inject: all, none or a comma-separated list',
     maxFaults: 'maximum number of faults in one schedule (default: 1)',
     crashes: 'maximum number of crashes among these faults',

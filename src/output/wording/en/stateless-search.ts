@@ -19,7 +19,6 @@ export const statelessSearch = {
   redelivery: 'A failed record is also redelivered without a restart.',
   onlyOneEvent:
     'Your handler never received two different events in one partition, so bugs that need two events were not tested, such as skipping a failed record after a later one. "inbox-sim check" tests for them.',
-  oneProcess: 'Only one instance of your handler ran. To look for races, add --processes 2.',
   notDeterministic: 'The handler is not deterministic, so the search is incomplete.',
   diverged: (process: string, after: string, first: string, second: string) =>
     `Two runs diverged after these operations of ${process}: ${after}. One continued with "${first}", the other with "${second}".`,

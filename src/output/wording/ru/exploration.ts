@@ -73,6 +73,34 @@ export const exploration = {
     `Кратчайший контрпример: падение из самого сценария, ${pluralize(steps, 'шаг', 'шага', 'шагов')}`,
   scenarioCrashSuffices: 'Хватает падения, которое уже есть в сценарии: своих сбоев поиск не добавлял.',
   drained: 'Потом все процессы перезапускаются и дорабатывают до конца.',
+  recovered: (duration) => `Потом все процессы перезапускаются и работают дальше; проходит ${duration}.`,
+  suggestEventually: (names) =>
+    `Для ${names} перебор не ждал восстановления. Если нарушение может исправиться позже, добавьте "when: eventually".`,
+  coverage: {
+    instances: (list) => `Инстансы: ${list}.`,
+    checked: (groups) => `Проверено ${groups}.`,
+    times: { always: 'на всём прогоне', end: 'только в конце', eventually: 'в конце, после восстановления' },
+    suggestAlways: 'Чтобы проверять запрос после каждого коммита, добавьте "when: always".',
+    notExercised: (names) => `Нечего было проверять: ${names}.`,
+    noPendingWork:
+      'drained не видит в таблицах невыполненной работы. Чтобы найти зависшую задачу, добавьте запрос незавершённых задач с "when: eventually".',
+    toTestMore: (option) => `Чтобы проверить больше, ${option}.`,
+    options: {
+      processes: (count) => `укажите --processes ${count}`,
+      advance: 'добавьте шаг "advance": тогда между операциями будет идти время',
+      faults: 'разрешите сбои',
+      request: (endpoint) => `отправьте в ${endpoint} второй запрос`,
+      branch: (name) => `укажите --branch ${name}`,
+      maxFaults: (count) => `укажите --max-faults ${count}`,
+    },
+  },
+  errors: {
+    title: (kind, faults, steps) =>
+      `Предупреждение: ${kind} (${faults === 0 ? 'без сбоев' : formatFaults(faults)}, ${pluralize(steps, 'шаг', 'шага', 'шагов')})`,
+    kinds: { deadlock: 'возможен дедлок', 'failed-request': 'запрос падает из-за гонки' },
+    operationFails: (actor, operation, code) => `${actor} получает ошибку ${code} на ${operation}.`,
+    succeedsOtherwise: (request) => `Запрос (${request}) здесь падает, а при другом порядке операций проходит.`,
+  },
   afterRestart: ' (после перезапуска)',
   noFault: 'Это происходит даже без сбоев.',
   notFound: 'Короткий пример нарушения найти не удалось. Попробуйте увеличить --budget.',
@@ -81,6 +109,10 @@ export const exploration = {
     holds: 'Сломать не удалось: при заданных лимитах все инварианты соблюдаются.',
     holdsInPart: 'В проверенных прогонах нарушений нет.',
     onlyUnavoidable: 'При заданных лимитах нет нарушений, которые могла бы предотвратить программа.',
+    nothingExercised:
+      'Результата нет: ни в одном прогоне инвариантам нечего было проверять. Добавьте строки, записи или запросы.',
+    noInvariants: 'Инварианты не проверялись: в сценарии их нет.',
+    onlyDrained: 'В сценарии нет инвариантов, поэтому проверено только, что не осталось невыполненной работы.',
     holdsSoFar: 'Пока нарушений нет.',
     holdsExceptExempt: (invariants) => `Нарушается только ${invariants}: внешний вызов транзакцией не откатить.`,
     onlyExempt: (invariants) =>
@@ -98,6 +130,11 @@ export const exploration = {
     incomplete: 'Перебор неполный, попробуйте увеличить --budget.',
   },
   inPage: {
+    options: {
+      processes: (count) => `запустите ${pluralize(count, 'процесс', 'процесса', 'процессов')}`,
+      branch: (name) => `переберите ветку ${name}`,
+      maxFaults: (count) => `разрешите ${formatFaults(count)}`,
+    },
     notFound: 'Короткий пример нарушения найти не удалось.',
     holdsDespiteBug: 'В вариант заложен баг, но при заданных лимитах он не проявился. Добавьте сбоев или процессов.',
     incomplete: 'Перебор неполный.',

@@ -1,3 +1,4 @@
+import { Fragment } from 'preact';
 import type { SearchResult } from '../../../app/playground/search.js';
 import type { StepSummary } from '../../../output/report/explore/counterexample.js';
 import type { Playground } from '../use-playground.js';
@@ -19,10 +20,17 @@ export function Result({
   onSearchVariant,
 }: Props) {
   const labels = searchLabels[playground.lang];
-  const { shortest, matrix, statistics } = report[playground.lang];
+  const { covered, shortest, errors, matrix, statistics } = report[playground.lang];
   const isShown = example.shownText === counterexample;
   return (
     <>
+      {covered.length > 0 && (
+        <div class="search-notes">
+          {covered.map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </div>
+      )}
       {shortest && counterexample && (
         <>
           <div class="playground-row">
@@ -48,6 +56,13 @@ export function Result({
           </div>
         </>
       )}
+      {errors.map(({ title, steps, finding }) => (
+        <Fragment key={title}>
+          <h3 class="playground-heading">{title}</h3>
+          <Steps steps={steps} />
+          <p class="search-fault">{finding}</p>
+        </Fragment>
+      ))}
       {buggyVariant && onSearchVariant && (
         <>
           <div class="playground-row">

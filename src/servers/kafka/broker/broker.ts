@@ -35,7 +35,8 @@ import { TransactionCoordinator } from './transactions/transaction-coordinator.j
 export class Broker implements Endpoint {
   readonly outages: Outages;
   readonly #state: BrokerState;
-  readonly #checks: readonly PeriodicCheck[];
+  #checks: readonly PeriodicCheck[];
+  readonly #cleanupChecks: readonly PeriodicCheck[];
   readonly #startedAt: Instant;
   readonly #events: BrokerEvent[] = [];
 
@@ -60,11 +61,11 @@ export class Broker implements Endpoint {
     };
     this.#state = state;
     this.#startedAt = startedAt;
+    this.#cleanupChecks = [...createRetentionChecks(state, startedAt), createCleanerCheck(state, startedAt)];
     this.#checks = [
       createLagCheck(state, startedAt),
       ...createTransactionChecks(state, startedAt),
-      ...createRetentionChecks(state, startedAt),
-      createCleanerCheck(state, startedAt),
+      ...this.#cleanupChecks,
     ];
   }
 
@@ -152,6 +153,11 @@ export class Broker implements Endpoint {
     coordinator.rebalancer.replyToSync(member, syncErrorReply('UNKNOWN_MEMBER_ID'), now);
     coordinator.rebalancer.remove(group, member, 'session-timeout', now);
     replies.flush(now);
+  }
+
+  /** Turns off retention, compaction and offset expiration. A real broker has no such switch. */
+  stopCleanup(): void {
+    this.#checks = this.#checks.filter((check) => !this.#cleanupChecks.includes(check));
   }
 
   /** Turns session timeouts off or on, and restarts every session. A real broker has no such switch. */

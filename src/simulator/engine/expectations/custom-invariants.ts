@@ -1,4 +1,3 @@
-import { assert } from '../../../common/base/assert.js';
 import type { Database } from '../../../servers/postgres/database.js';
 import type { CustomInvariantSpec } from '../../scenario/setup.js';
 import type { QueryAnswered } from '../../trace/store-event.js';
@@ -7,13 +6,20 @@ import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
 /** SQLSTATE read_only_sql_transaction. */
 const readOnlySqlState = '25006';
 
+export function invariantSessionName({ name }: CustomInvariantSpec): string {
+  return `invariant ${name}`;
+}
+
 /**
  * Runs the query of an invariant that the scenario defines. The transaction is read-only because a rollback does not
- * undo everything, for example `nextval()`.
+ * undo everything, for example `nextval()`. Returns null if an open transaction has locked one of its tables.
  * @throws ScenarioFailed if PostgreSQL rejects the statement, or if it is not a query.
  */
-export async function queryInvariant(invariant: CustomInvariantSpec, database: Database): Promise<QueryAnswered> {
-  const session = database.session(`invariant ${invariant.name}`, invariant.scope);
+export async function queryInvariant(
+  invariant: CustomInvariantSpec,
+  database: Database,
+): Promise<QueryAnswered | null> {
+  const session = database.session(invariantSessionName(invariant), invariant.scope);
   await session.execute('BEGIN READ ONLY');
   const { answer, transaction } = await session.execute(invariant.sql);
   await session.close();
@@ -26,7 +32,7 @@ export async function queryInvariant(invariant: CustomInvariantSpec, database: D
       position,
     );
   }
-  assert(answer.kind === 'done', 'an invariant query is blocked although no transaction is open');
+  if (answer.kind === 'blocked') return null;
   // COMMIT, SET and the like are not queries. A SELECT without columns is one.
   const { columns, rows, tag } = answer.result;
   const hasResultSet = columns.length > 0 || tag.startsWith('SELECT');

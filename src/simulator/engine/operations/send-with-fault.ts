@@ -20,6 +20,8 @@ export interface OperationWorld {
   readonly inFlight: InFlightMessages;
   readonly lockWaits: LockWaits;
   now(): number;
+  /** Called before a request can change the rows that the previous one committed. */
+  checkCommits?(): Promise<void>;
 }
 
 interface PendingOperation extends SentOperation {
@@ -38,6 +40,7 @@ export async function sendWithFault(
   plan: FaultPlan,
   resume: (result: ClientResult) => Promise<void>,
 ): Promise<ClientResult> {
+  await world.checkCommits?.();
   const id = world.recorder.nextOperation();
   plan.operationIds.add(id);
   if (call.connection) world.recorder.sessions?.addOperation(id, call.connection);
@@ -121,7 +124,8 @@ function waitForLock(operation: PendingOperation, timing: ResultTiming, result: 
 
 /** Delivers a delayed request. By now the sender may be dead or frozen, and the server may be down. */
 async function deliverLateRequest(operation: PendingOperation): Promise<void> {
-  const { sender, call, resume } = operation;
+  const { world, sender, call, resume } = operation;
+  await world.checkCommits?.();
   if (call.isServerDown()) {
     await call.loseConnection(undefined);
     await call.setInFlight(false);

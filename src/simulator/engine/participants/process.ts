@@ -144,6 +144,11 @@ export class Process extends Participant<ProcessIncarnation> {
     return { memory, connection: connections.latest(), stream, request, ids };
   }
 
+  /** Lets a poller continue if it stopped at its limit of busy passes. */
+  keepPolling(): void {
+    if (this.incarnation) this.program.variant.keepPolling?.(this.incarnation.memory);
+  }
+
   /** Hands the process an incoming request. Null keeps the pending one. */
   submitRequest(request: Request | null): void {
     if (request) this.requireIncarnation().request = request;

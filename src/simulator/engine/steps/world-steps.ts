@@ -25,6 +25,7 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
     const process = present(world.processes.get(step.actor), `process ${step.actor}`);
     if (process.state !== 'ready') return skipStep(world.recorder, { why: process.state, subject: step.actor });
     const origin = currentStepOrigin(world.recorder, step);
+    if (world.options.branch.recoveryMilliseconds !== undefined) process.keepPolling();
     process.submitRequest(step.request);
     if (step.until === 'idle') await runUntilIdle(process, plan, origin);
     else await runOneUnit(process, plan, step.until, origin);
@@ -93,7 +94,7 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
   },
 
   async check({ state }, { world, checker }) {
-    const canCheckAll = !state.violates || (await world.queryInvariants());
+    const canCheckAll = !state.violates || (await world.queryInvariants('step'));
     checker.checkState(canCheckAll ? state : { ...state, violates: null });
   },
 

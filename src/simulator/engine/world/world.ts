@@ -3,7 +3,9 @@ import { limits } from '../../../common/base/limits.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { programOf } from '../../programs/registry.js';
 import { type BranchSpec, type Scenario, withBranchCode } from '../../scenario/scenario.js';
-import type { GroupSpec } from '../../scenario/setup.js';
+import type { CustomInvariantSpec, GroupSpec } from '../../scenario/setup.js';
+import type { RunEnded } from '../../trace/end-event.js';
+import type { QueryAnswered } from '../../trace/store-event.js';
 import { OBSERVATIONS } from '../../trace/world-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { queryInvariant } from '../expectations/custom-invariants.js';
@@ -79,18 +81,46 @@ export class World extends Servers {
     return [...new Set([...inTransaction, ...waiting])];
   }
 
-  /** Runs the scenario's invariant queries. Records a skip and returns false if an open transaction prevents that. */
-  async queryInvariants(): Promise<boolean> {
-    const { customInvariants } = this.options.branch;
+  /**
+   * Runs the invariant queries that apply at this point. Returns false if an open transaction prevents that, which
+   * counts as a skip unless the run is still recovering.
+   */
+  async queryInvariants(point: 'step' | 'recovery' | 'end'): Promise<boolean> {
+    const due = this.options.branch.customInvariants.filter(({ when }) => when !== 'eventually' || point !== 'step');
     const [openConnection] = this.connectionsInTransaction();
-    if (openConnection && customInvariants.length > 0) {
-      this.recorder.emit({ kind: 'step-skipped', why: 'transaction-open', subject: openConnection.name });
-      return false;
+    // An invariant with `when` is about committed rows, whatever is still in progress.
+    const runnable = due.filter(({ when }) => when || !openConnection);
+    const answers = await this.#query(runnable);
+    const isComplete = answers.length === due.length;
+    if (!isComplete && point !== 'recovery')
+      this.recorder.emit({ kind: 'step-skipped', why: 'transaction-open', subject: openConnection?.name ?? '' });
+    for (const answer of answers) this.recorder.emit(answer);
+    return isComplete;
+  }
+
+  /** Runs the queries of the `always` invariants if their rows may have changed. Only a violation enters the trace. */
+  async checkCommits(): Promise<void> {
+    const { uncheckedDatabases } = this.recorder;
+    if (uncheckedDatabases.size === 0) return;
+    const due = this.options.branch.customInvariants.filter(
+      ({ when, scope, database }) => when === 'always' && (scope || uncheckedDatabases.has(database)),
+    );
+    uncheckedDatabases.clear();
+    for (const answer of await this.#query(due)) if (answer.rows.length > 0) this.recorder.emit(answer);
+  }
+
+  async #query(invariants: readonly CustomInvariantSpec[]): Promise<QueryAnswered[]> {
+    const answers: QueryAnswered[] = [];
+    for (const invariant of invariants) {
+      const answer = await queryInvariant(invariant, this.database(invariant.database));
+      if (answer) answers.push(answer);
     }
-    for (const invariant of customInvariants) {
-      this.recorder.emit(await queryInvariant(invariant, this.database(invariant.database)));
-    }
-    return true;
+    return answers;
+  }
+
+  /** The event that ends the run in its current state. */
+  describeEnd(): RunEnded {
+    return { kind: 'run-ended', unfinished: this.unfinishedParticipants(), blocked: this.blockedSessions() };
   }
 
   override recordKafkaEvents(): void {

@@ -15,7 +15,8 @@ import type { TimeDependence } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
 import { type Description, describeRun } from './description.js';
 import { describeFinalState } from './final-state.js';
-import { type GeneratedRun, isAdvance, omitsNeededAdvance, runGenerated } from './generated-run.js';
+import { type GeneratedRun, runGenerated } from './generated-run.js';
+import { hidesFault, isAdvance, omitsInput } from './shrink-rules.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
 export interface Counterexample extends GeneratedRun {
@@ -79,13 +80,18 @@ export async function shrink(
     triedTexts.add(text);
     const executed = await loadAndRun(text, serverFor, setup.time);
     if (!reproduces(violation, executed)) return false;
-    if (smaller !== schedule && commitsInDrain(executed.run)) return false;
+    if (smaller !== schedule && (commitsInDrain(executed.run) || hidesFault(executed.run))) return false;
     if (hasBuggyVariant) return isCausedByVariant(base, smaller, violation, serverFor);
-    return !omitsNeededAdvance(setup, schedule.steps, smaller.steps, executed.run);
+    return !omitsInput(setup, schedule.steps, smaller.steps, executed.run);
   };
   const firstRun = await loadAndRun(scheduleToYaml(base, schedule), serverFor, setup.time);
   if (firstRun === 'refused') return null;
-  assert(reproduces(violation, firstRun), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
+  // In the search, actors and processes recover together. A scenario runs the actors' part first.
+  const hasRecoverySteps = steps.some((step) => 'yaml' in step);
+  assert(
+    hasRecoverySteps || reproduces(violation, firstRun),
+    `PostgreSQL does not confirm that ${violation.invariant} is violated`,
+  );
   if (!(await isCounterexample(schedule))) return null;
   const findSmaller = async () => {
     for (const candidate of shrinkCandidates(schedule, setup, hasBuggyVariant)) {
@@ -118,17 +124,18 @@ function commitsInDrain({ trace, invariants }: Run): boolean {
 
 /**
  * Yields the schedule with one thing removed: a range of steps, a partition choice, a fault, an `until` or a
- * definition. The actors' steps and the definitions are removed only if `mayDropScript` is true.
+ * definition. Requests, the actors' steps and the definitions are removed only if `mayDropScript` is true.
  */
 function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDropScript: boolean): Generator<Schedule> {
   const { scenario } = setup;
-  const belongsToActor = (step: ScheduledStep) =>
+  const isScripted = (step: ScheduledStep) =>
+    'request' in step ||
     ('step' in step && !isAdvance(setup, step)) ||
     ('restart' in step && scenario.actors.some(({ name }) => name === step.restart));
   for (let count = steps.length - 1; count > 0; count--) {
     for (let from = 0; from + count <= steps.length; from++) {
       const removed = steps.slice(from, from + count);
-      if (mayDropScript || !removed.some(belongsToActor)) yield { steps: steps.toSpliced(from, count), without };
+      if (mayDropScript || !removed.some(isScripted)) yield { steps: steps.toSpliced(from, count), without };
     }
   }
   for (const [index, step] of steps.entries()) {

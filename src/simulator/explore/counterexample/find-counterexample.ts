@@ -3,7 +3,6 @@ import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Move } from '../free-run/move.js';
 import { type RunSetup, runsBuggyVariant, startRun } from '../free-run/setup.js';
 import type { CachingServer } from '../reply-cache/caching-server.js';
-import { finishAndCheck } from '../search/end-check.js';
 import { type State, violatedWithoutFaults } from '../search/state-graph.js';
 import { type Counterexample, shrink } from './counterexample.js';
 import { groupByImpact } from './impact.js';
@@ -28,9 +27,9 @@ export async function findCounterexample(
       const run = await startRun(setup, cachingServer);
       const recorder = new ScheduleRecorder(run);
       for (const move of moves) await recorder.take(move);
-      const steps = recorder.steps();
+      const { steps, verdicts } = await recorder.finish();
       // Stopping early can itself violate an invariant, so accept only violations that a complete schedule has too.
-      const verdict = (await finishAndCheck(run)).verdicts.find(({ name }) => targetInvariants.includes(name));
+      const verdict = verdicts.find(({ name }) => targetInvariants.includes(name));
       if (!verdict) continue;
       cachingServer.release();
       const violation = { invariant: verdict.name, reason: verdict.evidence[0]?.code };

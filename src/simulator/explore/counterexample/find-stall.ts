@@ -1,13 +1,12 @@
 // The drain restarts every process, which releases all locks. So no invariant notices a lock that is never released.
 
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { startRun } from '../free-run/setup.js';
 import type { CachingServer } from '../reply-cache/caching-server.js';
 import type { Explorer } from '../search/explorer.js';
 import type { State } from '../search/state-graph.js';
 import type { SearchState } from '../search/state-space.js';
 import { type Counterexample, toScenario } from './counterexample.js';
-import { ScheduleRecorder } from './schedule-recorder.js';
+import { recordSteps } from './schedule-recorder.js';
 import { shortestPaths } from './shortest-paths.js';
 
 /**
@@ -27,8 +26,8 @@ export async function findStall(
     (end as SearchState).globalState.locals.some(({ state }, index) => state.isWaiting && !isPollerByIndex[index]);
   if (!states.some(isStalled)) return null;
   const [moves = []] = shortestPaths(root, isStalled);
-  const recorder = new ScheduleRecorder(await startRun(setup, cachingServer));
-  for (const move of moves) await recorder.take(move);
+  const steps = await recordSteps(setup, moves, cachingServer);
   cachingServer.release();
-  return toScenario(setup.base, { steps: recorder.steps(), without: { invariants: ['drained'] } }, server);
+  const invariants = ['drained', ...setup.branch.customInvariants.map(({ name }) => name)];
+  return toScenario({ ...setup.base, recovery: null }, { steps, without: { invariants } }, server);
 }

@@ -1,12 +1,17 @@
 import { assert, present } from '../../../common/base/assert.js';
+import { formatDuration } from '../../../common/base/time.js';
 import { type DelayKind, isDelay } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { isProgress } from '../../engine/recovery.js';
 import { allOperations } from '../../programs/operations.js';
 import type { Request } from '../../programs/ports.js';
 import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import { createFault, type Move } from '../free-run/move.js';
+import { type RunSetup, startRun } from '../free-run/setup.js';
+import { type FinalCheckResult, finishAndCheck } from '../search/end-check.js';
 
 /** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
 interface Turn {
@@ -32,6 +37,21 @@ interface DelayedOperation {
   readonly faults: ScheduledFault[];
   readonly index: number;
   readonly kind: DelayKind;
+}
+
+/** Runs the moves from the start, and returns them as steps. */
+export async function recordSteps(
+  setup: RunSetup,
+  moves: readonly Move[],
+  server: DatabaseServer,
+): Promise<ScheduledStep[]> {
+  const recorder = new ScheduleRecorder(await startRun(setup, server));
+  try {
+    for (const move of moves) await recorder.take(move);
+    return recorder.steps();
+  } finally {
+    await recorder.run.world.close();
+  }
 }
 
 /** Records the moves of a free run as equivalent scenario steps. */
@@ -78,6 +98,35 @@ export class ScheduleRecorder {
       step.next = this.#nextOperation(step);
       step.hasWaited ||= step.next === undefined;
     }
+  }
+
+  /** Finishes the run. The steps include the rounds of the recovery in which an actor made progress. */
+  async finish(): Promise<FinalCheckResult & { readonly steps: ScheduledStep[] }> {
+    const steps = this.steps();
+    const { events } = this.run.world.recorder;
+    let unrecordedMilliseconds = 0;
+    let hasProgressed = false;
+    const endRound = () => {
+      const round = this.#steps.splice(0).filter((step): step is ScheduledStep => !('operations' in step));
+      if (!hasProgressed) return;
+      steps.push({ yaml: `advance: ${formatDuration(unrecordedMilliseconds)}` }, ...round);
+      unrecordedMilliseconds = 0;
+      hasProgressed = false;
+    };
+    this.#arrivals = [];
+    const result = await finishAndCheck(this.run, {
+      onAdvance: (milliseconds) => {
+        endRound();
+        unrecordedMilliseconds += milliseconds;
+      },
+      take: async (move) => {
+        const firstEventIndex = events.length;
+        await this.take(move);
+        hasProgressed ||= events.slice(firstEventIndex).some(isProgress);
+      },
+    });
+    endRound();
+    return { ...result, steps };
   }
 
   steps(): ScheduledStep[] {

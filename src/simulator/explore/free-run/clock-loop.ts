@@ -47,9 +47,9 @@ export class ClockLoop {
     };
   }
 
-  /** Takes the next `advance` step, or the given one again. */
-  async advance(repeated?: ClockAdvance): Promise<void> {
-    const { milliseconds } = repeated ?? present(this.advances[this.#advancesTaken++], 'advance step');
+  /** Takes the next `advance` step. */
+  async advance(): Promise<void> {
+    const { milliseconds } = present(this.advances[this.#advancesTaken++], 'advance step');
     this.#frozenClients.push(this.time.timedClients.filter((name) => this.world.participant(name).state === 'frozen'));
     await this.world.advance(milliseconds);
   }

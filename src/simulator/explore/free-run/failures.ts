@@ -4,7 +4,7 @@ import type { OperationDone } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 export const serializationFailure = '40001';
-const deadlockDetected = '40P01';
+export const deadlockDetected = '40P01';
 const lockNotAvailable = '55P03';
 /** idle_in_transaction_session_timeout, transaction_timeout and query_canceled. */
 const timeoutCodes = ['25P03', '25P04', '57014'];

@@ -3,6 +3,7 @@ import type { Operation } from '../../../common/model/names.js';
 import { sessionName } from '../../../common/model/session-name.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
+import { invariantSessionName } from '../../engine/expectations/custom-invariants.js';
 import type { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
 import { findInvalidSql, InvalidSqlFound } from '../../engine/expectations/invalid-sql.js';
 import { Actor } from '../../engine/participants/actor.js';
@@ -16,6 +17,7 @@ import type { RecordRef, TraceEvent } from '../../trace/event.js';
 import { ActorLoop } from './actor-loop.js';
 import type { ActorPlan } from './actor-plan.js';
 import { ClockLoop } from './clock-loop.js';
+import { ErrorTracker } from './error-tracker.js';
 import type { KafkaLosses } from './kafka-losses.js';
 import { clockName, type Move } from './move.js';
 import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.js';
@@ -32,7 +34,7 @@ import {
   type SharedState,
   touchedRows,
 } from './run-state.js';
-import type { ClockAdvance, Script } from './script.js';
+import type { Script } from './script.js';
 import type { TimeDependence } from './time-use.js';
 
 /** What the participants of a free run do. */
@@ -42,6 +44,8 @@ export interface RunPlan {
   readonly time: TimeDependence;
   /** The processes that may get a failed record again without a restart. */
   readonly redeliverableProcesses: readonly string[];
+  /** Makes the errors that no fault caused part of the state. */
+  readonly tracksErrors?: boolean;
 }
 
 /** The step refers to something that does not exist yet, such as a value that another actor's step provides. */
@@ -72,6 +76,7 @@ export interface ProcessStatus {
  */
 export class FreeRun {
   readonly clock: ClockLoop;
+  readonly errors: ErrorTracker | null;
   /** Actors first, then processes, then the clock if it has moves. */
   readonly participants: readonly ParticipantSessions[];
   readonly #brokerScope: FingerprintScope;
@@ -82,13 +87,15 @@ export class FreeRun {
   readonly #replies = new RepliesSeen();
   /** The last unit of work in which each participant read or wrote rows. */
   readonly #lastUnitWithRows = new Map<string, number>();
+  #settledEventCount = 0;
 
   constructor(
     readonly world: World,
     expectations: ExpectationChecker,
     readonly losses: KafkaLosses,
-    { script, plans, time, redeliverableProcesses }: RunPlan,
+    { script, plans, time, redeliverableProcesses, tracksErrors }: RunPlan,
   ) {
+    this.errors = tracksErrors ? new ErrorTracker(world) : null;
     this.clock = new ClockLoop(world, time.isClockRead ? script.advances : [], time);
     this.#brokerScope = computeBrokerScope(script, time);
     this.#originalSteps = script.originalSteps;
@@ -110,10 +117,14 @@ export class FreeRun {
         ),
       );
     }
+    // The queries that check a commit are part of the move that made it.
+    const checkSessions = world.options.branch.customInvariants
+      .filter(({ when }) => when === 'always')
+      .map(invariantSessionName);
     const participants = [...this.#actorLoops.keys(), ...this.#processLoops.keys()].map((name) => {
       const participant = world.participant(name);
       const sessions = participant instanceof Actor ? [...participant.databases.keys()] : [''];
-      return { name, sessions: sessions.map((session) => sessionName(name, session)) };
+      return { name, sessions: [...sessions.map((session) => sessionName(name, session)), ...checkSessions] };
     });
     const hasClock = this.clock.advances.length > 0 || redeliverableProcesses.length > 0;
     this.participants = hasClock ? [...participants, { name: clockName, sessions: [] }] : participants;
@@ -121,6 +132,7 @@ export class FreeRun {
 
   /** Runs every process up to its first operation. */
   async begin(): Promise<void> {
+    await this.world.checkCommits();
     for (const loop of this.#processLoops.values()) await loop.runToNextOperation();
   }
 
@@ -160,11 +172,12 @@ export class FreeRun {
     else if (waiting) changedBy = 'unblocking';
     const commonFingerprint = [state.fingerprintOf(name), clock.fingerprintOf(name), consumer?.client.fingerprint];
     const hasTimer = clock.time.timedClients.includes(name);
+    const errors = this.errors?.errorsOf(name) ?? [];
     if (actor) {
       const mayStartElsewhere =
         !this.#replies.hasPolled(name) && (clock.time.kafkaDataExpires || mayStartAtOtherOffset(state, name));
       const fingerprint = [actor.fingerprint, commonFingerprint, mayStartElsewhere];
-      return { fingerprint, ...actor.nextMove, occurrence: 1, changedBy, hasTimer };
+      return { fingerprint, ...actor.nextMove, occurrence: 1, changedBy, hasTimer, errors };
     }
     const loop = this.#loopOf(name);
     const next = nextActionOf(loop.process);
@@ -178,6 +191,7 @@ export class FreeRun {
       fetchesAnyPartition: true,
       changedBy,
       hasTimer,
+      errors,
     };
   }
 
@@ -199,11 +213,9 @@ export class FreeRun {
     return { ...(await this.#settle(actor, firstEventIndex)), stepFaults };
   }
 
-  /** Advances the clock by an `advance` step's duration, outside the schedule. */
-  async advanceAgain(advance: ClockAdvance): Promise<void> {
-    const firstEventIndex = this.world.recorder.events.length;
-    await this.clock.advance(advance);
-    await this.#settle(clockName, firstEventIndex);
+  /** Lets the participants react to what happened outside the schedule, such as the time that a recovery takes. */
+  async catchUp(): Promise<void> {
+    if (this.#actorLoops.size > 0) await this.#settle(clockName, this.#settledEventCount);
   }
 
   /**
@@ -214,17 +226,19 @@ export class FreeRun {
     const { world } = this;
     await world.lockWaits.resumeSenders();
     for (const event of world.recorder.events.slice(firstEventIndex)) {
-      if (event.kind === 'operation' && touchedRows(event)) this.#lastUnitWithRows.set(event.actor, event.unit);
+      if (event.kind !== 'operation') continue;
+      if (touchedRows(event)) this.#lastUnitWithRows.set(event.actor, event.unit);
+      this.errors?.observe(event, this.#processLoops.get(event.actor)?.currentRequest ?? null);
     }
     const wakesIdle = world.recorder.events.slice(firstEventIndex).some((event) => this.#wakesIdle(event));
     for (const loop of this.#processLoops.values()) {
       if (wakesIdle && loop.process.name !== mover) loop.isIdle = false;
       await loop.runToNextOperation();
     }
+    await world.checkCommits();
     const events = world.recorder.events.slice(firstEventIndex);
-    // Code that fails on every attempt changes nothing, so it could pass the search.
-    const [invalid] = findInvalidSql(events, world, this.#originalSteps);
-    if (invalid) throw new InvalidSqlFound(invalid, world.options.scenario);
+    this.checkSql();
+    this.#settledEventCount = world.recorder.events.length;
     for (const event of events) {
       this.#replies.record(event, world.recorder.monitor.world);
       for (const loop of this.#processLoops.values()) loop.observe(event);
@@ -236,6 +250,16 @@ export class FreeRun {
     return { events, wakesIdle };
   }
 
+  /**
+   * Checks the statements since the last move. Code that fails on every attempt changes nothing, so it could pass the search.
+   * @throws InvalidSqlFound
+   */
+  checkSql(): void {
+    const { world } = this;
+    const [invalid] = findInvalidSql(world.recorder.events.slice(this.#settledEventCount), world, this.#originalSteps);
+    if (invalid) throw new InvalidSqlFound(invalid, world.options.scenario);
+  }
+
   /** Delivers all requests in flight, restarts every process once and runs until all are idle. */
   async drain(): Promise<void> {
     const { world } = this;
@@ -243,11 +267,9 @@ export class FreeRun {
     await world.lockWaits.resumeSenders();
     await this.#executor.drain();
     await world.lockWaits.resumeSenders();
-    world.recorder.emit({
-      kind: 'run-ended',
-      unfinished: world.unfinishedParticipants(),
-      blocked: world.blockedSessions(),
-    });
+    await world.checkCommits();
+    world.recorder.emit(world.describeEnd());
+    this.#settledEventCount = world.recorder.events.length;
   }
 
   get processes(): readonly string[] {

@@ -2,7 +2,7 @@ import { INVARIANTS } from '../../../common/model/names.js';
 import { partitionKey } from '../../../common/model/record.js';
 import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
 import { groupLogs } from '../../invariants/read-offsets.js';
-import type { EvidenceCode, NamedVerdict } from '../../invariants/registry.js';
+import { duplicateCodes, type EvidenceCode, type NamedVerdict } from '../../invariants/registry.js';
 import type { GroupInfo, RunNote, TraceEvent } from '../../trace/event.js';
 import { restartPosition } from '../../trace/restart-position.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -17,26 +17,11 @@ const nonKafkaCodes: readonly EvidenceCode[] = [
   'row-pending',
   'unfinished',
 ];
-/** Evidence of duplicates, which an unread record cannot cause. In these stored codes, a "fact" is an event. */
-const duplicateCodes: readonly EvidenceCode[] = [
-  'rows-of-one-fact',
-  'calls-for-one-fact',
-  'records-of-one-fact',
-  'fact-of-aborted',
-  'copy-repeats-row',
-];
-
-export function concernsRecords({ evidence }: NamedVerdict): boolean {
-  return evidence.some(({ code }) => !nonKafkaCodes.includes(code));
-}
-
 /**
  * Tracks what a group loses over time: records deleted by retention, and expired offsets. A consumer can be down for
  * any length of time, so no program can prevent the resulting loss or lag. It can prevent the duplicates.
  */
 export class KafkaLosses {
-  /** How many times Kafka deleted records or expired an offset. */
-  lossCount = 0;
   /** The expired offset of each group and partition, kept until the next commit. */
   readonly #expired = new Map<string, number>();
   /** The groups and partitions where the passage of time may have changed a consumer's starting offset. */
@@ -56,12 +41,10 @@ export class KafkaLosses {
         this.#expired.delete(groupPartitionKey(event));
         break;
       case 'offset-expired':
-        this.lossCount++;
         this.#expired.set(groupPartitionKey(event), event.offset);
         this.#affected.add(groupPartitionKey(event));
         break;
       case 'log-start-moved':
-        this.lossCount++;
         for (const groupPartition of listGroupPartitions(world)) {
           if (groupPartition.topic !== event.topic || groupPartition.partition !== event.partition) continue;
           this.#affected.add(groupPartitionKey(groupPartition));

@@ -5,6 +5,7 @@ import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint
 import type { Process } from '../../engine/participants/process.js';
 import type { OperationDone, RunNote, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
+import type { UninjectedError } from './error-tracker.js';
 import type { MoveAction, OptionalAction, StepFaultPoint } from './move.js';
 import type { LogEnds, Position } from './positions.js';
 import type { Script } from './script.js';
@@ -57,6 +58,7 @@ export interface LocalState {
   readonly changedBy: 'nothing' | 'unblocking' | 'wake-up' | 'anything';
   /** Whether the clock can change this state in any way, as a timeout does. */
   readonly hasTimer: boolean;
+  readonly errors?: readonly UninjectedError[];
 }
 
 /** The parts of the broker's state that can affect this run. */

@@ -5,7 +5,8 @@ import { ExpectationChecker } from '../../engine/expectations/expectation-checke
 import { processVariant } from '../../engine/participants/variant.js';
 import { Recorder } from '../../engine/recorder.js';
 import { World } from '../../engine/world/world.js';
-import { type BaseScenario, generateScenarioYaml, nameExtraInstances } from '../../scenario/generate/scenario-yaml.js';
+import { nameExtraInstances } from '../../scenario/generate/instances.js';
+import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { branchInVariant } from '../../scenario/variants.js';

@@ -3,6 +3,7 @@
 
 import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { configure } from '../../../servers/kafka/config/settings.js';
+import { hasBuiltInClock, mayReadClock } from '../../scenario/clock-use.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
 import type { ClockAdvance } from './script.js';
@@ -25,10 +26,6 @@ export interface TimeDependence {
   /** The participants whose Kafka clients act on timers. */
   readonly timedClients: readonly string[];
 }
-
-/** The ways to read the clock in SQL or in an expression. Built-in consumers write it to `processed_at`. */
-const clockReadPattern =
-  /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep/i;
 
 const timestampKeyPattern = /\btimestamp["']?\s*:/;
 
@@ -53,8 +50,7 @@ export function analyzeTimeDependence(
   const timedClients = hasAdvances
     ? [...scenario.actors, ...scenario.processes].filter(hasTimers).map(({ name }) => name)
     : [];
-  // Relays and services compare and store timestamps themselves.
-  const inSql = clockReadPattern.test(text) || scenario.processes.some(({ consumer }) => !consumer);
+  const inSql = mayReadClock(text) || scenario.processes.some(hasBuiltInClock);
   const offsetRetentionMinutes = configure(brokerSettings, scenario.broker)['offsets.retention.minutes'];
   const offsetsExpire = totalMilliseconds >= offsetRetentionMinutes * 60_000;
   // A record with an explicit timestamp may already be old when the run starts.

@@ -1,8 +1,8 @@
 import { limits } from '../../../common/base/limits.js';
+import { isProgress, recover } from '../../engine/recovery.js';
 import type { NamedVerdict } from '../../invariants/registry.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
-import { concernsRecords } from '../free-run/kafka-losses.js';
-import { clockName, isOptional, type Move } from '../free-run/move.js';
+import type { Move } from '../free-run/move.js';
 import { noFaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
 
@@ -12,20 +12,49 @@ export interface FinalCheckResult {
   readonly violated: readonly string[];
   /** The invariants violated because of Kafka retention or an expired offset. */
   readonly unavoidable: readonly string[];
+  /** The invariants that had something to check. */
+  readonly exercised: readonly string[];
   /** The verdicts of `violated`. */
   readonly verdicts: readonly NamedVerdict[];
 }
 
-/** Drains the run and checks its invariants. The run cannot continue afterwards. */
-export async function finishAndCheck(run: FreeRun): Promise<FinalCheckResult> {
-  const violations = await drainAndFindViolations(run);
-  const unavoidable = violations.filter((verdict) => run.losses.explains(verdict, run.world.recorder.monitor.world));
-  const avoidable = violations.filter((verdict) => !unavoidable.includes(verdict));
-  const verdicts = await recheckAfterMoreTime(
-    run,
-    avoidable.filter((verdict) => !needsMorePolls(run, verdict)),
-  );
-  return { violated: verdicts.map(({ name }) => name), unavoidable: unavoidable.map(({ name }) => name), verdicts };
+/** Takes the actors' moves during recovery, which an ordinary scenario would not take by itself. */
+export interface RecoveryDriver {
+  onAdvance?(milliseconds: number): void;
+  take(move: Move): Promise<unknown>;
+}
+
+/** Drains the run, gives missing work time to finish, and checks the invariants. The run cannot continue afterwards. */
+export async function finishAndCheck(run: FreeRun, driver: RecoveryDriver = run): Promise<FinalCheckResult> {
+  const { world } = run;
+  const { monitor } = world.recorder;
+  await run.drain();
+  await world.queryInvariants('recovery');
+  const isUnavoidable = (verdict: NamedVerdict) =>
+    verdict.verdict === 'violated' && run.losses.explains(verdict, monitor.world);
+  const isExcused = (verdict: NamedVerdict) => isUnavoidable(verdict) || needsMorePolls(run, verdict);
+  let allVerdicts = monitor.verdicts();
+  const failures = () => allVerdicts.filter((verdict) => verdict.verdict === 'violated' && !isExcused(verdict));
+  if (failures().length > 0) {
+    await recover(world, (milliseconds) => runActors(run, driver, milliseconds));
+    run.checkSql();
+    allVerdicts = monitor.verdicts();
+  }
+  const verdicts = failures();
+  const namesOf = (list: readonly NamedVerdict[]) => list.map(({ name }) => name);
+  return {
+    violated: namesOf(verdicts),
+    unavoidable: namesOf(allVerdicts.filter(isUnavoidable)),
+    exercised: namesOf(
+      allVerdicts.filter(({ verdict }) => verdict === 'violated' || (verdict === 'holds' && hasInput(run))),
+    ),
+    verdicts,
+  };
+}
+
+/** A custom query also holds in a world without a single row, record or step. */
+function hasInput({ world: { options, recorder } }: FreeRun): boolean {
+  return options.branch.steps.length > 0 || recorder.events.some(isProgress);
 }
 
 /**
@@ -38,44 +67,18 @@ function needsMorePolls(run: FreeRun, { name, evidence, furtherEvidence }: Named
   return evidence.every(({ code, args }) => code !== 'no-position' && groups.some((group) => group === args.group));
 }
 
-async function drainAndFindViolations(run: FreeRun): Promise<NamedVerdict[]> {
-  await run.drain();
-  await run.world.queryInvariants();
-  return run.world.recorder.monitor.verdicts().filter(({ verdict }) => verdict === 'violated');
-}
-
-/**
- * Drops the violations that more time would resolve. A schedule may use up its `advance` steps before a lease or
- * timeout starts, so those steps are repeated if work remains. If the work then finishes, only the violations that
- * persist are returned.
- */
-async function recheckAfterMoreTime(
-  run: FreeRun,
-  violations: readonly NamedVerdict[],
-): Promise<readonly NamedVerdict[]> {
-  const undrained = violations.find(({ name }) => name === 'drained');
-  if (!undrained) return violations;
-  const lossesBefore = run.losses.lossCount;
-  for (const advance of run.clock.advances) {
-    await run.advanceAgain(advance);
-    // A record deleted by retention does not count as finished work.
-    if (run.losses.lossCount > lossesBefore && concernsRecords(undrained)) break;
-    await runUntilQuiescent(run);
-    const stillViolated = (await drainAndFindViolations(run)).map(({ name }) => name);
-    if (!stillViolated.includes('drained')) return violations.filter(({ name }) => stillViolated.includes(name));
-  }
-  return violations;
-}
-
 const withoutFaults = new EnabledMoves({ faults: [], maxFaults: 0, crashes: 0 });
 
-async function runUntilQuiescent(run: FreeRun): Promise<void> {
-  const isWork = (move: Move) => move.actor !== clockName && !isOptional(move);
+async function runActors(run: FreeRun, driver: RecoveryDriver, milliseconds: number): Promise<void> {
+  const { actors } = run.world.options.scenario;
+  const isWork = (move: Move) => actors.some(({ name }) => name === move.actor);
+  driver.onAdvance?.(milliseconds);
+  await run.catchUp();
   try {
     for (let count = 0; count < limits.explore.moves; count++) {
       const move = withoutFaults.inRun(run, noFaultsUsed).find(isWork);
       if (!move) return;
-      await run.take(move);
+      await driver.take(move);
     }
   } catch (error) {
     if (!(error instanceof StepNotReady)) throw error;

@@ -145,8 +145,8 @@ export class Explorer {
   async #checkEndState(run: FreeRun, state: SearchState): Promise<void> {
     this.innerRaces.inspect(run.world);
     try {
-      const { violated, unavoidable } = await finishAndCheck(run);
-      this.space.recordVerdict(state, { violated, unavoidable });
+      const { violated, unavoidable, exercised } = await finishAndCheck(run);
+      this.space.recordVerdict(state, { violated, unavoidable, exercised });
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
       this.space.recordVerdict(state, error.reason);

@@ -3,6 +3,7 @@
 import { present } from '../../../common/base/assert.js';
 import type { FaultKind } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
+import type { UninjectedError } from '../free-run/error-tracker.js';
 import type { Move } from '../free-run/move.js';
 
 export interface Edge {
@@ -21,6 +22,10 @@ export interface State {
   violated: readonly string[] | null;
   /** The violations at an end state that no program can prevent. They are not in `violated`. */
   unavoidable?: readonly string[];
+  /** The invariants that had something to check at an end state. */
+  exercised?: readonly string[];
+  /** The errors so far that no fault caused; absent if there are none. */
+  errors?: readonly UninjectedError[];
   /** Whether everything reachable from this state is explored. */
   done: boolean;
 }

@@ -51,13 +51,17 @@ export class StateSpace {
 
   internState(globalState: GlobalState, faultsUsed: FaultsUsed): SearchState {
     const key = `${globalStateKey(globalState)} ${faultsUsed.faults} ${faultsUsed.crashes}`;
-    const state = this.#states.get(key) ?? {
+    const knownState = this.#states.get(key);
+    if (knownState) return knownState;
+    const errors = globalState.locals.flatMap((local) => local.state.errors ?? []);
+    const state = {
       edges: null,
       violated: null,
       done: false,
       globalState,
       faultsUsed,
       lastSearch: 0,
+      ...(errors.length > 0 && { errors }),
     };
     this.#states.set(key, state);
     return state;

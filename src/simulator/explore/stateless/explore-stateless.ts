@@ -5,13 +5,16 @@ import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
-import type { Counterexample } from '../counterexample/counterexample.js';
+import { type Counterexample, toScenario } from '../counterexample/counterexample.js';
+import { findErrors } from '../counterexample/find-errors.js';
 import { groupByImpact } from '../counterexample/impact.js';
+import { recordSteps } from '../counterexample/schedule-recorder.js';
 import { type Exploration, type ExploreOptions, type Progress, summarizeGraph } from '../explore.js';
 import type { Move } from '../free-run/move.js';
+import { planRecovery } from '../plan-recovery.js';
 import { type CallSiteCell, countSchedules, postOrder } from '../search/state-graph.js';
 import { type ExternalHandlers, setupWithPrograms } from './program-setup.js';
-import { shorten, violatedByCorrectVariants } from './shorten.js';
+import { runSchedule, shorten, violatedByCorrectVariants } from './shorten.js';
 import { programFailed, type SearchOptions, StatelessSearch, type ViolatingSchedule } from './stateless-search.js';
 
 export interface StatelessOptions extends ExploreOptions, Pick<SearchOptions, 'onEnd'> {
@@ -25,7 +28,7 @@ export async function exploreStateless(
   options: StatelessOptions,
 ): Promise<Exploration> {
   const { bound, shouldStop, chooser, programs } = options;
-  const setup = setupWithPrograms(base, programs);
+  const setup = { ...setupWithPrograms(await planRecovery(base, server), programs), tracksErrors: true };
   const search = new StatelessSearch(setup, server, options);
   const { tree, violations, divergences, refused, unavoidable } = search;
   // A program that cannot handle a record even without faults would fail in the same way in every schedule.
@@ -49,6 +52,13 @@ export async function exploreStateless(
   for (const state of states) state.done = complete;
   const candidates = await rankViolations(search, programs);
   const counterexample = await findCounterexample(search, candidates, options);
+  const errors = await findErrors(tree.root, states, async (moves) => {
+    if (options.signal?.aborted || divergences.length > 0) return null;
+    const schedule = { steps: await recordSteps(setup, moves, server), without: {} };
+    return programs.size > 0
+      ? runSchedule(setup, schedule, programs, server)
+      : toScenario(setup.base, schedule, server);
+  });
   const summary = summarizeGraph(setup, bound, tree.root, states, countSchedules(tree.root, states), counterexample);
   // Prune the branches that reach no end state, so that the tree yields only the cells for which a schedule ran.
   for (const state of states) state.edges = state.edges?.filter(({ to }) => to?.violated || to?.edges?.length) ?? null;
@@ -58,6 +68,7 @@ export async function exploreStateless(
     cell.verdict === 'unknown' && executedCells.has(JSON.stringify(cell)) ? { ...cell, heldSoFar: true } : cell;
   return {
     ...summary,
+    errors,
     ...(programs.size > 0 && { expected: 'holds' }),
     callSites: cannotRun() ? [] : inProgramOrder(summary.callSites, search).map(markIfHeldSoFar),
     complete,

@@ -12,7 +12,8 @@ import { loadScenario } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Counterexample, countFaults, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
 import { describeRun } from '../counterexample/description.js';
-import { isAdvance, omitsNeededAdvance, runGenerated } from '../counterexample/generated-run.js';
+import { runGenerated } from '../counterexample/generated-run.js';
+import { hidesFault, isAdvance, omitsInput } from '../counterexample/shrink-rules.js';
 import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
 import { attachPrograms, type ExternalHandlers } from './program-setup.js';
 import { programFailed } from './stateless-search.js';
@@ -97,9 +98,9 @@ class Shortener {
     if (!(await this.#passesWithCorrectVariants(schedule))) return false;
     const executed = await runSchedule(this.setup, schedule, this.#programs, this.server);
     if (!executed?.violated.includes(this.invariant) || !followsSchedule(executed.run)) return false;
-    if (executed.unavoidable.includes(this.invariant)) return false;
+    if (executed.unavoidable.includes(this.invariant) || hidesFault(executed.run)) return false;
     const hasControlRun = this.#programs.size > 0 || runsBuggyVariant(this.setup);
-    if (!hasControlRun && omitsNeededAdvance(this.setup, this.#steps, steps, executed.run)) return false;
+    if (!hasControlRun && omitsInput(this.setup, this.#steps, steps, executed.run)) return false;
     if (this.#reasonOf(executed) !== this.#reasonOf(this.best)) return false;
     this.best = executed;
     return true;
@@ -168,7 +169,7 @@ function followsSchedule({ trace }: Run): boolean {
 }
 
 /** Runs a schedule as a scenario. Returns null if the scenario is invalid or PostgreSQL rejects a step. */
-async function runSchedule(
+export async function runSchedule(
   { base, time }: RunSetup,
   schedule: Schedule,
   programs: ExternalHandlers,

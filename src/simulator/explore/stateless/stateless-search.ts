@@ -12,7 +12,7 @@ import { type RunSetup, startRun } from '../free-run/setup.js';
 import { countFault, type FaultBound, noFaultsUsed } from '../search/bound.js';
 import type { Chooser } from '../search/chooser.js';
 import { EnabledMoves } from '../search/enabled-moves.js';
-import { finishAndCheck } from '../search/end-check.js';
+import type { FinalCheckResult } from '../search/end-check.js';
 import { InnerRaceDetector } from '../search/inner-races.js';
 import { type Divergence, findDivergence, observe, statementsWithOtherValues } from './divergence.js';
 import { measureFootprint } from './footprint.js';
@@ -120,16 +120,20 @@ export class StatelessSearch {
     this.innerRaces.inspect(run.world);
     this.sawDifferentRecords ||= hasDifferentRecords(run);
     try {
-      this.#recordEnd(attempt, steps, await this.#checkEndState(attempt));
+      const evaluation = await attempt.recorder.finish();
+      this.#recordEnd(attempt, evaluation.steps, await this.#checkEndState(attempt, evaluation));
     } catch (error) {
       if (!(error instanceof ProgramStopped)) throw error;
       this.#recordEnd(attempt, steps, [programFailed]);
     }
   }
 
-  async #checkEndState({ recorder: { run }, moves, node }: Attempt): Promise<readonly string[]> {
+  async #checkEndState(
+    { recorder: { run }, moves, node }: Attempt,
+    evaluation: FinalCheckResult,
+  ): Promise<readonly string[]> {
     const { setup, unavoidable } = this;
-    const evaluation = await finishAndCheck(run);
+    node.exercised = evaluation.exercised;
     node.unavoidable = evaluation.unavoidable;
     if (!setup.scenario.processes.some(({ externalHandler }) => externalHandler)) return evaluation.violated;
     await run.world.close();
@@ -179,6 +183,8 @@ export class StatelessSearch {
     if (!node.observed) {
       node.moves = this.#enabled.inRun(run, moves.reduce(countFault, noFaultsUsed));
       node.observed = observed;
+      const errors = run.participants.flatMap(({ name }) => run.errors?.errorsOf(name) ?? []);
+      if (errors.length > 0) node.errors = errors;
       return true;
     }
     const divergence = findDivergence(node.observed, observed, moves);

@@ -66,6 +66,7 @@ export function copyMatchesSource(spec: CopySpec): Invariant<State, Code> {
   const { name, source } = spec;
   return {
     name,
+    waitsForWork: true,
     initial: () => ({ appended: [], isDrained: false, unfinished: null, sourceHadRows: false }),
     step: (state, event) => {
       if (event.kind === 'drain-began') state.isDrained = true;

@@ -98,6 +98,7 @@ export function counterMatchesEvents(spec: CounterSpec): Invariant<State, Code> 
   const trackedKinds = ['offset-committed', 'drain-began', 'run-ended'];
   return {
     name: spec.name,
+    waitsForWork: true,
     initial: () => ({ appended: [], initialRows: null, initialOffsets: {}, isDrained: false, unfinished: [] }),
     step: (state, event, world) => trackCounter(spec, state, event, world),
     interest: (event) => (changesTopic(event) || trackedKinds.includes(event.kind) ? 'event' : 'nothing'),

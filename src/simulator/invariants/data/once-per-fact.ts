@@ -120,6 +120,7 @@ interface Occurrence extends NamedRow {
 export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
   return {
     name: spec.name,
+    ...((spec.source || spec.requests) && { waitsForWork: true }),
     initial: () => ({
       appended: [],
       output: { appended: [] },

@@ -1,10 +1,18 @@
 import type { Row } from '../../../common/model/sql.js';
 import type { TraceEvent } from '../../trace/event.js';
+import { eventsOf } from '../../trace/steps.js';
 import type { QueryAnswered } from '../../trace/store-event.js';
 import type { CheckedRun, InvariantQuery } from './checked-run.js';
 
-export function lastQueryResult(name: string, trace: readonly TraceEvent[]): QueryAnswered | undefined {
-  return trace.findLast((event): event is QueryAnswered => event.kind === 'query-answered' && event.invariant === name);
+/** Finds the result that a violated custom invariant reports. */
+export function findViolatingResult(
+  { name, when }: InvariantQuery,
+  trace: readonly TraceEvent[],
+): QueryAnswered | undefined {
+  const results = eventsOf(trace, 'query-answered').filter(
+    ({ invariant, rows }) => invariant === name && rows.length > 0,
+  );
+  return when === 'always' ? results[0] : results.at(-1);
 }
 
 const identifierSeparator = /[^\p{L}\p{N}_$]+/u;
@@ -23,7 +31,16 @@ export function locateByQueries(
   query: InvariantQuery,
   count: number,
 ): number[] {
-  const rows = lastQueryResult(query.name, trace)?.rows ?? [];
+  const violatingResult = findViolatingResult(query, trace);
+  const rows = violatingResult?.rows ?? [];
+  if (violatingResult && query.when) {
+    const earlierEvents = trace.slice(0, trace.indexOf(violatingResult));
+    const lastCommitIndex = Math.max(
+      0,
+      earlierEvents.findLastIndex(({ kind }) => kind === 'rows-committed'),
+    );
+    return rows.slice(0, count).map(() => (query.when === 'always' ? lastCommitIndex : trace.length - 1));
+  }
   const answers = stepAnswers.filter(({ invariant }) => invariant === query.name);
   const firstValues = rows.map(([first]) => first);
   return rows.slice(0, count).map((row) => {

@@ -1,6 +1,7 @@
 import type { InvariantName } from '../../../common/model/names.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { QueryAnswered } from '../../trace/store-event.js';
+import type { CheckTime } from '../custom-invariant.js';
 import type { DataInvariantSpec } from '../data/spec.js';
 import type { NamedVerdict } from '../registry.js';
 
@@ -8,6 +9,7 @@ export interface InvariantQuery {
   readonly name: string;
   readonly database: string;
   readonly sql: string;
+  readonly when?: CheckTime;
 }
 
 /** The result of a custom invariant's query after a step; step 0 is the initial state. */

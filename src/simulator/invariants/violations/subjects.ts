@@ -10,7 +10,7 @@ import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.j
 import type { Evidence, EvidenceArgs } from '../invariant.js';
 import { rowText } from '../matches-built-in.js';
 import { isCommittedRecord } from '../transactions.js';
-import { lastQueryResult, mentionsTable } from './by-queries.js';
+import { findViolatingResult, mentionsTable } from './by-queries.js';
 import type { CheckedRun, InvariantQuery } from './checked-run.js';
 
 export interface AffectedData {
@@ -129,7 +129,7 @@ function findDataOfQuery(
   run: CheckedRun,
   world: WorldState,
 ): Partial<AffectedData> {
-  const { columns = [], rows = [] } = lastQueryResult(query.name, run.trace) ?? {};
+  const { columns = [], rows = [] } = findViolatingResult(query, run.trace) ?? {};
   const tables = listTables(world).filter(
     ({ database, table }) => database === query.database && mentionsTable(query, table),
   );

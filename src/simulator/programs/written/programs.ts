@@ -91,6 +91,10 @@ async function poll(ports: Ports, code: Code, memory: Memory): Promise<WorkResul
   return isIdle ? 'idle' : 'handled';
 }
 
+function keepPolling(memory: Memory): void {
+  if (memory.busyPasses > maxBusyPasses) memory.busyPasses = 0;
+}
+
 /** Caches parsed code, because the explorer runs the same code thousands of times. */
 const parsedCode = new Map<string, Code>();
 const maxCachedPrograms = 100;
@@ -120,6 +124,7 @@ function defineWrittenProgram(
     claims: [],
     summary: { en: `the ${role} does what its code says`, ru: `${role} делает то, что написано в его коде` },
     newMemory: () => ({ lastWork: '', busyPasses: 0 }),
+    ...(role === 'poller' && { keepPolling }),
     unit: (ports, memory, { code = '' }) => unit(ports, parseCached(code, role), memory),
   });
   return {

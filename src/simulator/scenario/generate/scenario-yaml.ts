@@ -1,5 +1,6 @@
 import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
 import { present } from '../../../common/base/assert.js';
+import { formatDuration } from '../../../common/base/time.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
@@ -16,11 +17,12 @@ import { invariantNameOf } from '../expand/shared-setup.js';
 import type { Scenario } from '../scenario.js';
 import type { ProcessSpec, SchemaFile } from '../setup.js';
 import { expandedSteps } from './expanded-steps.js';
+import { type InstanceCounts, nameExtraInstances } from './instances.js';
 import type { Schedule } from './schedule.js';
 import { asMap, stepNode } from './step-node.js';
 
 /** A scenario's setup, with the changes to make before it is explored or run interactively. */
-export interface BaseScenario {
+export interface BaseScenario extends InstanceCounts {
   /** The YAML that `scenario` was loaded from. */
   readonly source: string;
   readonly scenario: Scenario;
@@ -39,10 +41,8 @@ export interface BaseScenario {
   readonly guest?: string | undefined;
   /** The group in which `guest` fetches and commits offsets. */
   readonly guestGroup?: string | undefined;
-  /** The minimum number of processes that read the same topic or outbox. Extra instances are added to reach it. */
-  readonly processes: number;
-  /** The number of instances of some processes, in place of `processes`. This can also name an endpoint. */
-  readonly instances?: ReadonlyMap<string, number> | undefined;
+  /** The `recovery` to set, and the custom invariants that get `when: eventually`. Null removes the author's key. Replay tokens store these keys. */
+  readonly recovery?: { readonly milliseconds: number; readonly eventually: readonly string[] } | null | undefined;
 }
 
 /** The parts of a generated scenario that do not come from the setup. */
@@ -93,8 +93,11 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
       overrideEntries(asMap(node), asMap(branch.get(key)));
     if (key === 'databases') inlineFiles(asMap(node), base);
     if (key === 'processes') setProcesses(asMap(node), base, omittedNames, document);
+    if (key === 'invariants') markEventual(itemsOf(node), base.recovery?.eventually ?? []);
     if (isSeq(node) || (isMap(node) && node.items.length > 0)) setTopLevelKey(key, node);
   }
+  const recovery = base.recovery ? formatDuration(base.recovery.milliseconds) : root.get('recovery', true);
+  if (recovery && base.recovery !== null) setTopLevelKey('recovery', recovery);
   const originalSteps = expandedSteps(base.scenario, base.branch, base.variant) ?? [
     ...itemsOf(root.get('steps')),
     ...itemsOf(branch.get('steps')),
@@ -137,6 +140,11 @@ function mergeInvariants(
   const allInvariants = addsDrain && !listsDrain ? [...listed, document.createNode('drained')] : listed;
   invariants.items = allInvariants.filter((item) => !omittedNames.includes(invariantNameOf(item)));
   return invariants;
+}
+
+function markEventual(invariants: readonly Node[], names: readonly string[]): void {
+  for (const node of invariants)
+    if (isMap(node) && names.includes(invariantNameOf(node))) node.set('when', 'eventually');
 }
 
 /** Inlines schema files, because the generated scenario may be saved in another folder. */
@@ -204,23 +212,6 @@ function setProcesses(
     const extraInstances = spec ? nameExtraInstances(spec, base).filter((name) => !omittedNames.includes(name)) : [];
     return [pair, ...extraInstances.map((name) => document.createPair(name, (pair.value as Node).clone()))];
   }) as typeof processes.items;
-}
-
-/** Names the extra instances that share the work of `spec`. Only the first process with that work is cloned. */
-export function nameExtraInstances(spec: ProcessSpec, { scenario, processes, instances }: BaseScenario): string[] {
-  const allProcesses = scenario.processes;
-  // A service handles only the requests addressed to it, so by default an extra instance would stay idle.
-  const count = instances?.get(spec.name) ?? (programOf(spec).request ? 1 : processes);
-  const workKeyOf = ({ program, database, consumer, topic }: ProcessSpec) =>
-    [program, database, consumer?.group, topic].join('\0');
-  const peers = allProcesses.filter((otherSpec) => workKeyOf(otherSpec) === workKeyOf(spec));
-  if (peers[0] !== spec) return [];
-  const names: string[] = [];
-  for (let number = 2; peers.length + names.length < count; number++) {
-    const name = `${spec.name}-${number}`;
-    if (allProcesses.every((process) => process.name !== name)) names.push(name);
-  }
-  return names;
 }
 
 /** The variant called `name` if the process's program has it; otherwise the configured one. */

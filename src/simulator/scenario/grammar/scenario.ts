@@ -2,6 +2,7 @@ import { isMap } from 'yaml';
 import { limits } from '../../../common/base/limits.js';
 import { parseDuration } from '../../../common/base/time.js';
 import { eventIdPathPattern } from '../../../common/model/event-id.js';
+import { enumValueCode } from '../../../common/model/expected.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import { TABLE_ROLES } from '../../../common/model/sql.js';
 import {
@@ -21,6 +22,7 @@ import {
   described,
   duration,
   integer,
+  oneOf,
   type Read,
   type Rule,
   sqlValue,
@@ -28,6 +30,7 @@ import {
   textMatching,
   trueOrFalse,
 } from '../../../common/yaml/rules.js';
+import { CHECK_TIMES } from '../../invariants/custom-invariant.js';
 import { challenge } from './challenge.js';
 import { config } from './config.js';
 import { invariantName, orDataInvariant } from './data-invariant.js';
@@ -126,6 +129,12 @@ const customInvariant = mapping({
   sql: required(text),
   database: optional(databaseName),
   message: required(localText),
+  when: optional(
+    described(
+      'When the query must return no rows: "always" (after every commit) or "eventually" (after recovery). The default is at the end of the run.',
+      oneOf(enumValueCode, CHECK_TIMES),
+    ),
+  ),
 });
 
 const invariants = list(orDataInvariant(scalarOr({ ...text, schema: { enum: INVARIANTS } }, customInvariant)));
@@ -185,6 +194,9 @@ export const scenario = mapping({
   processes: optional(entries(actorName, process)),
   actors: optional(entries(actorName, actor)),
   invariants: optional(invariants),
+  recovery: optional(
+    described('How much time the processes get after the last step to finish missing work, such as 1d.', duration),
+  ),
   ...definitionFields,
   steps: optional(steps),
   branches: optional(entries(name, branch)),

@@ -6,7 +6,7 @@ import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { type BranchSearch, type Challenge, type ChallengePart, LOSS_KINDS, type LossMessage } from '../challenge.js';
 import { firstCharacterOf } from '../first-character.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
-import type { BranchSpec, Scenario } from '../scenario.js';
+import { listInvariants, type Scenario } from '../scenario.js';
 import { readCode } from './code.js';
 import { linkMoves, linkTestSolutions } from './solution.js';
 
@@ -89,10 +89,6 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
   const names = scenario.branches.slice(0, 1).flatMap(listInvariants);
   if (!names.includes(parsed.break.value)) reader.unknownName('invariant', parsed.break, names);
   return { ...common, kind: 'break', invariant: parsed.break.value, solution: linkMoves(solution, scenario, reader) };
-}
-
-function listInvariants({ invariants, dataInvariants, customInvariants }: BranchSpec): string[] {
-  return [...invariants, ...[...dataInvariants, ...customInvariants].map(({ name }) => name)];
 }
 
 function linkScripted({ scripted }: ParsedChallenge, { branches }: Scenario, reader: Reader): string[] {

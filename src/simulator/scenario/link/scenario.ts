@@ -130,6 +130,8 @@ export class Linker {
     const { processes } = symbols;
     const groups = overrideGroups(branch.groups ?? [], symbols);
     const invariants = this.#linkInvariants([...(parsed.invariants ?? []), ...(branch.invariants ?? [])]);
+    const waitsForWork = invariants.customInvariants.some(({ when }) => when === 'eventually');
+    const recoveryMilliseconds = parsed.recovery?.value ?? (waitsForWork ? limits.recovery.milliseconds : null);
     // Partitions added in one branch must not carry over to the next.
     symbols.forgetAddedPartitions();
     const parsedSteps = [...(parsed.steps ?? []), ...(branch.steps ?? [])];
@@ -145,6 +147,7 @@ export class Linker {
       ...(branch.processes && { processes }),
       groups,
       ...invariants,
+      ...(recoveryMilliseconds !== null && { recoveryMilliseconds }),
       steps,
       ...(this.expanded.hasDefinitions ? { stepNodes: parsedSteps.map(({ node }) => node) } : {}),
       end: linkedEnd,
@@ -255,7 +258,7 @@ export class Linker {
 
   #linkCustomInvariant(item: Extract<ParsedInvariant, { sql: unknown }>): CustomInvariantSpec | undefined {
     const { symbols, reader } = this;
-    const { name, sql, database, message } = item;
+    const { name, sql, database, message, when } = item;
     if ((INVARIANTS as readonly string[]).includes(name.value)) {
       return reader.report('reserved-name', name.span, { name: name.value });
     }
@@ -282,6 +285,7 @@ export class Linker {
       ...(qualifier && { scope: 'all-databases' }),
       sql: targetDatabase.unqualify(sql.value),
       message: toLocalText(message),
+      ...(when && { when: when.value }),
     };
   }
 }

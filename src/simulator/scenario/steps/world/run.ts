@@ -149,7 +149,7 @@ function untilText(until: StopCondition): string {
   return until.occurrence > 1 ? `${until.operation} (#${until.occurrence})` : until.operation;
 }
 
-function requestText(request: Request): string {
+export function requestText(request: Request): string {
   return Object.entries(request)
     .map(([key, value]) => `${key}: ${value}`)
     .join(', ');

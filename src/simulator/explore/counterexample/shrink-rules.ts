@@ -1,0 +1,55 @@
+// A shorter schedule must show the same bug. These rules reject one that causes the violation by what it leaves out.
+
+import type { Run } from '../../engine/run.js';
+import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import { findRecoveryStart } from '../../trace/recovery-events.js';
+import { eventsOf, groupBySteps } from '../../trace/steps.js';
+import type { RunSetup } from '../free-run/setup.js';
+
+export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
+  if ('yaml' in step) return step.yaml.startsWith('advance:');
+  return 'step' in step && script.advances.some(({ index }) => index === step.step);
+}
+
+/** For a scenario without a correct variant to compare with: whether `shorter` lacks a request, or time that an actor needs. */
+export function omitsInput(
+  setup: RunSetup,
+  steps: readonly ScheduledStep[],
+  shorter: readonly ScheduledStep[],
+  run: Run,
+): boolean {
+  const omitsAny = (matches: (step: ScheduledStep) => boolean) =>
+    shorter.filter(matches).length < steps.filter(matches).length;
+  if (omitsAny((step) => 'request' in step)) return true;
+  // Recovery gives time to processes, but an actor runs only its steps.
+  const hasWorkingActor =
+    [...setup.plans.values()].some(({ role }) => role !== null) || setup.scenario.processes.length === 0;
+  const lacksWork =
+    findRecoveryStart(run.trace) >= 0 ||
+    run.invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated');
+  return hasWorkingActor && lacksWork && omitsAny((step) => isAdvance(setup, step));
+}
+
+/**
+ * Whether a step has the effect of a fault that the schedule does not show: it restarts a process that has not crashed,
+ * or hands a request to a process that is busy, and may therefore drop it.
+ */
+export function hidesFault({ trace, branch }: Run): boolean {
+  const lastUnits = new Map<string, number>();
+  for (const { began, events } of groupBySteps(trace)) {
+    const step = branch.steps[began.step - 1];
+    const operations = eventsOf(events, 'operation');
+    const lastUnit = lastUnits.get(began.actor ?? '');
+    // An actor's unit is always 0.
+    if (lastUnit && step?.action === 'restart' && eventsOf(events, 'process').some(({ state }) => state === 'stopped'))
+      return true;
+    if (
+      step?.action === 'run' &&
+      step.request &&
+      operations.some(({ actor, unit }) => actor === step.actor && unit === lastUnit)
+    )
+      return true;
+    for (const { actor, unit } of operations) lastUnits.set(actor, unit);
+  }
+  return false;
+}

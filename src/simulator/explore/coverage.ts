@@ -1,0 +1,70 @@
+// What a search tested, so that a pass does not promise more.
+import { present } from '../../common/base/assert.js';
+import type { InvariantName } from '../../common/model/names.js';
+import type { CheckTime } from '../invariants/custom-invariant.js';
+import { InvariantMonitor } from '../invariants/registry.js';
+import { programOf } from '../programs/registry.js';
+import { groupInstances, isScalable } from '../scenario/generate/instances.js';
+import { listInvariants } from '../scenario/scenario.js';
+import { type RunSetup, selectedBranch } from './free-run/setup.js';
+import type { State } from './search/state-graph.js';
+
+export interface CoveredProgram {
+  /** The name of its first instance. */
+  readonly name: string;
+  readonly instances: number;
+  /** Whether the `processes` option adds instances. */
+  readonly isScalable: boolean;
+  /** Null if the program takes no requests. */
+  readonly requests: number | null;
+}
+
+export interface CoveredInvariant {
+  readonly name: string;
+  readonly when: CheckTime | 'end';
+  /** False for a `drained` that only the search added. */
+  readonly isDeclared: boolean;
+  /** Whether it had something to check in at least one schedule. */
+  readonly isExercised: boolean;
+}
+
+export interface SearchCoverage {
+  readonly programs: readonly CoveredProgram[];
+  readonly invariants: readonly CoveredInvariant[];
+}
+
+/** These check each event as it happens. */
+const orderInvariants: readonly InvariantName[] = ['key-order', 'read-your-writes', 'monotonic-reads'];
+
+export function measureCoverage(
+  { base, scenario, branch, script }: RunSetup,
+  states: readonly State[],
+): SearchCoverage {
+  const exercised = new Set(states.flatMap((state) => state.exercised ?? []));
+  const monitor = new InvariantMonitor(branch.invariants, branch.customInvariants, branch.dataInvariants);
+  const declared = listInvariants(selectedBranch(base));
+  return {
+    programs: groupInstances(scenario.processes).map((instances) => {
+      const first = present(instances[0], 'instance');
+      const requests = instances.flatMap(({ name }) => script.requests.get(name) ?? []);
+      return {
+        name: first.name,
+        instances: instances.length,
+        isScalable: isScalable(first),
+        requests: programOf(first).request ? requests.length : null,
+      };
+    }),
+    invariants: listInvariants(branch).map((name) => ({
+      name,
+      when: orderInvariants.some((invariant) => invariant === name) ? 'always' : monitor.checkTimeOf(name),
+      isDeclared: declared.includes(name),
+      isExercised: exercised.has(name),
+    })),
+  };
+}
+
+/** Whether the scenario declares invariants, and no schedule exercised any of them. */
+export function exercisedNothing({ invariants }: SearchCoverage): boolean {
+  const declared = invariants.filter(({ isDeclared }) => isDeclared);
+  return declared.length > 0 && declared.every(({ isExercised }) => !isExercised);
+}

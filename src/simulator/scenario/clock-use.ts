@@ -1,0 +1,40 @@
+// A conservative analysis of what can depend on the clock. A false positive only costs time.
+import type { BranchSpec, Scenario } from './scenario.js';
+import type { ActorSpec, ProcessSpec } from './setup.js';
+
+/** The ways to read the clock in SQL or in an expression. Built-in consumers write it to `processed_at`. */
+const clockReadPattern =
+  /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep/i;
+
+export function mayReadClock(text: string): boolean {
+  return clockReadPattern.test(text);
+}
+
+/** Built-in relays and services compare and store timestamps themselves. */
+export function hasBuiltInClock({ consumer, programOptions }: ProcessSpec): boolean {
+  return !consumer && programOptions.code === undefined;
+}
+
+/** Whether the SQL that the author wrote may read the clock. */
+export function sqlMayReadClock(scenario: Scenario, branch: BranchSpec): boolean {
+  const { databases = scenario.databases, processes = scenario.processes } = branch;
+  return [
+    ...databases.flatMap(({ schema }) => (schema.kind === 'custom' ? schema.sql : [])),
+    ...processes.flatMap(({ programOptions }) => programOptions.code ?? []),
+    ...branch.steps.flatMap((step) => (step.action === 'sql' ? step.statement.source : [])),
+    ...branch.customInvariants.map(({ sql }) => sql),
+  ].some(mayReadClock);
+}
+
+/** Whether waiting can finish work, for example because a lease expires or a timer fires. */
+export function mayProgressWithTime(scenario: Scenario, branch: BranchSpec): boolean {
+  const { databases = scenario.databases, processes = scenario.processes } = branch;
+  const hasKafkaTimer = ({ consumer, producer }: ActorSpec | ProcessSpec) =>
+    consumer?.partitions === null || consumer?.config['enable.auto.commit'] === true || 'transactional.id' in producer;
+  return (
+    processes.some((spec) => hasBuiltInClock(spec) || spec.externalHandler) ||
+    [...processes, ...scenario.actors].some(hasKafkaTimer) ||
+    databases.some(({ replica }) => replica !== null) ||
+    sqlMayReadClock(scenario, branch)
+  );
+}

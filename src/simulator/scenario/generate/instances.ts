@@ -1,0 +1,50 @@
+import { programOf } from '../../programs/registry.js';
+import { type Scenario, withBranchCode } from '../scenario.js';
+import type { ProcessSpec } from '../setup.js';
+
+export interface InstanceCounts {
+  /** The minimum number of processes that do the same work. Extra instances are added to reach it. */
+  readonly processes: number;
+  /** The number of instances of some processes, in place of `processes`. */
+  readonly instances?: ReadonlyMap<string, number> | undefined;
+  /** For replay tokens up to 0.6.0, in which processes with different code count together, and an endpoint runs once. */
+  readonly ignoresCode?: boolean;
+}
+
+/** Groups the processes that are instances of one program. Different code is a different program. */
+export function groupInstances(processes: readonly ProcessSpec[], ignoresCode = false): ProcessSpec[][] {
+  const groups = new Map<string, ProcessSpec[]>();
+  for (const spec of processes) {
+    const { program, database, consumer, topic, programOptions } = spec;
+    const code = ignoresCode ? '' : programOptions.code?.trim();
+    const key = JSON.stringify([program, database, consumer?.group, topic, code]);
+    groups.set(key, [...(groups.get(key) ?? []), spec]);
+  }
+  return [...groups.values()];
+}
+
+/** Whether `processes` applies to the program. A built-in service always runs once. */
+export function isScalable(spec: ProcessSpec, ignoresCode = false): boolean {
+  return !programOf(spec).request || (spec.programOptions.code !== undefined && !ignoresCode);
+}
+
+/** Names the extra instances that share the work of `spec`. Only the first process with that work is cloned. */
+export function nameExtraInstances(
+  spec: ProcessSpec,
+  base: InstanceCounts & { readonly scenario: Scenario; readonly branch: string | null },
+): string[] {
+  const { scenario, instances, ignoresCode } = base;
+  const { processes, actors } = withBranchCode(
+    scenario,
+    scenario.branches.find(({ name }) => name === base.branch),
+  );
+  const peers = groupInstances(processes, ignoresCode).find(([first]) => first?.name === spec.name);
+  if (!peers) return [];
+  const count = instances?.get(spec.name) ?? (isScalable(spec, ignoresCode) ? base.processes : 1);
+  const names: string[] = [];
+  for (let number = 2; peers.length + names.length < count; number++) {
+    const name = `${spec.name}-${number}`;
+    if ([...processes, ...actors].every((participant) => participant.name !== name)) names.push(name);
+  }
+  return names;
+}
