@@ -157,6 +157,20 @@ export interface InitialTable extends TableRows {
   readonly types: readonly number[];
 }
 
+/** How PostgreSQL parses a statement. Types are names that a cast accepts. */
+export type Description =
+  | {
+      readonly kind: 'done';
+      readonly parameterTypes: readonly string[];
+      readonly columns: readonly { readonly name: string; readonly type: string }[];
+    }
+  | { readonly kind: 'error'; readonly failure: SqlFailure }
+  /** The statement refers to a locked table by its qualified name. */
+  | { readonly kind: 'locked' };
+
+/** Parses a statement outside all sessions, without running it or waiting for them. The result is cached. */
+export type Describer = (statement: string) => Promise<Description>;
+
 export type SessionScope = 'own-database' | 'all-databases';
 
 /** A scenario's database, implemented as a schema. Its sessions own nothing and cannot access other databases. */
@@ -164,6 +178,7 @@ export interface Database {
   readonly name: string;
   /** The result of {@link tables} right after the definition ran, with the column types. */
   readonly initial: readonly InitialTable[];
+  readonly describe: Describer;
   /** With the scope `all-databases`, the session can also read `database.table` in any other database. */
   session(name: string, scope?: SessionScope): Session;
   driverSession(name: string): DriverSession;

@@ -7,6 +7,7 @@ import { PgliteReplicas } from '../changes/pglite-replicas.js';
 import { toRowChanges } from '../changes/row-changes.js';
 import {
   type ConversionResult,
+  type Description,
   EngineRefusal,
   type InitialTable,
   type InspectedSession,
@@ -30,6 +31,7 @@ import { databaseRoles, readerRole } from './bootstrap.js';
 import { Connection } from './connection.js';
 import { type DatabaseState, installCapture, newDatabaseState, readTables } from './database-state.js';
 import { Definer } from './define.js';
+import { describeOnAdmin } from './describe.js';
 import { EmbeddedSession } from './embedded-session.js';
 import { queries } from './exchange.js';
 import { inspectSerializable, inspectSession } from './inspect.js';
@@ -146,6 +148,10 @@ export class Instance {
     const mayWait = false;
     connection.send(queries.statement(text, [value], null, [type]), mayWait);
     return toConversionResult(connection.takeReply());
+  }
+
+  describe(database: string, statement: string): Description {
+    return describeOnAdmin(this.#admin, this.#database(database), statement);
   }
 
   call(id: number, call: SessionCall): WorkerCallResult {

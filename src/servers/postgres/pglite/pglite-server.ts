@@ -17,6 +17,7 @@ import {
   type SessionScope,
   type TableRows,
 } from '../database.js';
+import { DescriptionCache } from '../describe/description-cache.js';
 import { DriverSql } from '../driver/driver-sql.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
 import { PgliteSession, type SendRequest } from './pglite-session.js';
@@ -60,6 +61,9 @@ export class PgliteServer implements DatabaseServer {
   readonly #onFailure: PgliteOptions['onFailure'];
   /** The sessions of the current scenario, by id. */
   readonly #sessions = new Map<number, Session>();
+  readonly #descriptions = new DescriptionCache((database, statement) =>
+    this.#request('describe', database, statement),
+  );
   #startOptions: { readonly useArchive: boolean; readonly limits: EngineLimits };
   #worker: Thread;
   #started: Promise<WorkerStarted>;
@@ -88,7 +92,8 @@ export class PgliteServer implements DatabaseServer {
   }
 
   async createDatabase(name: string, definition: string): Promise<Database> {
-    return this.#database(name, await this.#request('createDatabase', name, definition), { isStandby: false });
+    const initial = await this.#request('createDatabase', name, definition);
+    return this.#database(name, initial, { isStandby: false, definition });
   }
 
   async createReplica(name: string, primary: string): Promise<Replica> {
@@ -99,10 +104,15 @@ export class PgliteServer implements DatabaseServer {
     };
   }
 
-  #database(name: string, initial: Database['initial'], { isStandby }: { isStandby: boolean }): Database {
+  #database(
+    name: string,
+    initial: Database['initial'],
+    { isStandby, definition }: { isStandby: boolean; definition?: string },
+  ): Database {
     return {
       name,
       initial,
+      describe: this.#descriptions.describerFor(name, definition),
       session: (session, scope) => this.#openSession(name, session, isStandby, null, scope),
       driverSession: (session) => this.#openSession(name, session, isStandby, new DriverSql(name, initial)),
       tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),

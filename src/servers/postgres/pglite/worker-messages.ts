@@ -26,6 +26,7 @@ export type WorkerMethod =
   | 'openSession'
   | 'call'
   | 'convert'
+  | 'describe'
   | 'cancel'
   | 'uncommitted'
   | 'closeSession'

@@ -11,6 +11,7 @@ import {
   type SavedState,
   type TableRows,
 } from '../database.js';
+import { DescriptionCache } from '../describe/description-cache.js';
 import { DriverSql } from '../driver/driver-sql.js';
 import { keepBuiltInTypes } from '../server-ids.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
@@ -22,6 +23,7 @@ import { CallExecutor } from './call-executor.js';
 import { dropRun, terminateBackends, waitForExit } from './clean-up.js';
 import type { ServerConnection } from './connection.js';
 import { defineDatabase } from './define.js';
+import { describeOnAdmin } from './describe.js';
 import { releaseExtensions } from './extensions.js';
 import { ServerReplicas } from './replicas.js';
 import { ReplyNormalizer } from './reply-normalizer.js';
@@ -63,6 +65,11 @@ export class PostgresServer implements DatabaseServer {
   readonly #connections = new Set<ServerConnection>();
   readonly #pendingConnections = new Set<Promise<unknown>>();
   readonly #databases = new Map<string, ServerDatabase>();
+  readonly #descriptions = new DescriptionCache((name, statement) =>
+    this.#request(() =>
+      describeOnAdmin(this.#executor.run, present(this.#databases.get(name), `database ${name}`), statement),
+    ),
+  );
   #openedServer: OpenedServer;
   #executor: CallExecutor;
   #clock: Instant = scenarioStart;
@@ -134,6 +141,7 @@ export class PostgresServer implements DatabaseServer {
     return {
       name: state.name,
       initial,
+      describe: this.#descriptions.describerFor(state.name, state.definition),
       session: (session, scope) =>
         this.#newSession(session, scope === 'all-databases' ? this.#asReader(state) : state, null),
       driverSession: (session) => this.#newSession(session, state, new DriverSql(state.schema, initial)),

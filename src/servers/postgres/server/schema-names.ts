@@ -1,6 +1,6 @@
 import { findDatabaseQualifiers } from '../sql/qualifiers.js';
 import { identifier } from '../sql/quote.js';
-import { applyEdits, type RewrittenSql } from './rewritten-sql.js';
+import { applyEdits, type RewrittenSql } from '../sql/rewritten-sql.js';
 import type { ServerDatabase } from './server-session.js';
 
 /** Replaces each database name that qualifies a name with its schema's name on the server. */

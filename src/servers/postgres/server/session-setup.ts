@@ -16,7 +16,7 @@ import {
 
 const clockIndex = checkedSettings.indexOf('inbox_sim.now');
 
-function searchPath(sharedSchema: string, { schema, extensionSchemas }: ServerDatabase): string {
+export function searchPath(sharedSchema: string, { schema, extensionSchemas }: ServerDatabase): string {
   return [identifier(schema), sharedSchema, 'pg_catalog', ...(extensionSchemas ?? [])].join(', ');
 }
 

@@ -5,9 +5,9 @@
 import { type Instant, isoInstant } from '../../../common/base/time.js';
 import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from '../sql/code.js';
 import type { Token } from '../sql/lexer.js';
+import { applyEdits, type Edit, type RewrittenSql } from '../sql/rewritten-sql.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { clockFunctions, clockKeywords } from './clock-functions.js';
-import { applyEdits, type Edit, type RewrittenSql } from './rewritten-sql.js';
 
 interface Scope {
   /** The schema of the clock functions. */

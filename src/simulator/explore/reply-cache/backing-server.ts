@@ -3,12 +3,14 @@ import type { RowChange } from '../../../common/model/sql.js';
 import type {
   Database,
   DatabaseServer,
+  Describer,
   ResumedStatement,
   SavedState,
   Session,
   SessionResult,
   TableRows,
 } from '../../../servers/postgres/database.js';
+import { cacheDescriptions } from '../../../servers/postgres/describe/description-cache.js';
 import { inspectAfter } from './inspection.js';
 import { type Route, routeBetween } from './route.js';
 import {
@@ -27,6 +29,7 @@ interface DefinedDatabase {
   readonly name: string;
   readonly definition: string;
   readonly hasCode: boolean;
+  readonly describe: Describer;
   database: Database;
 }
 
@@ -68,7 +71,12 @@ export class BackingServer {
     // Initial rows reach the trace with their real keys.
     const hasHiddenKey = (table: string) => this.hiddenKeys.some((key) => key.table === table);
     if (database.initial.some(({ table, rows }) => rows.length > 0 && hasHiddenKey(table))) this.hiddenKeys = [];
-    this.#definedDatabases.push({ name, definition, hasCode: definesCode(definition), database });
+    // A description depends only on the schema, so the server can be in any state.
+    const describe = cacheDescriptions(async (statement) => {
+      if (this.#isReleased) await this.#recreateDatabases();
+      return this.database(name).describe(statement);
+    });
+    this.#definedDatabases.push({ name, definition, hasCode: definesCode(definition), describe, database });
     return database;
   }
 
@@ -243,6 +251,10 @@ export class BackingServer {
 
   database(name: string): Database {
     return this.#definitionOf(name).database;
+  }
+
+  describerFor(database: string): Describer {
+    return this.#definitionOf(database).describe;
   }
 
   #definitionOf(database: string): DefinedDatabase {

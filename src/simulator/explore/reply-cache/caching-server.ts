@@ -104,6 +104,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     return {
       name,
       initial,
+      describe: this.#backing.describerFor(name),
       session: (session, scope) => new CachingSession(session, name, this, scope),
       driverSession: () => {
         throw new Bug('the reply cache cannot serve an external handler');

@@ -159,6 +159,7 @@ function breaking(server: DatabaseServer, statement: RegExp): DatabaseServer {
       return {
         name,
         initial: database.initial,
+        describe: database.describe,
         session: (session) => broken(database.session(session)),
         driverSession: (session) => database.driverSession(session),
         tables: () => database.tables(),

@@ -1,5 +1,5 @@
 import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
-import type { Span } from '../sql/lexer.js';
+import type { Span } from './lexer.js';
 
 export interface Edit extends Span {
   readonly text: string;
