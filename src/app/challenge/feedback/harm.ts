@@ -5,6 +5,7 @@ import type { Run } from '../../../simulator/engine/run.js';
 import { type FieldReader, parseFields, valuesText } from '../../../simulator/invariants/data/fields.js';
 import type { Evidence } from '../../../simulator/invariants/invariant.js';
 import type { EvidenceCode } from '../../../simulator/invariants/registry.js';
+import { requestTexts } from '../../../simulator/programs/request.js';
 import type { LossKind, LossMessage } from '../../../simulator/scenario/challenge.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 
@@ -128,7 +129,7 @@ function readEvidence(invariant: string, evidence: Evidence<EvidenceCode>, run: 
 /** A custom invariant names no event. The likely cause is a request that was stored, but never reached Kafka. */
 function findUnsentRequest({ branch, trace, world }: Run): string | undefined {
   const ids = branch.steps.flatMap((step) =>
-    step.action === 'run' && step.request?.event_id ? [step.request.event_id] : [],
+    step.action === 'run' && step.request ? (requestTexts(step.request).event_id ?? []) : [],
   );
   const changes = eventsOf(trace, 'rows-committed').flatMap((commit) => commit.changes);
   const sentRecords = eventsOf(trace, 'record-appended').map(({ record }) => JSON.stringify(record));
@@ -139,7 +140,9 @@ function findUnsentRequest({ branch, trace, world }: Run): string | undefined {
 
 /** Requests come first, because the student's code may have put other values into the records. */
 function listInputs({ branch, trace }: Run): { id: string | null | undefined; fields: FieldReader }[] {
-  const requests = branch.steps.flatMap((step) => (step.action === 'run' && step.request ? [step.request] : []));
+  const requests = branch.steps.flatMap((step) =>
+    step.action === 'run' && step.request ? [requestTexts(step.request)] : [],
+  );
   return [
     ...requests.map((request) => ({ id: request.event_id, fields: parseFields(JSON.stringify(request)) })),
     ...eventsOf(trace, 'record-appended').map(({ event, record }) => ({

@@ -7,6 +7,7 @@ import { feedbackWordings } from '../../../output/wording/challenge-wordings.js'
 import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
 import { listTestedPrograms } from '../../../simulator/course/catalog-entry.js';
 import type { Run } from '../../../simulator/engine/run.js';
+import { requestTexts } from '../../../simulator/programs/request.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 
 export interface Coverage {
@@ -75,7 +76,7 @@ function nameFaults(kinds: readonly FaultKind[], { faultNames }: FeedbackWording
 
 /** Lists the ids of the requests or, if there are none, of the records. What the student's code sends is not input. */
 function listInputs({ trace, branch: { steps } }: Run) {
-  const requests = steps.map((step) => (step.action === 'run' ? step.request : null));
+  const requests = steps.map((step) => (step.action === 'run' && step.request ? requestTexts(step.request) : null));
   const hasRequests = requests.some(Boolean);
   const inputs: { id: string; clock: number; isNew: boolean }[] = [];
   let clock = 0;

@@ -19,7 +19,7 @@ import type { ProcessSpec, SchemaFile } from '../setup.js';
 import { expandedSteps } from './expanded-steps.js';
 import { type InstanceCounts, nameExtraInstances } from './instances.js';
 import type { Schedule } from './schedule.js';
-import { asMap, stepNode } from './step-node.js';
+import { asMap, requestLiteralTag, stepNode } from './step-node.js';
 
 /** A scenario's setup, with the changes to make before it is explored or run interactively. */
 export interface BaseScenario extends InstanceCounts {
@@ -71,7 +71,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   const { contents } = present(parseYaml(normalizeSource(base.source)).document, 'document');
   const root = asMap(base.scenario.sharedSetup?.root.clone() ?? contents);
   const branch = asMap(asMap(root.get('branches')).get(base.branch ?? ''));
-  const document = new Document<Node>({});
+  const document = new Document<Node>({}, { customTags: [requestLiteralTag] });
   const result = new YAMLMap();
   const setTopLevelKey = (key: string, value: unknown) => result.set(document.createNode(key), value);
   setTopLevelKey('id', script.id);

@@ -1,8 +1,9 @@
-import { type Document, isMap, type Node, YAMLMap } from 'yaml';
-import { present } from '../../../common/base/assert.js';
+import { type Document, isMap, type Node, type ScalarTag, YAMLMap } from 'yaml';
+import { assert, present } from '../../../common/base/assert.js';
 import type { Arrival } from '../../../common/model/fault.js';
 import { STEP_MODIFIERS } from '../../../common/model/names.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
+import type { Request } from '../../programs/ports.js';
 import type { OperationOccurrence, ScheduledFault, ScheduledStep } from './schedule.js';
 
 /** The modifiers that hold only if the steps run in the author's order. */
@@ -41,7 +42,7 @@ export function stepNode(
   const { run, until, request, faults = [], outcome } = step;
   const longForm: Record<string, unknown> = { process: run };
   if (until) longForm.until = untilToYaml(until);
-  if (request) longForm.request = request;
+  if (request) longForm.request = requestToYaml(request);
   const node = document.createNode({}) as YAMLMap;
   node.set('run', document.createNode(until || request ? longForm : run, { flow: true }));
   if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
@@ -79,6 +80,30 @@ function setFaults(node: YAMLMap, faults: readonly ScheduledFault[], document: D
 function errorNode(errors: readonly string[], document: Document<Node>): Node {
   return document.createNode({ error: errors.length === 1 ? errors[0] : errors }, { flow: true });
 }
+
+class RequestLiteral {
+  /** The text may come from a replay token, so it must not be able to add YAML of its own. */
+  constructor(readonly text: string) {
+    assert(/^[\w.+-]+$/.test(text), 'a request literal is not a number or a boolean');
+  }
+}
+
+function requestToYaml(request: Request): object {
+  const fields = Object.entries(request).map(([name, value]) => [
+    name,
+    typeof value === 'string' ? value : new RequestLiteral(value.literal),
+  ]);
+  return Object.fromEntries(fields);
+}
+
+/** Writes a request's number or boolean with its original text. The library would round or reformat a number. */
+export const requestLiteralTag: ScalarTag = {
+  tag: '!literal',
+  default: true,
+  identify: (value) => value instanceof RequestLiteral,
+  resolve: (text) => new RequestLiteral(text),
+  stringify: ({ value }) => (value as RequestLiteral).text,
+};
 
 function untilToYaml(until: OperationOccurrence | 'idle'): unknown {
   if (until === 'idle') return until;
