@@ -7,7 +7,9 @@ import type { Outcome, StatementName } from '../../common/model/names.js';
 import type { OutboxRow } from '../../common/model/outbox-records.js';
 import type { Headers, NewRecord } from '../../common/model/record.js';
 import type { Response } from '../../common/model/response.js';
-import type { SqlResult, SqlValue } from '../../common/model/sql.js';
+import type { SqlFailure, SqlResult, SqlValue } from '../../common/model/sql.js';
+import type { Describer } from '../../servers/postgres/database.js';
+import type { RequestValue } from './request.js';
 
 export type { OutboxRow };
 
@@ -50,12 +52,26 @@ export class EffectError extends Error {
   }
 }
 
+/** The text that PostgreSQL gets in place of the traced statement. */
+export interface TypedStatement {
+  readonly text: string;
+  /** Makes an error refer to the traced statement. */
+  restoreFailure(failure: SqlFailure): SqlFailure;
+}
+
 /** A process's connection to its database. Every method rejects with {@link SqlError}. */
 export interface SqlClient {
+  /** This is not an operation: it is not traced, and has no faults. Absent if recorded replies are replayed. */
+  readonly describe?: Describer | undefined;
   /** Connects if necessary, then opens a transaction. */
   begin(): Promise<void>;
   /** `name` is one of `Program.statements`, or `sql`. */
-  query(name: StatementName, statement: string, parameters: readonly SqlValue[]): Promise<SqlResult>;
+  query(
+    name: StatementName,
+    statement: string,
+    parameters: readonly SqlValue[],
+    typed?: TypedStatement,
+  ): Promise<SqlResult>;
   /** Succeeds only on the command tag COMMIT. An aborted transaction gets the tag ROLLBACK and rejects with 40000. */
   commit(): Promise<void>;
   rollback(): Promise<void>;
@@ -130,7 +146,7 @@ interface EffectClient {
 }
 
 /** The fields of a client's request to a service. */
-export type Request = Readonly<Record<string, string>>;
+export type Request = Readonly<Record<string, RequestValue>>;
 
 interface RequestQueue {
   /** Takes the next request, or returns null if there is none. */

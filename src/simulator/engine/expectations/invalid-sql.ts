@@ -3,7 +3,8 @@
 import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { textOffset } from '../../../common/model/sql.js';
-import { type CodeRole, findStatement, parseCode } from '../../programs/written/code.js';
+import { requestTexts } from '../../programs/request.js';
+import { type CodeRole, findStatement, parseCode, toCodeOffset } from '../../programs/written/code.js';
 import { invalidStatementCodes, listDeclaredErrors } from '../../scenario/declared-errors.js';
 import type { Scenario, Step } from '../../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
@@ -22,8 +23,8 @@ export class InvalidSqlFound extends ScenarioFailed {
     readonly found: InvalidStatement,
     scenario: Scenario,
   ) {
-    const { actor, sql, error } = found.operation;
-    const statement = sql ? { text: sql.text, position: error?.position ?? null } : null;
+    const { actor } = found.operation;
+    const statement = quoteStatement(found.operation, scenario);
     const line = findCodeLine(found.operation, scenario) ?? findStepLine(found.operation, scenario);
     super(actor, line, { kind: 'postgres', message: found.message }, statement);
   }
@@ -58,20 +59,38 @@ function lacksKnownField({ sql, error }: OperationDone, { options: { scenario, b
   const name = leadingNamedParameter.exec(textFromError)?.[1];
   if (name === undefined) return false;
   const inputs = branch.steps.map((step) => {
-    if (step.action === 'run') return step.request;
+    if (step.action === 'run') return step.request && requestTexts(step.request);
     return step.action === 'produce' || step.action === 'enqueue' ? step.record : null;
   });
   const nameAsWord = new RegExp(`\\b${name}\\b`, 'i');
   return nameAsWord.test(JSON.stringify([scenario.events, scenario.topics, inputs]));
 }
 
-/** The line in the scenario, if the statement is in a process's code. */
-export function findCodeLine({ actor, sql, error }: OperationDone, { processes }: Scenario): number | null {
+function findInCode({ actor, sql }: OperationDone, { processes }: Scenario) {
   const spec = findInstanceSpec(actor, processes);
   const code = spec?.programOptions.code;
   if (!sql || !spec || code === undefined) return null;
   const statement = findStatement(parseCode(code, spec.program as CodeRole), sql.text);
-  if (!statement) return null;
+  return statement ? { spec, statement } : null;
+}
+
+/** A statement in a process's code is quoted with its `:name` parameters. */
+function quoteStatement(operation: OperationDone, scenario: Scenario): ScenarioFailed['statement'] {
+  const { sql, error } = operation;
+  if (!sql) return null;
+  const position = error?.position ?? null;
+  const text = findInCode(operation, scenario)?.statement.text;
+  if (text === undefined || position === null) return { text: text ?? sql.text, position };
+  const offset = toCodeOffset(text, sql.text, textOffset(sql.text, position));
+  return { text, position: [...text.slice(0, offset)].length + 1 };
+}
+
+/** The line in the scenario, if the statement is in a process's code. */
+export function findCodeLine(operation: OperationDone, scenario: Scenario): number | null {
+  const { sql, error } = operation;
+  const found = findInCode(operation, scenario);
+  if (!sql || !found) return null;
+  const { spec, statement } = found;
   const textBeforeError = sql.text.slice(0, textOffset(sql.text, error?.position ?? 1));
   const linesAboveError = textBeforeError.split('\n').length - 1;
   const firstLineIndex = statement.line - 1;

@@ -2,6 +2,7 @@ import type { Arrival } from '../../../common/model/fault.js';
 import type { SqlOperation } from '../../../common/model/names.js';
 import { closesSession, type SentSql, type SqlValue, textOffset } from '../../../common/model/sql.js';
 import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
+import type { TypedStatement } from '../../programs/ports.js';
 import type { Connection } from '../clients/connection.js';
 import type { DriverSessions } from '../external-handler/driver-sessions.js';
 import type { Replication } from '../world/replication.js';
@@ -28,6 +29,7 @@ export interface SqlRequest {
   readonly tracedParameters: readonly SqlValue[];
   /** The scenario's text, with its expressions; null for a program's statement. */
   readonly source: string | null;
+  readonly typed?: TypedStatement | undefined;
 }
 
 /** BEGIN, COMMIT or ROLLBACK as a program sends them. */
@@ -93,9 +95,10 @@ export class SqlCall implements ServerCall {
 
   protected execute(): Promise<SessionResult> {
     const { connection } = this;
-    const { statement, parameters } = this.request;
+    const { statement, parameters, typed } = this.request;
+    const sentText = typed?.text ?? statement;
     this.world.recorder.onStatement({ session: this.session, text: statement, parameters });
-    return connection.execute(statement, () => connection.session.execute(statement, parameters), this.world.now());
+    return connection.execute(statement, () => connection.session.execute(sentText, parameters), this.world.now());
   }
 
   isServerDown(): boolean {
@@ -176,7 +179,8 @@ export class SqlCall implements ServerCall {
   }
 
   #withSourcePosition(failure: Failure): Failure {
-    const { source, statement } = this.request;
+    const { source, statement, typed } = this.request;
+    if (typed) return typed.restoreFailure(failure);
     if (source === null || failure.position === null) return failure;
     return { ...failure, position: sourcePosition(source, statement, failure.position) };
   }

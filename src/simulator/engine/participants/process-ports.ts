@@ -95,11 +95,12 @@ function sqlClient({ world }: PortOwner, { connections }: Clients, send: Send): 
     return (await send(new SqlCall(world, connection, request))) as SqlResult;
   };
   return {
+    describe: connections.databases.get('')?.describe,
     begin: async () => {
       await sql(transactionRequest('begin'));
     },
-    query: (statement, text, parameters) =>
-      sql({ name: statement, statement: text, parameters, tracedParameters: [], source: null }),
+    query: (statement, text, parameters, typed) =>
+      sql({ name: statement, statement: text, parameters, tracedParameters: [], source: null, typed }),
     commit: async () => {
       await sql(transactionRequest('commit'));
     },

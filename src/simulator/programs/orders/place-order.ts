@@ -1,12 +1,15 @@
 import { withEventId } from '../../../common/model/event-id.js';
 import type { NewRecord } from '../../../common/model/record.js';
-import type { Ports, ProducerClient, Request, SqlClient } from '../ports.js';
+import type { Ports, ProducerClient, SqlClient } from '../ports.js';
 import type { WorkResult } from '../program.js';
+import { requestTexts } from '../request.js';
 
 /**
  * How the service writes to PostgreSQL and Kafka. A dual write is unsafe, because no transaction covers both systems.
  */
 export type WriteStrategy = 'outbox' | 'dual-db-first' | 'dual-broker-first';
+
+type Request = Readonly<Record<string, string>>;
 
 export type OrderPorts = Pick<Ports, 'sql' | 'producer' | 'requests'>;
 
@@ -23,7 +26,7 @@ export async function handleNextOrder(ports: OrderPorts, strategy: WriteStrategy
   const request = ports.requests.next();
   if (!request) return 'idle';
   try {
-    await handlers[strategy](ports, request);
+    await handlers[strategy](ports, requestTexts(request));
   } catch {
     // The client gets an error, even if some of the writes succeeded.
   }

@@ -28,6 +28,8 @@ export type Instruction = { readonly line: number } & (
   | { readonly kind: 'each'; readonly body: Instruction[] }
 );
 
+export type SqlInstruction = Instruction & { readonly kind: 'sql' };
+
 export type ErrorKind = 'duplicate' | 'bad data' | 'any error';
 
 export interface Code {
@@ -158,11 +160,18 @@ export function listInstructions({ main, errorSections }: Code): Instruction[] {
 }
 
 /** Finds the statement that was sent to PostgreSQL as `sent`. */
-export function findStatement(code: Code, sentText: string): (Instruction & { readonly kind: 'sql' }) | undefined {
+export function findStatement(code: Code, sentText: string): SqlInstruction | undefined {
   const withoutParameters = (text: string) => text.replace(placeholderPattern, '?');
   return listInstructions(code)
     .filter((instruction) => instruction.kind === 'sql')
     .find(({ text }) => withoutParameters(text) === withoutParameters(sentText));
+}
+
+/** Converts an offset in a sent statement to the offset in the code's statement. */
+export function toCodeOffset(codeText: string, sentText: string, sentOffset: number): number {
+  const names = codeText.match(placeholderPattern) ?? [];
+  const earlierPlaceholders = sentText.slice(0, sentOffset).match(placeholderPattern) ?? [];
+  return sentOffset - earlierPlaceholders.join('').length + names.slice(0, earlierPlaceholders.length).join('').length;
 }
 
 /** Whether any error-free path through the code ends inside a transaction. */

@@ -3,22 +3,20 @@
 import { limits } from '../../../common/base/limits.js';
 import { withEventId } from '../../../common/model/event-id.js';
 import type { NewRecord } from '../../../common/model/record.js';
-import { toJson } from '../../../common/model/response.js';
-import type { SqlResult, SqlValue } from '../../../common/model/sql.js';
+import { type Response, toJson } from '../../../common/model/response.js';
+import type { SqlResult } from '../../../common/model/sql.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
 import { type ConsumedRecord, KafkaError, type Ports, SqlError } from '../ports.js';
-import type { Code, ErrorKind, Instruction } from './code.js';
-
-/** The values of the `:name` placeholders. */
-export type Fields = Readonly<Record<string, SqlValue>>;
+import { findCasts } from './cast-search.js';
+import type { Code, ErrorKind, Instruction, SqlInstruction } from './code.js';
+import { applyCasts, bindValues, nameParameters } from './parameters.js';
+import { fromRow, toTexts, type Values } from './values.js';
 
 const nullValueNotAllowed = '22004';
 const uniqueViolation = '23505';
 const syntaxError = '42601';
 /** Data exceptions, NOT NULL violations and CHECK violations. */
 const badDataCodes = /^(?:22|23502|23514)/;
-
-const nullTestPattern = /^\s+is\s+(?:not\s+)?null\b/i;
 
 const errorMatchers: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
   duplicate: (code) => code === uniqueViolation,
@@ -28,11 +26,11 @@ const errorMatchers: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
 
 /** What the code runs for: a record, a request or a poll. */
 export interface Trigger {
-  readonly fields: Fields;
+  readonly fields: Values;
   readonly record?: ConsumedRecord;
   /** `isLast` is true if no instruction follows. */
   commitOffset?(isLast: boolean): Promise<void>;
-  respond?(status: number, body: Fields | null): Promise<void>;
+  respond?(status: number, body: Response['body']): Promise<void>;
 }
 
 export class CodeExecution {
@@ -47,9 +45,11 @@ export class CodeExecution {
   /** Whether the latest statement has a placeholder without a value. */
   #hasMissingValue = false;
   #executedLoopLines = 0;
-  #lastResult: SqlResult | null = null;
+  #lastRows: readonly Values[] = [];
+  /** The number of rows that the latest statement returned or changed. */
+  #lastRowCount = 0;
   /** The columns of the most recently returned rows. They shadow fields with the same name. */
-  #columns: Fields = {};
+  #columns: Values = {};
 
   constructor(
     private readonly ports: Pick<Ports, 'sql' | 'producerTo'>,
@@ -92,7 +92,7 @@ export class CodeExecution {
   }
 
   #selectBranch(instruction: Instruction & { readonly kind: 'if' }): Instruction[] {
-    return rowCount(this.#lastResult) > 0 ? instruction.ifRowBody : instruction.ifNoRowBody;
+    return this.#lastRowCount > 0 ? instruction.ifRowBody : instruction.ifNoRowBody;
   }
 
   /** Replaces each `if` with the block that it would run now. */
@@ -103,7 +103,7 @@ export class CodeExecution {
   }
 
   /** Returns true if the code ends with this block, because the block has responded. */
-  async #runBlock(body: readonly Instruction[], row: Fields | null, lastInstruction?: Instruction): Promise<boolean> {
+  async #runBlock(body: readonly Instruction[], row: Values | null, lastInstruction?: Instruction): Promise<boolean> {
     if (row) this.#executedLoopLines += Math.max(1, body.length);
     if (this.#executedLoopLines > limits.loopLines) throw new LimitExceeded('loop-lines', limits.loopLines, 'lines');
     for (const instruction of body) {
@@ -111,8 +111,7 @@ export class CodeExecution {
       if (instruction.kind === 'if') {
         if (await this.#runBlock(this.#selectBranch(instruction), row)) return true;
       } else if (instruction.kind === 'each') {
-        for (const loopRow of toNamedRows(this.#lastResult))
-          if (await this.#runBlock(instruction.body, loopRow)) return true;
+        for (const loopRow of this.#lastRows) if (await this.#runBlock(instruction.body, loopRow)) return true;
       } else if (instruction.kind === 'sql') await this.#query(instruction, row);
       else if (instruction.kind === 'begin') await this.#begin(instruction.modes);
       else if (instruction.kind === 'send') await this.#send(instruction, row);
@@ -127,7 +126,8 @@ export class CodeExecution {
   async #respond(status: number): Promise<void> {
     if (this.hasResponded) return;
     this.hasResponded = true;
-    await this.trigger.respond?.(status, toNamedRows(this.#lastResult)[0] ?? null);
+    const [row] = this.#lastRows;
+    await this.trigger.respond?.(status, row ? toTexts(row) : null);
   }
 
   /** As in PostgreSQL, a second BEGIN has no effect, and neither does a COMMIT outside a transaction. */
@@ -144,51 +144,45 @@ export class CodeExecution {
     await this.ports.sql[command]();
   }
 
-  #knownValues(row: Fields | null): Fields {
+  #knownValues(row: Values | null): Values {
     return { ...this.trigger.fields, ...this.#columns, ...row };
   }
 
-  /** Runs a statement. A placeholder without a value is left in the text, so that PostgreSQL rejects it. */
-  async #query({ text, tokens, savepoint }: Instruction & { readonly kind: 'sql' }, row: Fields | null): Promise<void> {
-    const knownValues = this.#knownValues(row);
-    const values: SqlValue[] = [];
-    this.#hasMissingValue = false;
-    let sentText = '';
-    let copiedUpTo = 0;
-    for (const [index, colon] of tokens.entries()) {
-      const name = tokens[index + 1];
-      if (colon.text !== ':' || name?.start !== colon.end) continue;
-      if (!Object.hasOwn(knownValues, name.value)) {
-        this.#hasMissingValue = true;
-        continue;
-      }
-      values.push(knownValues[name.value] ?? null);
-      sentText += `${text.slice(copiedUpTo, colon.start)}$${values.length}`;
-      // PostgreSQL cannot infer the type of a value that is only tested for NULL.
-      if (nullTestPattern.test(text.slice(name.end))) sentText += '::text';
-      copiedUpTo = name.end;
-    }
-    const result = await this.ports.sql.query('sql', sentText + text.slice(copiedUpTo), values);
+  async #query(instruction: SqlInstruction, row: Values | null): Promise<void> {
+    const { sql } = this.ports;
+    const statement = bindValues(instruction, this.#knownValues(row));
+    this.#hasMissingValue = statement.hasMissingValue;
+    const values = statement.parameters.map(({ value }) => value.text);
+    const { text, restorePosition } = applyCasts(
+      statement,
+      sql.describe ? await findCasts(statement, sql.describe) : [],
+    );
+    const result = await sql.query('sql', statement.text, values, {
+      text,
+      restoreFailure: (failure) => nameParameters(restorePosition(failure), instruction, statement),
+    });
     // Like BEGIN and COMMIT, a savepoint command does not affect `if row`.
-    if (savepoint) return;
-    this.#lastResult = result;
-    this.#columns = { ...this.#columns, ...toNamedRows(this.#lastResult)[0] };
-    const hasChangedRows = !result.tag.startsWith('SELECT') && rowCount(result) > 0;
-    if (hasChangedRows) this.sideEffects.push([sentText, values]);
+    if (instruction.savepoint) return;
+    this.#lastRows = result.rows.map((resultRow) => fromRow(text, result.columns, resultRow));
+    this.#lastRowCount = rowCount(result);
+    this.#columns = { ...this.#columns, ...this.#lastRows[0] };
+    const hasChangedRows = !result.tag.startsWith('SELECT') && this.#lastRowCount > 0;
+    const textUpToLastValue = statement.text.slice(0, statement.parameters.at(-1)?.end ?? 0);
+    if (hasChangedRows) this.sideEffects.push([textUpToLastValue, values]);
   }
 
   /**
    * Sends the current loop row. Outside a loop, it forwards the record unchanged, or sends the request, or else the
    * most recently returned row.
    */
-  async #send({ topic, key: keyName }: Instruction & { readonly kind: 'send' }, row: Fields | null): Promise<void> {
+  async #send({ topic, key: keyName }: Instruction & { readonly kind: 'send' }, row: Values | null): Promise<void> {
     const { fields: triggerFields, record: consumed } = this.trigger;
     const producer = this.ports.producerTo(topic);
     const fieldsOutsideLoop = Object.keys(triggerFields).length > 0 ? triggerFields : this.#columns;
-    const fields = row ?? fieldsOutsideLoop;
+    const fields = toTexts(row ?? fieldsOutsideLoop);
     const forwarded = row ? undefined : consumed;
     const { key, value, headers } = forwarded ?? { key: null, value: toJson(fields), headers: [] };
-    const chosenKey = keyName === null ? key : (this.#knownValues(row)[keyName] ?? null);
+    const chosenKey = keyName === null ? key : (this.#knownValues(row)[keyName]?.text ?? null);
     const record: NewRecord = { topic: producer.topic, partition: null, key: chosenKey, value, headers };
     const id = forwarded ? null : fields.event_id;
     await producer.send(typeof id === 'string' ? withEventId(record, producer.eventId, id) : record);
@@ -198,16 +192,9 @@ export class CodeExecution {
 }
 
 /** Returns the number of rows that the statement returned or changed. */
-function rowCount(result: SqlResult | null): number {
-  if (!result) return 0;
+function rowCount(result: SqlResult): number {
   const countInTag = /\d+$/.exec(result.tag)?.[0];
   return countInTag === undefined ? result.rows.length : Number(countInTag);
-}
-
-function toNamedRows(result: SqlResult | null): Fields[] {
-  return (result?.rows ?? []).map((row) =>
-    Object.fromEntries(row.map((value, index) => [result?.columns[index], value])),
-  );
 }
 
 /** Finds the `on` section that handles an error. */

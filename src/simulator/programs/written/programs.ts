@@ -1,11 +1,14 @@
 // Programs whose code is written in the scenario. They react to replies just as the built-in programs do.
 
 import { present } from '../../../common/base/assert.js';
+import type { Response } from '../../../common/model/response.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { ConsumedRecord, Ports } from '../ports.js';
 import { asVariant, type Program, type WorkResult } from '../program.js';
+import { requestTexts } from '../request.js';
 import { type Code, type CodeRole, listInstructions, parseCode } from './code.js';
-import { CodeExecution, type Fields } from './pass.js';
+import { CodeExecution } from './pass.js';
+import { fromJson, fromRequest, type Values } from './values.js';
 
 interface Memory {
   /** What a poller did in its last pass, and how many consecutive passes found or made more work. */
@@ -52,24 +55,24 @@ async function handleRecord(ports: Ports, code: Code, memory: Memory): Promise<W
   return 'handled';
 }
 
-function recordFields({ value, key, partition, offset }: ConsumedRecord): Fields {
+function recordFields({ value, key, partition, offset }: ConsumedRecord): Values {
   let members: [string, unknown][] = [];
   try {
     members = Object.entries(Object(JSON.parse(value ?? '')));
   } catch {
     // The value is not JSON, so only its raw text is available.
   }
-  const textOf = (value: unknown) => (value === null || typeof value === 'string' ? value : JSON.stringify(value));
-  const ownFields = Object.fromEntries(members.map(([name, value]) => [name.toLowerCase(), textOf(value)]));
-  return { value, key, partition: String(partition), offset: String(offset), ...ownFields };
+  const fields = [...Object.entries({ value, key, partition, offset }), ...members];
+  return Object.fromEntries(fields.map(([name, field]) => [name.toLowerCase(), fromJson(field)]));
 }
 
 /** Handles one request. If the code uses `respond` at all, an unhandled error gives status 500. */
 async function handleRequest(ports: Ports, code: Code): Promise<WorkResult> {
   const request = ports.requests.next();
   if (!request) return 'idle';
-  const respond = (status: number, body: Fields | null) => ports.respond({ request, status, body });
-  const execution = new CodeExecution(ports, { fields: request, respond });
+  const respond = (status: number, body: Response['body']) =>
+    ports.respond({ request: requestTexts(request), status, body });
+  const execution = new CodeExecution(ports, { fields: fromRequest(request), respond });
   const error = await execution.run(code);
   if (error && !execution.hasResponded) {
     const usesRespond = listInstructions(code).some(({ kind }) => kind === 'respond');

@@ -1,14 +1,16 @@
+import { isScalar } from 'yaml';
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
 import { IMPLICIT_COMMIT, type Operation } from '../../../../common/model/names.js';
 import type { LocalText } from '../../../../common/model/text.js';
 import { type Entry, entries, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../../common/yaml/reader.js';
-import { described, integer, type Read, text } from '../../../../common/yaml/rules.js';
+import { described, integer, type Read, type Rule, text } from '../../../../common/yaml/rules.js';
 import { describeOperation, programOperations } from '../../../programs/operations.js';
 import type { Request } from '../../../programs/ports.js';
 import type { Program } from '../../../programs/program.js';
 import { programOf } from '../../../programs/registry.js';
+import { type RequestValue, requestTexts } from '../../../programs/request.js';
 import type { OperationDone } from '../../../trace/event.js';
 import { fetchedRecords } from '../../../trace/fetched-records.js';
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../../trace/steps.js';
@@ -24,12 +26,29 @@ const untilRule = shorthand(
   mapping({ operation: required(text), occurrence: optional(integer(1, limits.faultOccurrence)) }),
 );
 
+const jsonLiteralPattern = /^(?:true|false|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)$/;
+
+/** A YAML number that JSON does not allow, such as `007`, stays a string. */
+const requestValueRule: Rule<RequestValue> = {
+  ...text,
+  read: (node, reader) => {
+    const source = text.read(node, reader)?.value;
+    if (source === undefined) return undefined;
+    const isLiteral = isScalar(node) && typeof node.value !== 'string' && jsonLiteralPattern.test(source);
+    return isLiteral ? { literal: source } : source;
+  },
+};
+
 export const run = defineWorldStep({
   grammar: described(
     'Lets a process handle one unit of work, or run to the point given in "until".',
     shorthand(
       'process',
-      mapping({ process: required(text), until: optional(untilRule), request: optional(entries(text, text)) }),
+      mapping({
+        process: required(text),
+        until: optional(untilRule),
+        request: optional(entries(text, requestValueRule)),
+      }),
     ),
   ),
   link({ process: name, until: parsedUntil, request }, context) {
@@ -126,7 +145,7 @@ function linkUntil(
  * Validates a step's request: the program must accept requests, and the keys must be exactly those that it declares.
  */
 function linkRequest(
-  request: readonly Entry<Located<string>>[],
+  request: readonly Entry<RequestValue>[],
   process: Located<string>,
   { request: keys }: Program,
   reader: Reader,
@@ -141,7 +160,7 @@ function linkRequest(
     const { start, end } = givenKeys[0]?.span ?? process.span;
     return reader.report('missing-key', { start, end: Math.min(end, start + 1) }, { keys: missing });
   }
-  return Object.fromEntries(request.map(({ name, value }) => [name.value, value.value]));
+  return Object.fromEntries(request.map(({ name, value }) => [name.value, value]));
 }
 
 function untilText(until: StopCondition): string {
@@ -150,7 +169,7 @@ function untilText(until: StopCondition): string {
 }
 
 export function requestText(request: Request): string {
-  return Object.entries(request)
+  return Object.entries(requestTexts(request))
     .map(([key, value]) => `${key}: ${value}`)
     .join(', ');
 }

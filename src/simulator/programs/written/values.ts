@@ -1,0 +1,66 @@
+// The values of `:name` parameters, and the types that they can take if PostgreSQL infers none.
+
+import type { SqlResult, SqlValue } from '../../../common/model/sql.js';
+import type { Describer } from '../../../servers/postgres/database.js';
+import type { Request } from '../ports.js';
+
+export type Value =
+  | { readonly kind: 'string'; readonly text: SqlValue }
+  /** Any JSON value except a string or null. */
+  | { readonly kind: 'json'; readonly text: string }
+  /** `statement` returned the column. It includes its casts. */
+  | { readonly kind: 'column'; readonly text: SqlValue; readonly statement: string; readonly index: number };
+
+export type Values = Readonly<Record<string, Value>>;
+
+export function fromJson(value: unknown): Value {
+  if (value === null || typeof value === 'string') return { kind: 'string', text: value };
+  return { kind: 'json', text: JSON.stringify(value) };
+}
+
+export function fromRequest(request: Request): Values {
+  const values = Object.entries(request).map(([name, value]): [string, Value] => [
+    name,
+    typeof value === 'string' ? fromJson(value) : { kind: 'json', text: value.literal },
+  ]);
+  return Object.fromEntries(values);
+}
+
+export function fromRow(statement: string, columns: SqlResult['columns'], row: readonly SqlValue[]): Values {
+  return Object.fromEntries(
+    columns.map((name, index) => [name, { kind: 'column', text: row[index] ?? null, statement, index }]),
+  );
+}
+
+export function toTexts(values: Values): Record<string, SqlValue> {
+  return Object.fromEntries(Object.entries(values).map(([name, { text }]) => [name, text]));
+}
+
+/** Lists the value's own type, and then those to try if the statement does not accept it. */
+export async function listTypes(value: Value, describe: Describer): Promise<string[]> {
+  if (value.kind === 'json') return listJsonTypes(value.text);
+  if (value.kind === 'string') return listStringTypes(value.text);
+  const description = await describe(value.statement);
+  const type = description.kind === 'done' ? description.columns[value.index]?.type : undefined;
+  return type === undefined || type === 'text' ? listStringTypes(value.text) : [type];
+}
+
+const jsonContainerPattern = /^[[{]/;
+
+/** A number gets the type of the same SQL constant. `numeric` makes arithmetic on other values bad data, not bad SQL. */
+function listJsonTypes(text: string): string[] {
+  if (text === 'true' || text === 'false') return ['boolean', 'numeric'];
+  if (jsonContainerPattern.test(text)) return ['jsonb', 'numeric'];
+  const magnitude = Math.abs(Number(text));
+  if (!/^-?\d+$/.test(text) || magnitude >= 2 ** 63) return ['numeric'];
+  return magnitude < 2 ** 31 ? ['integer'] : ['bigint'];
+}
+
+/** JSON has only strings for timestamps and UUIDs, and `send` also writes decimals and JSON columns as strings. */
+function listStringTypes(text: SqlValue): string[] {
+  if (text === null) return ['text', 'integer', 'boolean', 'timestamptz', 'uuid', 'jsonb'];
+  if (/^(?:t|f|true|false)$/.test(text)) return ['text', 'boolean', 'numeric'];
+  if (/^\d{4}-\d\d-\d\d/.test(text)) return ['text', 'timestamptz', 'numeric'];
+  if (jsonContainerPattern.test(text)) return ['text', 'jsonb', 'numeric'];
+  return ['text', 'numeric', 'uuid', 'jsonb'];
+}
