@@ -8,8 +8,9 @@ import type { SqlResult } from '../../../common/model/sql.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
 import { type ConsumedRecord, KafkaError, type Ports, SqlError } from '../ports.js';
 import { findCasts } from './cast-search.js';
-import type { Code, ErrorKind, Instruction, SqlInstruction } from './code.js';
-import { applyCasts, bindValues, nameParameters } from './parameters.js';
+import { type Code, type ErrorKind, type Instruction, listInstructions, type SqlInstruction } from './code.js';
+import { addNullColumns } from './null-columns.js';
+import { applyCasts, type BoundStatement, bindValues, nameParameters } from './parameters.js';
 import { fromRow, toTexts, type Values } from './values.js';
 
 const nullValueNotAllowed = '22004';
@@ -33,6 +34,12 @@ export interface Trigger {
   respond?(status: number, body: Response['body']): Promise<void>;
 }
 
+interface Iteration {
+  readonly row: Values;
+  readonly columnsBeforeLoop: Values;
+  readonly columnsAtStart: Values;
+}
+
 export class CodeExecution {
   /** The rows changed and the records sent in this pass. */
   readonly sideEffects: unknown[] = [];
@@ -50,6 +57,10 @@ export class CodeExecution {
   #lastRowCount = 0;
   /** The columns of the most recently returned rows. They shadow fields with the same name. */
   #columns: Values = {};
+  /** The loop iterations that have not finished, outermost first. */
+  readonly #iterations: Iteration[] = [];
+  /** The main code and the running `on` section; null before an error. */
+  #recoveringCode: Code | null = null;
 
   constructor(
     private readonly ports: Pick<Ports, 'sql' | 'producerTo'>,
@@ -64,6 +75,8 @@ export class CodeExecution {
     let error = await this.#attempt(code.main);
     const section = error && findErrorSection(this.#lacksValue(error) ? nullValueNotAllowed : error.code, code);
     if (section) {
+      this.#recoveringCode = { main: code.main, errorSections: [section] };
+      this.#keepFailedRows();
       const [first] = this.#resolveConditions(section.body);
       const continuesTransaction = first?.kind === 'sql' && first.savepoint === 'rollback-to';
       if (!continuesTransaction) await this.#abandonTransaction();
@@ -71,6 +84,16 @@ export class CodeExecution {
     }
     await this.#abandonTransaction();
     return error;
+  }
+
+  /** Gives the `on` section the row that failed, without the columns that only earlier iterations returned. */
+  #keepFailedRows(): void {
+    for (const { row, columnsBeforeLoop, columnsAtStart } of this.#iterations.splice(0)) {
+      const currentColumns = Object.entries(this.#columns).filter(
+        ([name, value]) => Object.hasOwn(columnsBeforeLoop, name) || value !== columnsAtStart[name],
+      );
+      this.#columns = { ...Object.fromEntries(currentColumns), ...row };
+    }
   }
 
   /** A `:name` without a value reaches PostgreSQL as a syntax error, but its cause is the input. */
@@ -111,7 +134,7 @@ export class CodeExecution {
       if (instruction.kind === 'if') {
         if (await this.#runBlock(this.#selectBranch(instruction), row)) return true;
       } else if (instruction.kind === 'each') {
-        for (const loopRow of this.#lastRows) if (await this.#runBlock(instruction.body, loopRow)) return true;
+        if (await this.#runLoop(instruction.body)) return true;
       } else if (instruction.kind === 'sql') await this.#query(instruction, row);
       else if (instruction.kind === 'begin') await this.#begin(instruction.modes);
       else if (instruction.kind === 'send') await this.#send(instruction, row);
@@ -120,6 +143,17 @@ export class CodeExecution {
       else await this.#endTransaction(instruction.kind);
     }
     return body.some(({ kind }) => kind === 'respond');
+  }
+
+  async #runLoop(body: readonly Instruction[]): Promise<boolean> {
+    const columnsBeforeLoop = this.#columns;
+    for (const row of this.#lastRows) {
+      this.#iterations.push({ row, columnsBeforeLoop, columnsAtStart: this.#columns });
+      const hasEnded = await this.#runBlock(body, row);
+      this.#iterations.pop();
+      if (hasEnded) return true;
+    }
+    return false;
   }
 
   /** A request gets only one response. Its body is the first row of the last statement. */
@@ -148,9 +182,18 @@ export class CodeExecution {
     return { ...this.trigger.fields, ...this.#columns, ...row };
   }
 
+  async #bind(instruction: SqlInstruction, values: Values): Promise<BoundStatement> {
+    const { describe } = this.ports.sql;
+    const statement = bindValues(instruction, values);
+    if (!statement.hasMissingValue || !this.#recoveringCode || !describe) return statement;
+    const instructions = listInstructions(this.#recoveringCode);
+    const earlierInstructions = instructions.slice(0, instructions.indexOf(instruction));
+    return bindValues(instruction, await addNullColumns(values, earlierInstructions, describe));
+  }
+
   async #query(instruction: SqlInstruction, row: Values | null): Promise<void> {
     const { sql } = this.ports;
-    const statement = bindValues(instruction, this.#knownValues(row));
+    const statement = await this.#bind(instruction, this.#knownValues(row));
     this.#hasMissingValue = statement.hasMissingValue;
     const values = statement.parameters.map(({ value }) => value.text);
     const { text, restorePosition } = applyCasts(
