@@ -15,17 +15,23 @@ challenge:
     en: >-
       Write all three programs, and add the tables that they need. shop stores an order and responds with 2xx, relay
       publishes it, and billing subtracts its amount from the balance exactly once. A client that gets no response may
-      give up, or repeat its request with the same event_id, even a day later. Ids can arrive out of order, and shop
-      and billing each run in two instances.
+      give up, or repeat its request with the same event_id, even a day later. Ids can arrive out of order, and shop and
+      billing each run in two instances. Records go to different partitions unless they have the same key. Kafka or the
+      accounts table can be down for an hour, and a thousand orders can pile up.
     ru: >-
       Напишите все три программы и добавьте нужные им таблицы. shop сохраняет заказ и отвечает 2xx, relay публикует его,
       а billing ровно один раз списывает сумму с баланса. Не получив ответа, клиент может сдаться, а может повторить
       запрос с тем же event_id, даже через сутки. Id приходят не по порядку, а shop и billing работают в двух инстансах.
+      Записи без общего ключа попадают в разные партиции. Kafka или таблица accounts могут быть недоступны час, а
+      заказов может накопиться тысяча.
+  outage: [orders, billing.accounts]
+  backlog: { event_id: "order-${n}", amount: 1 }
   runs-last: billing
   searches:
     two-consumers: { instances: { billing: 2 } }
     concurrent-repeat: { instances: { shop: 2 }, max-faults: 0 }
     concurrent-orders: { instances: { shop: 2 }, max-faults: 0 }
+    two-partitions: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }
   scripted: [many-orders]
   losses:
     order-stored-once:
@@ -158,6 +164,7 @@ processes:
 invariants:
   - once-per-fact: { name: order-stored-once, table: shop.orders, fact: event_id, endpoint: shop }
   - name: never-overcharged
+    when: always
     sql: >-
       SELECT customer FROM billing.accounts a
       WHERE balance < 1000 - (SELECT coalesce(sum(amount), 0) FROM shop.orders o WHERE o.customer = a.customer)
@@ -165,6 +172,7 @@ invariants:
       en: A customer was charged more than the stored orders cost.
       ru: С клиента списали больше, чем стоят его сохранённые заказы.
   - name: every-order-is-charged
+    when: eventually
     sql: >-
       SELECT o.customer FROM shop.orders o LEFT JOIN billing.accounts a ON a.customer = o.customer
       GROUP BY o.customer, a.balance HAVING (a.balance <= 1000 - sum(o.amount)) IS NOT TRUE
@@ -221,6 +229,7 @@ branches:
       - run: { process: shop, request: { event_id: order-7, customer: Anna, amount: 200 } }
         expect: { response: 2xx }
       - do: deliver
+      - advance: 25h
     end:
       violates: [order-stored-once, every-order-is-charged]
   two-orders:
@@ -250,6 +259,15 @@ branches:
     title: { en: Two orders at once, ru: Два заказа одновременно }
     steps:
       - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      - do: boris-orders
+      - do: deliver
+      - advance: 1h
+    end:
+      violates: [every-order-is-charged]
+  two-partitions:
+    title: { en: One customer in two partitions, ru: Один клиент в двух партициях }
+    steps:
+      - run: { process: shop, request: { event_id: order-7, customer: Boris, amount: 200 } }
       - do: boris-orders
       - do: deliver
     end:

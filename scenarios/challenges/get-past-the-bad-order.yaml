@@ -15,13 +15,14 @@ challenge:
     en: >-
       Boris's order has no amount. billing retries it forever, which blocks all later orders. Save the full record of
       such an order in bad_orders, and make sure that every valid order is paid exactly once. Ids can arrive out of
-      order, and a duplicate can be a day late. Lines after "on bad data", at the end of the code, run if PostgreSQL
-      rejects a value. :value is the full record.
+      order, and a duplicate can be a day late. Writes to payments can fail for an hour. Lines after "on bad data", at
+      the end of the code, run if PostgreSQL rejects a value. :value is the full record.
     ru: >-
       В заказе Бориса нет суммы. billing будет ретраить его бесконечно, а все следующие заказы — ждать. Сохраняйте такие
       заказы целиком в bad_orders, а каждый корректный заказ должен быть оплачен ровно один раз. Id могут идти не по
-      порядку, а дубль может прийти через сутки. Строки после «on bad data» в конце кода выполняются, если PostgreSQL
-      отклонил значение, а :value — это вся запись целиком.
+      порядку, а дубль может прийти через сутки. Запись в payments может падать целый час. Строки после «on bad data» в
+      конце кода выполняются, если PostgreSQL отклонил значение, а :value — это вся запись целиком.
+  outage: billing.payments
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:
@@ -122,11 +123,13 @@ invariants:
   - one-row-per-event
   - no-lost-event
   - name: no-empty-payment
+    when: always
     sql: SELECT event_id FROM payments WHERE amount <= 0
     message:
       en: An order was paid with a zero or negative amount.
       ru: Заказ оплачен нулевой или отрицательной суммой.
   - name: bad-order-is-kept-whole
+    when: eventually
     sql: >-
       SELECT event_id FROM bad_orders
       WHERE NOT replace(coalesce(value, ''), ' ', '')
@@ -135,6 +138,7 @@ invariants:
       en: bad_orders does not contain the full record, so nobody can fix the order later.
       ru: В bad_orders лежит не вся запись, и заказ потом не получится исправить.
   - name: only-bad-orders-are-set-aside
+    when: eventually
     sql: SELECT event_id FROM bad_orders WHERE event_id IN (SELECT event_id FROM payments)
     message:
       en: A paid order is also in bad_orders, which is only for orders that cannot be paid.

@@ -56,6 +56,7 @@ processes:
       commit offset
 invariants:
   - name: boris-pays-once
+    when: always
     sql: SELECT customer, count(*) AS payments FROM payments WHERE customer = 'Boris' GROUP BY customer HAVING count(*) > 1
     message: { en: Boris paid more than once., ru: Борис заплатил больше одного раза. }
   - drained

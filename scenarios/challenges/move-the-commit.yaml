@@ -14,10 +14,12 @@ challenge:
   goal:
     en: >-
       Nobody pays twice here, but after a crash somebody may not pay at all. Make sure that every order is paid exactly
-      once. Ids can arrive out of order, and a duplicate can be a day late.
+      once. Ids can arrive out of order, and a duplicate can be a day late. Writes to payments can fail for an hour.
     ru: >-
       Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый заказ
-      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки.
+      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки. Запись в payments может
+      падать целый час.
+  outage: billing.payments
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:

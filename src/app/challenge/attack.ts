@@ -13,16 +13,20 @@ import { type Run, runBranch } from '../../simulator/engine/run.js';
 import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
 import { StepRefused } from '../../simulator/engine/step-runner.js';
 import { explore, type Progress } from '../../simulator/explore/explore.js';
+import { planRecovery } from '../../simulator/explore/plan-recovery.js';
 import type { FixChallenge } from '../../simulator/scenario/challenge.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { resolveBound } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
 import { explainStuckRun, findCodeError, openTransactionRemark, StudentCodeError, toCodeError } from './code-errors.js';
+import { Backlog } from './conditions/backlog.js';
+import { runOutage } from './conditions/outage.js';
+import { loadScript, type SingleRun } from './conditions/single-run.js';
 import { applyPartTexts, type EditedChallenge, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { explainLoss, type LossFeedback, sendsForever } from './feedback/loss.js';
 import { describeCoverage } from './feedback/win.js';
+import { planSearches, type SearchLimits } from './searches.js';
 import { challengeTexts } from './texts.js';
 
 /** The result of an attack. It is plain data, so that a worker can send it to the page. */
@@ -109,22 +113,15 @@ async function attackWithBlockingLocks(
 const cannotRunResult: AttackResult = { kind: 'undecided', why: challengeTexts.cannotRun };
 const endlessResult: AttackResult = { kind: 'undecided', why: challengeTexts.endless };
 
+function hasFailed({ trace, invariants }: Run): boolean {
+  return (
+    eventsOf(trace, 'expectation').some(({ met }) => !met) || invariants.some(({ verdict }) => verdict === 'violated')
+  );
+}
+
 function undecidedIfUnexercised({ invariants }: Run): AttackResult | null {
   const unexercised = invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
   return unexercised ? { kind: 'undecided', why: challengeTexts.unchecked(unexercised.name) } : null;
-}
-
-type SearchLimits = Pick<BaseScenario, 'processes' | 'instances'> & { readonly maxFaults: number };
-
-function planSearches(challenge: FixChallenge, { name }: BranchSpec): SearchLimits[] {
-  const { maxFaults = challenge.maxFaults, instances = [] } =
-    challenge.searches.find(({ branch }) => branch === name) ?? {};
-  if (instances.length > 0) return [{ maxFaults, processes: 1, instances: new Map(instances) }];
-  // Fewer instances are searched too: each one gets every record, so one can repair what another loses.
-  return Array.from({ length: challenge.instanceCount }, (_, index) => ({
-    maxFaults,
-    processes: challenge.instanceCount - index,
-  }));
 }
 
 class Attacker {
@@ -155,16 +152,46 @@ class Attacker {
       if (result?.kind === 'lost') return result;
       firstUndecided ??= result;
     }
+    const conditionResult = await this.#attackConditions();
+    if (conditionResult?.kind === 'lost') return conditionResult;
+    firstUndecided ??= conditionResult;
     if (firstUndecided) return firstUndecided;
     const tried = describeCoverage(this.edited.scenario, {
       runs: this.#faultFreeRuns,
       faults: [...this.#firedFaults],
       maxFaults: this.#challenge.maxFaults,
+      hasOutage: this.#challenge.outages.length > 0,
+      hasBacklog: this.#challenge.backlog !== null,
       skipsInnerRaces: this.skipsInnerRaces,
       concurrencyLesson: this.options.concurrencyLesson ?? null,
     });
     const remark = openTransactionRemark(this.edited.scenario);
     return { kind: 'won', schedules: String(this.#schedules), tried, ...(remark && { remark }) };
+  }
+
+  /** Runs the outages and the backlog. Returns null if the code survives them. */
+  async #attackConditions(): Promise<AttackResult | null> {
+    const firstBranch = present(this.edited.scenario.branches[0], 'branch');
+    for await (const { run, toSource, situation, faults } of this.#runConditions(firstBranch)) {
+      this.runCount++;
+      if (!(await this.#reportProgress(0))) break;
+      if (eventsOf(run.trace, 'run-stopped').length > 0) return endlessResult;
+      if (!hasFailed(run)) continue;
+      const source = toSource();
+      const { scenario, branch } = loadScript(source);
+      const replay = await this.#run(scenario, branch);
+      const loss = await this.#toLoss(firstBranch, { source, branch: null }, replay.run, replay.whyStuck);
+      return { ...loss, faults, why: { en: `${situation.en} ${loss.why.en}`, ru: `${situation.ru} ${loss.why.ru}` } };
+    }
+    return this.options.signal?.aborted ? { kind: 'undecided', why: challengeTexts.stopped } : null;
+  }
+
+  async *#runConditions({ name: branch }: BranchSpec): AsyncGenerator<SingleRun> {
+    const { outages, backlog } = this.#challenge;
+    if (this.options.signal?.aborted || (outages.length === 0 && !backlog)) return;
+    const base = await planRecovery({ ...this.edited, branch, variant: null, processes: 1 }, this.server);
+    for (const target of outages) yield await runOutage(base, target, this.server);
+    if (backlog) yield* new Backlog(base, this.#challenge, this.server, () => this.#reportProgress(0)).runs();
   }
 
   /** Attacks one branch. Returns null if no attack succeeds. */
@@ -176,14 +203,12 @@ class Attacker {
       end: { ...branch.end, violates: null },
     });
     if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return endlessResult;
-    const hasUnmetExpectation = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
-    const isViolated = withoutFaults.invariants.some(({ verdict }) => verdict === 'violated');
-    if (hasUnmetExpectation || isViolated || (await sendsForever(withoutFaults, scenario, this.#challenge)))
+    if (hasFailed(withoutFaults) || (await sendsForever(withoutFaults, scenario, this.#challenge)))
       return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, whyStuck);
     this.#faultFreeRuns.push(withoutFaults);
     if (this.#challenge.scripted.some((name) => name === branch.name)) return undecidedIfUnexercised(withoutFaults);
     let firstUndecided: AttackResult | null = null;
-    for (const limits of planSearches(this.#challenge, branch)) {
+    for (const limits of planSearches(this.#challenge, scenario, withoutFaults)) {
       const result = await this.#search(branch, limits);
       if (result?.kind === 'lost') return result;
       firstUndecided ??= result;
@@ -202,6 +227,7 @@ class Attacker {
       shouldStop: this.#createStopCheck(),
       signal,
       findsStall: true,
+      ignoresErrors: true,
     });
     this.runCount = this.runCount + search.executedSchedules;
     this.#schedules = this.#schedules + search.schedules;
@@ -223,7 +249,7 @@ class Attacker {
     replay: { readonly source: string; readonly branch: string | null },
     run: Run,
     whyStuck: LocalText | null,
-  ): Promise<AttackResult> {
+  ): Promise<AttackResult & { readonly kind: 'lost' }> {
     const { scenario } = this.edited;
     return {
       kind: 'lost',
@@ -251,14 +277,19 @@ class Attacker {
     let schedulesAtFirstViolation = Number.POSITIVE_INFINITY;
     return async ({ executedSchedules: scheduleCount, foundViolation }) => {
       if (foundViolation) schedulesAtFirstViolation = Math.min(schedulesAtFirstViolation, scheduleCount);
-      if (platform.host.milliseconds() - this.#reportedAt >= progressMilliseconds) {
-        this.options.onProgress?.(this.runCount + scheduleCount);
-        await platform.host.nextTurn();
-        this.#reportedAt = platform.host.milliseconds();
-      }
       const maxSchedules = Math.min(searchLimits.total, schedulesAtFirstViolation + searchLimits.afterViolation);
-      return this.options.signal?.aborted === true || scheduleCount >= maxSchedules;
+      return !(await this.#reportProgress(scheduleCount)) || scheduleCount >= maxSchedules;
     };
+  }
+
+  /** Returns false if the attack was stopped. */
+  async #reportProgress(scheduleCount: number): Promise<boolean> {
+    if (platform.host.milliseconds() - this.#reportedAt >= progressMilliseconds) {
+      this.options.onProgress?.(this.runCount + scheduleCount);
+      await platform.host.nextTurn();
+      this.#reportedAt = platform.host.milliseconds();
+    }
+    return this.options.signal?.aborted !== true;
   }
 
   /**

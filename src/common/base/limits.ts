@@ -47,6 +47,14 @@ export const limits = {
     /** Units of work for each row and record. A process that needs more makes work for itself. */
     unitsPerItem: 25,
   },
+  /** A challenge's outage ends at either limit. */
+  outage: { attempts: 20, milliseconds: 3_600_000 },
+  backlog: {
+    /** The minimum number of inputs. */
+    inputs: 25,
+    /** A poller that reads more rows at once counts as having no batch limit. */
+    batchRows: 1000,
+  },
   explore: {
     /** Failed attempts at one record without an injected fault. More attempts would show nothing new. */
     failedAttempts: 2,

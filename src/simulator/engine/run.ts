@@ -5,7 +5,7 @@ import { matchesBuiltIn } from '../invariants/matches-built-in.js';
 import type { NamedVerdict } from '../invariants/registry.js';
 import type { StepAnswer } from '../invariants/violations/checked-run.js';
 import { expectedViolationsFor } from '../scenario/expectation.js';
-import type { BranchSpec, Scenario } from '../scenario/scenario.js';
+import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import { branchInVariant, findBaselineVariant } from '../scenario/variants.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { SessionHistory } from '../trace/session-history.js';
@@ -65,6 +65,8 @@ export interface RunOptions {
   readonly variant?: string | undefined;
   /** Called before the first step. */
   readonly onStart?: (world: World) => void;
+  /** Replaces the branch's steps. Each is requested after the previous one ran, so it can depend on the result. */
+  readonly chooseSteps?: (world: World) => Iterable<Step>;
   /** Called after the last step, before the messages still in flight are delivered. */
   readonly onLastStepEnded?: ((world: World) => void) | undefined;
   /** Also records the data for the diagram, so that the run's JSON trace includes it. */
@@ -89,6 +91,7 @@ export async function runBranch(
   {
     variant,
     onStart,
+    chooseSteps = ({ options }) => options.branch.steps,
     onLastStepEnded,
     onEvent,
     onStatement,
@@ -113,9 +116,14 @@ export async function runBranch(
     comparesByType: Boolean(scenario.challenge),
   });
   const runner = new StepRunner(world, checker);
-  const completion = await runToCompletion(scenario, branch, world, runner, onLastStepEnded).finally(() =>
-    world.close(),
-  );
+  const completion = await runToCompletion(
+    scenario,
+    branch,
+    world,
+    runner,
+    chooseSteps(world),
+    onLastStepEnded,
+  ).finally(() => world.close());
   const isComplete = completion !== 'stopped';
   if (isComplete) {
     recorder.emit(world.describeEnd());
@@ -169,10 +177,11 @@ async function runToCompletion(
   { invariants, customInvariants, steps, recoveryMilliseconds }: BranchSpec,
   world: World,
   runner: StepRunner,
+  chosenSteps: Iterable<Step>,
   onLastStepEnded: RunOptions['onLastStepEnded'],
 ): Promise<'complete' | 'invariants-skipped' | 'stopped'> {
   try {
-    for (const step of steps) await runner.run(step);
+    for (const step of chosenSteps) await runner.run(step);
     onLastStepEnded?.(world);
     await runner.finish(invariants.includes('drained') || recoveryMilliseconds !== undefined);
     await world.verifyTables();

@@ -9,6 +9,7 @@ import type { DatabaseServer, EngineRefusal } from '../../servers/postgres/datab
 import type { NamedVerdict } from '../invariants/registry.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
+import { createCodeSiteLookup } from './code-sites.js';
 import { type Counterexample, toScenario } from './counterexample/counterexample.js';
 import { findCounterexample } from './counterexample/find-counterexample.js';
 import { type ErrorExample, findErrors } from './counterexample/find-errors.js';
@@ -217,6 +218,7 @@ export function summarizeGraph(
     faultFreeViolations,
     states,
     actorCallSites(setup),
+    createCodeSiteLookup(setup),
   );
   const timeUse = setup.time.isClockRead ? 'explored' : 'unread';
   const expectedVerdict = runsBuggyVariant(setup) ? 'breaks' : 'holds';

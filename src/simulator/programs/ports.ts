@@ -168,6 +168,8 @@ export interface ExternalHandlerPort {
 
 /** The dependencies of a unit of work. A program declares the ones that it needs in `Program.ports`. */
 export interface Ports {
+  /** Inline code reports the line that it runs next; null for what the program does on its own. */
+  readonly atLine?: (line: number | null) => void;
   readonly sql: SqlClient;
   readonly consumer: ConsumerClient;
   readonly producer: ProducerClient;

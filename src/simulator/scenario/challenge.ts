@@ -52,7 +52,14 @@ export interface BranchSearch {
   readonly maxFaults: number;
   /** If not empty, it replaces `instanceCount`, and other processes run in one instance. */
   readonly instances: readonly (readonly [process: string, count: number])[];
+  readonly partitions: number | null;
 }
+
+/** What rejects writes during an outage. */
+export type OutageTarget = { readonly topic: string } | { readonly database: string; readonly table: string };
+
+/** Stands for the number of an input in a field of `backlog`. */
+export const numberPlaceholder = `\${n}`;
 
 export type Challenge = {
   readonly goal: LocalText;
@@ -73,6 +80,9 @@ export type Challenge = {
       readonly searches: readonly BranchSearch[];
       /** The branches that run only as written, without a search. */
       readonly scripted: readonly string[];
+      readonly outages: readonly OutageTarget[];
+      /** The fields in which the inputs of a backlog differ from the first input; null if there is no backlog. */
+      readonly backlog: Readonly<Record<string, string>> | null;
       readonly losses: readonly LossMessage[];
     }
 );

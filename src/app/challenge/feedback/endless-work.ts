@@ -70,13 +70,22 @@ export function findEndlessSend({ trace }: Run, passes: readonly Pass[]): Endles
     trace.slice(0, endedAt).findLast((event) => event.kind === 'record-appended')?.record.value;
   for (const actorName of new Set(polls.map(({ actor }) => actor))) {
     const [lastPoll, previousPoll] = polls.filter(({ actor }) => actor === actorName).reverse();
-    const send = listSends(lastPoll).find((line) => listSends(previousPoll).map(eventOf).includes(eventOf(line)));
-    if (!lastPoll || !send) continue;
+    const sendsEventOf = (line: ExecutedLine, pass: Pass | undefined) =>
+      listSends(pass).map(eventOf).includes(eventOf(line));
+    const lastBusyPoll = polls.findLast((pass) => pass.actor === actorName && listSends(pass).length > 0);
+    // A lease that is never released repeats the send only when time passes.
+    const repeatsOverTime = (line: ExecutedLine) =>
+      new Set(passes.filter((pass) => sendsEventOf(line, pass) && !findFailure(pass)).map(({ clock }) => clock)).size >
+      2;
+    const send =
+      listSends(lastPoll).find((line) => sendsEventOf(line, previousPoll)) ??
+      listSends(lastBusyPoll).find(repeatsOverTime);
+    if (!lastBusyPoll || !send) continue;
     const event = eventOf(send) ?? '';
     return {
-      process: lastPoll.process,
+      process: lastBusyPoll.process,
       describe: (texts) => texts.endlessSend(actorName, event),
-      explain: (narrator) => explainResend(narrator, lastPoll, send, event),
+      explain: (narrator) => explainResend(narrator, lastBusyPoll, send, event),
     };
   }
   return null;

@@ -87,7 +87,7 @@ export async function sendsForever(run: Run, scenario: Scenario, challenge: FixC
   return pollers.length > 0 && findEndlessSend(run, await tracePasses(run.trace, pollers)) !== null;
 }
 
-function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge): CodeProcess[] {
+export function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge): CodeProcess[] {
   return processes.filter(({ name }) => parts.some(({ id, solution }) => id === `code:${name}` && solution !== null));
 }
 

@@ -16,6 +16,8 @@ export interface Coverage {
   /** The kinds of fault that the search injected. */
   readonly faults: readonly FaultKind[];
   readonly maxFaults: number;
+  readonly hasOutage: boolean;
+  readonly hasBacklog: boolean;
   /** See `Exploration.skipsInnerRaces`. */
   readonly skipsInnerRaces: boolean;
   /** The number of a later lesson whose challenge runs several instances. */
@@ -41,6 +43,8 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
     const tried = [
       faults.length > 0 ? texts.faults(nameFaults(faults, texts), maxFaults) : texts.noFaults,
       instances > 1 && texts.instances(instances),
+      coverage.hasOutage && texts.outage,
+      coverage.hasBacklog && texts.backlog,
       isOutOfOrder && texts.outOfOrder,
       duplicateDelays.length > 0 && texts.duplicate(Math.max(...duplicateDelays)),
     ];

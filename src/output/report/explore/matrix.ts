@@ -50,10 +50,10 @@ export function buildMatrix(
     const hasSeveralOwners = sites.some((otherSite) => ownerOf(otherSite) !== ownerOf(site));
     const isFirstOfOwner = ownerOf(sites[index - 1]) !== ownerOf(site);
     if (!hasSeveralOwners || !isFirstOfOwner) return [];
-    const cells = heading.map((_, column) => (column === 0 ? `${site.program}:` : ''));
+    const cells = heading.map((_, column) => (column === 0 ? `${site.code?.process ?? site.program}:` : ''));
     return [{ cells, isViolated: null, verdicts: [] }];
   };
-  const repeatedSite = sites.find(({ occurrence, step }) => occurrence === 2 && !step);
+  const repeatedSite = sites.find(({ occurrence, step, code }) => occurrence === 2 && !step && !code);
   const stepLineNotes = allCells.flatMap((site) => {
     const name = numberedOperation(site, sites);
     return site.step && isRepeated(site, sites) ? wording.stepLine(site.program, name, site.step.line) : [];
@@ -80,6 +80,7 @@ export function buildMatrix(
     notes: [
       ...(repeatedSite ? [wording.repeated(repeatedSite.operation)] : []),
       ...new Set(stepLineNotes),
+      ...(sites.some(({ code }) => code?.line) ? [wording.codeLines] : []),
       ...(allCells.some(({ heldSoFar }) => heldSoFar) ? [wording.stateless.heldSoFarNote] : []),
       ...(['masked', 'unknown'] as const).flatMap((notedVerdict) =>
         allCells.some(({ verdict, heldSoFar }) => verdict === notedVerdict && !heldSoFar)
@@ -111,6 +112,7 @@ export function fitMatrix(rows: readonly GridRow[], indent: number, columns: num
 
 /** `begin 1` if the program repeats that operation in a unit of work, otherwise `begin`. */
 export function numberedOperation(target: CallSite, sites: readonly CallSite[]): string {
+  if (target.code) return `${target.code.line ?? ''} ${escapeControlChars(target.code.label)}`.trim();
   const name = escapeControlChars(target.step?.label ?? target.operation);
   return isRepeated(target, sites) ? `${name} ${target.occurrence}` : name;
 }
@@ -128,6 +130,7 @@ function hasSameName(one: CallSite, other: CallSite): boolean {
  * Identifies the program or actor of a call site. Actors get a prefix, because an actor and a program may share a name.
  */
 function ownerOf(site: CallSite | undefined): string | undefined {
+  if (site?.code) return `process ${site.code.process}`;
   return site?.step ? `actor ${site.program}` : site?.program;
 }
 
@@ -142,9 +145,16 @@ function sitesInOrder(variants: readonly (readonly CallSite[])[]): CallSite[] {
   );
   sites.sort((one, other) => (one.step?.number ?? 0) - (other.step?.number ?? 0));
   const owners = sites.map(ownerOf);
+  sites.sort((one, other) => positionOf(one) - positionOf(other));
   return sites.toSorted((one, other) => owners.indexOf(ownerOf(one)) - owners.indexOf(ownerOf(other)));
 }
 
+function positionOf({ step, code, operation }: CallSite): number {
+  if (!code) return step?.number ?? 0;
+  return code.line ?? (operation === 'fetch' ? 0 : Number.MAX_SAFE_INTEGER);
+}
+
 function isSameSite(one: CallSite, other: CallSite): boolean {
+  if (one.code || other.code) return JSON.stringify(one.code) === JSON.stringify(other.code);
   return hasSameName(one, other) && one.occurrence === other.occurrence;
 }

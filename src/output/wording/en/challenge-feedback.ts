@@ -176,6 +176,8 @@ export const challengeFeedback = {
     moreFaults: (count: number) => `${spellNumber(count)} faults in one run`,
     instances: (count: number) => `${spellNumber(count)} concurrent instances`,
     secondInstance: (lesson: number | null) => `a second instance${lesson ? ` (lesson ${lesson} adds one)` : ''}`,
+    outage: 'an hour-long outage',
+    backlog: 'a backlog',
     outOfOrder: 'ids out of order',
     duplicate: (gapMilliseconds: number) =>
       `a duplicate${gapMilliseconds > 0 ? ` ${delayText(gapMilliseconds)} later` : ''}`,

@@ -64,6 +64,7 @@ export const exploration = {
   operation: 'operation',
   /** Explains the number in a row such as `begin 2`. */
   repeated: (operation: string) => `${operation} 2: the second ${operation} for the same record, batch or request`,
+  codeLines: 'A number before an operation is its line in the scenario file.',
   stepLine: (actor: string, row: string, line: number) => `${row} of ${actor}: line ${line}`,
   cell: { held: 'ok', masked: 'masked', unknown: '?' },
   cellNotes: {

@@ -173,6 +173,8 @@ export const challengeFeedback: FeedbackWording = {
     moreFaults: (count) => `${spellCount(pluralize(count, 'сбой', 'сбоя', 'сбоев'))} за один прогон`,
     instances: (count) => `${spellCount(pluralize(count, 'инстанс', 'инстанса', 'инстансов'))} одновременно`,
     secondInstance: (lesson) => `второй инстанс${lesson ? ` (он появится в уроке ${lesson})` : ''}`,
+    outage: 'часовой простой',
+    backlog: 'накопившуюся очередь',
     outOfOrder: 'id не по порядку',
     duplicate: (gapMilliseconds) => `дубль${gapMilliseconds > 0 ? ` через ${delayText(gapMilliseconds)}` : ''}`,
     innerRaces: 'гонки внутри одного запроса или функции',

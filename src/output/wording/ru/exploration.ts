@@ -58,6 +58,7 @@ export const exploration = {
   singleFaultHeading: 'К чему приводит один сбой на каждой операции',
   operation: 'операция',
   repeated: (operation) => `${operation} 2 — второй ${operation} при обработке одной записи, батча или запроса`,
+  codeLines: 'Число перед операцией — номер её строки в файле сценария.',
   stepLine: (actor, row, line) => `${row} у ${actor} — строка ${line}`,
   cell: { held: 'ок', masked: 'скрыто', unknown: '?' },
   cellNotes: {

@@ -37,6 +37,10 @@ export class KeylessPartitioner {
     this.#random = seededRandom(seed);
   }
 
+  get partition(): number {
+    return this.#partition;
+  }
+
   /** Picks the partition for a record of size `bytes`. */
   nextPartition(partitionCount: number, bytes: number, now: Instant): number {
     const policy = switchPolicies[this.config['partitioner.class']];

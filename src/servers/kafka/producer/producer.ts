@@ -294,6 +294,13 @@ export class Producer {
     return key === null ? null : partitionOfKey(this.config['partitioner.class'], key, partitions);
   }
 
+  /** Where the next keyless record goes, for each topic in which that is not the first partition. */
+  get keylessPositions(): string[] {
+    return [...this.#keylessPartitioners].flatMap(([topic, { partition }]) =>
+      partition === 0 ? [] : `${topic}-${partition}`,
+    );
+  }
+
   #keylessPartition(record: NewRecord, partitions: number): number {
     const partitioner =
       this.#keylessPartitioners.get(record.topic) ?? new KeylessPartitioner(this.config, this.#producerId);

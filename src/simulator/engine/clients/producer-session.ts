@@ -34,6 +34,10 @@ export class ProducerSession {
     return this.#client;
   }
 
+  get keylessPositions(): readonly string[] {
+    return this.#client?.keylessPositions ?? [];
+  }
+
   /** Undefined without a `transactional.id`. */
   get transactionState(): ProducerState | undefined {
     const transactions = this.#client?.transactions;

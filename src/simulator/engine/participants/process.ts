@@ -33,11 +33,12 @@ interface ProcessIncarnation extends Clients {
   /** Whether the program waits for the reply to a delayed or blocked request. */
   waiting: boolean;
   pause: PauseCounter | null;
+  codeLine: number | null;
   /** See `whenResumed`. */
   onResumed: ((end: UnitRunResult) => Promise<void>) | null;
 }
 
-export interface VolatileState extends Pick<ProcessIncarnation, 'memory' | 'stream' | 'request' | 'ids'> {
+export interface VolatileState extends Pick<ProcessIncarnation, 'memory' | 'stream' | 'request' | 'ids' | 'producer'> {
   readonly connection: Connection | null;
 }
 
@@ -84,6 +85,7 @@ export class Process extends Participant<ProcessIncarnation> {
       pausedCall: null,
       waiting: false,
       pause: null,
+      codeLine: null,
       onResumed: null,
     };
   }
@@ -124,6 +126,11 @@ export class Process extends Participant<ProcessIncarnation> {
     return this.incarnation?.pausedCall?.call ?? null;
   }
 
+  /** The line of inline code that sends `nextCall`, from 1. */
+  get codeLine(): number | null {
+    return this.incarnation?.codeLine ?? null;
+  }
+
   /** Whether the process can pause between `call` and its implicit commit. */
   isAutocommitWrite(call: ServerCall | null): call is SqlCall {
     if (!(call instanceof SqlCall) || !call.isAutocommit) return false;
@@ -140,8 +147,8 @@ export class Process extends Participant<ProcessIncarnation> {
   /** The program's memory and the state of its clients, for inspection; null if the process is dead. */
   get volatileState(): VolatileState | null {
     if (!this.incarnation) return null;
-    const { memory, connections, stream, request, ids } = this.incarnation;
-    return { memory, connection: connections.latest(), stream, request, ids };
+    const { memory, connections, stream, request, ids, producer } = this.incarnation;
+    return { memory, connection: connections.latest(), stream, request, ids, producer };
   }
 
   /** Lets a poller continue if it stopped at its limit of busy passes. */
@@ -243,6 +250,9 @@ export class Process extends Participant<ProcessIncarnation> {
     const { name, world, spec } = this;
     return {
       ...createPorts({ name, world, topic: spec.topic }, incarnation, send),
+      atLine: (line) => {
+        incarnation.codeLine = line;
+      },
       externalHandler: incarnation.host?.handler(send),
       conclude: (record, outcome, error) => this.#reportOutcome(record, outcome, error),
     };

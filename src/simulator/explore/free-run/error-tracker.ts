@@ -1,5 +1,6 @@
 import type { World } from '../../engine/world/world.js';
 import type { Request } from '../../programs/ports.js';
+import { requestTexts } from '../../programs/request.js';
 import { parseCode } from '../../programs/written/code.js';
 import { findErrorSection } from '../../programs/written/pass.js';
 import type { OperationDone } from '../../trace/event.js';
@@ -8,7 +9,7 @@ import { deadlockDetected } from './failures.js';
 /** An error that the participants cause themselves. `code` is an SQLSTATE, a Kafka error or a 5xx status. */
 export type UninjectedError =
   | { readonly kind: 'deadlock' }
-  | { readonly kind: 'failed-request'; readonly request: Request; readonly code: string };
+  | { readonly kind: 'failed-request'; readonly request: Readonly<Record<string, string>>; readonly code: string };
 
 interface RequestProgress {
   readonly unit: number;
@@ -38,7 +39,8 @@ export class ErrorTracker {
     const code = request && this.#findRequestFailure(operation);
     if (error?.code === deadlockDetected) {
       if (errors.every(({ kind }) => kind !== 'deadlock')) this.#errors.set(actor, [...errors, { kind: 'deadlock' }]);
-    } else if (request && code) this.#errors.set(actor, [...errors, { kind: 'failed-request', request, code }]);
+    } else if (request && code)
+      this.#errors.set(actor, [...errors, { kind: 'failed-request', request: requestTexts(request), code }]);
   }
 
   /** Returns a code if this operation makes its request fail. */

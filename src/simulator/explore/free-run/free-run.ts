@@ -187,6 +187,7 @@ export class FreeRun {
       isWaiting: loop.process.state === 'waiting',
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
       occurrence: this.#replies.count(name, loop.process.unit, next) + 1,
+      codeLine: loop.process.codeLine,
       fetchPositions: next === 'fetch' ? consumerPositions(state, name) : null,
       fetchesAnyPartition: true,
       changedBy,

@@ -39,6 +39,8 @@ export interface Move {
   readonly site?: StepFaultPoint;
   /** Counts operations of this name within the unit of work, or within an actor's step; absent for the first. */
   readonly occurrence?: number;
+  /** The line of inline code that sends the operation, from 1. */
+  readonly codeLine?: number;
   /** The partition that a fetch reads first; absent unless several have a record. */
   readonly firstPartition?: number;
 }

@@ -52,7 +52,7 @@ export class ProcessLoop {
   /** Everything in a process that can affect its later moves. The search ignores any other difference. */
   get fingerprint(): unknown {
     const { process } = this;
-    const { connection, stream, request, ids, memory } = process.volatileState ?? {};
+    const { connection, stream, request, ids, memory, producer } = process.volatileState ?? {};
     const streamPosition = readsChanges(process) && stream?.slot && stream.position;
     const client = connection && [connection.lostInTransaction, connection.killFailure, connection.clientInTransaction];
     const status = [
@@ -71,6 +71,7 @@ export class ProcessLoop {
       this.replies.fingerprint(process.name, process.unit),
       client,
       streamPosition,
+      producer?.keylessPositions,
     ];
   }
 

@@ -44,6 +44,8 @@ export interface LocalState {
   readonly sends?: StepFaultPoint;
   /** The 1-based occurrence of `next` within the unit of work. It is implied by `fingerprint`, so it adds no states. */
   readonly occurrence: number;
+  /** The line of inline code that sends `next`. It is implied by `fingerprint` too. */
+  readonly codeLine?: number | null;
   /**
    * The consumer's positions if the next action is a fetch, otherwise null. The fetch is enabled once any position is
    * not at its log end.

@@ -1,6 +1,6 @@
 import { isInstanceOf } from '../../../common/model/instance-name.js';
 import type { FreeRun } from '../free-run/free-run.js';
-import type { Move, MoveAction, StepFaultPoint } from '../free-run/move.js';
+import type { Move, MoveAction } from '../free-run/move.js';
 import { hasNothingToFetch } from '../free-run/positions.js';
 import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.js';
 import { type FaultBound, type FaultsUsed, withFaults } from './bound.js';
@@ -25,10 +25,10 @@ export class EnabledMoves {
     faultsUsed: FaultsUsed,
   ): Move[] {
     const moves = locals.flatMap(({ state }, index) => {
-      const { next, occurrence, sends, fetchPositions, fetchesAnyPartition } = state;
+      const { next, fetchPositions, fetchesAnyPartition } = state;
       const readyPositions = fetchPositions?.filter((position) => !hasNothingToFetch(position, shared.logEnds));
       if (next === null || readyPositions?.length === 0) return [];
-      const options = this.#movesWithFaults(participants[index]?.name ?? '', next, faultsUsed, occurrence, sends);
+      const options = this.#movesWithFaults(participants[index]?.name ?? '', next, faultsUsed, state);
       if (!fetchesAnyPartition || !readyPositions || readyPositions.length === 1) return options;
       const partitions = [...new Set(readyPositions.map(({ partition }) => partition))];
       // After a fault the consumer sees no record, so the order of partitions does not matter.
@@ -57,13 +57,18 @@ export class EnabledMoves {
     actor: string,
     action: MoveAction,
     faultsUsed: FaultsUsed,
-    occurrence = 1,
-    site?: StepFaultPoint,
+    { occurrence = 1, sends: site, codeLine }: Partial<LocalState> = {},
   ): readonly Move[] {
-    const key = `${actor} ${action} ${occurrence} ${site?.step} ${site?.count} ${faultsUsed.faults} ${faultsUsed.crashes}`;
+    const key = `${actor} ${action} ${occurrence} ${codeLine} ${site?.step} ${site?.count} ${faultsUsed.faults} ${faultsUsed.crashes}`;
     const cached = this.#moveLists.get(key);
     if (cached) return cached;
-    const move = { actor, action, fault: null, ...(occurrence > 1 ? { occurrence } : {}) };
+    const move = {
+      actor,
+      action,
+      fault: null,
+      ...(occurrence > 1 ? { occurrence } : {}),
+      ...(codeLine ? { codeLine } : {}),
+    };
     const moves = withFaults(move, faultsUsed, this.bound, site);
     this.#moveLists.set(key, moves);
     return moves;

@@ -134,6 +134,8 @@ export interface CallSite {
   readonly occurrence: number;
   /** Present for an actor. `program` is then its name, and `occurrence` counts its steps with this label. */
   readonly step?: { readonly number: number; readonly line: number; readonly label: string };
+  /** Present for inline code. `line` is in the scenario file; null for what the program sends on its own, such as a fetch. */
+  readonly code?: { readonly process: string; readonly line: number | null; readonly label: string };
 }
 
 export type CallSiteCell = Cell & CallSite;
@@ -148,6 +150,7 @@ export function buildFaultMatrix(
   knownViolations: readonly string[] = [],
   states = postOrder(root),
   actorSites: ReadonlyMap<number, CallSite> = new Map(),
+  findCode: (move: Move) => CallSite['code'] = () => undefined,
 ): { readonly byOperation: Cell[]; readonly byCallSite: CallSiteCell[] } {
   const violated = violatedWithoutFaults(states);
   const faultFreeViolations = new Set([...present(violated.get(root), 'root'), ...knownViolations]);
@@ -168,7 +171,11 @@ export function buildFaultMatrix(
       else {
         const key = `${move.site?.operation ?? move.action} ${move.fault}`;
         add(byOperation, key, move, to);
-        const callSite = move.site?.step ?? `${programs.get(move.actor)} ${move.occurrence}`;
+        const code = findCode(move);
+        const programSite = code
+          ? `${code.process} ${code.line} ${code.label}`
+          : `${programs.get(move.actor)} ${move.occurrence}`;
+        const callSite = move.site?.step ?? programSite;
         add(byCallSite, `${key} ${callSite}`, move, to);
       }
     }
@@ -179,7 +186,14 @@ export function buildFaultMatrix(
       const { actor, site, occurrence = 1 } = results.move;
       const { operation, ...cell } = toCell(results, faultFreeViolations);
       if (site) return { ...present(actorSites.get(site.step), 'call site'), ...cell };
-      return { program: present(programs.get(actor), 'program'), operation, occurrence, ...cell };
+      const code = findCode(results.move);
+      return {
+        program: present(programs.get(actor), 'program'),
+        operation,
+        occurrence,
+        ...(code && { code }),
+        ...cell,
+      };
     }),
   };
 }

@@ -63,7 +63,7 @@ export class CodeExecution {
   #recoveringCode: Code | null = null;
 
   constructor(
-    private readonly ports: Pick<Ports, 'sql' | 'producerTo'>,
+    private readonly ports: Pick<Ports, 'sql' | 'producerTo' | 'atLine'>,
     private readonly trigger: Trigger,
   ) {}
 
@@ -111,6 +111,7 @@ export class CodeExecution {
 
   /** Rolls back any open transaction, as a pool does when a connection is returned. */
   #abandonTransaction(): Promise<void> {
+    this.ports.atLine?.(null);
     return this.#endTransaction('rollback').catch(() => {});
   }
 
@@ -131,6 +132,7 @@ export class CodeExecution {
     if (this.#executedLoopLines > limits.loopLines) throw new LimitExceeded('loop-lines', limits.loopLines, 'lines');
     for (const instruction of body) {
       this.onInstruction?.(instruction);
+      this.ports.atLine?.(instruction.line);
       if (instruction.kind === 'if') {
         if (await this.#runBlock(this.#selectBranch(instruction), row)) return true;
       } else if (instruction.kind === 'each') {

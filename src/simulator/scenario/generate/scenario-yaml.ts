@@ -18,6 +18,7 @@ import type { Scenario } from '../scenario.js';
 import type { ProcessSpec, SchemaFile } from '../setup.js';
 import { expandedSteps } from './expanded-steps.js';
 import { type InstanceCounts, nameExtraInstances } from './instances.js';
+import { assignPartitions, type Partitioning, spreadRecords } from './partitioning.js';
 import type { Schedule } from './schedule.js';
 import { asMap, requestLiteralTag, stepNode } from './step-node.js';
 
@@ -41,6 +42,7 @@ export interface BaseScenario extends InstanceCounts {
   readonly guest?: string | undefined;
   /** The group in which `guest` fetches and commits offsets. */
   readonly guestGroup?: string | undefined;
+  readonly partitioning?: Partitioning | undefined;
   /** The `recovery` to set, and the custom invariants that get `when: eventually`. Null removes the author's key. Replay tokens store these keys. */
   readonly recovery?: { readonly milliseconds: number; readonly eventually: readonly string[] } | null | undefined;
 }
@@ -82,6 +84,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
     actors.set(guestName, document.createNode({ database: base.guest, group: base.guestGroup }));
     root.set('actors', actors);
   }
+  if (base.partitioning) spreadRecords(root, base.scenario, base.partitioning, document);
   const expectsDrain = [script.end.violates].flat().includes('drained');
   const addsDrain = !base.asWritten || expectsDrain;
   for (const key of setupKeys) {
@@ -210,7 +213,14 @@ function setProcesses(
   processes.items = items.flatMap((pair) => {
     const spec = scenario.processes.find(({ name }) => isScalar(pair.key) && pair.key.value === name);
     const extraInstances = spec ? nameExtraInstances(spec, base).filter((name) => !omittedNames.includes(name)) : [];
-    return [pair, ...extraInstances.map((name) => document.createPair(name, (pair.value as Node).clone()))];
+    const instances = [pair, ...extraInstances.map((name) => document.createPair(name, (pair.value as Node).clone()))];
+    if (spec?.consumer && base.partitioning)
+      assignPartitions(
+        instances.map(({ value }) => asMap(value)),
+        base.partitioning,
+        document,
+      );
+    return instances;
   }) as typeof processes.items;
 }
 

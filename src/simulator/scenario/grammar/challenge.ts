@@ -59,6 +59,10 @@ const search = mapping({
     entries(text, instanceCount),
   ),
   'max-faults': optionalKey('The maximum number of faults in one test run of this branch.', faultCount),
+  partitions: optionalKey(
+    'The number of partitions in each topic. The records go to them in turn unless they share a key, and each instance of a consumer reads its own.',
+    instanceCount,
+  ),
 });
 
 export const challenge = mapping({
@@ -90,6 +94,14 @@ export const challenge = mapping({
   scripted: optionalKey(
     "Branches that run the student's code only once, as written, without a search. Use them for long inputs.",
     oneOrMore(text),
+  ),
+  outage: optionalKey(
+    'Topics and tables (database.table) that reject every write, each in its own run, until an event was tried 20 times or an hour has passed.',
+    oneOrMore(text),
+  ),
+  backlog: optionalKey(
+    `Adds a run in which copies of the first input pile up. List the fields that differ; \${n} is the number of the copy.`,
+    withSpan(entries(text, text)),
   ),
   losses: optionalKey(
     'The first sentence of a loss, by invariant and by what went wrong.',

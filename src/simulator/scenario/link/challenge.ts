@@ -7,6 +7,7 @@ import { type BranchSearch, type Challenge, type ChallengePart, LOSS_KINDS, type
 import { firstCharacterOf } from '../first-character.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
 import { listInvariants, type Scenario } from '../scenario.js';
+import { linkConditions } from './challenge-conditions.js';
 import { readCode } from './code.js';
 import { linkMoves, linkTestSolutions } from './solution.js';
 
@@ -31,8 +32,8 @@ const problemTexts = {
     ru: 'студент видит одну схему и один код, поэтому в ветках задачи не может быть "databases" и "processes"',
   },
   onlyForFix: {
-    en: 'a challenge with "break" cannot have "scripted" or "losses"',
-    ru: 'в задаче с "break" не может быть "scripted" и "losses"',
+    en: 'a challenge with "break" cannot have "scripted", "losses", "outage" or "backlog"',
+    ru: 'в задаче с "break" не может быть "scripted", "losses", "outage" и "backlog"',
   },
   notLaterBranch: (knownNames: string) => ({
     en: `"scripted" accepts only the branches after the first one: ${knownNames || '-'}`,
@@ -80,12 +81,14 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       runsLast: (parsed['runs-last'] ?? []).map((name) => linkProcessName(name, scenario, reader)),
       searches: linkSearches(parsed, scenario, reader),
       scripted: linkScripted(parsed, scenario, reader),
+      ...linkConditions(parsed, scenario, reader),
       losses: linkLosses(parsed, scenario, reader),
     };
   }
   if (hasTexts || moves.length === 0 || moves.length > maxMoves)
     reportProblem(firstCharacterOf(solution.span), problemTexts.needsMoves);
-  if (parsed.scripted || parsed.losses) reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyForFix);
+  if (parsed.scripted || parsed.losses || parsed.outage || parsed.backlog)
+    reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyForFix);
   const names = scenario.branches.slice(0, 1).flatMap(listInvariants);
   if (!names.includes(parsed.break.value)) reader.unknownName('invariant', parsed.break, names);
   return { ...common, kind: 'break', invariant: parsed.break.value, solution: linkMoves(solution, scenario, reader) };
@@ -118,6 +121,7 @@ function linkSearches(parsed: ParsedChallenge, scenario: Scenario, reader: Reade
     return {
       branch: branch.value,
       maxFaults: maxFaults?.value ?? 1,
+      partitions: search.partitions?.value ?? null,
       instances: instances.map(({ name, value }) => [linkProcessName(name, scenario, reader), value.value]),
     };
   });

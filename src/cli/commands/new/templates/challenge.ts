@@ -88,6 +88,7 @@ challenge:
   goal: >-
     ${t({ en: 'Credit the points for every purchase exactly once, even if loyalty crashes,', ru: 'Начислите бонусы за каждую покупку ровно один раз, даже если loyalty падает,' })}
     ${t({ en: 'ids arrive out of order, or a duplicate arrives a day later.', ru: 'id приходят не по порядку, а дубль — через сутки.' })}
+    ${t({ en: 'Writes to bonuses can fail for an hour, and purchases can pile up.', ru: 'Запись в bonuses может падать целый час, а покупки — копиться.' })}
   hints:
     - ${t({ en: 'What happens if loyalty crashes right after the INSERT?', ru: 'Что будет, если loyalty упадёт сразу после INSERT?' })}
     - ${t({ en: 'Store the event id in inbox, in the same transaction as the bonus.', ru: 'Сохраните id события в inbox в одной транзакции с бонусами.' })}
@@ -95,6 +96,9 @@ challenge:
   instances: 1
   # ${t({ en: 'These branches run once as written, without injected faults.', ru: 'Эти ветки выполняются один раз, как написаны, без перебора сбоев.' })}
   scripted: [late-duplicate]
+  # ${t({ en: 'Two more runs: a table or a topic rejects writes, and copies of the first input pile up.', ru: 'Ещё два прогона: таблица или топик отклоняет запись, и копятся копии первого события.' })}
+  outage: loyalty.bonuses
+  backlog: { event_id: "purchase-\${n}" }
   # ${t({ en: 'The first sentence of a loss. inbox-sim adds the reason.', ru: 'Первая фраза о неверном решении. Причину inbox-sim допишет сам.' })}
   losses:
     one-bonus-per-purchase:

@@ -1,0 +1,128 @@
+// Inputs pile up before any poller or consumer runs. The backlog is longer than the batch of the student's poller, which
+// is measured from the rows that its statements return.
+
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import { parseRowCount } from '../../../common/model/sql.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { ExpectationChecker } from '../../../simulator/engine/expectations/expectation-checker.js';
+import { FaultPlan } from '../../../simulator/engine/operations/fault-plan.js';
+import type { Process } from '../../../simulator/engine/participants/process.js';
+import { Recorder } from '../../../simulator/engine/recorder.js';
+import { runBranch } from '../../../simulator/engine/run.js';
+import { StepRunner } from '../../../simulator/engine/step-runner.js';
+import { runUnits } from '../../../simulator/engine/steps/run-process.js';
+import { World } from '../../../simulator/engine/world/world.js';
+import { type FixChallenge, numberPlaceholder } from '../../../simulator/scenario/challenge.js';
+import { type FirstInput, findFirstInput } from '../../../simulator/scenario/first-input.js';
+import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { listEditable } from '../feedback/loss.js';
+import { listCodeProcesses } from '../feedback/passes.js';
+import { loadScript, type SingleRun, writeScript } from './single-run.js';
+
+const { inputs: minInputs, batchRows: maxBatchRows } = limits.backlog;
+
+const describeBacklog = (count: number) => ({
+  en: `This run began with a backlog of ${count} events.`,
+  ru: `В этом прогоне сначала накопилась очередь (событий: ${count}).`,
+});
+
+export class Backlog {
+  readonly #input: FirstInput;
+  readonly #pollers: readonly string[];
+
+  constructor(
+    readonly base: BaseScenario,
+    readonly challenge: FixChallenge,
+    readonly server: DatabaseServer,
+    /** Called between steps. False stops the measurement. */
+    readonly shouldContinue: () => Promise<boolean>,
+  ) {
+    this.#input = present(findFirstInput(base.scenario), 'input');
+    const editable = listEditable(listCodeProcesses(base.scenario), challenge);
+    this.#pollers = editable.filter(({ role }) => role === 'poller').map(({ name }) => name);
+  }
+
+  /** Runs a short backlog, and then a longer one if the batch needs it. */
+  async *runs(): AsyncGenerator<SingleRun> {
+    const shortRun = await this.#run(minInputs);
+    yield shortRun;
+    if (!this.#listRowCounts(shortRun.run.trace).some((count) => count >= minInputs)) return;
+    const batch = await this.#measureBatch();
+    if (batch >= minInputs) yield await this.#run(batch + 1);
+  }
+
+  async #run(count: number): Promise<SingleRun> {
+    const source = writeScript(this.base, this.#listInputs(count));
+    const { scenario, branch } = loadScript(source);
+    const run = await runBranch(scenario, branch, this.server);
+    return { run, toSource: () => source, situation: describeBacklog(count), faults: 0 };
+  }
+
+  /** Stores more inputs than the largest batch, and polls until the first send. Returns 0 if no statement is limited. */
+  async #measureBatch(): Promise<number> {
+    const { scenario, branch } = loadScript(writeScript(this.base, this.#listInputs(maxBatchRows + 1)));
+    const recorder = new Recorder();
+    const world = await World.create({
+      scenario,
+      branch: { ...branch, customInvariants: [] },
+      variant: undefined,
+      server: this.server,
+      recorder,
+    });
+    const runner = new StepRunner(world, new ExpectationChecker(recorder));
+    for (const step of branch.steps) {
+      if (!(await this.shouldContinue())) return 0;
+      await runner.run(step);
+    }
+    const processes = [...world.processes.values()];
+    if (!('request' in this.#input))
+      for (const consumer of processes.filter(({ group }) => group)) await runUnits(consumer, new FaultPlan([]));
+    for (const poller of processes.filter(({ name }) => this.#pollers.includes(name)))
+      await pollUntilSend(poller, world);
+    return this.#listRowCounts(recorder.events).reduce(
+      (max, count) => (count <= maxBatchRows ? Math.max(max, count) : max),
+      0,
+    );
+  }
+
+  #listRowCounts(trace: readonly TraceEvent[]): number[] {
+    return eventsOf(trace, 'operation').flatMap(({ actor, result }) =>
+      this.#pollers.includes(actor) && result?.kind === 'sql' ? (parseRowCount(result.tag) ?? []) : [],
+    );
+  }
+
+  #listInputs(count: number): ScheduledStep[] {
+    return Array.from({ length: count }, (_, index) => copyInput(this.#input, this.challenge.backlog ?? {}, index + 1));
+  }
+}
+
+/** A poller may read only the rows that have reached some age. */
+async function pollUntilSend(poller: Process, world: World): Promise<void> {
+  const { firstStepMilliseconds, milliseconds } = limits.recovery;
+  for (let step: number = firstStepMilliseconds; step < milliseconds && poller.state === 'ready'; step *= 2) {
+    poller.keepPolling();
+    if ((await poller.runUnit(new FaultPlan([]), { operation: 'produce', occurrence: 1 })) === 'paused') return;
+    await world.advance(step);
+  }
+}
+
+const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
+
+/** A field stays a number if it is one in the original. */
+function copyInput(input: FirstInput, fields: Readonly<Record<string, string>>, number: number): ScheduledStep {
+  const copyFields = <Value>(original: Readonly<Record<string, Value>>, toNumber: (text: string) => Value) => {
+    const changed = Object.entries(fields).map(([name, template]) => {
+      const text = template.replaceAll(numberPlaceholder, String(number));
+      return [name, typeof original[name] !== 'string' && numberPattern.test(text) ? toNumber(text) : text] as const;
+    });
+    return { ...original, ...Object.fromEntries(changed) };
+  };
+  if ('request' in input) return { run: input.actor, request: copyFields(input.request, (literal) => ({ literal })) };
+  const { actor, topic, key, value } = input;
+  const record = { topic, ...(key !== null && { key }), value: copyFields(value, Number) };
+  return { yaml: `${actor}: { produce: ${JSON.stringify(record)} }` };
+}

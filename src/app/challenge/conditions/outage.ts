@@ -1,0 +1,127 @@
+// One input arrives while a topic or a table rejects every write. The attempts are spread over the hour, so that code
+// loses whether it gives up after a number of attempts or after some time.
+import { parseDocument } from 'yaml';
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import { formatDuration, isoInstant, scenarioStart } from '../../../common/base/time.js';
+import { withBlocks } from '../../../common/yaml/rewrite.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { identifier } from '../../../servers/postgres/sql/quote.js';
+import { isProgress } from '../../../simulator/engine/recovery.js';
+import { runBranch } from '../../../simulator/engine/run.js';
+import type { OutageTarget } from '../../../simulator/scenario/challenge.js';
+import { findFirstInput } from '../../../simulator/scenario/first-input.js';
+import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { listWorkers, loadScript, type SingleRun, writeScript } from './single-run.js';
+
+const { attempts: maxAttempts, milliseconds: outageMilliseconds } = limits.outage;
+const topicError = 'NOT_ENOUGH_REPLICAS';
+/** disk_full */
+const tableError = '53100';
+/** A process may need several units of work for one attempt, such as one to release its claim. */
+const unitsPerAttempt = 5;
+
+const situations = {
+  topic: (name: string, attempts: number) => ({
+    en: `Kafka rejected every send to ${name} for an hour (attempts: ${attempts}).`,
+    ru: `Целый час Kafka отклоняла отправку в ${name} (попыток: ${attempts}).`,
+  }),
+  table: (name: string) => ({
+    en: `Every write to ${name} failed for an hour.`,
+    ru: `Целый час любая запись в ${name} завершалась ошибкой.`,
+  }),
+};
+
+interface OutageScript {
+  readonly start: readonly ScheduledStep[];
+  readonly work: readonly ScheduledStep[];
+  readonly wait: ScheduledStep;
+  readonly end: readonly ScheduledStep[];
+}
+
+export async function runOutage(
+  original: BaseScenario,
+  target: OutageTarget,
+  server: DatabaseServer,
+): Promise<SingleRun> {
+  const base = 'table' in target ? withFailingTable(original, target) : original;
+  const script = planScript(base.scenario, target);
+  const distinctSteps = [...script.start, ...script.work, script.wait, ...script.end];
+  const { scenario, branch } = loadScript(writeScript(base, distinctSteps));
+  const takenSteps: ScheduledStep[] = [];
+  const run = await runBranch(scenario, branch, server, {
+    *chooseSteps({ recorder }) {
+      for (const step of followScript(script, recorder.events)) {
+        takenSteps.push(step);
+        yield present(branch.steps[distinctSteps.indexOf(step)], 'step');
+      }
+    },
+  });
+  return {
+    run,
+    toSource: () => writeScript(base, takenSteps),
+    situation:
+      'topic' in target ? situations.topic(target.topic, countAttempts(run.trace)) : situations.table(target.table),
+    faults: 1,
+  };
+}
+
+function planScript(scenario: Scenario, target: OutageTarget): OutageScript {
+  const input = present(findFirstInput(scenario), 'input');
+  const inputStep = { step: input.step };
+  const work = listWorkers(scenario).map(({ name }) => ({ run: name }));
+  const wait = { yaml: `advance: ${formatDuration(outageMilliseconds / maxAttempts)}` };
+  if ('table' in target) return { start: [{ yaml: 'advance: 1s' }, inputStep], work, wait, end: [] };
+  const topic = JSON.stringify(target.topic);
+  const refuse = { yaml: `broker: { refuse: { topic: ${topic}, error: ${topicError} } }` };
+  const accept = { yaml: `broker: { accept: { topic: ${topic} } }` };
+  return { start: 'request' in input ? [refuse, inputStep] : [inputStep, refuse], work, wait, end: [accept] };
+}
+
+/** `events` is the live trace. */
+function* followScript(
+  { start, work, wait, end }: OutageScript,
+  events: readonly TraceEvent[],
+): Generator<ScheduledStep> {
+  yield* start;
+  for (let round = 0; round < maxAttempts; round++) {
+    for (const step of work) {
+      for (let unit = 0; unit < unitsPerAttempt && countAttempts(events) < maxAttempts; unit++) {
+        const firstEventIndex = events.length;
+        yield step;
+        const stepEvents = events.slice(firstEventIndex);
+        if (countAttempts(stepEvents) > 0 || !stepEvents.some(isProgress)) break;
+      }
+    }
+    yield wait;
+  }
+  yield* end;
+}
+
+function countAttempts(events: readonly TraceEvent[]): number {
+  return eventsOf(events, 'operation').filter(({ error }) => error?.code === topicError || error?.code === tableError)
+    .length;
+}
+
+/** Adds a trigger, which also catches a write by a function or another trigger. The initial rows precede the outage. */
+function withFailingTable(
+  base: BaseScenario,
+  { database, table }: Extract<OutageTarget, { table: string }>,
+): BaseScenario {
+  const trigger = `
+CREATE FUNCTION simulated_outage() RETURNS trigger LANGUAGE plpgsql AS $$
+  BEGIN RAISE EXCEPTION 'the disk is full' USING ERRCODE = '${tableError}'; END $$;
+CREATE TRIGGER simulated_outage BEFORE INSERT OR UPDATE OR DELETE ON ${identifier(table)} FOR EACH ROW
+  WHEN (now() > '${isoInstant(scenarioStart)}' AND now() < '${isoInstant(scenarioStart + outageMilliseconds)}')
+  EXECUTE FUNCTION simulated_outage();
+`;
+  // A generated scenario has its schemas inline, even if the challenge includes them.
+  const plainSource = writeScript(base, [{ step: present(findFirstInput(base.scenario), 'input').step }]);
+  const schema = parseDocument(plainSource).getIn(['databases', database, 'schema']);
+  const source = withBlocks(plainSource, [[['databases', database, 'schema'], `${schema}\n;${trigger}`]]);
+  return { ...base, source, scenario: loadScript(source).scenario, branch: null };
+}

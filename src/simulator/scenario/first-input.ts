@@ -1,0 +1,34 @@
+import type { Request } from '../programs/ports.js';
+import { constantPayload } from './grammar/values.js';
+import type { Scenario } from './scenario.js';
+
+/** The input that a challenge's outage and backlog use: a request, or a record whose value is a JSON object. */
+export type FirstInput = { readonly actor: string } & (
+  | { readonly request: Request }
+  | { readonly topic: string; readonly key: string | null; readonly value: Readonly<Record<string, unknown>> }
+);
+
+/** Finds the first request or record of the first branch, and the index of its step. */
+export function findFirstInput({ branches: [branch] }: Scenario): (FirstInput & { readonly step: number }) | null {
+  for (const [index, step] of (branch?.steps ?? []).entries()) {
+    if (step.action === 'run' && step.request) return { step: index, actor: step.actor, request: step.request };
+    if (step.action !== 'produce') continue;
+    const { topic, key, value } = step.record;
+    return {
+      step: index,
+      actor: step.actor,
+      topic,
+      key: constantPayload(key) ?? null,
+      value: parseObject(constantPayload(value)),
+    };
+  }
+  return null;
+}
+
+function parseObject(text: string | null | undefined): Record<string, unknown> {
+  try {
+    return Object(JSON.parse(text ?? ''));
+  } catch {
+    return {};
+  }
+}
