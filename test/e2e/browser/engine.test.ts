@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { limits } from '../../../src/common/base/limits.js';
 import { extensionBundles } from '../../../src/servers/postgres/sql/extensions.js';
+import { codeScenario } from '../../support/inline-code.js';
 import { axeFindings, useBrowser } from './browser.js';
 import {
   allowConsoleErrors,
@@ -56,6 +57,12 @@ it('downloads each extension on demand, and produces the same report as the CLI'
   host.replies.delete('citext.tar.gz');
   expect(await expectPlays(page, run)).toContain('86f7e437faa5a7fce15d1ddcb9eaeaea377667b8');
   await expectPlays(page, sqlRun(['SELECT count(*) FROM pg_extension'], create([...extensionBundles.keys()])));
+});
+
+it('types the parameters of inline code, also under a table lock', async () => {
+  const { page } = await started();
+  const text = codeScenario('BEGIN; LOCK accounts; UPDATE accounts SET balance = :amount * :rate; COMMIT');
+  expect(await expectPlays(page, { source: { text }, variant: null })).toContain('750');
 });
 
 it('ends endless recursion with the same error as the command line', async () => {
