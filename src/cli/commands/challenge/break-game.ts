@@ -64,7 +64,7 @@ export class BreakGame implements Game {
     const moveCount = this.#runsAfterMoves.length;
     if (moveCount === 0)
       return screen.choose(moves.whereToInject, [...operations, this.#hints.choice(), ...closingChoices]);
-    return screen.choose(moves.undoOrAdd, [
+    return screen.choose(operations.length > 0 ? moves.undoOrAdd : moves.undoOnly, [
       { value: () => this.#keepMoves(moveCount - 1), name: moves.undo },
       ...(moveCount > 1 ? [{ value: () => this.#keepMoves(0), name: menu.restart }] : []),
       this.#hints.choice(),

@@ -38,6 +38,7 @@ export const challenge = {
   moves: {
     whereToInject: 'Where do you want to inject a fault?',
     undoOrAdd: 'Undo your move, or add another:',
+    undoOnly: 'No other fault can be added. Undo your move:',
     whichFault: 'What happens?',
     undo: 'Undo the last move',
     undone: (remainingMoves: number) =>

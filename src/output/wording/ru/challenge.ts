@@ -36,6 +36,7 @@ export const challenge: ChallengeWording = {
   moves: {
     whereToInject: 'Где случится сбой?',
     undoOrAdd: 'Отмените ход или добавьте ещё один:',
+    undoOnly: 'Ещё один сбой внести некуда. Отмените ход:',
     whichFault: 'Что произойдёт?',
     undo: 'Отменить последний ход',
     undone: (remainingMoves) => (remainingMoves === 0 ? 'Сбоев больше нет.' : `Осталось ходов: ${remainingMoves}.`),

@@ -68,6 +68,14 @@ describe('without a terminal', () => {
       expect([code, winsIn(folder)]).toEqual([0, []]);
     }));
 
+  it.each([
+    [id, '1\n1\n', 'No other fault can be added. Undo your move:'],
+    ['twice-without-a-crash', '5\n1\n', 'Undo your move, or add another:'],
+  ])('%s offers another move only if there is one', async (challenge, input, question) => {
+    const { out } = await cli(['run', challenge], { input });
+    expect(out.match(/.*Undo your move.*/g)).toEqual([question]);
+  });
+
   it('shows the two moves used next to the minimum', async () => {
     const { out } = await cli(['run', 'twice-without-a-crash'], { input: '5\n1\n10\n2\n' });
     expect(out).toContain('Goal reached in 2 moves; the fewest possible is 1.');
