@@ -18,6 +18,8 @@ export interface StatusOptions {
   readonly silenceMilliseconds?: number;
   /** The interval between progress lines if stderr cannot erase a line. By default, none are printed. */
   readonly logMilliseconds?: number;
+  /** Whether to skip a progress line that repeats the previous one. */
+  readonly logsOnlyChanges?: boolean;
 }
 
 /** Returns null while there is nothing to show. */
@@ -27,14 +29,21 @@ type StatusText = () => string | null;
 export class StatusLine {
   readonly #silenceMilliseconds: number;
   readonly #logInterval: number;
+  readonly #logsOnlyChanges: boolean;
+  #lastLine: string | null = null;
   #nextDrawAt: number;
   #nextLogAt: number;
   #isShown = false;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor({ silenceMilliseconds = 2000, logMilliseconds = Number.POSITIVE_INFINITY }: StatusOptions = {}) {
+  constructor({
+    silenceMilliseconds = 2000,
+    logMilliseconds = Number.POSITIVE_INFINITY,
+    logsOnlyChanges = false,
+  }: StatusOptions = {}) {
     this.#silenceMilliseconds = silenceMilliseconds;
     this.#logInterval = logMilliseconds;
+    this.#logsOnlyChanges = logsOnlyChanges;
     this.#nextDrawAt = performance.now() + silenceMilliseconds;
     this.#nextLogAt = performance.now() + logMilliseconds;
   }
@@ -48,7 +57,8 @@ export class StatusLine {
     if (hasStatusLine()) {
       process.stderr.write(clearLine + fitToWidth(line, (process.stderr.columns || 80) - 1));
       this.#isShown = true;
-    } else writeStderr(`${line}\n`);
+    } else if (!this.#logsOnlyChanges || line !== this.#lastLine) writeStderr(`${line}\n`);
+    this.#lastLine = line;
     this.#nextDrawAt = now + refreshMilliseconds;
     this.#nextLogAt = now + this.#logInterval;
   }

@@ -13,7 +13,8 @@ export async function attackWithProgress(
   if (screen.isPlain && isTerminal && hasStatusLine()) return attack(loaded, texts, await server());
   const { searching, progress } = screen.texts.attack;
   let text = searching;
-  const status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 2000 }).autoRefresh(() => text);
+  const status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 2000, logsOnlyChanges: true });
+  status.autoRefresh(() => text);
   const onProgress = (executed: number) => {
     text = progress(executed);
     status.update(() => text);

@@ -28,9 +28,14 @@ const run = (files: Record<string, string>, args: string) =>
 const withSlashes = (text: string) => text.replace(/\\+/g, '/');
 
 async function resultsOf(files: Record<string, string>, args: string) {
-  const { code, out } = await run(files, `${args} --format json`);
+  const { code, out, err } = await run(files, `${args} --format json`);
   const { solutions } = JSON.parse(out) as { solutions: { solution: string; result: string; message: string }[] };
-  return { code, solutions, results: solutions.map(({ solution, result }) => `${withSlashes(solution)} ${result}`) };
+  return {
+    code,
+    err,
+    solutions,
+    results: solutions.map(({ solution, result }) => `${withSlashes(solution)} ${result}`),
+  };
 }
 
 test('a folder gets one line for each solution, and a warning for any other file', { tags: 'posix' }, async () => {
@@ -104,8 +109,9 @@ test('an endless solution affects only its own line', { tags: 'slow', timeout: 1
     'c.yaml': code('commit offset'),
   };
   const limits = '--solution-timeout 10s --statement-timeout 10m --scenario-timeout 10m';
-  const { results, solutions } = await resultsOf(files, `${fix} --solution . ${limits}`);
+  const { results, solutions, err } = await resultsOf(files, `${fix} --solution . ${limits}`);
   expect(results).toEqual(['a.yaml undecided', 'b.yaml undecided', 'c.yaml lost']);
+  expect(err.match(/Grading 1.*/g)).toEqual(['Grading 1 of 3: a.yaml']);
   expect(solutions.slice(0, 2).map(({ message }) => message)).toEqual([
     'Grading took longer than 10s; --solution-timeout allows more.',
     expect.stringContaining('a loop does not terminate'),

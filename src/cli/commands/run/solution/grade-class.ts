@@ -77,7 +77,8 @@ async function gradeInOrder(
     const path = escapeControlChars(paths[records.length] ?? '');
     return solutionMessages.grading(records.length + 1, paths.length, path)[context.loaded.lang];
   };
-  const status = new StatusLine({ silenceMilliseconds: 500, logMilliseconds: 2000 }).autoRefresh(describeProgress);
+  const status = new StatusLine({ silenceMilliseconds: 500, logMilliseconds: 2000, logsOnlyChanges: true });
+  status.autoRefresh(describeProgress);
   onInterrupt(() => status.end());
   try {
     // Start PostgreSQL first, so that a startup failure is not recorded as a student's result.
