@@ -43,6 +43,15 @@ export const solutionMessages = {
     en: `Grading took longer than ${limit}; --solution-timeout allows more.`,
     ru: `Проверка не уложилась в ${limit}; лимит задаёт --solution-timeout.`,
   }),
+  notGraded: { en: 'Not graded: grading was interrupted.', ru: 'Не проверено: проверку прервали.' },
+  interrupted: (graded: number, count: number) => ({
+    en: `Interrupted after ${graded} of ${count} solutions. The rest have no score.`,
+    ru: `Проверка прервана, готово ${graded} из ${count}. У остальных решений балла нет.`,
+  }),
+  nothingGraded: (path: string) => ({
+    en: `Interrupted before the first grade, so ${path} was not written.`,
+    ru: `Проверка прервана до первой оценки, поэтому файл ${path} не записан.`,
+  }),
   results: {
     en: { won: 'won', lost: 'lost', error: 'error', undecided: 'undecided' },
     ru: { won: 'верно', lost: 'неверно', error: 'ошибка', undecided: 'нет вердикта' },

@@ -11,11 +11,12 @@ import { limits } from '../../../../common/base/limits.js';
 import { formatDuration } from '../../../../common/base/time.js';
 import { defaultSeparators } from '../../../../common/text/csv.js';
 import { escapeControlChars } from '../../../../common/text/visible.js';
+import { unlessAborted } from '../../../../library/abort.js';
 import { pathArgument, suggestCommand } from '../../../../library/suggest-command.js';
 import { LimitExceeded } from '../../../../servers/postgres/database.js';
 import { exitCodes } from '../../../exit-codes.js';
 import { resolveTableFormat, type TableFormat } from '../../../files/table-format.js';
-import { onInterrupt, withoutSignalHandlers } from '../../../interrupt.js';
+import { interruptSignal, onInterrupt, withoutSignalHandlers } from '../../../interrupt.js';
 import { scenarioInputPaths } from '../../../scenario-inputs.js';
 import { writeStderr } from '../../../stderr.js';
 import { hasStatusLine, StatusLine } from '../../../terminal/status-line.js';
@@ -44,33 +45,54 @@ export async function gradeClass(
   const format = resolveTableFormat({ ...flags, format: requestedFormat === 'text' ? undefined : requestedFormat });
   const inputs = scenarioInputPaths(loaded);
   const { solutions, skipped } = await withoutSignalHandlers(() => findClassFiles(paths, inputs, lang));
-  return withReportOutput(command, [...inputs, ...solutions], async (output) => {
+  const signal = interruptSignal();
+  const exitCode = withReportOutput(command, [...inputs, ...solutions], async (output) => {
     const texts = courseMessages().results;
     for (const path of skipped)
       writeStderr(`${texts.skipped(escapeControlChars(path), solutionMessages.notYaml[lang])}\n`);
     const context = createGradingContext(command, loaded, output);
     const layout = { format: context.screen.format, isTruncated: process.stdout.isTTY && out === undefined };
-    const records = await gradeInOrder(solutions, context, flags, (record) => {
+    const printLine = (record: GradeRecord) => {
       if (format === 'text') output.write(renderGradeLine(record, layout));
-    });
+    };
+    const graded = await gradeInOrder(solutions, context, flags, printLine);
+    // A report without grades must not replace an earlier one.
+    if (graded.length === 0 && out !== undefined) {
+      writeStderr(`${solutionMessages.nothingGraded(escapeControlChars(out))[lang]}\n`);
+      return signal.reason as number;
+    }
+    const ungraded = solutions
+      .slice(graded.length)
+      .map((solution): GradeRecord => ({ solution, result: 'undecided', message: solutionMessages.notGraded[lang] }));
+    for (const record of ungraded) printLine(record);
+    const records = [...graded, ...ungraded];
     const separator = flags.separator ?? defaultSeparators[lang];
     if (format === 'csv') output.write(renderClassCsv(records, lang, separator));
     else if (format === 'json') output.write(renderClassJson(records, loaded.scenario.id));
-    else output.write(renderClassTotals(records, layout.format, suggestReport(records, command)));
+    else output.write(renderClassTotals(records, layout.format, suggestReport(graded, command)));
     await output.finish();
     if (out !== undefined) writeStderr(`${texts.written(escapeControlChars(out))}\n`);
     if (out !== undefined && format === 'csv' && !flags.separator) writeStderr(`${texts.separators[separator]}\n`);
-    return classExitCode(records);
+    if (ungraded.length > 0) writeStderr(`${solutionMessages.interrupted(graded.length, records.length)[lang]}\n`);
+    return signal.aborted ? (signal.reason as number) : classExitCode(records);
   });
+  // A second signal ends the process, and a wrapper such as `timeout` sends each signal twice.
+  onInterrupt(async () => {
+    await exitCode;
+  });
+  return exitCode;
 }
 
+/** After an interrupt, returns the grades that were finished before it. */
 async function gradeInOrder(
   paths: readonly string[],
   context: GameContext,
   flags: RunFlags,
   onGraded: (record: GradeRecord) => void,
 ): Promise<GradeRecord[]> {
+  const signal = interruptSignal();
   const records: GradeRecord[] = [];
+  const milliseconds = flags.solutionTimeout ?? limits.solutionMilliseconds;
   const describeProgress = () => {
     // A screen reader would announce every redraw.
     if (flags.plain && hasStatusLine()) return null;
@@ -82,9 +104,12 @@ async function gradeInOrder(
   onInterrupt(() => status.end());
   try {
     // Start PostgreSQL first, so that a startup failure is not recorded as a student's result.
-    await context.server();
+    await unlessAborted(context.server(), signal);
     for (const path of paths) {
-      const record = await gradeWithoutThrowing(path, context, flags.solutionTimeout ?? limits.solutionMilliseconds);
+      if (signal.aborted) break;
+      // An interrupted attack is not stopped, because the process is about to exit.
+      const record = await unlessAborted(gradeWithoutThrowing(path, context, milliseconds), signal);
+      if (record === null) break;
       status.clear();
       records.push(record);
       onGraded(record);
