@@ -1,7 +1,7 @@
-// Reads the file of `run --solution`, and maps errors to its lines.
+// Parses a solution file, and maps errors to its lines.
 
-import { platform } from '#platform';
 import { present } from '../../common/base/assert.js';
+import { decodeText } from '../../common/base/encoding.js';
 import type { Diagnostic } from '../../common/model/diagnostic.js';
 import type { Language } from '../../common/model/text.js';
 import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
@@ -13,9 +13,7 @@ import { LineIndex } from '../../output/report/errors/line-index.js';
 import type { Challenge, Solution } from '../../simulator/scenario/challenge.js';
 import { type ParsedSolution, solution as solutionGrammar } from '../../simulator/scenario/grammar/challenge.js';
 import { linkSolution } from '../../simulator/scenario/link/solution.js';
-import { UsageError } from '../errors.js';
 import type { LoadedScenario } from '../load.js';
-import { readText } from '../scenario-files.js';
 import type { AttackResult } from './attack.js';
 import { solutionMessages } from './solution-texts.js';
 
@@ -46,17 +44,14 @@ export interface InvalidSolution {
   readonly example?: string;
 }
 
-export function readSolutionFile(path: string, loaded: LoadedScenario): SolutionFile | InvalidSolution {
-  const { files } = platform;
-  const toUnreadableSolution = (message: string) => ({ source: new LineIndex(''), errors: [{ line: null, message }] });
-  if (files.exists(path) && files.stat(path).kind !== 'file')
-    return toUnreadableSolution(solutionMessages.notFile[loaded.lang]);
-  try {
-    return parseSolution(new LineIndex(normalizeSource(readText(path, path))), loaded);
-  } catch (error) {
-    if (error instanceof UsageError) return toUnreadableSolution(error.message);
-    throw error;
-  }
+export function toUnreadableSolution(message: string): InvalidSolution {
+  return { source: new LineIndex(''), errors: [{ line: null, message }] };
+}
+
+export function parseSolutionFile(bytes: Uint8Array, loaded: LoadedScenario): SolutionFile | InvalidSolution {
+  const text = decodeText(bytes);
+  if (text === null || text.includes('\0')) return toUnreadableSolution(solutionMessages.notText[loaded.lang]);
+  return parseSolution(new LineIndex(normalizeSource(text)), loaded);
 }
 
 function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): SolutionFile | InvalidSolution {

@@ -22,6 +22,14 @@ export const solutionMessages = {
   }),
   saved: { en: 'The failing run is saved. To watch it:', ru: 'Прогон с нарушением сохранён. Посмотреть его:' },
   notFile: { en: 'this is not a regular file', ru: 'это не обычный файл' },
+  notText: {
+    en: 'this file is not UTF-8 text; save it as plain text in UTF-8',
+    ru: 'это не текст в UTF-8; сохраните файл как обычный текст в кодировке UTF-8',
+  },
+  tooLarge: (maxBytes: number) => ({
+    en: `this file is too large for a solution; the limit is ${maxBytes / 1024} KiB`,
+    ru: `файл слишком велик для решения; максимум — ${maxBytes / 1024} КиБ`,
+  }),
   needsSolution: (option: string) => ({
     en: `${option} needs --solution`,
     ru: `${option} работает только с --solution`,

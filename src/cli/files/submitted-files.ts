@@ -1,10 +1,12 @@
-import { readdirSync, realpathSync, statSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
 import { courseMessages } from '../../app/course-messages.js';
 import { UsageError } from '../../app/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { courseLimits } from '../../simulator/course/limits.js';
+import { listFolder, restoreArgument, toSystemPath } from './legacy-names.js';
+import { comparePaths } from './path-order.js';
 
 /**
  * Lists files recursively, sorted and without duplicates. Learning platforms export one folder per student.
@@ -21,14 +23,14 @@ export function listSubmittedFiles(paths: readonly string[]): string[] {
       if (!pathsByRealPath.has(realPath)) pathsByRealPath.set(realPath, path);
       return;
     }
-    const entries = readdirSync(path, { withFileTypes: true }).sort((one, other) => (one.name < other.name ? -1 : 1));
+    const entries = listFolder(path).sort((one, other) => comparePaths(one.name, other.name));
     for (const entry of entries)
       if (!entry.name.startsWith('.') && entry.name !== 'node_modules')
-        add(join(path, entry.name), entry.isDirectory(), join(realPath, entry.name));
+        add(join(path, entry.name), entry.isDirectory(), join(realPath, entry.nameBytes.toString('latin1')));
   };
-  for (const path of paths) {
+  for (const path of new Set(paths.flatMap(restoreArgument))) {
     try {
-      add(path, statSync(path).isDirectory(), realpathSync(path));
+      add(path, statSync(toSystemPath(path)).isDirectory(), realPathKey(path));
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const failedPath = (error as NodeJS.ErrnoException).path ?? path;
@@ -36,4 +38,9 @@ export function listSubmittedFiles(paths: readonly string[]): string[] {
     }
   }
   return [...pathsByRealPath.values()];
+}
+
+/** Identifies a file or a folder by the bytes of its real path, which need not be UTF-8. */
+export function realPathKey(path: string): string {
+  return realpathSync.native(toSystemPath(path), 'latin1');
 }

@@ -6,6 +6,7 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Submission } from '../../../simulator/course/class-results.js';
 import { courseLimits } from '../../../simulator/course/limits.js';
 import { parseResultsFile, type Results } from '../../../simulator/course/results-file.js';
+import { toSystemPath } from '../../files/legacy-names.js';
 import { listSubmittedFiles } from '../../files/submitted-files.js';
 import { expandWindowsWildcards } from '../../files/wildcards.js';
 
@@ -47,8 +48,9 @@ export function readResults(file: string): Results | string | null {
   const isArchive = /\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file);
   if (isArchive) return problems.archive;
   try {
-    const stats = statSync(file);
-    const text = stats.isFile() && stats.size <= courseLimits.resultsBytes ? decode(readFileSync(file)) : '';
+    const systemPath = toSystemPath(file);
+    const stats = statSync(systemPath);
+    const text = stats.isFile() && stats.size <= courseLimits.resultsBytes ? decode(readFileSync(systemPath)) : '';
     const parsed = parseResultsFile(text);
     if (typeof parsed !== 'string') return parsed;
     // Email and chat apps rename files, so detect results by content. The name only decides whether to warn.

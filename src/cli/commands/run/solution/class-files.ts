@@ -1,11 +1,12 @@
-import { existsSync, realpathSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import { cliMessages } from '../../../../app/cli-messages.js';
 import { UsageError } from '../../../../app/errors.js';
 import type { Language } from '../../../../common/model/text.js';
 import { escapeControlChars } from '../../../../common/text/visible.js';
-import { listSubmittedFiles } from '../../../files/submitted-files.js';
+import { pathExists, toSystemPath } from '../../../files/legacy-names.js';
+import { listSubmittedFiles, realPathKey } from '../../../files/submitted-files.js';
 import { expandWildcards } from '../../../files/wildcards.js';
 import { isYaml } from '../../../scenario-paths.js';
 
@@ -17,7 +18,7 @@ export interface ClassFiles {
 
 /** Whether the `--solution` value is a folder or a pattern. An existing file is never a pattern. */
 export function isFolderOrPattern(path: string): boolean {
-  if (existsSync(path)) return isFolder(path);
+  if (pathExists(path)) return isFolder(path);
   if (hasWildcard(path)) return true;
   const [firstMatch] = expandWildcards(path);
   return firstMatch !== path;
@@ -48,7 +49,7 @@ export function findClassFiles(paths: readonly string[], excluded: readonly stri
 
 function expandPattern(path: string): string[] {
   const matches = expandWildcards(path);
-  if (matches[0] === path && hasWildcard(path) && !existsSync(path))
+  if (matches[0] === path && hasWildcard(path) && !pathExists(path))
     throw new UsageError(cliMessages().nothingMatches(escapeControlChars(path)));
   return matches;
 }
@@ -58,11 +59,11 @@ function hasWildcard(path: string): boolean {
 }
 
 function isFolder(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory();
+  return pathExists(path) && statSync(toSystemPath(path)).isDirectory();
 }
 
 /** Resolves links in the folders only: a student whose file links to another one still gets a result. */
 function canonicalPath(path: string): string {
   const folder = dirname(path);
-  return existsSync(folder) ? join(realpathSync(folder), basename(path)) : path;
+  return pathExists(folder) ? join(realPathKey(folder), basename(path)) : path;
 }

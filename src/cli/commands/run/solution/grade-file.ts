@@ -1,7 +1,8 @@
-import { readSolutionFile } from '../../../../app/challenge/solution-file.js';
 import type { LoadedScenario } from '../../../../app/load.js';
 import { present } from '../../../../common/base/assert.js';
+import { limits } from '../../../../common/base/limits.js';
 import { Formatter } from '../../../../output/report/formatter.js';
+import { readSolutionFile } from '../../../files/read-solution.js';
 import type { Output } from '../../../output.js';
 import { createPrompter } from '../../../terminal/prompter.js';
 import { detectDisplay } from '../../../terminal/terminal.js';
@@ -27,7 +28,7 @@ export function createGradingContext(
 
 export async function gradeFile(path: string, context: GameContext, runAttack: AttackRunner): Promise<GradeOrErrors> {
   const challenge = present(context.loaded.scenario.challenge, 'challenge');
-  const file = readSolutionFile(path, context.loaded);
+  const file = readSolutionFile(path, context.loaded, limits.scenarioBytes);
   if ('errors' in file) return file;
   return challenge.kind === 'break'
     ? gradeBreakSolution(file, challenge, context)

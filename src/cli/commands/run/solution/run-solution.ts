@@ -7,6 +7,7 @@ import type { LoadedScenario } from '../../../../app/load.js';
 import { escapeControlChars } from '../../../../common/text/visible.js';
 import { pathArgument, suggestCommand } from '../../../../library/suggest-command.js';
 import { exitCodes } from '../../../exit-codes.js';
+import { restoreArgument } from '../../../files/legacy-names.js';
 import { openNamedOutput } from '../../../files/named-output.js';
 import { withSavedMark } from '../../../files/saved-mark.js';
 import type { Output } from '../../../output.js';
@@ -30,7 +31,9 @@ const exitCodeByResult = { won: exitCodes.success, lost: exitCodes.unexpected, u
 /** Implements `run --solution`, which never prompts or pauses. Returns the exit code. */
 export function runSolution(command: Command, loaded: LoadedScenario): Promise<number> {
   const { flags, lang } = command;
-  const { solution: path, moreSolutions = [], format, save, out } = flags;
+  const { solution, format, save, out } = flags;
+  const namedPaths = solution === undefined ? [] : [solution, ...(flags.moreSolutions ?? [])];
+  const [path, ...moreSolutions] = namedPaths.flatMap(restoreArgument);
   if (path === undefined && save !== undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
   if (path === undefined) throw new UsageError(solutionMessages.needsSolution(findClassOnlyOption(flags) ?? '')[lang]);
   if (!loaded.scenario.challenge)
