@@ -9,7 +9,12 @@ import { type BreakChallenge, findMoveTargets, moveToEdit, scoreMoves } from './
 import { solutionMessages } from './solution-texts.js';
 
 export type MovesResult =
-  | { readonly kind: 'won' | 'lost'; readonly edited: EditedRun; readonly moves: number }
+  | {
+      readonly kind: 'won' | 'lost';
+      readonly edited: EditedRun;
+      readonly moves: number;
+      readonly runsAfterMoves: readonly EditedRun[];
+    }
   /** The move at `index` is impossible. */
   | { readonly kind: 'mistake'; readonly index: number; readonly why: LocalText };
 
@@ -23,6 +28,7 @@ export async function gradeMoves(
   server: DatabaseServer,
 ): Promise<MovesResult> {
   let editedRun = start;
+  const runsAfterMoves: EditedRun[] = [];
   for (const [index, move] of moves.entries()) {
     const edit = moveToEdit(move);
     const targets = findMoveTargets(editedRun, challenge).filter(({ at }) => at.step === move.step);
@@ -44,7 +50,8 @@ export async function gradeMoves(
         why: solutionMessages.impossibleFault(move.fault, move.operation, alternatives),
       };
     }
+    runsAfterMoves.push(editedRun);
   }
   const score = scoreMoves(editedRun, challenge);
-  return { kind: score.isWon ? 'won' : 'lost', edited: editedRun, moves: score.moves };
+  return { kind: score.isWon ? 'won' : 'lost', edited: editedRun, moves: score.moves, runsAfterMoves };
 }

@@ -15,6 +15,8 @@ import { type ParsedSolution, solution as solutionGrammar } from '../../simulato
 import { linkSolution } from '../../simulator/scenario/link/solution.js';
 import type { LoadedScenario } from '../load.js';
 import type { AttackResult } from './attack.js';
+import type { MovesResult } from './grade-moves.js';
+import { findChallengeId } from './solution-format.js';
 import { solutionMessages } from './solution-texts.js';
 
 export interface SolutionError {
@@ -32,6 +34,8 @@ interface PartLocation {
 
 export interface SolutionFile extends Solution {
   readonly source: LineIndex;
+  /** The texts for an editor. Those in `texts` start with empty lines, to match the file's line numbers. */
+  readonly unpaddedTexts: Solution['texts'];
   /** By part id. */
   readonly locations: ReadonlyMap<string, PartLocation>;
   readonly moveLines: readonly number[];
@@ -56,6 +60,10 @@ export function parseSolutionFile(bytes: Uint8Array, loaded: LoadedScenario): So
 
 function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): SolutionFile | InvalidSolution {
   const challenge = present(scenario.challenge, 'challenge');
+  // Challenges share the names of their parts, so the keys alone do not reveal a mix-up.
+  const savedId = findChallengeId(source.text);
+  if (savedId !== null && savedId !== scenario.id)
+    return { source, errors: [{ line: 1, message: solutionMessages.otherChallenge(savedId, scenario.id)[lang] }] };
   const toInvalidSolution = (diagnostics: readonly Diagnostic[]) => ({
     source,
     errors: sortAndDeduplicate(diagnostics).map((diagnostic) => ({
@@ -105,13 +113,25 @@ function locateSolution(solution: Solution, parsed: ParsedSolution, source: Line
       if (lines === 'same') texts[id] = '\n'.repeat(firstLine - 1) + texts[id];
     }
   const moveLines = (parsed.moves?.value ?? []).map(({ span }) => source.at(span.start).line);
-  return { ...solution, texts, source, locations, moveLines };
+  return { ...solution, texts, unpaddedTexts: solution.texts, source, locations, moveLines };
 }
 
 function lineLayout(rawText: string, isBlock: boolean): 'same' | 'escaped' | 'joined' {
   if (isBlock) return 'same';
   if (rawText.includes('\\n')) return 'escaped';
   return rawText.includes('\n') ? 'joined' : 'same';
+}
+
+export function locateMoveError(
+  { index, why }: MovesResult & { readonly kind: 'mistake' },
+  { source, moveLines }: SolutionFile,
+  lang: Language,
+): InvalidSolution {
+  return { source, errors: [{ line: moveLines[index] ?? null, message: why[lang] }] };
+}
+
+export function describeSolutionError({ line, message }: SolutionError, lang: Language): string {
+  return line === null ? message : solutionMessages.atLine(line, message)[lang];
 }
 
 export function locateCodeError(

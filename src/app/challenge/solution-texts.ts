@@ -30,6 +30,10 @@ export const solutionMessages = {
     en: `this file is too large for a solution; the limit is ${maxBytes / 1024} KiB`,
     ru: `файл слишком велик для решения; максимум — ${maxBytes / 1024} КиБ`,
   }),
+  otherChallenge: (savedId: string, id: string) => ({
+    en: `this solution is for the challenge ${savedId}, not ${id}; to use it anyway, delete the file's first line`,
+    ru: `это решение задачи ${savedId}, а не ${id}; чтобы всё равно использовать его, удалите первую строку файла`,
+  }),
   needsSolution: (option: string) => ({
     en: `${option} needs --solution`,
     ru: `${option} работает только с --solution`,

@@ -116,6 +116,10 @@ export const limits = {
   },
   /** Real time for each solution when a class is graded. */
   solutionMilliseconds: 120_000,
+  /** A solution file that is loaded into the page or the menu, which display and store all of it. */
+  loadedSolutionBytes: 64 * 1024,
+  /** How many errors of such a file are shown. */
+  loadedSolutionErrors: 3,
   /** Sessions with their own backend in the embedded PostgreSQL. Beyond that, idle sessions take turns. */
   backends: 120,
   /** The PGlite thread is replaced at either limit: every table and every change leaves some garbage in it. */
