@@ -2,7 +2,7 @@
 // files nor tell them apart. These functions give them readable paths, and map those paths back to their bytes.
 
 import { isUtf8 } from 'node:buffer';
-import { type Dirent, existsSync, readdirSync } from 'node:fs';
+import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, parse, sep } from 'node:path';
 
 type FolderEntry = Omit<Dirent, 'name'> & { readonly name: string; readonly nameBytes: Buffer };
@@ -36,6 +36,10 @@ export function toSystemPath(path: string): string | Buffer {
 
 export function pathExists(path: string): boolean {
   return existsSync(toSystemPath(path));
+}
+
+export function isFolder(path: string): boolean {
+  return pathExists(path) && statSync(toSystemPath(path)).isDirectory();
 }
 
 /**

@@ -1,3 +1,4 @@
+import { gradeMoves } from '../../../app/challenge/grade-moves.js';
 import {
   type BreakChallenge,
   findMoveTargets,
@@ -6,6 +7,8 @@ import {
   runWithoutMoves,
   scoreMoves,
 } from '../../../app/challenge/moves.js';
+import { type InvalidSolution, locateMoveError, type SolutionFile } from '../../../app/challenge/solution-file.js';
+import { formatBreakSolution } from '../../../app/challenge/solution-format.js';
 import { describeMissedGoal, finalTableLines } from '../../../output/report/challenge/ending.js';
 import { isSameUnit, labelWithRecord, operationLabel } from '../../../output/report/challenge/operations.js';
 import { goalLines, partLines } from '../../../output/report/challenge/parts.js';
@@ -14,6 +17,7 @@ import { type EditedRun, withEdit } from '../../../simulator/stepping/edited-run
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Choice } from '../../terminal/prompter.js';
+import { FileMenu, type PendingLoad } from './file-menu.js';
 import type { Game, GameContext } from './game.js';
 import { Hints } from './hints.js';
 import type { Action } from './screen.js';
@@ -22,6 +26,7 @@ import type { Action } from './screen.js';
 export class BreakGame implements Game {
   isWon = false;
   readonly #hints: Hints;
+  readonly #fileMenu: FileMenu;
   #baseline: EditedRun | null = null;
   /** The run after each move. */
   #runsAfterMoves: EditedRun[] = [];
@@ -30,6 +35,10 @@ export class BreakGame implements Game {
     private readonly context: GameContext,
     private readonly challenge: BreakChallenge,
   ) {
+    this.#fileMenu = new FileMenu(context, {
+      format: () => this.#formatSolution(),
+      prepareLoad: (file) => this.#prepareLoad(file),
+    });
     this.#hints = new Hints(challenge, context.screen, () => this.#solutionLines());
   }
 
@@ -43,6 +52,10 @@ export class BreakGame implements Game {
     for (const part of this.challenge.parts.filter(({ kind }) => kind === 'code'))
       screen.show(partLines(part, part.start, loaded.scenario, screen.format));
     screen.show(this.#hints.lines());
+  }
+
+  offerToSave(): Promise<void> {
+    return this.#fileMenu.offerToSave();
   }
 
   async chooseAction(): Promise<Action> {
@@ -59,6 +72,7 @@ export class BreakGame implements Game {
     });
     const closingChoices = [
       { value: () => this.showStart(), name: menu.overview },
+      this.#fileMenu.choice(),
       { value: () => true, name: menu.quit },
     ];
     const moveCount = this.#runsAfterMoves.length;
@@ -82,10 +96,13 @@ export class BreakGame implements Game {
     return labelWithRecord(operation, eventsOf(run.trace, 'operation'), this.context.screen.format);
   }
 
-  #keepMoves(count: number): undefined {
+  async #keepMoves(count: number): Promise<undefined> {
     const { screen } = this.context;
     this.#runsAfterMoves = this.#runsAfterMoves.slice(0, count);
     screen.say(screen.texts.moves.undone(count));
+    // A loaded file may have more moves after the winning one.
+    const lastRun = this.#runsAfterMoves.at(-1);
+    if (lastRun && scoreMoves(lastRun, this.challenge).isWon) await this.#scoreRun(lastRun);
   }
 
   async #move(currentRun: EditedRun, { at, operation, faults }: MoveTarget): Promise<undefined> {
@@ -99,6 +116,31 @@ export class BreakGame implements Game {
     const nextRun = await withEdit(currentRun, { kind: 'fault', at, fault }, await server());
     if (nextRun.edits.at(-1)?.skipReason) return void screen.say(texts.moves.impossible, format.paint.warning);
     this.#runsAfterMoves.push(nextRun);
+    await this.#scoreRun(nextRun);
+  }
+
+  #formatSolution(): string {
+    const edits = this.#runsAfterMoves.at(-1)?.edits ?? [];
+    const moves = edits.flatMap(({ edit }) => (edit.kind === 'fault' ? edit : []));
+    return formatBreakSolution(this.context.loaded.scenario.id, moves);
+  }
+
+  async #prepareLoad(file: SolutionFile): Promise<PendingLoad | InvalidSolution> {
+    const { loaded, server } = this.context;
+    const result = await gradeMoves(await this.#faultFreeRun(), file.moves, this.challenge, await server());
+    if (result.kind === 'mistake') return locateMoveError(result, file, loaded.lang);
+    return {
+      discardsWork: this.#runsAfterMoves.length > 0,
+      apply: async () => {
+        this.#runsAfterMoves = [...result.runsAfterMoves];
+        if (file.moves.length > 0) await this.#scoreRun(result.edited);
+      },
+    };
+  }
+
+  async #scoreRun(nextRun: EditedRun): Promise<void> {
+    const { screen } = this.context;
+    const { format, texts } = screen;
     const { isWon, moves } = scoreMoves(nextRun, this.challenge);
     this.isWon = isWon;
     screen.show(shortTimelineLines(nextRun.scenario, nextRun.run, 'fault', format));

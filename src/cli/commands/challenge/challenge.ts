@@ -48,6 +48,8 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
         await runToEnd(game).catch(rethrowUnlessQuit);
         if (game.isWon) finishWin(command, loaded, game.isOwnWork, screen);
         else game.showFarewell?.();
+        // A script's answers end with the winning one.
+        if (game.isWon && isTerminal) await game.offerToSave().catch(rethrowUnlessQuit);
       } else showHowToPlay(command, screen);
       await screen.flush().catch(rethrowUnlessQuit);
       await output.finish();

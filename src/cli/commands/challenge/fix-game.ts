@@ -1,5 +1,7 @@
+import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { describeVocabulary } from '../../../app/challenge/fields.js';
+import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
 import { meaningLines } from '../../../output/report/challenge/keywords.js';
 import { goalLines, partLines } from '../../../output/report/challenge/parts.js';
@@ -9,6 +11,7 @@ import { attackWithProgress } from './attack-progress.js';
 import { blamedLines, type Loss, showAttack, showViolations } from './attack-report.js';
 import { Draft } from './draft.js';
 import { configuredEditor, editInFile } from './external-editor.js';
+import { FileMenu, type PendingLoad } from './file-menu.js';
 import type { Game, GameContext } from './game.js';
 import { Hints } from './hints.js';
 import { LineEditor } from './line-editor.js';
@@ -18,6 +21,7 @@ import type { Action } from './screen.js';
 export class FixGame implements Game {
   isWon = false;
   readonly #hints: Hints;
+  readonly #fileMenu: FileMenu;
   readonly #draft: Draft;
   /** The parts that the student may change, the code first. */
   readonly #editableParts: readonly ChallengePart[];
@@ -34,6 +38,10 @@ export class FixGame implements Game {
     const sortRank = ({ kind }: ChallengePart) => (kind === 'schema' ? 1 : 0);
     this.#editableParts = partsWithSolution.toSorted((one, other) => sortRank(one) - sortRank(other));
     this.#draft = new Draft(this.#editableParts, draftPath);
+    this.#fileMenu = new FileMenu(context, {
+      format: () => formatFixSolution(context.loaded.scenario.id, challenge.parts, this.#draft.texts),
+      prepareLoad: (file) => this.#prepareLoad(file.unpaddedTexts),
+    });
     this.#hints = new Hints(challenge, context.screen, () =>
       partsWithSolution.flatMap((part) =>
         part.solution === part.start ? [] : this.#renderPart(part, part.solution ?? '', []),
@@ -67,6 +75,10 @@ export class FixGame implements Game {
     if (this.#draft.isChanged && this.#draft.isSaved) screen.say(screen.texts.editor.codeSaved);
   }
 
+  offerToSave(): Promise<void> {
+    return this.#fileMenu.offerToSave();
+  }
+
   chooseAction(): Promise<Action> {
     const { screen } = this.context;
     const { menu, editor, attack } = screen.texts;
@@ -91,6 +103,7 @@ export class FixGame implements Game {
       loss !== null &&
         loss.violations.length > 0 && { value: () => showViolations(loss, this.context), name: attack.violations },
       this.#draft.isChanged && { value: () => this.#restart(), name: menu.restart },
+      this.#fileMenu.choice(),
       { value: () => true, name: menu.quit },
     ];
     const offered = choices.filter((choice) => choice !== false);
@@ -142,6 +155,14 @@ export class FixGame implements Game {
   #replace(texts: PartTexts): undefined {
     this.#save(texts);
     this.#showChanged(this.#editableParts.toReversed());
+  }
+
+  #prepareLoad(fileTexts: PartTexts): PendingLoad {
+    const texts = Object.fromEntries(this.#editableParts.map(({ id, start }) => [id, fileTexts[id] ?? start]));
+    return {
+      discardsWork: discardsEdits(this.#editableParts, this.#draft.texts, texts),
+      apply: () => this.#replace(texts),
+    };
   }
 
   async #edit(part: ChallengePart): Promise<undefined> {

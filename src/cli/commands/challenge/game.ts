@@ -15,6 +15,8 @@ export interface Game {
   readonly isWon: boolean;
   /** False if the student was shown the solution. */
   readonly isOwnWork: boolean;
+  /** Offers to save the solution to a file. @throws PromptCancelled */
+  offerToSave(): Promise<void>;
   showStart(): void;
   /** Shows the main menu. @throws PromptCancelled */
   chooseAction(): Promise<Action>;

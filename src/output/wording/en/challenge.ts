@@ -35,6 +35,22 @@ export const challenge = {
     notStored: 'You opened the solution, so this win is not saved. To earn it, start over later.',
   },
 
+  files: {
+    saveOrLoad: 'Save or load a solution file',
+    save: 'Save my solution to a file',
+    load: 'Load a solution from a file',
+    name: 'File name',
+    saved: (path: string) => `Saved to ${path}`,
+    confirmOverwrite: (path: string) => `${path} already exists. Replace it?`,
+    otherName: 'No, choose another name',
+    replace: 'Yes, replace',
+    isProtected: (path: string) => `${path} is read-only or is not a solution file. Choose another name.`,
+    confirmLoad: 'Replace your current work with this file?',
+    keepWork: 'No, keep my work',
+    loaded: (path: string) => `Loaded ${path}`,
+    notLoaded: (path: string) => `Cannot load ${path}. Your work is unchanged.`,
+  },
+
   moves: {
     whereToInject: 'Where do you want to inject a fault?',
     undoOrAdd: 'Undo your move, or add another:',

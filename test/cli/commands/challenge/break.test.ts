@@ -21,7 +21,8 @@ describe.each(['en', 'ru'] as const)('a break challenge on a terminal, in %s', (
       expect(await student.pick(menu.hint(1, 2))).toContain(menu.hint(2, 2));
       await student.pick(moves.undo);
       const [chosen] = /✔.*\n/.exec(await student.pick('offset 2')) ?? [];
-      const end = await student.pick(crashBefore, /run inbox-saves-boris/);
+      const end = await student.win(crashBefore);
+      expect(end).toContain('run inbox-saves-boris');
       expect(await student.terminal.ended).toBe(0);
       expect(winsIn(folder)).toEqual([id]);
       const win = `${chosen}${/✔.*?\n✓.*?\n/s.exec(end)?.[0]}`;
@@ -39,7 +40,7 @@ describe.each(['en', 'ru'] as const)('a break challenge on a terminal, in %s', (
         moves.move(`${moves.operations.offset('billing', '2')} (order-2)`, crashBefore),
       );
       await student.pick('offset 2');
-      const end = oneLine(await student.pick(crashBefore, /run inbox-saves-boris/));
+      const end = oneLine(await student.win(crashBefore));
       expect(end).toContain(moves.won(1, 1));
       expect(end).toContain(solution.notStored);
       expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, []]);

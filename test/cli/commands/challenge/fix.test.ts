@@ -49,7 +49,9 @@ withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
         await student.pick(editor.actions.move);
         await student.pick(editor.above('commit offset'));
         await student.pick(editor.done);
-        expect(await student.pick(attack.start, next)).toContain(`✓ ${attack.won}`);
+        const win = await student.win(attack.start);
+        expect(win).toContain(`✓ ${attack.won}`);
+        expect(win).toMatch(next);
         expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, [id]]);
       }),
     );
@@ -74,7 +76,7 @@ it(
 
       student = new Student([id], folder);
       await student.read();
-      expect(oneLine(await student.pick(attack.start, next))).toContain(solution.notStored);
+      expect(oneLine(await student.win(attack.start))).toContain(solution.notStored);
       expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, []]);
 
       student = new Student([id], folder);
@@ -97,7 +99,7 @@ it('$EDITOR gets the parts without YAML, and --no-progress keeps nothing', { tag
     await student.read();
     expect(await student.pick(editor.openExternally('node editor.cjs'))).toContain('6  COMMIT');
     expect(readFileSync(join(folder, 'seen.sql'), 'utf8')).toMatch(/:event_id, :customer[\s\S]*==\nCREATE TABLE/);
-    expect(await student.pick(attack.start, next)).toContain('You win!');
+    expect(await student.win(attack.start)).toContain('You win!');
     await student.terminal.ended;
     expect(existsSync(join(folder, 'inbox-sim'))).toBe(false);
   }),

@@ -36,6 +36,13 @@ export class Student {
     return this.#answer((wanted < cursor ? '\u001b[A' : '\u001b[B').repeat(Math.abs(wanted - cursor)), end);
   }
 
+  /** Picks the entry that wins, and declines to save the solution. */
+  async win(entry: string): Promise<string> {
+    const text = await this.pick(entry);
+    this.terminal.press('\r');
+    return text;
+  }
+
   /** Ctrl-U clears the line first. */
   type(line: string, end?: RegExp): Promise<string> {
     return this.#answer(`\u0015${line}`, end);

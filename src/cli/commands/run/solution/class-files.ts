@@ -1,11 +1,10 @@
-import { statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import { cliMessages } from '../../../../app/cli-messages.js';
 import { UsageError } from '../../../../app/errors.js';
 import type { Language } from '../../../../common/model/text.js';
 import { escapeControlChars } from '../../../../common/text/visible.js';
-import { pathExists, toSystemPath } from '../../../files/legacy-names.js';
+import { isFolder, pathExists } from '../../../files/legacy-names.js';
 import { listSubmittedFiles, realPathKey } from '../../../files/submitted-files.js';
 import { expandWildcards } from '../../../files/wildcards.js';
 import { isYaml } from '../../../scenario-paths.js';
@@ -56,10 +55,6 @@ function expandPattern(path: string): string[] {
 
 function hasWildcard(path: string): boolean {
   return /[*?]/.test(path);
-}
-
-function isFolder(path: string): boolean {
-  return pathExists(path) && statSync(toSystemPath(path)).isDirectory();
 }
 
 /** Resolves links in the folders only: a student whose file links to another one still gets a result. */

@@ -1,3 +1,4 @@
+import { describeSolutionError } from '../../../../app/challenge/solution-file.js';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import type { Language } from '../../../../common/model/text.js';
 import { type Cell, renderCsv, type Separator } from '../../../../common/text/csv.js';
@@ -81,8 +82,7 @@ function countResults(records: readonly GradeRecord[]): Record<GradeRecord['resu
 /** The message, or the first error of a solution that cannot run. */
 function summarize({ message, errors = [] }: GradeRecord, lang: Language): string {
   const [error] = errors;
-  if (!error) return message;
-  return error.line === null ? error.message : solutionMessages.atLine(error.line, error.message)[lang];
+  return error ? describeSolutionError(error, lang) : message;
 }
 
 function toOneLine(text: string): string {

@@ -1,6 +1,6 @@
 import { gradeMoves } from '../../../../app/challenge/grade-moves.js';
 import { type BreakChallenge, runWithoutMoves } from '../../../../app/challenge/moves.js';
-import type { SolutionFile } from '../../../../app/challenge/solution-file.js';
+import { locateMoveError, type SolutionFile } from '../../../../app/challenge/solution-file.js';
 import { describeMissedGoal, finalTableLines } from '../../../../output/report/challenge/ending.js';
 import { shortTimelineLines } from '../../../../output/report/challenge/short-timeline.js';
 import { scenarioToSave } from '../../../../simulator/stepping/manual-run.js';
@@ -17,11 +17,7 @@ export async function gradeBreakSolution(
   const server = await context.server();
   const baseline = await runWithoutMoves(loaded, server);
   const result = await gradeMoves(baseline, file.moves, challenge, server);
-  if (result.kind === 'mistake')
-    return {
-      source: file.source,
-      errors: [{ line: file.moveLines[result.index] ?? null, message: result.why[loaded.lang] }],
-    };
+  if (result.kind === 'mistake') return locateMoveError(result, file, loaded.lang);
   const { scenario, run, base, steps } = result.edited;
   const isWon = result.kind === 'won';
   const fewestMoves = challenge.solution.length;
