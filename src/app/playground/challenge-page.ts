@@ -1,9 +1,10 @@
 import { present } from '../../common/base/assert.js';
-import type { PageChallenge, PageOperation } from '../../output/json-trace/page-challenge.js';
+import type { PageChallenge, PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../output/picture/picture.js';
 import type { Report } from '../../output/report/report.js';
 import { findConcurrencyLesson } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
+import type { ChallengeMove } from '../../simulator/scenario/challenge.js';
 import { type Point, pointKey } from '../../simulator/stepping/edit.js';
 import { type EditedRun, uneditedRun } from '../../simulator/stepping/edited-run.js';
 import { describeVocabulary } from '../challenge/fields.js';
@@ -35,11 +36,12 @@ export function toPageChallenge(
   if (challenge.kind === 'mend')
     return { ...commonFields, kind: 'mend', concurrencyLesson: findConcurrencyLesson(currentCourse(), file.target) };
   const start = uneditedRun({ source: file.text, scenario, branch: run.branch.name, variant: null, processes: 1 }, run);
-  const solution = challenge.solution.map((move) => ({
-    at: toOperationPosition(moveToEdit(move).at),
-    fault: move.fault,
-  }));
+  const solution = challenge.solution.map(toPageMove);
   return { ...commonFields, kind: 'break', operations: listFaultableOperations(start, challenge, picture), solution };
+}
+
+export function toPageMove(move: ChallengeMove): PageMove {
+  return { at: toOperationPosition(moveToEdit(move).at), fault: move.fault };
 }
 
 /** Returns the operations that can take a fault or already have one. */

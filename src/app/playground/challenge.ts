@@ -23,6 +23,8 @@ import { loadSource } from './source.js';
 export interface BreakAttemptResult {
   readonly isWon: boolean;
   readonly moves: number;
+  /** The moves that apply to this run. A solution file may contain only these. */
+  readonly appliedMoves: readonly PageMove[];
   readonly picture: Picture;
   readonly operations: readonly PageOperation[];
   /** A message for each move that does not apply to this run. */
@@ -44,7 +46,8 @@ export async function playMoves(
   const challenge = present(declaredChallenge?.kind === 'break' ? declaredChallenge : null, 'challenge to break');
   const picture = toDisplayPicture(executed);
   const operations = listFaultableOperations(edited, challenge, picture);
-  return { ...scoreMoves(edited, challenge), picture, operations, notices: skippedEditNotices(edited) };
+  const appliedMoves = moves.filter((_, index) => edited.edits[index]?.skipReason === null);
+  return { ...scoreMoves(edited, challenge), appliedMoves, picture, operations, notices: skippedEditNotices(edited) };
 }
 
 interface FixAttempt {

@@ -4,6 +4,7 @@ import type { PlaygroundContext } from './context.js';
 import { diagnose } from './diagnose.js';
 import { diagnoseRun } from './diagnose-run.js';
 import { keep } from './keep.js';
+import { loadSolution } from './load-solution.js';
 import { play } from './play.js';
 import { query } from './query.js';
 import { report } from './report.js';
@@ -16,6 +17,7 @@ export const playgroundMethods = {
   complete,
   diagnose,
   diagnoseRun,
+  loadSolution,
   play,
   playMoves,
   query,

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { formatBreakSolution } from '../../../app/challenge/solution-format.js';
 import type {
   OperationLocator,
   PageChallenge,
@@ -7,6 +8,7 @@ import type {
 } from '../../../output/json-trace/page-challenge.js';
 import { Prose } from '../../popup/terms.js';
 import { EngineStatus } from '../client/status.js';
+import { FileButtons } from './file-buttons.js';
 import { FoldedPart, Hints } from './help.js';
 import type { ChallengeLabels } from './labels.js';
 import { describeFirstViolation, faultMoments } from './shown-run.js';
@@ -24,7 +26,7 @@ const unitName = ({ at, record }: Pick<PageOperation, 'at' | 'record'>, words: C
 
 export function BreakTask({ game, challenge }: Props) {
   const { words, client, lang } = game;
-  const { turn, isPlaying, error, add, replace, undo } = useMoves(game);
+  const { turn, appliedMoves, isPlaying, error, add, replace, undo } = useMoves(game);
   const codeParts = challenge.parts.filter(({ kind }) => kind === 'code');
   const schemas = challenge.parts.filter(({ kind }) => kind === 'schema');
   const operations = turn?.attempt.operations ?? challenge.operations;
@@ -41,6 +43,12 @@ export function BreakTask({ game, challenge }: Props) {
         {turn && <Result game={game} challenge={challenge} turn={turn} undo={undo} />}
       </div>
       {!turn && <WatchRun game={game} />}
+      <FileButtons
+        game={game}
+        text={formatBreakSolution(game.id, appliedMoves)}
+        discardsWork={() => turn !== undefined || isPlaying}
+        onLoad={({ moves }) => replace(moves)}
+      />
       {schemas.map((part) => (
         <FoldedPart key={part.id} game={game} part={part} />
       ))}

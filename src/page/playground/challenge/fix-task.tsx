@@ -1,7 +1,11 @@
+import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
+import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
 import { Editor } from './editor.js';
+import { FileButtons } from './file-buttons.js';
 import { FoldedPart, Hints, Listing, SyntaxReference } from './help.js';
+import type { ChallengeWork } from './stored-work.js';
 import { type AttackResult, useAttack } from './use-attack.js';
 import type { Game } from './use-challenge.js';
 import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
@@ -21,11 +25,13 @@ export function FixTask({ game }: { game: Game }) {
   };
   const faultyLines = result?.end.kind === 'lost' && !isOutdated ? result.end.lines : [];
   const isErrorInEditor = editableParts.some(({ id }) => codeError?.part === id);
-  const restart = () => {
-    if (!confirm(words.confirmRestart)) return;
+  const replaceTexts = (texts: ChallengeWork['texts']) => {
     attack.cancel();
-    changeWork({ texts: {} });
+    changeWork({ texts });
     game.show(game.start, 'startCode', 0);
+  };
+  const restart = () => {
+    if (confirm(words.confirmRestart)) replaceTexts({});
   };
   return (
     <>
@@ -58,6 +64,12 @@ export function FixTask({ game }: { game: Game }) {
           </button>
         )}
       </div>
+      <FileButtons
+        game={game}
+        text={formatFixSolution(game.id, editableParts, work.texts)}
+        discardsWork={({ texts }) => discardsEdits(editableParts, work.texts, texts)}
+        onLoad={({ texts }) => replaceTexts(texts)}
+      />
       <SyntaxReference game={game} parts={editableParts} />
       {challenge.parts.map((part) => part.solution === null && <FoldedPart key={part.id} game={game} part={part} />)}
       <Hints game={game}>

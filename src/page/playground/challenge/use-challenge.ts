@@ -47,6 +47,7 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
   );
   return {
     challenge,
+    id: present(traces[0], 'trace').scenario.id,
     course,
     client,
     isEmbedded,

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { BreakAttemptResult } from '../../../app/playground/challenge.js';
 import type { PageMove } from '../../../output/json-trace/page-challenge.js';
 import { faultMoments } from './shown-run.js';
@@ -14,20 +14,27 @@ export function useMoves({ client, source, lang, start, show, win }: Game) {
   const [turns, setTurns] = useState<readonly Turn[]>([]);
   const [isPlaying, setPlaying] = useState(false);
   const [error, setError] = useState<string | null>(null);
+  const playCount = useRef(0);
   const showTurns = (newTurns: readonly Turn[]) => {
     const attempt = newTurns.at(-1)?.attempt;
+    if (attempt?.isWon) win();
     setTurns(newTurns);
     setError(null);
     if (!attempt) show(start, 'start', 0);
     else show(attempt.picture, 'moves', attempt.isWon ? 'end' : (faultMoments(attempt.picture).at(-1) ?? 'end'));
   };
-  const play = async (earlierTurns: readonly Turn[], moves: readonly PageMove[]) => {
-    if (isPlaying) return;
+  /** Supersedes a call that is still running. */
+  const play = async (earlierTurns: readonly Turn[], addedMoves: readonly PageMove[]) => {
+    const playNumber = ++playCount.current;
     setPlaying(true);
     try {
-      const attempt = await client.call('playMoves', { source, moves }, { lang });
-      if (attempt.isWon) win();
-      showTurns([...earlierTurns, { moves, attempt }]);
+      const newTurns = [...earlierTurns];
+      for (const move of addedMoves) {
+        const moves = [...(newTurns.at(-1)?.moves ?? []), move];
+        newTurns.push({ moves, attempt: await client.call('playMoves', { source, moves }, { lang }) });
+        if (playNumber !== playCount.current) return;
+      }
+      showTurns(newTurns);
     } catch (thrown) {
       setError((thrown as Error).message);
     }
@@ -36,9 +43,12 @@ export function useMoves({ client, source, lang, start, show, win }: Game) {
   const turn = turns.at(-1);
   return {
     turn,
+    appliedMoves: turn?.attempt.appliedMoves ?? [],
     isPlaying,
     error,
-    add: (move: PageMove) => play(turns, [...(turn?.moves ?? []), move]),
+    add: (move: PageMove) => {
+      if (!isPlaying) void play(turns, [move]);
+    },
     replace: (moves: readonly PageMove[]) => play([], moves),
     undo: () => {
       if (!isPlaying) showTurns(turns.slice(0, -1));

@@ -18,9 +18,13 @@ const scenarioIdLine = /^id: *["']?([a-z0-9][a-z0-9-]{0,63})/m;
 
 /** Downloads the scenario as a YAML file named after its id. */
 export function downloadScenario(text: string): void {
-  const link = document.createElement('a');
   const [, id = 'scenario'] = scenarioIdLine.exec(text) ?? [];
-  link.download = `${id}.yaml`;
+  downloadYaml(`${id}.yaml`, text);
+}
+
+export function downloadYaml(name: string, text: string): void {
+  const link = document.createElement('a');
+  link.download = name;
   link.href = URL.createObjectURL(new Blob([text], { type: 'application/yaml' }));
   link.click();
   // Safari reads the URL only after the user confirms the download.

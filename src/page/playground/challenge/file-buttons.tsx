@@ -1,0 +1,92 @@
+import { useRef, useState } from 'preact/hooks';
+import { solutionFileName } from '../../../app/challenge/solution-format.js';
+import type { PageSolution } from '../../../app/playground/load-solution.js';
+import { limits } from '../../../common/base/limits.js';
+import { downloadYaml } from '../write/files.js';
+import type { Game } from './use-challenge.js';
+
+interface Props {
+  readonly game: Game;
+  /** The student's work, as a solution file. */
+  readonly text: string;
+  discardsWork(solution: PageSolution): boolean;
+  onLoad(solution: PageSolution): void;
+}
+
+interface Notice {
+  readonly kind: 'loading' | 'loaded' | 'notLoaded';
+  readonly name: string;
+  readonly errors?: readonly string[];
+}
+
+const noticeStyles = { loading: undefined, loaded: 'done', notLoaded: 'error' };
+
+/** Saves and loads the file that `run --solution` grades. */
+export function FileButtons(props: Props) {
+  const { id, words } = props.game;
+  const picker = useRef<HTMLInputElement>(null);
+  const [notice, setNotice] = useState<Notice | null>(null);
+  // While the simulator starts, the student may keep working or choose another file.
+  const latestProps = useRef(props);
+  latestProps.current = props;
+  const latestFile = useRef<File | null>(null);
+  const load = async (file: File) => {
+    const { name } = file;
+    latestFile.current = file;
+    setNotice({ kind: 'loading', name });
+    const solution = await readSolution(file, props.game).catch(({ message }: Error) => ({ errors: [message] }));
+    if (latestFile.current !== file) return;
+    if ('errors' in solution) return setNotice({ kind: 'notLoaded', name, errors: solution.errors });
+    const { discardsWork, onLoad } = latestProps.current;
+    if (discardsWork(solution) && !confirm(words.confirmLoad(name))) return setNotice(null);
+    onLoad(solution);
+    setNotice({ kind: 'loaded', name });
+  };
+  const save = () => {
+    setNotice(null);
+    downloadYaml(solutionFileName(id), props.text);
+  };
+  return (
+    <>
+      <div class="playground-row challenge-links">
+        <button type="button" class="link" data-action="save-file" onClick={save}>
+          {words.saveFile}
+        </button>
+        <button type="button" class="link" data-action="load-file" onClick={() => picker.current?.click()}>
+          {words.loadFile}
+        </button>
+        <input
+          ref={picker}
+          type="file"
+          hidden
+          onChange={({ currentTarget }) => {
+            const file = currentTarget.files?.[0];
+            if (file) void load(file);
+            // Reset the input, so that the student can choose the same file again.
+            currentTarget.value = '';
+          }}
+        />
+      </div>
+      {notice && (
+        <p
+          key={notice.kind}
+          ref={notice.errors ? reveal : null}
+          class="playground-notice"
+          data-kind={noticeStyles[notice.kind]}
+          data-file={notice.kind}
+          role="alert"
+        >
+          {[words[notice.kind](notice.name), ...(notice.errors ?? [])].join('\n')}
+        </p>
+      )}
+    </>
+  );
+}
+
+const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' });
+
+async function readSolution(file: File, { client, source, lang }: Game) {
+  // One byte over the limit is enough for the simulator to refuse the file.
+  const bytes = new Uint8Array(await file.slice(0, limits.loadedSolutionBytes + 1).arrayBuffer());
+  return client.call('loadSolution', { source, bytes }, { lang });
+}
