@@ -15,12 +15,12 @@ challenge:
     en: >-
       Boris's order has no amount. billing retries it forever, which blocks all later orders. Save the full record of
       such an order in bad_orders, and make sure that every valid order is paid exactly once. Ids can arrive out of
-      order, and a duplicate can be a day late. Writes to payments can fail for an hour. Lines after "on bad data", at
-      the end of the code, run if PostgreSQL rejects a value. :value is the full record.
+      order, and a duplicate can be a day late. A payment can fail 20 times in a row. Lines after "on bad data", at the
+      end of the code, run if PostgreSQL rejects a value. :value is the full record.
     ru: >-
       В заказе Бориса нет суммы. billing будет ретраить его бесконечно, а все следующие заказы — ждать. Сохраняйте такие
       заказы целиком в bad_orders, а каждый корректный заказ должен быть оплачен ровно один раз. Id могут идти не по
-      порядку, а дубль может прийти через сутки. Запись в payments может падать целый час. Строки после «on bad data» в
+      порядку, а дубль может прийти через сутки. Платёж может не пройти 20 раз подряд. Строки после «on bad data» в
       конце кода выполняются, если PostgreSQL отклонил значение, а :value — это вся запись целиком.
   outage: billing.payments
   scripted: [late-duplicate]

@@ -14,11 +14,12 @@ challenge:
   goal:
     en: >-
       Change shop so that an order is paid if, and only if, it is stored. The outbox table exists, and relay sends every
-      row in it. Order ids can arrive out of order. Kafka can be down for an hour, and orders can pile up.
+      row in it. Order ids can arrive out of order. Kafka can be down for 20 attempts or an hour, and orders can pile
+      up.
     ru: >-
       Измените shop так, чтобы заказ оплачивался тогда и только тогда, когда он сохранён. Таблица outbox уже есть, а
-      relay отправляет всё, что в неё попадёт. Id заказов могут идти не по порядку. Kafka может лежать час, а заказы —
-      копиться.
+      relay отправляет всё, что в неё попадёт. Id заказов могут идти не по порядку. Kafka может лежать 20 попыток или
+      час, а заказы — копиться.
   outage: orders
   backlog: { event_id: "order-${n}" }
   scripted: [more-orders, slow-relay]

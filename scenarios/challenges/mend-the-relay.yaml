@@ -14,11 +14,12 @@ challenge:
   goal:
     en: >-
       shop writes its outbox correctly, but an order can still go unpaid. Change relay so that every order is paid
-      exactly once. Order ids can arrive out of order. Kafka can be down for an hour, and a thousand orders can pile up.
+      exactly once. Order ids can arrive out of order. Kafka can be down for 20 attempts or an hour, and a thousand
+      orders can pile up.
     ru: >-
       shop правильно пишет в outbox, но заказ всё равно может остаться неоплаченным. Измените relay так, чтобы каждый
-      заказ был оплачен ровно один раз. Id заказов могут идти не по порядку. Kafka может лежать час, а в outbox может
-      накопиться тысяча заказов.
+      заказ был оплачен ровно один раз. Id заказов могут идти не по порядку. Kafka может лежать 20 попыток или час, а в
+      outbox может накопиться тысяча заказов.
   outage: orders
   backlog: { event_id: "order-${n}" }
   scripted: [more-orders]

@@ -14,11 +14,11 @@ challenge:
   goal:
     en: >-
       Nobody pays twice here, but after a crash somebody may not pay at all. Make sure that every order is paid exactly
-      once. Ids can arrive out of order, and a duplicate can be a day late. Writes to payments can fail for an hour.
+      once. Ids can arrive out of order, and a duplicate can be a day late. A payment can fail 20 times in a row.
     ru: >-
       Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый заказ
-      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки. Запись в payments может
-      падать целый час.
+      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки. Платёж может не пройти
+      20 раз подряд.
   outage: billing.payments
   scripted: [late-duplicate]
   losses:

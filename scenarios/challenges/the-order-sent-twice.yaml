@@ -14,12 +14,12 @@ challenge:
   goal:
     en: >-
       shop sent Boris's order twice. billing has an inbox, but Boris still pays twice. Make sure that every order is
-      paid exactly once. Ids can arrive out of order, and a duplicate can be a day late, or have an extra field. Writes
-      to payments can fail for an hour.
+      paid exactly once. Ids can arrive out of order, and a duplicate can be a day late, or have an extra field. A
+      payment can fail 20 times in a row.
     ru: >-
       shop отправил заказ Бориса дважды. У billing есть inbox, но Борис всё равно платит два раза. Сделайте так, чтобы
       каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки или с
-      лишним полем. Запись в payments может падать целый час.
+      лишним полем. Платёж может не пройти 20 раз подряд.
   outage: billing.payments
   scripted: [late-duplicate, busy-day]
   losses:

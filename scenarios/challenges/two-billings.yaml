@@ -14,12 +14,12 @@ challenge:
   goal:
     en: >-
       This code survives any crash. But now two instances of billing get the same record at once. Make sure that every
-      order is paid exactly once. Ids can arrive out of order, and a duplicate can be a day late. Writes to payments can
-      fail for an hour.
+      order is paid exactly once. Ids can arrive out of order, and a duplicate can be a day late. A payment can fail 20
+      times in a row.
     ru: >-
       Этот код переживает любое падение. Но теперь одну и ту же запись одновременно получают два инстанса billing.
       Сделайте так, чтобы каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти
-      через сутки. Запись в payments может падать целый час.
+      через сутки. Платёж может не пройти 20 раз подряд.
   outage: billing.payments
   instances: 2
   scripted: [late-duplicate]

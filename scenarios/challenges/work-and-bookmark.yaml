@@ -14,12 +14,12 @@ challenge:
   goal:
     en: >-
       billing has an inbox and uses one transaction, but can still lose a payment. Make sure that every order is paid
-      exactly once. Ids can arrive out of order, and a duplicate can be a day late. Writes to payments can fail for an
-      hour.
+      exactly once. Ids can arrive out of order, and a duplicate can be a day late. A payment can fail 20 times in a
+      row.
     ru: >-
       У billing есть и inbox, и общая транзакция, но платёж всё равно может потеряться. Сделайте так, чтобы каждый заказ
-      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки. Запись в payments может
-      падать целый час.
+      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки. Платёж может не пройти
+      20 раз подряд.
   outage: billing.payments
   scripted: [late-duplicate]
   losses:

@@ -217,9 +217,12 @@ class Attacker {
   }
 
   /** Returns null if the search is complete, and every schedule passes. */
-  async #search(branch: BranchSpec, { maxFaults, ...instanceLimits }: SearchLimits): Promise<AttackResult | null> {
+  async #search(
+    branch: BranchSpec,
+    { maxFaults, runsLast, ...instanceLimits }: SearchLimits,
+  ): Promise<AttackResult | null> {
     const { source, scenario } = this.edited;
-    const { faults, runsLast } = this.#challenge;
+    const { faults } = this.#challenge;
     const base = { source, scenario, branch: branch.name, variant: null, ...instanceLimits };
     const { signal } = this.options;
     const search = await explore(base, this.server, {

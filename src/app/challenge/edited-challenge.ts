@@ -4,6 +4,7 @@ import { present } from '../../common/base/assert.js';
 import { isWarning } from '../../common/model/diagnostic.js';
 import { findSourceRange, withBlocks } from '../../common/yaml/rewrite.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
+import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.js';
 import { CodeProblem, type CodeRole, parseCode } from '../../simulator/programs/written/code.js';
 import type { ChallengePart } from '../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
@@ -42,7 +43,7 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
     const text = normalizeTypography(texts[part.id] ?? part.start);
     validatePart(part, text, scenario);
     // This suffix keeps a text from being empty, or from being read as a path or the name of a built-in schema.
-    return [yamlPathOf(part), `${text}\n;\n--\n`] as const;
+    return [yamlPathOf(part), `${withSeededFunctions(text)}\n;\n--\n`] as const;
   });
   const source = withBlocks(file.text, blocks);
   const loaded = parseFile({ ...file, text: source });

@@ -8,21 +8,24 @@ import { eventsOf } from '../../simulator/trace/steps.js';
 
 export type SearchLimits = Pick<BaseScenario, 'processes' | 'instances' | 'partitioning'> & {
   readonly maxFaults: number;
+  readonly runsLast: readonly string[];
 };
 
 /** Plans the searches of a branch from its fault-free run. */
 export function planSearches(challenge: FixChallenge, { processes }: Scenario, run: Run): SearchLimits[] {
   const {
     maxFaults = challenge.maxFaults,
+    runsLast = challenge.runsLast,
     instances = [],
     partitions,
   } = challenge.searches.find(({ branch }) => branch === run.branch.name) ?? {};
   const partitioning = partitions ? { partitions, partitioner: choosePartitioner(run) } : undefined;
-  if (instances.length > 0) return [{ maxFaults, partitioning, processes: 1, instances: new Map(instances) }];
+  if (instances.length > 0) return [{ maxFaults, runsLast, partitioning, processes: 1, instances: new Map(instances) }];
   const endpoints = processes.filter((spec) => programOf(spec).request);
   // Fewer instances are searched too: each one gets every record, so one can repair what another loses.
   return Array.from({ length: challenge.instanceCount }, (_, index) => ({
     maxFaults,
+    runsLast,
     partitioning,
     processes: challenge.instanceCount - index,
     instances: new Map(endpoints.map(({ name }) => [name, 1])),

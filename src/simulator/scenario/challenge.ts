@@ -52,6 +52,7 @@ export interface BranchSearch {
   readonly maxFaults: number;
   /** If not empty, it replaces `instanceCount`, and other processes run in one instance. */
   readonly instances: readonly (readonly [process: string, count: number])[];
+  readonly runsLast: readonly string[] | undefined;
   readonly partitions: number | null;
 }
 

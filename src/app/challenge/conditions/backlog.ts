@@ -9,7 +9,7 @@ import { ExpectationChecker } from '../../../simulator/engine/expectations/expec
 import { FaultPlan } from '../../../simulator/engine/operations/fault-plan.js';
 import type { Process } from '../../../simulator/engine/participants/process.js';
 import { Recorder } from '../../../simulator/engine/recorder.js';
-import { runBranch } from '../../../simulator/engine/run.js';
+import { type Run, runBranch } from '../../../simulator/engine/run.js';
 import { StepRunner } from '../../../simulator/engine/step-runner.js';
 import { runUnits } from '../../../simulator/engine/steps/run-process.js';
 import { World } from '../../../simulator/engine/world/world.js';
@@ -21,6 +21,7 @@ import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { listEditable } from '../feedback/loss.js';
 import { listCodeProcesses } from '../feedback/passes.js';
+import { buildBulkStatement } from './bulk-requests.js';
 import { loadScript, type SingleRun, writeScript } from './single-run.js';
 
 const { inputs: minInputs, batchRows: maxBatchRows } = limits.backlog;
@@ -51,7 +52,7 @@ export class Backlog {
     const shortRun = await this.#run(minInputs);
     yield shortRun;
     if (!this.#listRowCounts(shortRun.run.trace).some((count) => count >= minInputs)) return;
-    const batch = await this.#measureBatch();
+    const batch = await this.#measureBatch(shortRun.run);
     if (batch >= minInputs) yield await this.#run(batch + 1);
   }
 
@@ -63,21 +64,10 @@ export class Backlog {
   }
 
   /** Stores more inputs than the largest batch, and polls until the first send. Returns 0 if no statement is limited. */
-  async #measureBatch(): Promise<number> {
-    const { scenario, branch } = loadScript(writeScript(this.base, this.#listInputs(maxBatchRows + 1)));
-    const recorder = new Recorder();
-    const world = await World.create({
-      scenario,
-      branch: { ...branch, customInvariants: [] },
-      variant: undefined,
-      server: this.server,
-      recorder,
-    });
-    const runner = new StepRunner(world, new ExpectationChecker(recorder));
-    for (const step of branch.steps) {
-      if (!(await this.shouldContinue())) return 0;
-      await runner.run(step);
-    }
+  async #measureBatch(shortRun: Run): Promise<number> {
+    const world = (await this.#storeInBulk(shortRun)) ?? (await this.#storeOneByOne());
+    if (!world) return 0;
+    const { recorder } = world;
     const processes = [...world.processes.values()];
     if (!('request' in this.#input))
       for (const consumer of processes.filter(({ group }) => group)) await runUnits(consumer, new FaultPlan([]));
@@ -87,6 +77,43 @@ export class Backlog {
       (max, count) => (count <= maxBatchRows ? Math.max(max, count) : max),
       0,
     );
+  }
+
+  /** Returns null if the shortcut does not work for this code. */
+  async #storeInBulk({ trace }: Run): Promise<World | null> {
+    const { actor } = this.#input;
+    const statement = 'request' in this.#input && buildBulkStatement(trace, actor, maxBatchRows + 1);
+    if (!statement) return null;
+    const world = await this.#createWorld(1);
+    const database = present(world.participant(actor).databases.get(''), 'database');
+    const session = database.session('backlog');
+    const { answer, changes } = await session.execute(statement);
+    await session.close();
+    world.recorder.emit({ kind: 'rows-committed', database: database.name, changes });
+    return answer.kind === 'done' ? world : null;
+  }
+
+  /** Returns null if the attack was stopped. */
+  async #storeOneByOne(): Promise<World | null> {
+    const world = await this.#createWorld(maxBatchRows + 1);
+    const runner = new StepRunner(world, new ExpectationChecker(world.recorder));
+    for (const step of world.options.branch.steps) {
+      if (!(await this.shouldContinue())) return null;
+      await runner.run(step);
+    }
+    return world;
+  }
+
+  /** The world checks no invariant. */
+  #createWorld(inputCount: number): Promise<World> {
+    const { scenario, branch } = loadScript(writeScript(this.base, this.#listInputs(inputCount)));
+    return World.create({
+      scenario,
+      branch: { ...branch, customInvariants: [] },
+      variant: undefined,
+      server: this.server,
+      recorder: new Recorder(),
+    });
   }
 
   #listRowCounts(trace: readonly TraceEvent[]): number[] {

@@ -132,9 +132,13 @@ function findUnsentRequest({ branch, trace, world }: Run): string | undefined {
     step.action === 'run' && step.request ? (requestTexts(step.request).event_id ?? []) : [],
   );
   const changes = eventsOf(trace, 'rows-committed').flatMap((commit) => commit.changes);
-  const sentRecords = eventsOf(trace, 'record-appended').map(({ record }) => JSON.stringify(record));
-  const isStored = (id: string) => changes.some(({ after }) => after?.includes(id));
-  const isSent = (id: string) => sentRecords.some((record) => record.includes(id));
+  const textsOf = (values: unknown) => new Set(JSON.stringify(values).split(/\\*"/));
+  const storedValues = new Set(changes.flatMap(({ after }) => after ?? []));
+  const sentTexts = textsOf(eventsOf(trace, 'record-appended').map(({ record }) => record));
+  // An id may be part of a longer text, but order-1 is not part of order-10.
+  const sentWords = new Set([...sentTexts].flatMap((text) => text.split(/[^\w-]+/)));
+  const isStored = (id: string) => storedValues.has(id);
+  const isSent = (id: string) => sentTexts.has(id) || sentWords.has(id);
   return world.partitions.size > 0 ? ids.find((id) => isStored(id) && !isSent(id)) : undefined;
 }
 
@@ -152,10 +156,14 @@ function listInputs({ branch, trace }: Run): { id: string | null | undefined; fi
   ];
 }
 
-/** Returns the table that a custom invariant reads, if it reads only one. */
+/** Returns the table that a custom invariant reads, if it reads only one, or only one that a consumer can write. */
 function findQueriedTable(invariant: string, run: Run): string {
   const custom = run.branch.customInvariants.find(({ name }) => name === invariant);
   const sqlWords = new Set(custom?.sql.toLowerCase().match(/\w+/g));
-  const tables = [...sqlWords].map((name) => `${custom?.database}.${name}`).filter((name) => findTable(run, name));
+  const consumerDatabase = [...run.world.processes.values()].find(
+    ({ group, database }) => group && sqlWords.has(database ?? ''),
+  )?.database;
+  const database = custom?.scope && consumerDatabase ? consumerDatabase : custom?.database;
+  const tables = [...sqlWords].map((name) => `${database}.${name}`).filter((name) => findTable(run, name));
   return tables.length === 1 ? (tables[0] ?? '') : '';
 }

@@ -1,13 +1,14 @@
 // A short timeline of a run: the sentences from its picture, except those about work that changes nothing.
 
 import { present } from '../../../common/base/assert.js';
+import { type Instant, scenarioStart } from '../../../common/base/time.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { parseRowCount } from '../../../common/model/sql.js';
+import { durationText } from '../../../common/text/duration.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Moment } from '../../picture/picture.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
@@ -19,9 +20,12 @@ interface TimelineEntry {
   readonly operation: OperationDone | undefined;
   /** The unit of work; empty for a crash or a restart. */
   readonly unit: string;
+  /** The time of the latest operation. */
+  readonly clock: Instant;
 }
 
 const maxMoments = 40;
+const maxRepeats = 5;
 
 /** Renders the short timeline. The run must have been recorded with a picture. */
 export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' | 'fault', format: Formatter): string[] {
@@ -37,32 +41,70 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
     (entry, index) =>
       entry.unit !== '' || interruptsWork(entry, index) || isFollowedByWork(entry, shown.slice(index + 1)),
   );
-  const { keepsRetrying } = challengeWordings[format.language].narration;
-  const closingNotes = [
-    ...(relevantEntries.length > maxMoments
-      ? [format.wording.furtherOperations(relevantEntries.length - maxMoments)]
-      : []),
-    ...[...repeatingActors].map(keepsRetrying),
-  ];
+  const { keepsRetrying, timePasses } = challengeWordings[format.language].narration;
+  const visibleEntries = (
+    relevantEntries.length > maxMoments ? withoutRoutine(relevantEntries) : relevantEntries
+  ).slice(0, maxMoments);
+  const renderNote = (text: string) => format.item(text, 2).map(format.paint.warning);
+  const renderGap = (count: number) => (count > 0 ? renderNote(format.wording.furtherOperations(count)) : []);
+  const lines: string[] = [];
+  let previousIndex = -1;
+  for (const entry of visibleEntries) {
+    const index = relevantEntries.indexOf(entry);
+    lines.push(...renderGap(index - previousIndex - 1));
+    const elapsed = entry.clock - (relevantEntries[previousIndex] ?? entry).clock;
+    if (elapsed > 0) lines.push(...format.item(timePasses(durationText(elapsed, format.language)), 2));
+    lines.push(...renderEntry(entry, format));
+    previousIndex = index;
+  }
   return [
-    ...relevantEntries.slice(0, maxMoments).flatMap((entry) => renderEntry(entry, format)),
-    ...closingNotes.flatMap((text) => format.item(text, 2).map(format.paint.warning)),
+    ...lines,
+    ...renderGap(relevantEntries.length - previousIndex - 1),
+    ...[...repeatingActors].map(keepsRetrying).flatMap(renderNote),
   ];
+}
+
+/** In a backlog or an outage, an operation repeats many times. Keeps the first of those with the same result. */
+function withoutRoutine(entries: readonly TimelineEntry[]): TimelineEntry[] {
+  const groups = new Map<string, TimelineEntry[]>();
+  for (const entry of entries) {
+    const { name, sql, client, fault } = entry.operation ?? {};
+    const key = JSON.stringify([entry.moment.actor, name, sql?.text, client, fault]);
+    const group = groups.get(key) ?? [];
+    group.push(entry);
+    groups.set(key, group);
+  }
+  const kept = new Set(
+    [...groups.values()].flatMap((group) => (group.length > maxRepeats ? group.slice(0, 1) : group)),
+  );
+  return entries.filter((entry) => kept.has(entry));
 }
 
 function buildEntries(scenario: Scenario, run: Run, { language }: Formatter): TimelineEntry[] {
   const options = { target: scenario.id, variant: null, lang: language, server: null };
   const { moments } = buildPicture({ scenario, runs: [run], options }, run, present(run.sessions, 'session history'));
-  const operations = eventsOf(run.trace, 'operation');
+  const operations = new Map<string, { readonly operation: OperationDone; readonly clock: Instant }>();
+  let traceClock = scenarioStart;
+  for (const event of run.trace) {
+    if (event.kind === 'clock-advanced') traceClock = event.clock;
+    if (event.kind !== 'operation') continue;
+    const key = `${event.id} ${event.arrived}`;
+    if (!operations.has(key)) operations.set(key, { operation: event, clock: traceClock });
+  }
+  let clock = scenarioStart;
   const unitByActor = new Map<string | null, string>();
   return moments.flatMap((moment) => {
     const { actor, message, outcome, changes } = moment;
-    const operation = message && operations.find(({ id, arrived }) => id === message.id && arrived === message.late);
+    const traced = message && operations.get(`${message.id} ${message.late}`);
+    const operation = traced?.operation;
+    clock = traced?.clock ?? clock;
     if (operation) unitByActor.set(actor, `${actor} ${operation.unit}`);
     if (operation?.client === 'not-sent' && operation.name === 'rollback') return [];
-    if (operation || outcome) return { moment, operation, unit: unitByActor.get(actor) ?? '' };
+    if (operation || outcome) return { moment, operation, clock, unit: unitByActor.get(actor) ?? '' };
     const hasWorked = unitByActor.has(actor);
-    return hasWorked && changes.some(({ kind }) => kind === 'participant') ? { moment, operation, unit: '' } : [];
+    return hasWorked && changes.some(({ kind }) => kind === 'participant')
+      ? { moment, operation, clock, unit: '' }
+      : [];
   });
 }
 

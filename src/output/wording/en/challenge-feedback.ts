@@ -176,7 +176,7 @@ export const challengeFeedback = {
     moreFaults: (count: number) => `${spellNumber(count)} faults in one run`,
     instances: (count: number) => `${spellNumber(count)} concurrent instances`,
     secondInstance: (lesson: number | null) => `a second instance${lesson ? ` (lesson ${lesson} adds one)` : ''}`,
-    outage: 'an hour-long outage',
+    outage: 'an outage of 20 attempts or an hour',
     backlog: 'a backlog',
     outOfOrder: 'ids out of order',
     duplicate: (gapMilliseconds: number) =>

@@ -82,6 +82,7 @@ export const challenge = {
   },
 
   narration: {
+    timePasses: (duration: string) => `${duration} later:`,
     keepsRetrying: (name: string) => `${name} keeps retrying, with the same result.`,
     empty: (tables: string) => `Empty: ${tables}`,
     workNotDone: (subject: string, expected: string, found: string) =>

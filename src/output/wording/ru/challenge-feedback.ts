@@ -173,7 +173,7 @@ export const challengeFeedback: FeedbackWording = {
     moreFaults: (count) => `${spellCount(pluralize(count, 'сбой', 'сбоя', 'сбоев'))} за один прогон`,
     instances: (count) => `${spellCount(pluralize(count, 'инстанс', 'инстанса', 'инстансов'))} одновременно`,
     secondInstance: (lesson) => `второй инстанс${lesson ? ` (он появится в уроке ${lesson})` : ''}`,
-    outage: 'часовой простой',
+    outage: 'простой длиной в 20 попыток или час',
     backlog: 'накопившуюся очередь',
     outOfOrder: 'id не по порядку',
     duplicate: (gapMilliseconds) => `дубль${gapMilliseconds > 0 ? ` через ${delayText(gapMilliseconds)}` : ''}`,

@@ -79,6 +79,7 @@ export const challenge: ChallengeWording = {
   },
 
   narration: {
+    timePasses: (duration) => `Проходит ${duration}.`,
     keepsRetrying: (name) => `${name} бесконечно ретраит, и результат не меняется.`,
     empty: (tables) => `Пусто: ${tables}`,
     workNotDone: (subject, expected, found) =>

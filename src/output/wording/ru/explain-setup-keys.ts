@@ -18,6 +18,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'searches.instances':
     'Число инстансов указанных процессов: {billing: 2}. Инстансы endpoint получают запросы по очереди.',
   'searches.max-faults': 'Сколько сбоев допускается в одном прогоне этой ветки.',
+  'searches.runs-last': 'Процессы, которые в этой ветке работают последними.',
   'searches.partitions':
     'Число партиций в каждом топике. Записи идут в них по очереди, если у них не один ключ, а каждый инстанс консьюмера читает свои партиции.',
   'challenge.outage':

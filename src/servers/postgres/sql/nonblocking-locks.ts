@@ -3,6 +3,7 @@
 
 import { codeTokens, functionNameAt } from './code.js';
 import type { Token } from './lexer.js';
+import { replaceTokens } from './replace-tokens.js';
 import { isOperator, isWord } from './split.js';
 
 const isTryLock = (tokens: readonly Token[], index: number) =>
@@ -42,11 +43,7 @@ export function withBlockingLocks(text: string): string {
     replacements.set(token, `booleq(true, ${token.value.replace('try_', '')}`);
     replacements.set(findClosingParenthesis(tokens.slice(index + 1)), ') IS NOT NULL)');
   }
-  const parts = tokens.map((token, index) => {
-    const gapBefore = text.slice(tokens[index - 1]?.end, token.start);
-    return gapBefore + (replacements.get(token) ?? token.text);
-  });
-  return parts.join('') + text.slice(tokens.at(-1)?.end);
+  return replaceTokens(text, (token) => replacements.get(token), tokens);
 }
 
 function findClosingParenthesis(tokens: readonly Token[]): Token | undefined {

@@ -1,6 +1,7 @@
 import { functionNameAt } from './code.js';
 import type { Span, Token } from './lexer.js';
-import { isOperator } from './split.js';
+import { replaceTokens } from './replace-tokens.js';
+import { isOperator, isWord } from './split.js';
 
 /** These return a primary's WAL position. In a database with a replica, they are replaced by a count of commits. */
 export const walPositionFunctions = ['pg_current_wal_lsn', 'pg_current_wal_insert_lsn', 'pg_current_wal_flush_lsn'];
@@ -31,4 +32,21 @@ function isUnrepeatable(tokens: readonly Token[], index: number): boolean {
   if (name !== 'gen_random_uuid') return unrepeatableFunctions.has(name);
   // A qualified call bypasses the search path, and therefore the deterministic replacement.
   return isOperator(tokens[index - 1], '.') && tokens[index - 2]?.value === 'pg_catalog';
+}
+
+const seededFunctions = ['random', 'uuidv4', 'uuidv7'];
+
+/**
+ * Replaces the random functions with those of `seededFunctionsSql`, also in dollar-quoted function bodies. A search needs
+ * this, because it returns to a state by running its statements again. Line numbers do not change.
+ */
+export function withSeededFunctions(text: string): string {
+  return replaceTokens(text, (token, index, tokens) => {
+    if (token.kind === 'dollar-string' && isWord(tokens[index - 1], 'as', 'do'))
+      return token.text.replace(token.value, () => withSeededFunctions(token.value));
+    const name = functionNameAt(tokens, index);
+    const namesOtherObject =
+      isOperator(tokens[index - 1], '.') || isWord(tokens[index - 1], 'function', 'table', 'into');
+    return seededFunctions.includes(name) && !namesOtherObject ? `seeded_${name}` : undefined;
+  });
 }

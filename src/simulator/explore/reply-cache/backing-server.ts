@@ -108,7 +108,9 @@ export class BackingServer {
     if (this.hiddenKeys.length > 0) return saved;
     // One sequence always exists: the one that generates UUIDs.
     this.hasCounters ||=
-      saved.sequences.length > 1 || this.#definedDatabases.some(({ definition }) => counterPattern.test(definition));
+      saved.sequences.length > 1 ||
+      this.traits.generatesValues ||
+      this.#definedDatabases.some(({ definition }) => counterPattern.test(definition));
     return saved;
   }
 

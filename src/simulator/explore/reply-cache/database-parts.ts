@@ -9,7 +9,7 @@ import { findSqlTraits, listSqlByDatabase } from './sql-traits.js';
 /** Any open transaction on the server affects these values. */
 const serverWideValues = /xid|xact_id|xmin|xmax|snapshot/i;
 /** Databases affect each other if several use the same one of these. */
-const sharedResources = [/uuid/i, /advisory/i, /serializable/i];
+const sharedResources = [/uuid|seeded_/i, /advisory/i, /serializable/i];
 
 export function hasIndependentDatabases(scenario: Scenario): boolean {
   const sqlByDatabase = listSqlByDatabase(scenario);

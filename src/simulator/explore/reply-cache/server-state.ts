@@ -20,6 +20,8 @@ export interface SqlTraits {
   readonly observesSessions: boolean;
   /** Whether SQL may lock a whole table, and so wait for a transaction that has only read it. */
   readonly locksTables: boolean;
+  /** Whether SQL may generate UUIDs or seeded random numbers, which come from a counter. */
+  readonly generatesValues?: boolean;
 }
 
 export interface CachedReply {

@@ -6,12 +6,17 @@ import type { SqlTraits } from './server-state.js';
 const sessionObservers = /\b(?:currval|lastval|pg_(?:locks|lock_status|\w*blocking_pids|backend_pid|stat_\w+))\b/i;
 /** A sequence with CACHE above 1 reserves values for each session. */
 const cachedSequence = /\bcache\s+(?!1\b)\d/i;
+const generatorCall = /(?:uuid|seeded_)\w*\s*\(/i;
 const tableLock = /\b(?:lock|truncate)\s/i;
 
 export function findSqlTraits(scenario: Scenario): SqlTraits {
   const queries = scenario.branches.flatMap(({ customInvariants }) => customInvariants.map(({ sql }) => sql));
   const sql = [...listSqlByDatabase(scenario), ...queries].join('\n');
-  return { observesSessions: sessionObservers.test(sql) || cachedSequence.test(sql), locksTables: tableLock.test(sql) };
+  return {
+    observesSessions: sessionObservers.test(sql) || cachedSequence.test(sql),
+    locksTables: tableLock.test(sql),
+    generatesValues: generatorCall.test(sql),
+  };
 }
 
 /** For each database: its definition, the code of its processes and the statements of its actors. */

@@ -34,7 +34,7 @@ const sessionKeywords = ['declare', 'prepare', 'execute', 'deallocate', 'listen'
 
 const sessionLockFunction = /^pg_(?:try_)?advisory_(?:un)?lock/;
 const sideEffectFunction = /^(?:set_config|pg_notify)$|advisory/;
-const counterFunction = /^(?:nextval|setval)$|uuid/;
+const counterFunction = /^(?:nextval|setval)$|uuid|seeded_/;
 const hashFunction = /^(?:hashtext|md5|concat)/;
 
 const cache = new Map<string, StatementEffects>();

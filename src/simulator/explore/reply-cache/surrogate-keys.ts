@@ -21,7 +21,7 @@ const plainColumnName = /^[a-z_\d]+$/;
 const constraintOrArguments = /check|references|\( \w/;
 /** Any other counter, and the ways to use a column without naming it. */
 const keyObserverPattern =
-  /serial\d?\b|identity|sequence|nextval|currval|lastval|uuid|xid|snapshot|to_json|\b(?:natural|like|inherits|partition|alter|view|execute)\b|(?<!count \( )\*/;
+  /serial\d?\b|identity|sequence|nextval|currval|lastval|uuid|seeded_|xid|snapshot|to_json|\b(?:natural|like|inherits|partition|alter|view|execute)\b|(?<!count \( )\*/;
 
 const toText = (tokens: readonly Token[]) => tokens.map(({ value }) => value).join(' ');
 

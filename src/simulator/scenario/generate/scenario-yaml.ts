@@ -5,6 +5,7 @@ import type { LocalText } from '../../../common/model/text.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
+import { withSeededFunctions } from '../../../servers/postgres/sql/unrepeatable.js';
 import { programOf } from '../../programs/registry.js';
 import {
   type ResolvedVariant,
@@ -95,6 +96,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
     if (key === 'databases' || key === 'groups' || key === 'processes')
       overrideEntries(asMap(node), asMap(branch.get(key)));
     if (key === 'databases') inlineFiles(asMap(node), base);
+    if (!base.asWritten && (key === 'databases' || key === 'processes')) seedRandomFunctions(asMap(node));
     if (key === 'processes') setProcesses(asMap(node), base, omittedNames, document);
     if (key === 'invariants') markEventual(itemsOf(node), base.recovery?.eventually ?? []);
     if (isSeq(node) || (isMap(node) && node.items.length > 0)) setTopLevelKey(key, node);
@@ -143,6 +145,13 @@ function mergeInvariants(
   const allInvariants = addsDrain && !listsDrain ? [...listed, document.createNode('drained')] : listed;
   invariants.items = allInvariants.filter((item) => !omittedNames.includes(invariantNameOf(item)));
   return invariants;
+}
+
+function seedRandomFunctions(definitions: YAMLMap): void {
+  for (const { value } of definitions.items) {
+    const sql = asMap(value).get('schema', true) ?? asMap(value).get('code', true);
+    if (isScalar(sql) && typeof sql.value === 'string') sql.value = withSeededFunctions(sql.value);
+  }
 }
 
 function markEventual(invariants: readonly Node[], names: readonly string[]): void {

@@ -59,6 +59,7 @@ const search = mapping({
     entries(text, instanceCount),
   ),
   'max-faults': optionalKey('The maximum number of faults in one test run of this branch.', faultCount),
+  'runs-last': optionalKey('The processes that run last in this branch.', oneOrMore(text)),
   partitions: optionalKey(
     'The number of partitions in each topic. The records go to them in turn unless they share a key, and each instance of a consumer reads its own.',
     instanceCount,

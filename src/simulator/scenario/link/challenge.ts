@@ -121,6 +121,7 @@ function linkSearches(parsed: ParsedChallenge, scenario: Scenario, reader: Reade
     return {
       branch: branch.value,
       maxFaults: maxFaults?.value ?? 1,
+      runsLast: search['runs-last']?.map((name) => linkProcessName(name, scenario, reader)),
       partitions: search.partitions?.value ?? null,
       instances: instances.map(({ name, value }) => [linkProcessName(name, scenario, reader), value.value]),
     };

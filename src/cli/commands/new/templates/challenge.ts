@@ -88,7 +88,7 @@ challenge:
   goal: >-
     ${t({ en: 'Credit the points for every purchase exactly once, even if loyalty crashes,', ru: 'Начислите бонусы за каждую покупку ровно один раз, даже если loyalty падает,' })}
     ${t({ en: 'ids arrive out of order, or a duplicate arrives a day later.', ru: 'id приходят не по порядку, а дубль — через сутки.' })}
-    ${t({ en: 'Writes to bonuses can fail for an hour, and purchases can pile up.', ru: 'Запись в bonuses может падать целый час, а покупки — копиться.' })}
+    ${t({ en: 'A write to bonuses can fail 20 times in a row, and purchases can pile up.', ru: 'Запись в bonuses может упасть 20 раз подряд, а покупки — копиться.' })}
   hints:
     - ${t({ en: 'What happens if loyalty crashes right after the INSERT?', ru: 'Что будет, если loyalty упадёт сразу после INSERT?' })}
     - ${t({ en: 'Store the event id in inbox, in the same transaction as the bonus.', ru: 'Сохраните id события в inbox в одной транзакции с бонусами.' })}
