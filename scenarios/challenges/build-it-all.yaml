@@ -261,7 +261,6 @@ branches:
       - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
       - do: boris-orders
       - do: deliver
-      - advance: 1h
     end:
       violates: [every-order-is-charged]
   two-partitions:

@@ -11,8 +11,7 @@ const locks = ['SELECT pg_advisory_xact_lock(hashtext(:event_id))', 'LOCK TABLE 
 function readFixChallenges() {
   const files = readdirSync(challengeFolder).filter((name) => name.endsWith('.yaml'));
   const scenarios = files.map((name) => parse(readFileSync(join(challengeFolder, name), 'utf8')));
-  // The final challenge is several times larger, and older releases lack it.
-  return scenarios.filter(({ id, challenge }) => !challenge.break && id !== 'build-it-all');
+  return scenarios.filter(({ challenge }) => !challenge.break);
 }
 
 function buildLockingSolutions(scenarios) {
@@ -42,10 +41,13 @@ async function measureSlowest(solutions) {
 
 export function challenges({ repeat }) {
   const scenarios = readFixChallenges();
+  const solutions = scenarios.map(({ id, challenge }) => [id, challenge.solution]);
+  const isFinal = ([id]) => id === 'build-it-all';
   return repeat(async () => {
     const lesson = (await measureCommand(['run', 'duplicate-900'])).milliseconds;
     return {
-      challenge: [await measureSlowest(scenarios.map(({ id, challenge }) => [id, challenge.solution])), lesson],
+      challenge: [await measureSlowest(solutions.filter((entry) => !isFinal(entry))), lesson],
+      'challenge-final': [await measureSlowest(solutions.filter(isFinal)), lesson],
       'challenge-locks': [await measureSlowest(buildLockingSolutions(scenarios)), lesson],
     };
   });

@@ -74,7 +74,7 @@ export const measurements = [
     run: 'challenges',
     needs: 'solution',
     seconds: 80,
-    figures: [time('challenge', 3), time('challenge-locks', 10)],
+    figures: [time('challenge', 3), time('challenge-final', 15), time('challenge-locks', 10)],
   },
   { file: 'own-programs.mjs', run: 'nodeProgram', needs: 'modules', seconds: 30, figures: [time('own-node', 1.5)] },
   { file: 'own-programs.mjs', run: 'goProgram', needs: 'modules', seconds: 20, figures: [time('own-go', 2)] },

@@ -26,7 +26,7 @@ import { loadScript, type SingleRun } from './conditions/single-run.js';
 import { applyPartTexts, type EditedChallenge, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { explainLoss, type LossFeedback, sendsForever } from './feedback/loss.js';
 import { describeCoverage } from './feedback/win.js';
-import { planSearches, type SearchLimits } from './searches.js';
+import { planSearches, type SearchLimits, withNeededTime } from './searches.js';
 import { challengeTexts } from './texts.js';
 
 /** The result of an attack. It is plain data, so that a worker can send it to the page. */
@@ -209,7 +209,7 @@ class Attacker {
     if (this.#challenge.scripted.some((name) => name === branch.name)) return undecidedIfUnexercised(withoutFaults);
     let firstUndecided: AttackResult | null = null;
     for (const limits of planSearches(this.#challenge, scenario, withoutFaults)) {
-      const result = await this.#search(branch, limits);
+      const result = await this.#search(withNeededTime(this.edited, withoutFaults), branch, limits);
       if (result?.kind === 'lost') return result;
       firstUndecided ??= result;
     }
@@ -218,10 +218,10 @@ class Attacker {
 
   /** Returns null if the search is complete, and every schedule passes. */
   async #search(
+    { source, scenario }: EditedChallenge,
     branch: BranchSpec,
     { maxFaults, runsLast, ...instanceLimits }: SearchLimits,
   ): Promise<AttackResult | null> {
-    const { source, scenario } = this.edited;
     const { faults } = this.#challenge;
     const base = { source, scenario, branch: branch.name, variant: null, ...instanceLimits };
     const { signal } = this.options;

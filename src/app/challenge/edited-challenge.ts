@@ -18,6 +18,7 @@ export type PartTexts = Readonly<Record<string, string>>;
 export interface EditedChallenge {
   readonly source: string;
   readonly scenario: Scenario;
+  readonly file: LoadedScenario['file'];
 }
 
 const maxCharacters = 4000;
@@ -47,7 +48,7 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
   });
   const source = withBlocks(file.text, blocks);
   const loaded = parseFile({ ...file, text: source });
-  if (loaded.kind === 'scenario') return { source, scenario: loaded.scenario };
+  if (loaded.kind === 'scenario') return { source, scenario: loaded.scenario, file };
   const problem = present(
     loaded.diagnostics.find(({ code }) => !isWarning(code)),
     'diagnostic',

@@ -1,10 +1,15 @@
+import { formatDuration } from '../../common/base/time.js';
+import { withItem } from '../../common/yaml/rewrite.js';
 import type { PartitionerName } from '../../servers/kafka/producer/partitioner.js';
 import type { Run } from '../../simulator/engine/run.js';
 import { programOf } from '../../simulator/programs/registry.js';
 import type { FixChallenge } from '../../simulator/scenario/challenge.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
+import { measureRecovery } from '../../simulator/trace/recovery-events.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
+import { loadFile } from '../load.js';
+import type { EditedChallenge } from './edited-challenge.js';
 
 export type SearchLimits = Pick<BaseScenario, 'processes' | 'instances' | 'partitioning'> & {
   readonly maxFaults: number;
@@ -40,4 +45,16 @@ function choosePartitioner({ trace }: Run): PartitionerName {
     records.map(({ record, event }) => JSON.stringify([record.topic, record.key, event ?? record.value])),
   );
   return keys.size < events.size ? 'kafkajs' : 'round-robin';
+}
+
+/**
+ * Code that works only after a delay would do all its work during recovery, where no fault is injected. So the search
+ * gets the time that the fault-free run needed, as an `advance` step.
+ */
+export function withNeededTime(edited: EditedChallenge, { trace, branch }: Run): EditedChallenge {
+  const milliseconds = measureRecovery(trace);
+  if (milliseconds === 0) return edited;
+  const path = branch.name === null ? ['steps'] : ['branches', branch.name, 'steps'];
+  const source = withItem(edited.source, path, { advance: formatDuration(milliseconds) });
+  return { ...edited, source, scenario: loadFile({ ...edited.file, text: source }, 'en').scenario };
 }

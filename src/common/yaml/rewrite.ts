@@ -29,6 +29,14 @@ export function withKeys(source: string, values: Readonly<Record<string, unknown
   return document.toString({ lineWidth: 0 });
 }
 
+/** Appends an item to the list at `path`, which is created if necessary. */
+export function withItem(source: string, path: Path, item: unknown): string {
+  const document = parseDocument(source);
+  if (document.hasIn(path)) document.addIn(path, item);
+  else document.setIn(path, [item]);
+  return document.toString({ lineWidth: 0 });
+}
+
 /** Cuts one entry and its comments out of the mapping at `path`, without reformatting the rest. */
 export function withoutEntry(source: string, path: Path, name: string): string {
   const text = normalizeSource(source);

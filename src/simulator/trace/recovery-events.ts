@@ -1,4 +1,6 @@
+import { scenarioStart } from '../../common/base/time.js';
 import type { TraceEvent } from './event.js';
+import { eventsOf } from './steps.js';
 
 /** What processes record even if they achieve nothing. */
 const attemptKinds: readonly TraceEvent['kind'][] = [
@@ -11,6 +13,14 @@ const attemptKinds: readonly TraceEvent['kind'][] = [
 
 export function findRecoveryStart(events: readonly TraceEvent[]): number {
   return events.findIndex((event) => event.kind === 'drain-began' && event.isRecovery);
+}
+
+/** Returns the virtual time that the run's recovery took, in milliseconds. */
+export function measureRecovery(trace: readonly TraceEvent[]): number {
+  const start = findRecoveryStart(trace);
+  const clockAfter = (events: readonly TraceEvent[]) =>
+    eventsOf(events, 'clock-advanced').at(-1)?.clock ?? scenarioStart;
+  return start < 0 ? 0 : clockAfter(trace) - clockAfter(trace.slice(0, start));
 }
 
 /** Omits the rounds of a recovery that change nothing, so that the time between the others passes at once. */

@@ -1,4 +1,3 @@
-import { scenarioStart } from '../../../common/base/time.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
 import { durationText } from '../../../common/text/duration.js';
@@ -6,8 +5,8 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { rankByImpact } from '../../../simulator/explore/counterexample/impact.js';
 import type { CallSite, ScheduleCount } from '../../../simulator/explore/search/state-graph.js';
-import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
-import { findRecoveryStart } from '../../../simulator/trace/recovery-events.js';
+import type { OperationDone } from '../../../simulator/trace/event.js';
+import { measureRecovery } from '../../../simulator/trace/recovery-events.js';
 import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import type { Wording } from '../../wording/wordings.js';
@@ -36,10 +35,7 @@ export function shortestTitle({ run, faults, schedule: { steps } }: Counterexamp
 
 /** Says what happens after the steps. */
 export function drainText({ run: { trace } }: Counterexample, { exploration }: Wording, language: Language): string {
-  const start = findRecoveryStart(trace);
-  const clockAfter = (events: readonly TraceEvent[]) =>
-    eventsOf(events, 'clock-advanced').at(-1)?.clock ?? scenarioStart;
-  const milliseconds = start < 0 ? 0 : clockAfter(trace) - clockAfter(trace.slice(0, start));
+  const milliseconds = measureRecovery(trace);
   return milliseconds === 0 ? exploration.drained : exploration.recovered(durationText(milliseconds, language));
 }
 

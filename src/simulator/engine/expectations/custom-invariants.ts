@@ -6,8 +6,11 @@ import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
 /** SQLSTATE read_only_sql_transaction. */
 const readOnlySqlState = '25006';
 
+/** No participant's name has a space. */
+export const invariantSessionPrefix = 'invariant ';
+
 export function invariantSessionName({ name }: CustomInvariantSpec): string {
-  return `invariant ${name}`;
+  return invariantSessionPrefix + name;
 }
 
 /**

@@ -11,6 +11,7 @@ import type {
   TableRows,
 } from '../../../servers/postgres/database.js';
 import { cacheDescriptions } from '../../../servers/postgres/describe/description-cache.js';
+import { invariantSessionPrefix } from '../../engine/expectations/custom-invariants.js';
 import { inspectAfter } from './inspection.js';
 import { type Route, routeBetween } from './route.js';
 import {
@@ -188,9 +189,18 @@ export class BackingServer {
     return present(replies.at(-1), 'reply');
   }
 
+  /** Whether this is an invariant's read-only query, which no open transaction can affect or notice. */
+  isRowCheck({ kind, session }: Query): boolean {
+    return (
+      this.traits.checksOnlyRows === true && kind === 'execute' && nameOfKey(session).startsWith(invariantSessionPrefix)
+    );
+  }
+
   /** Whether the query began a transaction, and can have left nothing in it that PostgreSQL does not report. */
-  #mayHoldNothing({ kind, text, begin, database }: Query, { answer, transaction }: Reply): boolean {
+  #mayHoldNothing(query: Query, { answer, transaction }: Reply): boolean {
+    const { kind, text, begin, database } = query;
     if (kind !== 'execute' || !begin || answer.kind !== 'done' || transaction !== 'open') return false;
+    if (this.isRowCheck(query)) return true;
     if (this.traits.locksTables || this.#definitionOf(database).hasCode) return false;
     const { isPlain, mayUseCounter } = effectsOf(text);
     return isPlain && !(mayUseCounter && this.hasCounters);

@@ -27,6 +27,8 @@ export class ReplyCache {
   readonly #byId: ServerState[] = [];
   /** An id for each distinct set of committed rows, keyed by its JSON. */
   readonly #rowsIds = new Map<string, number>();
+  /** The replies to invariant queries, by committed rows and query. */
+  readonly #rowChecks = new Map<string, RecordedReply>();
   #parts: DatabaseParts | null = null;
 
   constructor(readonly backing: BackingServer) {}
@@ -52,7 +54,8 @@ export class ReplyCache {
   }
 
   #findEquivalent(state: ServerState, query: Query): CacheEntry | null {
-    const recorded = this.#equivalent.find(state, query);
+    const rowCheck = this.backing.isRowCheck(query) ? this.#rowChecks.get(rowCheckKey(state, query)) : null;
+    const recorded = rowCheck ?? this.#equivalent.find(state, query);
     if (!recorded) return null;
     if (recorded.holdsNothing) return this.#createEntry(state, query, recorded);
     const next = stateAfter(state, query, recorded);
@@ -83,6 +86,8 @@ export class ReplyCache {
       const entry = this.#createEntry(state, query, recorded);
       this.backing.markAt(entry.to);
       this.#equivalent.add(state, query, recorded);
+      if (result.holdsNothing && this.backing.isRowCheck(query))
+        this.#rowChecks.set(rowCheckKey(state, query), recorded);
       cacheEntry = entry;
     } catch (error) {
       this.backing.forgetState();
@@ -153,6 +158,10 @@ export class ReplyCache {
     if (result.holdsNothing || !isAtRest(stateAfter(state, query, result))) return null;
     return { saved: await this.backing.save(), queriesSince: [], contendedQueries: [] };
   }
+}
+
+function rowCheckKey({ rowsId }: ServerState, query: Query): string {
+  return `${rowsId} ${queryKey(query)}`;
 }
 
 /** Builds a query's cache key. The database is omitted, because the session key contains it. */

@@ -22,6 +22,8 @@ export interface SqlTraits {
   readonly locksTables: boolean;
   /** Whether SQL may generate UUIDs or seeded random numbers, which come from a counter. */
   readonly generatesValues?: boolean;
+  /** Whether the committed rows and the clock determine the result of each invariant query. */
+  readonly checksOnlyRows?: boolean;
 }
 
 export interface CachedReply {

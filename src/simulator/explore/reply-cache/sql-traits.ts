@@ -7,15 +7,19 @@ const sessionObservers = /\b(?:currval|lastval|pg_(?:locks|lock_status|\w*blocki
 /** A sequence with CACHE above 1 reserves values for each session. */
 const cachedSequence = /\bcache\s+(?!1\b)\d/i;
 const generatorCall = /(?:uuid|seeded_)\w*\s*\(/i;
+const counterReader = /xid|xact_(?:id|status)|xmin|xmax|snapshot|last_value|pg_sequence|materialized/i;
 const tableLock = /\b(?:lock|truncate)\s/i;
 
 export function findSqlTraits(scenario: Scenario): SqlTraits {
   const queries = scenario.branches.flatMap(({ customInvariants }) => customInvariants.map(({ sql }) => sql));
   const sql = [...listSqlByDatabase(scenario), ...queries].join('\n');
+  const observesSessions = sessionObservers.test(sql) || cachedSequence.test(sql);
+  const locksTables = tableLock.test(sql);
   return {
-    observesSessions: sessionObservers.test(sql) || cachedSequence.test(sql),
-    locksTables: tableLock.test(sql),
+    observesSessions,
+    locksTables,
     generatesValues: generatorCall.test(sql),
+    checksOnlyRows: !observesSessions && !locksTables && !counterReader.test(sql) && !/advisory/i.test(queries.join()),
   };
 }
 

@@ -14,7 +14,6 @@ function inFile(source: string, ...commands: readonly (readonly string[])[]) {
   });
 }
 
-/** The paragraph below the heading. */
 /** The verdict, without the indented lines on coverage below it. */
 function firstLines(out = ''): string {
   return out.split(/\n\s/, 1).join().split('\n').slice(1).join(' ');

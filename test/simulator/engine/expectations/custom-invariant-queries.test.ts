@@ -27,7 +27,7 @@ test.each([
 ])('%s is rejected, and nothing has changed', async (sql, kind, message) => {
   const problem = message === undefined ? { kind } : { kind, message };
   await expect(ask(sql)).rejects.toMatchObject({ subject: 'invariants: own', line: 7, problem });
-  expect((await ask('SELECT last_value, is_called, id FROM ids, notes')).rows).toEqual([['1', 'f', '1']]);
+  expect((await ask('SELECT last_value, is_called, id FROM ids, notes'))?.rows).toEqual([['1', 'f', '1']]);
 });
 
 test.each([
