@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
+import { readScenario } from '../../src/app/scenario-files.js';
 import { readStep } from '../../src/cli/commands/play/typed-step.js';
 import { packRun } from '../../src/page/playground/state/link.js';
 import { toCatalogEntry } from '../../src/simulator/course/catalog-entry.js';
@@ -25,9 +26,10 @@ test('every stored answer still belongs to a question', () => {
   expect(stored.questions.filter((key) => !keys.includes(key))).toEqual([]);
 });
 
-test('reworded-lessons.ts has the current hash of each lesson', () => {
+test('reworded-lessons.ts has the current hash of each lesson', async () => {
+  const hashOf = async (id: string) => loadValidScenario((await readScenario(id)).text).hash.slice(0, 12);
   expect(rewordedLessons).toEqual(
-    rewordedLessons.map(([id, former]) => [id, former, bundledScenario(id).hash.slice(0, 12)]),
+    await Promise.all(rewordedLessons.map(async ([id, former]) => [id, former, await hashOf(id)])),
   );
 });
 

@@ -58,6 +58,10 @@ export function withoutEntry(source: string, path: Path, name: string): string {
   return lines.join('\n') + after.replace(trailingComments, '');
 }
 
+export function readScalar(source: string, path: Path): string {
+  return String(parseDocument(source).getIn(path));
+}
+
 /** Returns the source range of the scalar at `path`. */
 export function findSourceRange(source: string, path: Path): readonly [start: number, end: number] {
   const [start = 0, end = 0] = (parseDocument(source).getIn(path, true) as Scalar).range ?? [];

@@ -9,7 +9,7 @@ import { listInvariants } from '../scenario/scenario.js';
 import { type RunSetup, selectedBranch } from './free-run/setup.js';
 import type { State } from './search/state-graph.js';
 
-export interface CoveredProgram {
+interface CoveredProgram {
   /** The name of its first instance. */
   readonly name: string;
   readonly instances: number;
@@ -19,7 +19,7 @@ export interface CoveredProgram {
   readonly requests: number | null;
 }
 
-export interface CoveredInvariant {
+interface CoveredInvariant {
   readonly name: string;
   readonly when: CheckTime | 'end';
   /** False for a `drained` that only the search added. */

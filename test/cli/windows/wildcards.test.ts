@@ -6,7 +6,7 @@ import { writeFiles } from '../../support/write-files.js';
 import { usePlatform } from './use-platform.js';
 
 test.each([
-  ['s\\*.yaml', ['s/B.YAML', 's/a.yaml']],
+  ['s\\*.yaml', ['s/a.yaml', 's/B.YAML']],
   ['s/a.y?ml', ['s/a.yaml']],
   ['s\\**\\c.yaml', ['s/deep/c.yaml']],
   ['s\\{a,z}.yaml', ['s/a.yaml']],

@@ -1,10 +1,9 @@
 // One input arrives while a topic or a table rejects every write. The attempts are spread over the hour, so that code
 // loses whether it gives up after a number of attempts or after some time.
-import { parseDocument } from 'yaml';
 import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import { formatDuration, isoInstant, scenarioStart } from '../../../common/base/time.js';
-import { withBlocks } from '../../../common/yaml/rewrite.js';
+import { readScalar, withBlocks } from '../../../common/yaml/rewrite.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { identifier } from '../../../servers/postgres/sql/quote.js';
 import { isProgress } from '../../../simulator/engine/recovery.js';
@@ -121,7 +120,7 @@ CREATE TRIGGER simulated_outage BEFORE INSERT OR UPDATE OR DELETE ON ${identifie
 `;
   // A generated scenario has its schemas inline, even if the challenge includes them.
   const plainSource = writeScript(base, [{ step: present(findFirstInput(base.scenario), 'input').step }]);
-  const schema = parseDocument(plainSource).getIn(['databases', database, 'schema']);
-  const source = withBlocks(plainSource, [[['databases', database, 'schema'], `${schema}\n;${trigger}`]]);
+  const path = ['databases', database, 'schema'];
+  const source = withBlocks(plainSource, [[path, `${readScalar(plainSource, path)}\n;${trigger}`]]);
   return { ...base, source, scenario: loadScript(source).scenario, branch: null };
 }

@@ -71,14 +71,14 @@ export const help = {
   explore: {
     about: 'search for the shortest failing sequence of operations and faults',
     details:
-      'explore runs the processes without following the scripted steps. It tries every interleaving of their operations and injects faults at every point. One interleaving with its faults is called a schedule. The simulated clock moves only in "advance" steps.',
+      'explore runs the processes without following the scripted steps. It tries every interleaving of their operations and injects faults at every point. One interleaving with its faults is called a schedule. The simulated clock moves in "advance" steps, and at the end of a schedule while work is missing.',
     variant: 'explore another variant of the built-in program',
     against: 'explore this variant too and compare the two',
     branch: 'the branch to explore, by number or name (default: the first)',
     faults: 'faults to inject: all, none or a comma-separated list',
     maxFaults: 'maximum number of faults in one schedule (default: 1)',
     crashes: 'maximum number of crashes among these faults',
-    processes: 'minimum number of concurrent instances of a process',
+    processes: 'minimum number of concurrent instances of each program',
     budget:
       'stop after this many schedules or this much time (default: 10000 schedules, or one minute with --program or --postgres)',
     sample: 'try this many random schedules instead of all',
@@ -189,7 +189,7 @@ export const help = {
       ...commonExitCodes,
       0: 'as expected: no violation, or one in a deliberately buggy variant',
       1: 'unexpected: a violation, or none in a deliberately buggy variant',
-      3: 'nothing was explored, or your handler is not deterministic',
+      3: 'nothing was checked, or your handler is not deterministic',
     },
     check: {
       ...commonExitCodes,
