@@ -3,10 +3,13 @@ import { executeOnStandby } from './changes/hot-standby.js';
 import type { ConversionResult, SessionResult } from './database.js';
 import { type Conversion, convertToBinary, convertToText, withTextRows } from './driver/binary-format.js';
 import type { DriverSql } from './driver/driver-sql.js';
+import type { ChannelNotification } from './notifications.js';
 import type { SessionCall } from './session-call.js';
 
 /** Implements the session methods in terms of `SessionCall` requests. Shared by both engines. */
 export abstract class BaseSession {
+  readonly notifications: ChannelNotification[] = [];
+
   constructor(
     readonly name: string,
     /** Whether the session's database is a replica. */

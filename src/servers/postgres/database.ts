@@ -3,6 +3,7 @@
 
 import type { Instant } from '../../common/base/time.js';
 import type { Row, RowChange, SqlFailure, SqlResult, SqlValue } from '../../common/model/sql.js';
+import type { ChannelNotification } from './notifications.js';
 
 /** The reply to a statement, or the notice that it is blocked. */
 export type Answer =
@@ -97,6 +98,11 @@ export class EngineBroken extends Error {
  */
 export interface Session {
   readonly name: string;
+  /**
+   * The notifications that have arrived, until the caller removes them. One arrives before the call that commits it
+   * returns, or else when this session's own statement and transaction have ended.
+   */
+  readonly notifications: ChannelNotification[];
   begin(): Promise<SessionResult>;
   /** Executes one statement. `parameters` are bound to `$1`, `$2`, ... as text. */
   execute(statement: string, parameters?: readonly SqlValue[]): Promise<SessionResult>;
@@ -219,6 +225,8 @@ export interface SessionFacts {
    * changed setting.
    */
   readonly mayHaveSessionState: boolean;
+  /** The sorted channels that it listens on. Absent if it has never listened, or is busy and cannot be asked. */
+  readonly channels?: readonly string[] | undefined;
 }
 
 /** `Named` is how a session is referred to: by its object, or by its id between threads. */

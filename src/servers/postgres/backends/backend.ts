@@ -61,6 +61,10 @@ export class Backend {
     return pendingSignals.length > 0 || this.#kernel.memory.read(request.wait.latch) !== 0;
   }
 
+  get hasSignals(): boolean {
+    return this.#process.signals.length > 0;
+  }
+
   /** Whether another backend might have to wait for this one. */
   get holdsLocks(): boolean {
     return this.#facts.isInTransaction || this.#facts.ownsLockTableEntries || this.isWaiting;

@@ -42,6 +42,10 @@ function findStandbyError(text: string): StandbyError | null {
   if (isWord(first, 'lock') && !hasAllowedLockMode(tokens)) {
     return { code: '25006', message: 'cannot execute LOCK TABLE during recovery', isImmediate: true };
   }
+  if (isWord(first, 'listen', 'notify') || tokens.some((token) => isWord(token, 'pg_notify'))) {
+    const command = isWord(first, 'listen') ? 'LISTEN' : 'NOTIFY';
+    return { code: '25006', message: `cannot execute ${command} during recovery`, isImmediate: true };
+  }
   if (tokens.some((token) => isWord(token, 'pg_current_xact_id'))) {
     return { code: '25006', message: 'cannot execute pg_current_xact_id() during recovery', isImmediate: true };
   }

@@ -1,14 +1,14 @@
-import { type RefusalCode, SESSION_STATE_CODES } from '../../../common/model/refusal.js';
+import type { RefusalCode } from '../../../common/model/refusal.js';
 import type { SqlValue } from '../../../common/model/sql.js';
 import { blockTokens } from '../sql/code.js';
-import { findRefusal, type Refusal, refusedCallIn } from '../sql/refusal.js';
-import { splitStatements } from '../sql/split.js';
+import { codesAllowedIn, findRefusal, type Refusal, refusedCallIn } from '../sql/refusal.js';
+import { isWord, splitStatements } from '../sql/split.js';
 import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.js';
 
 /**
  * Restrictions that are skipped for drivers: settings are checked by name below, and drivers get PostgreSQL's real ids.
  */
-const allowedCodes: readonly RefusalCode[] = ['session-setting', 'transaction-id', ...SESSION_STATE_CODES];
+const allowedCodes: readonly RefusalCode[] = ['session-setting', 'transaction-id', ...codesAllowedIn('step')];
 
 /** The simulator reads SQL and values in these formats only. */
 const supportedValues = new Map([
@@ -25,6 +25,8 @@ type DriverRefusal = Pick<Refusal, 'code' | 'words'>;
  */
 export function checkDriverSql(text: string, parameters: readonly SqlValue[]): DriverRefusal | null {
   for (const statement of splitStatements(text)) {
+    // Notifications are not forwarded to a driver.
+    if (isWord(statement.tokens[0], 'listen')) return { code: 'notification', words: 'LISTEN' };
     const commandRefusal = findRefusal(statement, 'step');
     if (commandRefusal && !allowedCodes.includes(commandRefusal.code)) return commandRefusal;
     const tokens = [...statement.tokens, ...blockTokens(statement)];

@@ -40,7 +40,7 @@ export class BackendPool {
   }
 
   /** Releases everything that another session could notice, as a disconnect does. */
-  release(connection: Connection): void {
+  release(connection: Connection, mayListen = false): void {
     const { backend } = connection;
     this.#usedInScenario.delete(connection);
     // An EXCEPTION clause could catch a cancellation, and go on to commit.
@@ -54,6 +54,7 @@ export class BackendPool {
     }
     if (connection.status !== 'I') connection.runInternal('ROLLBACK');
     if (backend.holdsLocks) connection.runInternal('SELECT pg_catalog.pg_advisory_unlock_all()');
+    if (mayListen) connection.runInternal('UNLISTEN *');
     connection.captured.takeCommitted();
     if (backend.hasCustomSettings || backend.imageBytes > maxImageBytes) {
       backend.terminate();

@@ -4,6 +4,7 @@ import type { BackendReply, TransactionStatus } from '../backend-reply.js';
 import type { Backend } from '../backends/backend.js';
 import { CaptureLog } from '../changes/capture-log.js';
 import { EngineBroken } from '../database.js';
+import type { ReceivedNotification } from '../notifications.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { Exchange, emptyResult, type Query, queries } from './exchange.js';
@@ -11,6 +12,7 @@ import { Exchange, emptyResult, type Query, queries } from './exchange.js';
 /** The client's end of a backend. It uses the wire protocol, so that no value is lost or converted. */
 export class Connection {
   readonly captured = new CaptureLog();
+  readonly notifications: ReceivedNotification[] = [];
   /** The transaction status after the last reply. */
   status: TransactionStatus = 'I';
   #exchange: Exchange | null = null;
@@ -19,7 +21,7 @@ export class Connection {
 
   /** Starts a query. Unless the backend then waits, call {@link takeReply}. */
   send(query: Query, mayWait: boolean): void {
-    this.#exchange = new Exchange(query, this.captured);
+    this.#exchange = new Exchange(query, this.captured, this.notifications);
     this.backend.send(platform.concatBytes(query.messages), this.#exchange, mayWait);
   }
 

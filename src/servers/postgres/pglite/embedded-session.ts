@@ -1,6 +1,7 @@
 import { present } from '../../../common/base/assert.js';
 import type { Row } from '../../../common/model/sql.js';
 import { EngineRefusal } from '../database.js';
+import { mentionsListen } from '../notifications.js';
 import { checkedSettings, findChangedSetting, mayResetIdentity } from '../protected-settings.js';
 import type { SessionCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
@@ -30,6 +31,7 @@ export class EmbeddedSession {
   blocked: BlockedCall | null = null;
   /** The settings that it had when it gave up its backend while it was idle; null if it never did. */
   parkedSettings: readonly Row[] | null = null;
+  mayListen: boolean;
   #expectedSettings: Row = [];
 
   constructor(
@@ -37,7 +39,21 @@ export class EmbeddedSession {
     readonly name: string,
     readonly database: DatabaseState,
     readonly isDriver: boolean,
-  ) {}
+  ) {
+    this.mayListen = mentionsListen(database.definition);
+  }
+
+  /** Whether it has a backend, and neither a transaction nor a waiting statement. */
+  get isIdle(): boolean {
+    return this.connection?.status === 'I' && !this.connection.backend.isWaiting;
+  }
+
+  /** See `SessionFacts.channels`. */
+  readChannels(): string[] | undefined {
+    if (!this.mayListen || !this.isIdle) return undefined;
+    const result = this.connection?.runInternal('SELECT pg_catalog.pg_listening_channels()');
+    return result?.rows.map(([channel]) => channel ?? '').sort();
+  }
 
   /** Makes `connection` the session's own, with the role and the search path that confine it to its database. */
   attach(connection: Connection): void {
@@ -46,6 +62,7 @@ export class EmbeddedSession {
       ([name, value]) => `pg_catalog.set_config(${literal(name ?? '')}, ${literal(value ?? '')}, false)`,
     );
     connection.runInternal(`${clearSessionSql}; ${this.#roleSql()}; SELECT ${calls.join(', ')}`);
+    connection.notifications.length = 0;
     this.connection = connection;
     this.#expectedSettings = this.#readSettings();
   }

@@ -5,6 +5,7 @@ import type { BackendClient, TransactionEvent } from '../backends/process.js';
 import type { CaptureLog } from '../changes/capture-log.js';
 import { bindMessage, withHexColumns } from '../driver/binary-columns.js';
 import { copyErrorFields, describedResult, recordReportedSetting } from '../driver/driver-reply.js';
+import type { ReceivedNotification } from '../notifications.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 
@@ -69,6 +70,7 @@ export class Exchange implements BackendClient {
   constructor(
     { limits, binaryColumns }: Query,
     readonly captured: CaptureLog,
+    readonly notifications: ReceivedNotification[],
   ) {
     const parser = new protocol.Parser();
     this.#reader = new ReplyReader(limits, (bytes) =>
@@ -99,6 +101,8 @@ export class Exchange implements BackendClient {
       this.#recordError(message);
     } else if (message instanceof messages.NoticeMessage) {
       this.captured.onNotice(message);
+    } else if (message instanceof messages.NotificationResponseMessage) {
+      this.notifications.push(message);
     } else if (message instanceof messages.ReadyForQueryMessage) {
       this.#complete(message.status as TransactionStatus);
     } else if (message instanceof messages.ParameterDescriptionMessage) {

@@ -10,6 +10,7 @@ export function inspectSession(session: EmbeddedSession, asksForState: boolean):
     keepsSnapshot: facts?.keepsSnapshot ?? false,
     hasWaitedAgain: session.blocked?.hasWaitedAgain ?? false,
     mayHaveSessionState: !asksForState || session.readPortableState()?.length !== 0,
+    ...(session.mayListen && { channels: session.readChannels() }),
   };
 }
 

@@ -45,11 +45,19 @@ export class PgliteSession extends BaseSession implements DriverSession {
   }
 
   protected async call(call: SessionCall): Promise<SessionResult> {
-    const { resumed, ...result } = await this.#request('call', this.id, call);
+    const { resumed, deliveries, ...result } = await this.#request('call', this.id, call);
+    this.#deliver(deliveries);
     return { ...result, resumed: this.#resolveSessions(resumed) };
   }
 
   #resolveSessions(resumedCalls: readonly ResumedCall[]): ResumedStatement[] {
-    return resumedCalls.map(({ session, ...rest }) => ({ session: this.#sessionOf(session), ...rest }));
+    return resumedCalls.map(({ session, deliveries, ...rest }) => {
+      this.#deliver(deliveries);
+      return { session: this.#sessionOf(session), ...rest };
+    });
+  }
+
+  #deliver(deliveries: ResumedCall['deliveries'] = []): void {
+    for (const { session, ...notification } of deliveries) this.#sessionOf(session).notifications.push(notification);
   }
 }

@@ -4,6 +4,7 @@ import type { Row, RowChange } from '../../../common/model/sql.js';
 import type { WaitError } from '../backends/process.js';
 import { toCallResult, transactionStates } from '../call-result.js';
 import { EngineRefusal, type ResumedStatement, type SessionResult } from '../database.js';
+import { mentionsListen } from '../notifications.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import { snapshotHoldersSql } from '../safe-snapshot.js';
 import type { ServerIds } from '../server-ids.js';
@@ -13,13 +14,15 @@ import type { Connection } from './connection.js';
 import type { DatabaseState } from './database-state.js';
 import type { EmbeddedSession } from './embedded-session.js';
 import { queries } from './exchange.js';
+import { Listeners, type NotificationDelivery } from './listeners.js';
 
 /** The final result of a statement that was blocked. It names its session by id, so it can cross threads. */
 export interface ResumedCall extends Omit<ResumedStatement, 'session'> {
   readonly session: number;
+  readonly deliveries?: readonly NotificationDelivery[];
 }
 
-export interface WorkerCallResult extends Omit<SessionResult, 'resumed'> {
+export interface WorkerCallResult extends Omit<SessionResult, 'resumed'>, Pick<ResumedCall, 'deliveries'> {
   readonly resumed: readonly ResumedCall[];
 }
 
@@ -42,6 +45,7 @@ const undefinedCurrval = '55000';
 export class Scheduler {
   /** In the order in which they were opened. */
   readonly sessions = new Map<number, EmbeddedSession>();
+  readonly #listeners = new Listeners(this.sessions);
   allowsWaits = true;
   #lastBlockOrder = 0;
 
@@ -60,6 +64,7 @@ export class Scheduler {
     const connection = this.connect(session);
     const transaction = transactionStates[connection.status];
     const canWait = this.allowsWaits && call.kind !== 'begin' && call.kind !== 'rollback' && call.kind !== 'raise';
+    session.mayListen ||= mentionsListen(call.text);
     connection.backend.setClock(now);
     connection.send(sendCall(queries, call, this.context.limits), canWait && this.hasLockHolders(session));
     if (!connection.backend.isWaiting) {
@@ -67,12 +72,15 @@ export class Scheduler {
       return { ...result, resumed: this.#resumeAll() };
     }
     session.blocked = { call, order: ++this.#lastBlockOrder, hasWaitedAgain: false };
+    this.#listeners.addSender(session);
     // The deadlock check may have reordered a lock queue, which can end this wait too.
     const finishedCalls = this.#resumeAll();
     const ownResult = finishedCalls.find((result) => result.session === session.id);
     const resumed = finishedCalls.filter((result) => result !== ownResult);
-    if (ownResult)
-      return { answer: ownResult.answer, changes: ownResult.changes, transaction: ownResult.transaction, resumed };
+    if (ownResult) {
+      const { session: _id, ...result } = ownResult;
+      return { ...result, resumed };
+    }
     return { answer: { kind: 'blocked', by: this.#findBlockers(connection) }, changes: [], transaction, resumed };
   }
 
@@ -94,6 +102,7 @@ export class Scheduler {
       this.#disconnect(session);
       session.parkedSettings = null;
     }
+    this.#listeners.reset();
   }
 
   /** The names of the sessions whose backends have these pids, oldest first. */
@@ -108,16 +117,25 @@ export class Scheduler {
   /** @throws EngineRefusal if every backend belongs to a session that needs it. */
   connect(session: EmbeddedSession): Connection {
     if (session.connection) return session.connection;
-    const connection = this.context.pool.take() ?? this.#takeFromIdleSession();
+    const connection = this.#takeBackend(session.database.name);
     if (!connection) throw new EngineRefusal('too-many', [session.name]);
     session.attach(connection);
     return connection;
   }
 
+  #takeBackend(database: string): Connection | null {
+    const { pool } = this.context;
+    const connection = pool.take() ?? this.#takeFromIdleSession();
+    if (!connection || this.#listeners.allowsPid(connection.backend.pid, database)) return connection;
+    const otherConnection = this.#takeBackend(database);
+    pool.release(connection);
+    return otherConnection;
+  }
+
   #takeFromIdleSession(): Connection | null {
     for (const session of this.sessions.values()) {
       const settings = session.connection && session.readPortableState();
-      if (!settings) continue;
+      if (!settings || session.readChannels()?.length) continue;
       this.#disconnect(session);
       session.parkedSettings = settings;
       return this.context.pool.take();
@@ -126,7 +144,7 @@ export class Scheduler {
   }
 
   #disconnect(session: EmbeddedSession): void {
-    if (session.connection) this.context.pool.release(session.connection);
+    if (session.connection) this.context.pool.release(session.connection, session.mayListen);
     session.connection = null;
     session.blocked = null;
   }
@@ -166,7 +184,7 @@ export class Scheduler {
     return blockers.length > 0 ? blockers : selectSessionNames(snapshotHoldersSql(String(pid)));
   }
 
-  #finish(session: EmbeddedSession, call: SessionCall, withErrorFields: boolean): Omit<ResumedStatement, 'session'> {
+  #finish(session: EmbeddedSession, call: SessionCall, withErrorFields: boolean): Omit<ResumedCall, 'session'> {
     const { ids, limits, onCommit } = this.context;
     const connection = present(session.connection, 'connection');
     const reply = connection.takeReply();
@@ -179,10 +197,12 @@ export class Scheduler {
     session.checkSettings(call.text, lastResult?.tag ?? '');
     const missesSequenceValue = failure?.code === undefinedCurrval && /currval|lastval/.test(failure.message);
     if (session.parkedSettings && missesSequenceValue) throw new EngineRefusal('too-many', [session.name]);
-    return toCallResult(reply, changes, limits, {
+    const callResult = toCallResult(reply, changes, limits, {
       isDriver: session.isDriver,
       result: (result) => ids.renumberResult(result),
       failure: (raised) => (session.isDriver && withErrorFields ? { ...raised, fields: errorFields } : raised),
     });
+    const deliveries = this.#listeners.collectAfter(session);
+    return deliveries.length > 0 ? { ...callResult, deliveries } : callResult;
   }
 }

@@ -6,6 +6,7 @@ import { type ConversionResult, EngineRefusal, type ResumedStatement, type Sessi
 import { type Conversion, toConversionResult } from '../driver/binary-format.js';
 import { copyErrorFields } from '../driver/driver-reply.js';
 import type { DriverSql } from '../driver/driver-sql.js';
+import { keepOwnNotifications, mentionsListen } from '../notifications.js';
 import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
 import { literal } from '../sql/quote.js';
 import { describeStatement } from '../sql/statement.js';
@@ -38,6 +39,8 @@ export class CallExecutor {
   readonly #waitDetector: WaitDetector;
   /** Conversions use a separate connection per database, outside any transaction. */
   readonly #converters = new Map<ServerDatabase, ServerSession>();
+  /** Includes closed sessions, whose notifications may still arrive. */
+  readonly #databasesByPid = new Map<number, string>();
   #lastBlockOrder = 0;
 
   constructor(
@@ -187,6 +190,7 @@ export class CallExecutor {
       ServerConnection.open(address, `${names.shared} ${session.name}`, settings),
     );
     session.connection = connection;
+    this.#databasesByPid.set(connection.process.pid, session.database.name);
     const table = captureTable(names.shared, connection.process.pid);
     await aborter.guard(admin.runInternal(`CREATE TABLE ${table} (LIKE ${names.shared}.capture)`));
     await aborter.guard(initSession(session, connection, names.shared, now));
@@ -205,6 +209,7 @@ export class CallExecutor {
       blockOrder: null,
     };
     session.sent = sent;
+    session.mayListen ||= mentionsListen(call.text);
     session.waitsFor = [];
     const withSchemas = withSchemaNames(call.text, session.database.readableDatabases ?? []);
     const withClock = withVirtualClock(withSchemas.text, this.run.names.shared);
@@ -238,7 +243,19 @@ export class CallExecutor {
     for (const { session, captured } of sortByEndOrder(endedCalls)) {
       resumed.push({ session, ...(await this.#finish(session as ConnectedSession, captured)) });
     }
+    await this.#collectNotifications();
     return resumed;
+  }
+
+  /** A commit signals the listeners before it replies, so one round trip brings each of them its notifications. */
+  async #collectNotifications(): Promise<void> {
+    for (const { mayListen, sent, connection, database, notifications } of this.#connectedSessions()) {
+      if (!mayListen || sent || connection.status !== 'I') continue;
+      await this.run.aborter.guard(connection.script(''));
+      const received = connection.notifications.splice(0);
+      for (const notification of keepOwnNotifications(received, database.name, this.#databasesByPid))
+        notifications.push(notification);
+    }
   }
 
   /** Builds the result of the session's finished statement and frees the session for its next call. */

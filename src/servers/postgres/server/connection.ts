@@ -3,6 +3,7 @@ import { assert, Bug, present } from '../../../common/base/assert.js';
 import type { SqlValue } from '../../../common/model/sql.js';
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
 import { withHexColumns } from '../driver/binary-columns.js';
+import type { ReceivedNotification } from '../notifications.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { type ServerAddress, withoutSecrets } from './address.js';
@@ -34,6 +35,7 @@ export class ServerConnection {
   readonly #reader: ReplyReader;
   /** Resolves when either side has closed the connection. */
   readonly ended: Promise<void>;
+  readonly notifications: ReceivedNotification[] = [];
   #process: ServerProcess = { pid: 0, started: '' };
   #status: TransactionStatus = 'I';
   #deadlockChecks = 0;
@@ -72,6 +74,9 @@ export class ServerConnection {
     };
     this.#client.on('error', (error) => this.#markLost(error));
     this.#client.on('notice', ({ routine, message }) => this.#onNotice(routine, message));
+    this.#client.on('notification', ({ processId, channel, payload = '' }) => {
+      this.notifications.push({ processId, channel, payload });
+    });
     this.ended = new Promise((resolve) => {
       this.#client.on('end', () => {
         this.#markLost(new Error('the connection was closed'));

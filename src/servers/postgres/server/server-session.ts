@@ -5,6 +5,7 @@ import { BaseSession } from '../base-session.js';
 import type { ConversionResult, DriverSession, ResumedStatement, SessionResult } from '../database.js';
 import type { Conversion } from '../driver/binary-format.js';
 import type { DriverSql } from '../driver/driver-sql.js';
+import { mentionsListen } from '../notifications.js';
 import type { SessionCall } from '../session-call.js';
 import type { DatabaseRoles } from '../setup-sql.js';
 import { isWord, splitStatements } from '../sql/split.js';
@@ -58,6 +59,7 @@ export class ServerSession extends BaseSession implements DriverSession {
   sent: SentCall | null = null;
   waitsFor: readonly Waiter[] = [];
   isClosed = false;
+  mayListen: boolean;
   /** False if the role and search path may have changed and must be set again. */
   identityIsSet = false;
   /** The virtual time last set on the connection. */
@@ -72,6 +74,7 @@ export class ServerSession extends BaseSession implements DriverSession {
     driver: DriverSql | null = null,
   ) {
     super(name, database.readOnly, driver);
+    this.mayListen = mentionsListen(database.definition);
   }
 
   protected call(call: SessionCall): Promise<SessionResult> {

@@ -49,23 +49,7 @@ export function adaptDefinition(definition: string): string {
     const qualifiers = [...findPublicQualifiers(tokens), ...schemas.qualifiersIn(tokens)];
     return [...findSearchPaths(tokens, schemas.names, qualifiers), ...qualifiers, ...findConcurrently(tokens)];
   });
-  return withoutNotifications(blankOut(text, spans));
-}
-
-/**
- * Replaces `pg_notify` with a no-op: no session can LISTEN, and on a real server the notification would leave the
- * scenario. `num_nulls` accepts any arguments, has no side effects, and has a name of the same length.
- */
-function withoutNotifications(text: string): string {
-  if (!/pg_notify/i.test(text)) return text;
-  return replaceInCode(text, /\bpg_notify(?=\s*\()/gi, 'num_nulls');
-}
-
-/** Replaces matches in statements and function bodies, but not in strings, quoted names or comments. */
-function replaceInCode(text: string, pattern: RegExp, replacement: string): string {
-  const code = splitStatements(text).flatMap((statement) => [...statement.tokens, ...blockTokens(statement)]);
-  const wordStarts = new Set(code.filter(({ kind }) => kind === 'word').map(({ start }) => start));
-  return text.replace(pattern, (match, offset: number) => (wordStarts.has(offset) ? replacement : match));
+  return blankOut(text, spans);
 }
 
 /** A definition runs in a transaction, which CONCURRENTLY forbids. Without other sessions, the result is the same. */

@@ -19,7 +19,7 @@ export type SqlContext = 'step' | 'invariant' | 'definition';
 
 /** The codes that do not apply in `context`. */
 export function codesAllowedIn(context: SqlContext): readonly RefusalCode[] {
-  return context === 'invariant' ? [] : SESSION_STATE_CODES;
+  return context === 'invariant' ? [] : [...SESSION_STATE_CODES, 'notification'];
 }
 
 const codeByFirstWord = new Map<string, RefusalCode>([
@@ -91,6 +91,8 @@ function pairWith(code: RefusalCode): (name: string) => [string, RefusalCode] {
 /** Why `statement` is rejected in `context`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
 export function findRefusal(statement: StatementTokens, context: SqlContext): Refusal | null {
   const refusal = checkCommand(statement.tokens, context);
+  // A definition runs on a connection that outlives the scenario.
+  if (context === 'definition' && isWord(statement.tokens[0], 'listen')) return refusal;
   if (refusal && !codesAllowedIn(context).includes(refusal.code)) return refusal;
   return context === 'definition' ? null : checkSelectInto(statement.tokens);
 }

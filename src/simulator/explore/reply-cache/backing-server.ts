@@ -157,7 +157,10 @@ export class BackingServer {
   async run(query: Query, state: ServerState): Promise<QueryResult> {
     const { open } = state;
     const inspectionBefore = state.conflicts && (await this.server.inspect([]));
+    // The route to this state may have repeated earlier notifications.
+    this.#takeDeliveries();
     const executed = await this.#send(query);
+    const deliveries = this.#takeDeliveries();
     const reply = {
       ...executed,
       changes: this.#hideKeys(executed.changes),
@@ -174,13 +177,20 @@ export class BackingServer {
       sessions: this.#sessions,
       code: hasCode ? definition : null,
       observesSessions: this.traits.observesSessions,
+      hasListeners: this.traits.listens === true,
     };
     const effects = await inspectAfter(inspected, query, state, inspectionBefore);
     const report = effects.sessions.find(({ session }) => session === query.session);
     const isEmpty = report !== undefined && !report.hidden && !report.holdsLocks && !report.keepsSnapshot;
     const holdsNothing = isEmpty && this.#mayHoldNothing(query, reply);
     if (holdsNothing) await this.#sessionOf(query).rollback();
-    return { reply, uncommitted, holdsNothing, ...effects };
+    return { reply, deliveries, uncommitted, holdsNothing, ...effects };
+  }
+
+  #takeDeliveries(): QueryResult['deliveries'] {
+    return [...this.#sessions].flatMap(([session, { notifications }]) =>
+      notifications.splice(0).map((notification) => ({ session, ...notification })),
+    );
   }
 
   async #send(query: Query): Promise<SessionResult> {

@@ -17,6 +17,7 @@ import { CachingSession, type SessionHost } from './caching-session.js';
 import { initialStateId, ReplyCache } from './reply-cache.js';
 import {
   emptyReply,
+  isListening,
   type PendingQuery,
   type Query,
   type ServerState,
@@ -70,6 +71,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       key,
       times,
       modes: deferredBegin?.statements.filter((text) => text !== 'BEGIN') ?? [],
+      isListening: this.#current !== null && isListening(this.#current, key),
       inTransaction: open.some(({ session }) => session === key),
     }));
   }
@@ -188,7 +190,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
 
   async #reply(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<CachedResult> {
     const current = await this.#currentState();
-    const localReply = this.#handleEmptyTransaction(session, request, current);
+    // Even an empty transaction holds back a listener's notifications.
+    const localReply = !isListening(current, session.key) && this.#handleEmptyTransaction(session, request, current);
     if (localReply) return localReply;
     const { key, database, scope, deferredBegin, hasQueried } = session;
     let begin = deferredBegin;
@@ -200,6 +203,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     const entry = this.#cache.find(current, query) ?? (await this.#cache.load(current, query));
     if ('refusal' in entry) throw entry.refusal;
     this.#current = entry.to;
+    for (const { session: listener, ...notification } of entry.deliveries)
+      present(this.#sessions.get(listener), `session ${listener}`).notifications.push(notification);
     if (!entry.holdsNothing) session.deferredBegin = null;
     session.hasQueried = entry.holdsNothing;
     const resumed = entry.reply.resumed.map(({ session: other, database: _, ...rest }) => ({

@@ -1,6 +1,7 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { RowChange, SqlValue } from '../../../common/model/sql.js';
 import type { ResumedStatement, Session, SessionResult, SessionScope } from '../../../servers/postgres/database.js';
+import type { ChannelNotification } from '../../../servers/postgres/notifications.js';
 import type { DeferredBegin, Query, SessionTimes } from './server-state.js';
 
 /** The part of the caching server that its sessions call. */
@@ -16,6 +17,7 @@ const andChainPattern = /\band\s+chain\b/i;
 
 export class CachingSession implements Session {
   readonly key: string;
+  readonly notifications: ChannelNotification[] = [];
   /** A BEGIN that is held back while the transaction holds no snapshot, locks or writes; otherwise null. */
   deferredBegin: DeferredBegin | null = null;
   /** Whether the transaction whose BEGIN is held back has run a query. */

@@ -1,7 +1,7 @@
 import { present } from '../../../common/base/assert.js';
 import type { Answer } from '../../../servers/postgres/database.js';
 import { abortOf, discardsTransaction } from './history.js';
-import type { NewState, Query, QueryResult, ServerState } from './server-state.js';
+import { isListening, type NewState, type Query, type QueryResult, type ServerState } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
 import { describeTransaction } from './state-key.js';
 
@@ -92,10 +92,10 @@ function anonymizeState(state: ServerState): AnonymousKey {
   return withSessionStates(events.reduce(anonymizeQuery, anonymizeModel(start, { keepsAborted: true })), state);
 }
 
-/** An aborted transaction matters only if a later event of the history belongs to it. */
+/** An aborted transaction matters only if a later event of the history belongs to it, or if it holds back notifications. */
 function anonymizeModel(state: ServerState, { keepsAborted }: { readonly keepsAborted: boolean }): AnonymousKey {
   const { rowsId, waiting, conflicts, counterUses, baseline } = state;
-  const open = state.open.filter(({ isAborted }) => keepsAborted || !isAborted);
+  const open = state.open.filter(({ isAborted, session }) => keepsAborted || !isAborted || isListening(state, session));
   const sessions = [...new Set([...open.map(({ session }) => session), ...waiting])];
   const parts = [
     rowsId,
@@ -125,6 +125,7 @@ function renameSessions(recorded: RecordedReply, from: readonly string[], to: re
     answer.kind === 'blocked' ? { ...answer, by: answer.by.map((name) => names.get(name) ?? name) } : answer;
   return {
     ...recorded,
+    deliveries: recorded.deliveries.map((delivery) => ({ ...delivery, session: keyOf(delivery.session) })),
     sessions: recorded.sessions.map((report) => ({ ...report, session: keyOf(report.session) })),
     conflicts: conflicts && {
       ...conflicts,

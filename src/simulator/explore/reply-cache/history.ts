@@ -11,7 +11,8 @@ import { transactionCommandOf } from './statement-effects.js';
  */
 export function discardsTransaction({ open, sessions }: ServerState, { session, kind, text }: Query): boolean {
   const sessionState = sessions.get(session);
-  if (sessionState?.hidden === 'session' || sessionState?.lockCalls.length) return false;
+  if (sessionState?.hidden === 'session' || sessionState?.lockCalls.length || sessionState?.channels.length)
+    return false;
   if (kind === 'raise') return !open.some((transaction) => transaction.session === session && transaction.hasSavepoint);
   return kind === 'close' || (kind === 'execute' && transactionCommandOf(text) === 'ROLLBACK');
 }

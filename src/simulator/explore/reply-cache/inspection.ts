@@ -12,13 +12,14 @@ export interface InspectedServer {
   /** The definition of the query's database, if it has functions or rules. */
   readonly code: string | null;
   readonly observesSessions: boolean;
+  readonly hasListeners: boolean;
 }
 
-export type QueryEffects = Pick<QueryResult, 'sessions' | 'conflicts' | 'usesCounter' | 'localSettings'>;
+export type QueryEffects = Pick<QueryResult, 'sessions' | 'conflicts' | 'usesCounter' | 'localSettings' | 'mayNotify'>;
 
 /** `state` and `earlier` are from before the query. `earlier` is needed only if that state has conflicts. */
 export async function inspectAfter(
-  { server, sessions, code, observesSessions }: InspectedServer,
+  { server, sessions, code, observesSessions, hasListeners }: InspectedServer,
   query: Query,
   state: ServerState,
   earlier: Inspection | null,
@@ -39,14 +40,18 @@ export async function inspectAfter(
     keys.map((key) => ({ session: sessionOf(key), asksForState: mayHaveState(key) && !observesSessions })),
   );
   const reports = keys.map((key, index): SessionReport => {
-    const { holdsLocks, keepsSnapshot, hasWaitedAgain, mayHaveSessionState } = present(facts.sessions[index], 'facts');
+    const { holdsLocks, keepsSnapshot, hasWaitedAgain, mayHaveSessionState, channels } = present(
+      facts.sessions[index],
+      'facts',
+    );
     const waitState = hasWaitedAgain ? 'wait' : null;
     const hidden = mayHaveState(key) && mayHaveSessionState ? 'session' : waitState;
-    return { session: key, hidden, holdsLocks, keepsSnapshot };
+    return { session: key, hidden, holdsLocks, keepsSnapshot, channels };
   });
   return {
     sessions: reports,
     conflicts: reportConflicts(facts, earlier, sessions),
+    mayNotify: hasListeners && effects.some(({ mayNotify }) => mayNotify),
     usesCounter: runsCode || effects.some(({ mayUseCounter }) => mayUseCounter),
     localSettings: effects.flatMap(({ localSettings }) => localSettings),
   };

@@ -4,16 +4,17 @@ import type { BackingServer } from './backing-server.js';
 import { DatabaseParts } from './database-parts.js';
 import { EquivalentReplies, type RecordedReply } from './equivalent-replies.js';
 import { compareByRoute } from './route.js';
-import type {
-  CachedReply,
-  CacheEntry,
-  NewState,
-  PendingQuery,
-  Query,
-  QueryResult,
-  ServerState,
+import {
+  type CachedReply,
+  type CacheEntry,
+  isListening,
+  type NewState,
+  type PendingQuery,
+  type Query,
+  type QueryResult,
+  type ServerState,
 } from './server-state.js';
-import { isAtRest, stateAfter } from './state-changes.js';
+import { isAtRest, stateAfter, withBaseline } from './state-changes.js';
 import { fingerprintReply, serverStateKey } from './state-key.js';
 
 /** The id of the state before the first query. It is valid even before that state is interned. */
@@ -102,11 +103,11 @@ export class ReplyCache {
     const cacheEntry = this.find(this.#stateById(state), query);
     if (!cacheEntry) return null;
     if ('refusal' in cacheEntry) return cacheEntry.refusal.reason;
-    const { reply, to, holdsNothing } = cacheEntry;
+    const { reply, deliveries, to, holdsNothing } = cacheEntry;
     return {
-      fingerprint: `${fingerprintReply(reply)} ${holdsNothing}`,
+      fingerprint: `${fingerprintReply(reply)} ${holdsNothing} ${isListening(to, query.session)}`,
       to: to.id,
-      unblocksOthers: reply.resumed.length > 0,
+      unblocksOthers: reply.resumed.length > 0 || deliveries.length > 0,
     };
   }
 
@@ -146,14 +147,14 @@ export class ReplyCache {
   }
 
   #createEntry(state: ServerState, query: Query, recorded: RecordedReply): Exclude<CacheEntry, { refusal: unknown }> {
-    const { reply, holdsNothing, baseline } = recorded;
-    if (holdsNothing) return { reply, to: state, holdsNothing };
+    const { reply, deliveries, holdsNothing, baseline } = recorded;
+    if (holdsNothing) return { reply, deliveries, to: state, holdsNothing };
     const next = stateAfter(state, query, recorded);
-    const to = this.intern(baseline ? { ...next, baseline, counterUses: [] } : next);
-    return { reply, to, holdsNothing };
+    const to = this.intern(baseline ? withBaseline(next, baseline) : next);
+    return { reply, deliveries, to, holdsNothing };
   }
 
-  /** Saves a new baseline if the query leaves no open transaction and no session state. */
+  /** Saves a new baseline if the query leaves no open transaction and no session state but subscriptions. */
   async #saveBaseline(state: ServerState, query: Query, result: QueryResult): Promise<RecordedReply['baseline']> {
     if (result.holdsNothing || !isAtRest(stateAfter(state, query, result))) return null;
     return { saved: await this.backing.save(), queriesSince: [], contendedQueries: [] };

@@ -13,6 +13,7 @@ import type {
   SessionScope,
   TableRows,
 } from '../../../servers/postgres/database.js';
+import type { ChannelNotification } from '../../../servers/postgres/notifications.js';
 
 /** Facts about all SQL of a scenario that turn off a shortcut of the cache. */
 export interface SqlTraits {
@@ -20,6 +21,8 @@ export interface SqlTraits {
   readonly observesSessions: boolean;
   /** Whether SQL may lock a whole table, and so wait for a transaction that has only read it. */
   readonly locksTables: boolean;
+  /** Whether SQL may subscribe to a channel. Otherwise, a notification has no effect. */
+  readonly listens?: boolean;
   /** Whether SQL may generate UUIDs or seeded random numbers, which come from a counter. */
   readonly generatesValues?: boolean;
   /** Whether the committed rows and the clock determine the result of each invariant query. */
@@ -31,6 +34,7 @@ export interface CachedReply {
   readonly fingerprint: string;
   /** The id of the next state. */
   readonly to: number;
+  /** Whether it ends a lock wait or delivers a notification. */
   readonly unblocksOthers: boolean;
 }
 
@@ -59,6 +63,7 @@ export interface StateTracker {
     readonly times: SessionTimes;
     /** The deferred statements that set the transaction's modes. */
     readonly modes: readonly string[];
+    readonly isListening?: boolean;
   }[];
   /** The queries since the last call; null turns the transition cache off. */
   takeQueries(): readonly Query[] | null;
@@ -93,12 +98,16 @@ export interface SessionState {
   readonly lockCalls: readonly string[];
   /** The sorted names of the custom settings that it has defined with SET LOCAL. */
   readonly settings: readonly string[];
+  /** The sorted channels that it listens on. */
+  readonly channels: readonly string[];
+  /** The transactions that may have notified it during its own transaction. PostgreSQL holds those notifications back. */
+  readonly notifiers: readonly string[];
 }
 
 /** What PostgreSQL reports about a session after a query. */
 export interface SessionReport
   extends Pick<SessionState, 'hidden'>,
-    Pick<SessionFacts, 'holdsLocks' | 'keepsSnapshot'> {
+    Pick<SessionFacts, 'holdsLocks' | 'keepsSnapshot' | 'channels'> {
   readonly session: string;
 }
 
@@ -154,6 +163,9 @@ export interface Reply extends Omit<SessionResult, 'resumed'> {
 
 export interface QueryResult {
   readonly reply: Reply;
+  /** The notifications that arrived, with the key of each listener. */
+  readonly deliveries: readonly (ChannelNotification & { readonly session: string })[];
+  readonly mayNotify: boolean;
   /** The transaction had no locks or writes and was rolled back. The session's next statement begins it again. */
   readonly holdsNothing: boolean;
   /**
@@ -193,6 +205,7 @@ export interface OpenTransaction {
   readonly statements: readonly ExecutedStatement[];
   readonly firstQuery: Query;
   readonly hasSavepoint: boolean;
+  readonly mayNotify: boolean;
   /** Null at READ COMMITTED. */
   readonly snapshot: Snapshot | null;
   /** Whether it can only end. It then holds nothing, and `statements` is empty. */
@@ -231,6 +244,7 @@ export interface ServerState {
 export type CacheEntry =
   | {
       readonly reply: Reply;
+      readonly deliveries: QueryResult['deliveries'];
       readonly to: ServerState;
       /** Whether the session's transaction still holds no locks or writes. */
       readonly holdsNothing: boolean;
@@ -244,4 +258,8 @@ export type NewState = Omit<ServerState, 'id' | 'rowsId' | 'replies' | 'tables'>
 export function emptyReply(tag: string): SessionResult & { readonly resumed: readonly [] } {
   const answer = { kind: 'done', result: { tag, columns: [], rows: [] } } as const;
   return { answer, changes: [], transaction: 'none', resumed: [] };
+}
+
+export function isListening({ sessions }: NewState, session: string): boolean {
+  return (sessions.get(session)?.channels.length ?? 0) > 0;
 }

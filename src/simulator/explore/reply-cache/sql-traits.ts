@@ -1,3 +1,4 @@
+import { mentionsListen } from '../../../servers/postgres/notifications.js';
 import { buildDefinitions } from '../../engine/world/databases.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { SqlTraits } from './server-state.js';
@@ -18,6 +19,7 @@ export function findSqlTraits(scenario: Scenario): SqlTraits {
   return {
     observesSessions,
     locksTables,
+    listens: mentionsListen(sql),
     generatesValues: generatorCall.test(sql),
     checksOnlyRows: !observesSessions && !locksTables && !counterReader.test(sql) && !/advisory/i.test(queries.join()),
   };

@@ -1,8 +1,10 @@
 // Derives the next server state from a query and its reply.
 
 import { present } from '../../../common/base/assert.js';
+import { scenarioStart } from '../../../common/base/time.js';
 import type { Row, RowChange } from '../../../common/model/sql.js';
 import type { TableRows } from '../../../servers/postgres/database.js';
+import { identifier } from '../../../servers/postgres/sql/quote.js';
 import { historyAfter } from './history.js';
 import type {
   CommittedRows,
@@ -15,6 +17,7 @@ import type {
   ServerState,
   SessionState,
 } from './server-state.js';
+import { databaseOfKey } from './session-key.js';
 import { describeTransaction, observablePart } from './state-key.js';
 import { effectsOf } from './statement-effects.js';
 
@@ -29,7 +32,29 @@ export function collectInitialRows(
 }
 
 export function isAtRest({ open, sessions }: NewState): boolean {
-  return open.length === 0 && sessions.size === 0;
+  return open.length === 0 && [...sessions.values()].every(isRestorable);
+}
+
+function isRestorable({ hidden, lockCalls, settings }: SessionState): boolean {
+  return !hidden && lockCalls.length === 0 && settings.length === 0;
+}
+
+/** Gives a state at rest its own baseline. A restore ends all subscriptions, so the baseline renews them. */
+export function withBaseline(state: NewState, baseline: NewState['baseline']): NewState {
+  const queriesSince = [...state.sessions].flatMap(([session, { channels }]) =>
+    channels.map(
+      (channel): Query => ({
+        session,
+        database: databaseOfKey(session),
+        kind: 'execute',
+        text: `LISTEN ${identifier(channel)}`,
+        parameters: [],
+        begin: null,
+        clock: scenarioStart,
+      }),
+    ),
+  );
+  return { ...state, baseline: { ...baseline, queriesSince }, counterUses: [] };
 }
 
 export function stateAfter(before: ServerState, query: Query, result: QueryResult): NewState {
@@ -60,7 +85,7 @@ export function stateAfter(before: ServerState, query: Query, result: QueryResul
 
 type Outcome = Omit<Reply, 'resumed'>;
 
-const noSessionState: SessionState = { hidden: null, lockCalls: [], settings: [] };
+const noSessionState: SessionState = { hidden: null, lockCalls: [], settings: [], channels: [], notifiers: [] };
 
 /** Applies the statements that one query ran or resumed, in the order in which they finished. */
 class StateChange {
@@ -89,7 +114,7 @@ class StateChange {
 
   send(query: Query, uncommitted: unknown): void {
     const { session, database, text } = query;
-    const { reply, sessions } = this.result;
+    const { reply, sessions, mayNotify } = this.result;
     const { rowsId } = this.before;
     const earlierTransaction = this.#transactionOf(session);
     const keepsSnapshot = sessions.some((report) => report.session === session && report.keepsSnapshot);
@@ -102,11 +127,12 @@ class StateChange {
       hasSavepoint: earlierTransaction?.hasSavepoint || (effectsOf(text).setsSavepoint && reply.answer.kind === 'done'),
       snapshot: earlierTransaction?.snapshot ?? (keepsSnapshot ? { rowsId, commits: [], isTaken: false } : null),
       isAborted: false,
+      mayNotify: earlierTransaction?.mayNotify || mayNotify,
     };
     const isBlocked = reply.answer.kind === 'blocked';
     if (isBlocked) this.waiting = [...this.waiting, session];
-    // A blocked statement keeps the snapshot that it started with.
-    const context = [query.clock, isBlocked ? rowsId : uncommitted];
+    // A blocked statement keeps the snapshot that it started with. No reply shows the notifications that rows led to.
+    const context = [query.clock, isBlocked ? rowsId : uncommitted, ...(mayNotify ? [rowsId] : [])];
     this.#record(transaction, query, reply, context);
   }
 
@@ -117,19 +143,30 @@ class StateChange {
     // A finished statement looks the same whether or not it waited, except for locks on rows that it then skipped.
     const keepsWait = effectsOf(query.text).mayLockRows || transaction.snapshot?.isTaken === false;
     const statements = keepsWait ? transaction.statements : transaction.statements.slice(0, -1);
-    this.#record({ ...transaction, statements }, query, resumed, [clock, uncommitted]);
+    this.#record({ ...transaction, statements }, query, resumed, [
+      clock,
+      uncommitted,
+      ...(transaction.mayNotify ? [[...this.rows]] : []),
+    ]);
   }
 
   sessionsAfter({ session: sender }: Query): NewState['sessions'] {
-    for (const { session, hidden, holdsLocks } of this.result.sessions) {
-      const { lockCalls, settings } = this.#sessions.get(session) ?? noSessionState;
+    for (const { session, hidden, holdsLocks, channels } of this.result.sessions) {
+      const {
+        lockCalls,
+        settings,
+        notifiers,
+        channels: earlierChannels,
+      } = this.#sessions.get(session) ?? noSessionState;
       const addedSettings = session === sender ? this.result.localSettings : [];
       const state = {
         hidden,
         lockCalls: holdsLocks ? lockCalls : [],
         settings: [...new Set([...settings, ...addedSettings])].sort(),
+        channels: channels ?? earlierChannels,
+        notifiers: this.#transactionOf(session) ? notifiers : [],
       };
-      if (hidden || state.lockCalls.length > 0 || state.settings.length > 0) this.#sessions.set(session, state);
+      if (!isRestorable(state) || state.channels.length > 0) this.#sessions.set(session, state);
       else this.#sessions.delete(session);
     }
     return this.#sessions;
@@ -178,6 +215,17 @@ class StateChange {
       this.#sessions.set(session, { ...state, lockCalls: [...state.lockCalls, call] });
     }
     if (changes.length > 0) this.#commit(database, changes);
+    const hasCommitted = outcome.transaction === 'none' && answer.kind === 'done' && answer.result.tag !== 'ROLLBACK';
+    if (updated.mayNotify && (hasCommitted || changes.length > 0)) this.#addNotifier(updated);
+  }
+
+  #addNotifier(notifier: OpenTransaction): void {
+    for (const { session, database } of this.open) {
+      const state = this.#sessions.get(session);
+      if (!state?.channels.length || database !== notifier.database) continue;
+      const notifiers = [...new Set([...state.notifiers, describeTransaction(notifier)])].sort();
+      this.#sessions.set(session, { ...state, notifiers });
+    }
   }
 
   #replace(transaction: OpenTransaction): void {

@@ -22,6 +22,7 @@ export interface StatementEffects {
   /** Whether it may take a value from a sequence, unless the database has functions. */
   readonly mayUseCounter: boolean;
   readonly mayLockRows: boolean;
+  readonly mayNotify: boolean;
   /** Whether it writes nothing, or only values that it contains. Other writes depend on when they ran. */
   readonly hasFixedWrites: boolean;
   readonly setsSavepoint: boolean;
@@ -30,7 +31,7 @@ export interface StatementEffects {
 }
 
 const dataKeywords = ['select', 'with', 'values', 'table', 'insert', 'update', 'delete', 'merge'];
-const sessionKeywords = ['declare', 'prepare', 'execute', 'deallocate', 'listen', 'discard', 'load'];
+const sessionKeywords = ['declare', 'prepare', 'execute', 'deallocate', 'discard', 'load'];
 
 const sessionLockFunction = /^pg_(?:try_)?advisory_(?:un)?lock/;
 const sideEffectFunction = /^(?:set_config|pg_notify)$|advisory/;
@@ -68,6 +69,7 @@ function analyze(text: string): StatementEffects {
     localSettings: listCustomLocalSettings(text),
     mayUseCounter: runsCode || hasWord('insert', 'merge', 'default') || callsFunction(counterFunction),
     mayLockRows: runsCode || hasWord('update', 'delete', 'merge', 'share') || !isLoneInsertOrLock(text),
+    mayNotify: /notify|\bexecute\b(?! (?:function|procedure))/i.test(text),
     hasFixedWrites: !runsCode && (!computesRows || isWord(firstWord, 'select')),
     setsSavepoint: isWord(firstWord, 'savepoint'),
     maySetModes: isWord(firstWord, 'begin', 'start', 'set', 'reset') || callsFunction(/^set_config$/),

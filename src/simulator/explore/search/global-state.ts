@@ -55,13 +55,13 @@ export class StateInterner {
           hasTimer: state.hasTimer || ownSessions.some(({ times }) => times.activeAt !== null),
         };
         // Session number 0 outside a transaction behaves like a session not yet opened, so leave it out.
-        const sessionFingerprints = ownSessions.flatMap(({ key, inTransaction, times, modes }) => {
+        const sessionFingerprints = ownSessions.flatMap(({ key, inTransaction, times, modes, isListening }) => {
           const beganAfterAdvance = times.beganAt !== null && times.beganAt !== scenarioStart;
           const isTimed = times.usesTimeouts || beganAfterAdvance;
           const isLikeUnopened = !inTransaction && !isTimed && modes.length === 0 && numberOfKey(key) === 0;
-          if (isLikeUnopened) return [];
+          if (isLikeUnopened && !isListening) return [];
           const anonymousKey = [databaseOfKey(key), sessions.indexOf(nameOfKey(key)), numberOfKey(key)];
-          return [[anonymousKey, inTransaction, times, modes]];
+          return [[anonymousKey, inTransaction, times, modes, isListening]];
         });
         return this.#locals.intern(
           canonicalJson([this.#symmetryClassOf(run, name), local, sessionFingerprints]),

@@ -1,0 +1,28 @@
+// A scenario's databases are schemas of one real database, so they share its channels. Each engine therefore passes on
+// a notification only if the sender's pid belongs to a session of the listener's database.
+
+export interface ChannelNotification {
+  readonly channel: string;
+  readonly payload: string;
+}
+
+export interface ReceivedNotification extends ChannelNotification {
+  /** The pid of the sender. */
+  readonly processId: number;
+}
+
+/** Whether a statement or a definition may subscribe to a channel. A false positive only costs time. */
+export function mentionsListen(sql: string): boolean {
+  return /\blisten\b/i.test(sql);
+}
+
+/** `senders` maps pids to the names of their databases. */
+export function keepOwnNotifications(
+  received: readonly ReceivedNotification[],
+  database: string,
+  senders: ReadonlyMap<number, string>,
+): ChannelNotification[] {
+  return received
+    .filter(({ processId }) => senders.get(processId) === database)
+    .map(({ channel, payload }) => ({ channel, payload }));
+}
