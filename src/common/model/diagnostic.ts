@@ -43,6 +43,7 @@ export type ImpossibleFault =
   | 'fetch-delay'
   | 'member-delay'
   | 'no-request'
+  | 'wait'
   | 'response'
   | 'noticed';
 
@@ -142,6 +143,7 @@ export interface ErrorArgs {
 
 /** The message arguments for each warning code. A warning marks something valid that is probably a mistake. */
 export interface WarningArgs {
+  readonly 'unknown-command': { readonly line: number; readonly why: LocalText };
   readonly 'fault-never-fires': {
     readonly operation: Operation;
     readonly fault: FaultKind;
@@ -266,6 +268,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'topic-without-ids': true,
   'never-pending': true,
   'repeated-event-id': true,
+  'unknown-command': true,
   'wall-clock': true,
   'plain-transaction-id': true,
   'ambiguous-date': true,

@@ -49,8 +49,11 @@ export function isKafkaOperation(operation: Operation): operation is KafkaClient
 export const SLOT_OPERATIONS = ['read-changes', 'confirm'] as const;
 export type SlotOperation = (typeof SLOT_OPERATIONS)[number];
 
-/** `effect` is a call to an external system, such as a payment provider. `respond` is an endpoint's response. */
-const NON_SQL_OPERATIONS = [...KAFKA_CLIENT_CALLS, ...SLOT_OPERATIONS, 'effect', 'respond'] as const;
+/**
+ * `effect` is a call to an external system, such as a payment provider. `respond` is an endpoint's response, and
+ * `wait` starts a poller's wait for a notification.
+ */
+const NON_SQL_OPERATIONS = [...KAFKA_CLIENT_CALLS, ...SLOT_OPERATIONS, 'effect', 'respond', 'wait'] as const;
 
 export const BUILT_IN_OPERATIONS = [...SQL_OPERATIONS, ...NON_SQL_OPERATIONS] as const;
 export type BuiltInOperation = (typeof BUILT_IN_OPERATIONS)[number];

@@ -69,6 +69,7 @@ export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescr
   effect: {
     done: { en: 'executed the call', ru: 'выполнил вызов' },
   },
+  wait: localCall,
   respond: {
     done: { en: 'sent the response', ru: 'отправил ответ' },
     isFollowUp: true,

@@ -243,6 +243,7 @@ steps:
     right: camelCaseId('{partitions: 1, event-id: value.eventId}'),
   },
   'never-pending': { wrong: statusColumn('sent'), right: statusColumn('{sent: false}') },
+  'unknown-command': { wrong: handler('efect charge'), right: handler('effect charge') },
   'repeated-event-id': {
     wrong:
       'steps:\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 2}}\n  - P: {produce: {topic: tickets, value: {event_id: a}, count: 3}}',

@@ -8,7 +8,7 @@ export const refusalExamples: Readonly<Record<RefusalCode, string>> = {
   'select-into': 'SELECT event_id INTO seen FROM inbox',
   'session-setting': "SET lock_timeout = '1s'",
   'search-path': 'SET search_path TO tickets',
-  notification: 'NOTIFY outbox',
+  notification: "SELECT pg_notify('outbox', '')",
   'prepared-statement': 'PREPARE seen AS SELECT event_id FROM inbox',
   'cursor-with-hold': 'DECLARE seen CURSOR WITH HOLD FOR SELECT event_id FROM inbox',
   'session-lock': 'SELECT pg_advisory_lock(1)',

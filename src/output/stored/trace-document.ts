@@ -136,6 +136,7 @@ function resultDocument({ result, error }: OperationDone): ResultDocument | null
     case 'response':
       return { status: result.status, body: result.body };
     case 'effect':
+    case 'wait':
     case undefined:
       return null;
   }

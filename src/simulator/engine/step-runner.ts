@@ -162,12 +162,13 @@ export class StepRunner {
     for (const { number, step, plan, firstEvent } of this.#openSteps.filter(isFinished)) {
       const isExternalHandler = 'actor' in step && this.world.processes.get(step.actor)?.spec.externalHandler;
       const handlerFlag = isExternalHandler && ({ byExternalHandler: true } as const);
-      for (const { line, operation, fault, occurrence } of plan.unfiredFaults()) {
+      for (const { line, operation, codeLine, fault, occurrence } of plan.unfiredFaults()) {
         recorder.emit({
           kind: 'fault-unfired',
           step: number,
           line,
           operation,
+          ...(codeLine && { codeLine }),
           fault: fault.kind,
           occurrence,
           ...handlerFlag,

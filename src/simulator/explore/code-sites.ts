@@ -36,6 +36,8 @@ function labelInstruction(instruction: Instruction): string {
       const verb = instruction.tokens.find(({ kind }) => kind === 'word')?.value ?? 'sql';
       return `${verb.toUpperCase()} ${summarizeSql(instruction.text).table ?? ''}`.trim();
     }
+    case 'effect':
+      return `effect ${instruction.name}`;
     case 'begin':
     case 'commit':
     case 'rollback':

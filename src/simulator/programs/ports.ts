@@ -142,7 +142,8 @@ export interface ChangeStream {
 
 /** Calls an external system, such as a payment provider. Rejects with {@link EffectError}. */
 interface EffectClient {
-  perform(effect: string, event: string): Promise<void>;
+  /** The system applies calls with the same name and `key` once. */
+  perform(effect: string, event: string | null, key?: string | null): Promise<void>;
 }
 
 /** The fields of a client's request to a service. */
@@ -166,10 +167,21 @@ export interface ExternalHandlerPort {
   cleanUp(): Promise<void>;
 }
 
+/** What only inline code needs. */
+export interface InlineCodePort {
+  /** Reports the line that runs next; null for what the program does on its own. */
+  atLine(line: number | null): void;
+  /** Reports a `fail` line, or else the parameter that a command lacks. */
+  reportFailure(missingName: string | null): void;
+  /** The record's event id, or else its position. */
+  identifyRecord(record: ConsumedRecord): string;
+  /** Resolves to true if the process goes to sleep. The engine then holds back its next operation until it wakes. */
+  wait(milliseconds: number | null): Promise<boolean>;
+}
+
 /** The dependencies of a unit of work. A program declares the ones that it needs in `Program.ports`. */
 export interface Ports {
-  /** Inline code reports the line that it runs next; null for what the program does on its own. */
-  readonly atLine?: (line: number | null) => void;
+  readonly inline?: InlineCodePort;
   readonly sql: SqlClient;
   readonly consumer: ConsumerClient;
   readonly producer: ProducerClient;

@@ -4,7 +4,7 @@ import type { ActorSpec, ProcessSpec } from './setup.js';
 
 /** The ways to read the clock in SQL or in an expression. Built-in consumers write it to `processed_at`. */
 const clockReadPattern =
-  /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep/i;
+  /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep|notification\s+or\b/i;
 
 export function mayReadClock(text: string): boolean {
   return clockReadPattern.test(text);

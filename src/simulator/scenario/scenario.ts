@@ -1,7 +1,8 @@
 import type { Node } from 'yaml';
 import type { Fault } from '../../common/model/fault.js';
 import type { FileLine } from '../../common/model/file-line.js';
-import type { InvariantName, Operation, Outcome } from '../../common/model/names.js';
+import type { InvariantName, Outcome } from '../../common/model/names.js';
+import type { OperationSite } from '../../common/model/operation-site.js';
 import type { LocalText, Quiz } from '../../common/model/text.js';
 import type { Template, ValueTemplate } from '../../common/yaml/template.js';
 import type { DataInvariantSpec } from '../invariants/data/spec.js';
@@ -74,11 +75,10 @@ export interface BranchSpec {
   readonly byVariant?: ReadonlyMap<string, BranchSpec>;
 }
 
-export interface PlannedFault {
+export interface PlannedFault extends OperationSite {
   readonly line: number;
-  readonly operation: Operation;
   readonly fault: Fault;
-  /** The fault hits the nth operation of this name in the step, counting from 1. */
+  /** The fault hits the nth operation at this site in the step, counting from 1. */
   readonly occurrence: number;
 }
 

@@ -23,6 +23,7 @@ import {
   withoutNarration,
 } from './manual-run.js';
 import { type EditedStep, findEditPoints, type RunPoint, type ScheduledRun } from './points.js';
+import { toSite } from './stops.js';
 
 export interface AppliedEdit {
   readonly edit: Edit;
@@ -120,7 +121,12 @@ function changeFault(
   const steps = withFault(
     edited.steps,
     selectedBranch(edited.base),
-    { step, next: occurrenceOf(operation, sentOperations) },
+    {
+      step,
+      next: occurrenceOf(operation, sentOperations),
+      nextLine: operation.codeLine,
+      sentOperations: sentOperations.slice(0, sentOperations.indexOf(operation)).map(toSite),
+    },
     fault,
   );
   // Otherwise the actor would report the scripted outcome even though its only request failed.
@@ -163,7 +169,7 @@ function splitAround(edited: EditedRun, index: number, next: OperationDone, inse
   const step = toEditable(present(edited.steps[index], 'step'), branch) as Extract<EditedStep, { run: string }>;
   const sentOperations = operationsIn(edited, index);
   const operationsBeforeSplit = (unit: number) =>
-    sentOperations.filter((operation) => operation.unit === unit && operation.id < next.id).map(({ name }) => name);
+    sentOperations.filter((operation) => operation.unit === unit && operation.id < next.id).map(toSite);
   const { until, ...oneUnit } = step;
   const parts: EditedStep[] = [];
   let current = until === 'idle' ? oneUnit : step;
@@ -179,6 +185,7 @@ function splitAround(edited: EditedRun, index: number, next: OperationDone, inse
   const stop = {
     step: 0,
     next: occurrenceOf(next, sentOperations),
+    nextLine: next.codeLine,
     sentOperations: operationsBeforeSplit(next.unit),
     resumesUnit,
   };

@@ -6,6 +6,7 @@ import { canonicalJson } from '../../common/base/canonical.js';
 import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
 import { FAULT_KINDS, type Fault, type FaultKind } from '../../common/model/fault.js';
 import type { Operation } from '../../common/model/names.js';
+import { countAtSite, type OperationSite } from '../../common/model/operation-site.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Statement } from '../engine/recorder.js';
 import { type Run, runBranch } from '../engine/run.js';
@@ -46,8 +47,8 @@ function toScheduledRun({ actor, until, request, label, firstPartition, faults }
   };
 }
 
-function withoutLine({ operation, occurrence, fault }: Step['faults'][number]): ScheduledFault {
-  return { operation, occurrence, fault };
+function withoutLine({ operation, occurrence, fault, codeLine }: Step['faults'][number]): ScheduledFault {
+  return { operation, occurrence, fault, ...(codeLine && { codeLine }) };
 }
 
 export function possibleFaults(operation: Operation): FaultKind[] {
@@ -58,19 +59,23 @@ export function possibleFaults(operation: Operation): FaultKind[] {
 export function withFault(
   steps: readonly ScheduledStep[],
   { steps: original }: BranchSpec,
-  { step: index, next }: Pick<Stop, 'step' | 'next'>,
+  { step: index, next, nextLine, sentOperations }: Pick<Stop, 'step' | 'next' | 'nextLine' | 'sentOperations'>,
   fault: Fault | null,
 ): ScheduledStep[] {
   const target = present(next, 'next operation');
   const step = present(steps[index], 'step');
   if (!('run' in step || 'step' in step)) return [...steps];
   const originalFaults = 'step' in step ? (original[step.step]?.faults ?? []).map(withoutLine) : [];
-  const others = (step.faults ?? originalFaults).filter((scheduled) => !isAt(scheduled, target));
+  const line = { operation: target.operation, codeLine: nextLine };
+  const targetByLine = { ...line, occurrence: countAtSite(line, sentOperations) + 1 };
+  const others = (step.faults ?? originalFaults).filter(
+    (scheduled) => !isAt(scheduled, target) && !isAt(scheduled, targetByLine),
+  );
   return steps.toSpliced(index, 1, { ...step, faults: fault ? [...others, { ...target, fault }] : others });
 }
 
-function isAt({ operation, occurrence }: OperationOccurrence, target: OperationOccurrence): boolean {
-  return operation === target.operation && occurrence === target.occurrence;
+function isAt({ operation, occurrence, codeLine }: OperationOccurrence, target: OperationOccurrence): boolean {
+  return operation === target.operation && occurrence === target.occurrence && codeLine === target.codeLine;
 }
 
 /**
@@ -87,17 +92,13 @@ export function insertBefore(
   const step = toEditable(present(steps[index], 'step'), branch);
   if (sentOperations.length === 0 || !next) return steps.toSpliced(index, 0, insertedStep);
   if (!('run' in step) || step.until === 'idle') return null;
-  const timesSent = (operation: Operation) => sentOperations.filter((name) => name === operation).length;
   const { run, until, faults = [] } = step;
   const [earlierFaults, laterFaults] = splitFaults(faults, sentOperations);
   // When a step resumes a paused unit of work, `until` does not count the step's first operation.
-  const uncountedOperation = stop.resumesUnit ? sentOperations[0] : null;
-  const countedByUntil = (operation: Operation) => timesSent(operation) - (operation === uncountedOperation ? 1 : 0);
-  const pause = { operation: next.operation, occurrence: countedByUntil(next.operation) + 1 };
+  const counted = stop.resumesUnit ? sentOperations.slice(1) : sentOperations;
+  const pause = { operation: next.operation, occurrence: countAtSite(next, counted) + 1 };
   // The second part resumes the unit with `next`, so its `until` does not count that operation either.
-  const countedBeforeSecondPart = (operation: Operation) =>
-    countedByUntil(operation) + (operation === next.operation ? 1 : 0);
-  const remaining = until && until.occurrence - countedBeforeSecondPart(until.operation);
+  const remaining = until && until.occurrence - countAtSite(until, [...counted, { ...next, codeLine: stop.nextLine }]);
   const secondPart: ScheduledStep = {
     run,
     ...(until && remaining ? { until: { ...until, occurrence: remaining } } : {}),
@@ -109,10 +110,9 @@ export function insertBefore(
 /** The faults of the operations in `sentOperations`, and the others, renumbered for a step that starts after them. */
 export function splitFaults(
   faults: readonly ScheduledFault[],
-  sentOperations: readonly Operation[],
+  sentOperations: readonly OperationSite[],
 ): [earlier: ScheduledFault[], later: ScheduledFault[]] {
-  const remaining = ({ operation, occurrence }: ScheduledFault) =>
-    occurrence - sentOperations.filter((name) => name === operation).length;
+  const remaining = (fault: ScheduledFault) => fault.occurrence - countAtSite(fault, sentOperations);
   const renumbered = faults.map((fault) => ({ ...fault, occurrence: remaining(fault) }));
   return [faults.filter((fault) => remaining(fault) <= 0), renumbered.filter(({ occurrence }) => occurrence > 0)];
 }

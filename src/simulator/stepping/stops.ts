@@ -1,4 +1,4 @@
-import type { Operation } from '../../common/model/names.js';
+import { countAtSite, type OperationSite } from '../../common/model/operation-site.js';
 import type { OperationOccurrence } from '../scenario/generate/schedule.js';
 import type { OperationDone, TraceEvent } from '../trace/event.js';
 import { isRequest } from '../trace/steps.js';
@@ -14,7 +14,9 @@ export interface Stop {
   /** The step's next operation, if any. */
   readonly next: OperationOccurrence | null;
   /** The operations that the step has already sent. */
-  readonly sentOperations: readonly Operation[];
+  readonly sentOperations: readonly OperationSite[];
+  /** The line of inline code that sends `next`. */
+  readonly nextLine: number | undefined;
   /** Whether the step resumes a unit of work that an earlier step paused. */
   readonly resumesUnit: boolean;
 }
@@ -29,20 +31,20 @@ export function findStops(trace: readonly TraceEvent[]): Stop[] {
     const sentRequests = trace
       .slice(index, end < 0 ? trace.length : end)
       .flatMap((event, offset) =>
-        isSentBy(event, actor) ? [{ name: event.name, unit: event.unit, at: index + offset }] : [],
+        isSentBy(event, actor) ? [{ site: toSite(event), unit: event.unit, at: index + offset }] : [],
       );
-    const names = sentRequests.map(({ name }) => name);
+    const sites = sentRequests.map(({ site }) => site);
     const resumesUnit = trace
       .slice(0, index)
       .some((event) => isSentBy(event, actor) && event.unit === sentRequests[0]?.unit);
     const addStop = (sentCount: number, at: number) => {
-      const operation = names[sentCount];
-      const sentOperations = names.slice(0, sentCount);
+      const { operation, codeLine: nextLine } = sites[sentCount] ?? {};
+      const sentOperations = sites.slice(0, sentCount);
       const next = operation && {
         operation,
-        occurrence: sentOperations.filter((name) => name === operation).length + 1,
+        occurrence: countAtSite({ operation }, sentOperations) + 1,
       };
-      stops.push({ at, step: step - 1, actor, next: next ?? null, sentOperations, resumesUnit });
+      stops.push({ at, step: step - 1, actor, next: next ?? null, nextLine, sentOperations, resumesUnit });
     };
     addStop(0, index);
     if (action !== 'run') continue;
@@ -50,6 +52,10 @@ export function findStops(trace: readonly TraceEvent[]): Stop[] {
     for (const [sentIndex, { at }] of sentRequests.slice(0, -1).entries()) addStop(sentIndex + 1, at + 1);
   }
   return stops;
+}
+
+export function toSite({ name, codeLine }: OperationDone): OperationSite {
+  return { operation: name, codeLine };
 }
 
 function isSentBy(event: TraceEvent, actor: string | null): event is OperationDone {

@@ -8,6 +8,7 @@ export interface FaultUnfired {
   readonly step: number;
   readonly line: number;
   readonly operation: Operation;
+  readonly codeLine?: number;
   readonly fault: FaultKind;
   readonly occurrence: number;
   /** Set for an external handler, which is not required to send the operation. The run then remains conclusive. */

@@ -6,6 +6,7 @@ import type { PartitionOffset } from '../../common/model/record.js';
 import type { Response } from '../../common/model/response.js';
 import type { RowChange, SentSql, SqlValue } from '../../common/model/sql.js';
 import type { LocalText, Quiz } from '../../common/model/text.js';
+import type { CodeEvent } from './code-event.js';
 import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event.js';
 import type {
   AssignmentChanged,
@@ -86,6 +87,7 @@ export type RunNote =
   | StepSkipped
   | StepEnded
   | ProgramEvent
+  | CodeEvent
   | QueryAnswered
   | Expectation
   | FaultUnfired
@@ -123,6 +125,8 @@ export interface StepSubject {
   readonly milliseconds?: number;
   /** `idle`, or the operation before which a run pauses. */
   readonly until?: string;
+  /** The line of inline code that sends that operation, if the step names one. */
+  readonly codeLine?: number;
   readonly session?: string;
   readonly replica?: string;
   readonly group?: string;
@@ -175,7 +179,14 @@ export type OperationResult =
   | { readonly kind: 'transaction'; readonly transactionalId: string }
   /** The offsets that `send-offsets` has added to a transaction. */
   | { readonly kind: 'offsets'; readonly group: string; readonly offsets: readonly PartitionOffset[] }
-  | { readonly kind: 'effect' }
+  /** `isRepeat` is set if the service had already applied a call with this key. */
+  | { readonly kind: 'effect'; readonly key?: string; readonly isRepeat?: boolean }
+  /** `endedBy` is null if the poller goes to sleep. */
+  | {
+      readonly kind: 'wait';
+      readonly milliseconds: number | null;
+      readonly endedBy: 'notification' | 'disconnect' | null;
+    }
   /** The client received it only if the operation's `client` is `ok`. */
   | ({ readonly kind: 'response' } & Response)
   /** A read from a replication slot. `position` is the last transaction's log position; null if none was read. */
@@ -208,6 +219,8 @@ export interface OperationDone extends ProgramStatement {
   /** The process's unit of work, counted from 1; 0 for an actor. */
   readonly unit: number;
   readonly name: Operation;
+  /** The line of inline code that sent it. Not enumerable, so that stored traces do not change. */
+  readonly codeLine?: number;
   /** The statement as written in the scenario, the event sent, or the effect; null if `name` is enough. */
   readonly subject: string | null;
   /** The values of a statement's expressions, or the event of a sent record or an effect. Absent if empty. */

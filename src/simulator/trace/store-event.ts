@@ -92,6 +92,8 @@ export interface EffectDone {
   readonly actor: string;
   readonly effect: string;
   readonly event: string | null;
+  /** The idempotency key, if the call had one. */
+  readonly key?: string;
 }
 
 /** The result of a custom invariant's query. Any row is a violation. */

@@ -267,7 +267,7 @@ export class WorldState {
    * the tables and Kafka: PostgreSQL and the broker are fingerprinted separately.
    */
   fingerprint(): unknown {
-    const effects = this.ledger.map(({ effect, event }) => JSON.stringify([effect, event])).sort();
+    const effects = this.ledger.map(({ effect, event, key }) => JSON.stringify([effect, event, key])).sort();
     return [effects, Object.fromEntries(this.commitCounts), this.clock, this.deadLetters.fingerprint()];
   }
 

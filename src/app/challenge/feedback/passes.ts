@@ -3,10 +3,19 @@
 
 import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
+import { recordName } from '../../../common/model/record.js';
 import { parseRowCount, type RowChange, type SqlResult } from '../../../common/model/sql.js';
-import { type Ports, SqlError } from '../../../simulator/programs/ports.js';
-import { type Code, type CodeRole, type Instruction, parseCode } from '../../../simulator/programs/written/code.js';
-import { CodeExecution } from '../../../simulator/programs/written/pass.js';
+import { SqlError } from '../../../simulator/programs/ports.js';
+import {
+  type Code,
+  type CodeRole,
+  type Instruction,
+  listInstructions,
+  parseCode,
+  setsRows,
+} from '../../../simulator/programs/written/code.js';
+import { CodeExecution, type CodePorts } from '../../../simulator/programs/written/pass.js';
+import { fromJson } from '../../../simulator/programs/written/values.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
@@ -163,7 +172,14 @@ async function replay(
   const replayCommand = (name: OperationDone['name']) => async () => {
     await replayQuery(name)();
   };
-  const ports: Pick<Ports, 'sql' | 'producerTo'> = {
+  const ports: CodePorts = {
+    effects: { perform: replayCommand('effect') },
+    inline: {
+      atLine: () => {},
+      reportFailure: () => {},
+      identifyRecord: recordName,
+      wait: () => replayQuery('wait')().then(() => false),
+    },
     sql: {
       begin: replayCommand('begin'),
       query: replayQuery('sql'),
@@ -176,17 +192,17 @@ async function replay(
       enqueue: () => ({ deliver: replayCommand('produce') }),
     }),
   };
+  // The input is not recorded, and an external call fails without its key.
+  const keyNames = listInstructions(code).flatMap((line) => (line.kind === 'effect' && line.key) || []);
   const execution = new CodeExecution(ports, {
-    fields: {},
+    fields: Object.fromEntries(keyNames.map((name) => [name, fromJson(null)])),
     commitOffset: replayCommand('commit-offset'),
     respond: replayCommand('respond'),
   });
   execution.onInstruction = (block) => {
     instruction = block;
     if (block.kind !== 'if' && block.kind !== 'each') return;
-    const tested = lines.findLast(
-      (line) => line.instruction.kind === 'sql' && !line.instruction.savepoint && line.operation.client === 'ok',
-    );
+    const tested = lines.findLast((line) => setsRows(line.instruction) && line.operation.client === 'ok');
     if (tested) decisions.push({ block, tested });
   };
   await execution.run(code).catch((error: unknown) => {

@@ -1,6 +1,7 @@
 import { cliMessages } from '../../../app/cli-messages.js';
 import { faultText } from '../../../common/model/fault-text.js';
 import { isSqlOperation } from '../../../common/model/names.js';
+import { countAtSite } from '../../../common/model/operation-site.js';
 import type { Language } from '../../../common/model/text.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { OperationOccurrence } from '../../../simulator/scenario/generate/schedule.js';
@@ -13,7 +14,7 @@ import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 /** One line for each fault of the step that has not fired before `stop`. */
 export function armedFaults({ faults }: Step, { sentOperations }: Stop): string[] {
   return faults
-    .filter(({ operation, occurrence }) => occurrence > sentOperations.filter((name) => name === operation).length)
+    .filter((planned) => planned.occurrence > countAtSite(planned, sentOperations))
     .map((planned) =>
       cliMessages().stepping.armed(faultText(planned.fault).replace(': ', ' '), occurrenceText(planned)),
     );

@@ -36,7 +36,11 @@ export function shortestTitle({ run, faults, schedule: { steps } }: Counterexamp
 /** Says what happens after the steps. */
 export function drainText({ run: { trace } }: Counterexample, { exploration }: Wording, language: Language): string {
   const milliseconds = measureRecovery(trace);
-  return milliseconds === 0 ? exploration.drained : exploration.recovered(durationText(milliseconds, language));
+  const duration = milliseconds === 0 ? null : durationText(milliseconds, language);
+  const drain = trace.slice(trace.findIndex(({ kind }) => kind === 'drain-began'));
+  const sleepers = eventsOf(drain, 'still-asleep').map(({ actor }) => actor);
+  if (sleepers.length > 0) return exploration.asleep(sleepers.join(', '), duration);
+  return duration === null ? exploration.drained : exploration.recovered(duration);
 }
 
 /** Whether a process crashed. The search does not count a scenario's `crash` step as a fault, but a reader would. */

@@ -1,4 +1,5 @@
 import { faultText } from '../../../common/model/fault-text.js';
+import { siteText } from '../../../common/model/operation-site.js';
 import { templateText } from '../../../common/yaml/template.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import type { DeclaredOutcome, ReadsItem, Step, WritesItem } from '../../../simulator/scenario/scenario.js';
@@ -8,8 +9,8 @@ import { stepType } from '../../../simulator/scenario/steps/registry.js';
 /** Formats a step in the scenario language. */
 export function stepText(step: Step, events: readonly EventSpec[]): string {
   const faults = step.faults.map(
-    ({ operation, fault, occurrence }) =>
-      `${operation}: ${faultText(fault)}${occurrence > 1 ? ` (#${occurrence})` : ''}`,
+    ({ fault, occurrence, ...site }) =>
+      `${siteText(site)}: ${faultText(fault)}${occurrence > 1 ? ` (#${occurrence})` : ''}`,
   );
   const modifiers = [
     step.each === null ? '' : `each ${step.each}`,

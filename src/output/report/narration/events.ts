@@ -11,6 +11,7 @@ import { differenceLines } from '../../stored/problems/difference.js';
 import { stopText } from '../../stored/problems/stop.js';
 import { backgroundMoment, labelWriter, standaloneMoment } from './background.js';
 import { assignmentMoment, groupMoment, positionMoment } from './group-events.js';
+import { codeMoment } from './inline-code.js';
 import {
   compactionMoment,
   markerMoment,
@@ -84,6 +85,9 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
     ),
   'assignment-changed': assignmentMoment,
   'position-moved': positionMoment,
+  notified: codeMoment,
+  'still-asleep': codeMoment,
+  'code-failed': codeMoment,
   'pause-changed': pauseMoment,
   'transaction-changed': transactionMoment,
   'marker-appended': markerMoment,

@@ -8,6 +8,7 @@ import { isAborted } from '../../../simulator/trace/partition-state.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
 import { awaitedGap } from './awaited-gap.js';
+import { describeKey, describeWait } from './inline-code.js';
 import { runsInlineProgram } from './inline-program.js';
 import type { Line, Moment, Request, StepContext } from './moment.js';
 import { partitionNote, recordList } from './places.js';
@@ -36,6 +37,7 @@ export function operationMoment(request: Request, context: StepContext, causedMo
     label: () => shortLabel(operation),
     sentences: (format) => {
       if (name === 'respond') return [responseSentence(request, format)];
+      if (name === 'wait') return [`${session} ${describeWait(operation, format)}`];
       if (isOneWay(operation)) return [format.wording.moments.actions.produceOneWay(session, subject ?? '')];
       return [isImmediateSuccess(operation) ? successSentence(request, format) : failureSentence(request, format)];
     },
@@ -76,6 +78,10 @@ function shortLabel(operation: OperationDone): string {
 
 /** Returns an operation's brief form, shown under the step heading. `values`, if given, replaces its name. */
 export function operationBrief(operation: OperationDone, world: WorldState, format: Formatter, values = ''): Line[] {
+  if (operation.name === 'wait') {
+    const text = `${operation.actor} ${describeWait(operation, format)}`;
+    return [isImmediateSuccess(operation) ? { text, tone: 'plain' } : { text, tone: 'bad', sign: '✗' }];
+  }
   if (!isImmediateSuccess(operation)) return failureBrief(operation, values || operationName(operation), world, format);
   const text = values ? `${values}: ${replyText(operation, world, format)}` : successBrief(operation, world, format);
   return [{ text, tone: 'done', lacksActor: true }];
@@ -84,7 +90,7 @@ export function operationBrief(operation: OperationDone, world: WorldState, form
 function successBrief(operation: OperationDone, world: WorldState, format: Formatter): string {
   const { name, result } = operation;
   if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, format)}`;
-  const summary = name === 'effect' ? '' : replyText(operation, world, format);
+  const summary = name === 'effect' ? describeKey(operation, format) : replyText(operation, world, format);
   if (summary === '') return operationName(operation);
   const separator = statementKindOf(name) === 'marker' ? ' ' : ': ';
   return operationName(operation) + separator + summary;
@@ -164,7 +170,10 @@ function successSentence(request: Request, format: Formatter): string {
   if (name === 'join') return actions.join(session);
   if (name === 'leave') return actions.leave(session);
   if (name === 'fetch') return actions.fetch(session, reply);
-  if (name === 'effect') return actions.effect(session, subject?.endsWith(reply) ? subject : `${subject} ${reply}`);
+  if (name === 'effect') {
+    const call = actions.effect(session, subject?.endsWith(reply) ? subject : `${subject} ${reply}`);
+    return [call, describeKey(operation, format)].filter(Boolean).join('; ');
+  }
   if (reply === '') return actions.run(session, fullName(request));
   if (name === 'produce') return actions.produce(session, subject ?? '', reply);
   if (name === 'commit-offset') return actions.commitOffset(session, reply);

@@ -8,6 +8,7 @@ import type { OperationDone, ServerView } from '../../../simulator/trace/event.j
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Formatter } from '../formatter.js';
+import { describeKey } from './inline-code.js';
 import type { Request } from './moment.js';
 import { errorText, isEmptyTransaction, operationKeyword, summarizeReply } from './reply.js';
 
@@ -159,8 +160,10 @@ function resultText(facts: OperationFacts, words: Messages, format: Formatter): 
       return reply === '' ? server.done : server[result.kind](reply);
     case 'membership':
       return name === 'join' ? server.joined : server.left;
+    case 'effect':
+      return result.isRepeat ? describeKey(facts.operation, format) : server.effect;
     default:
-      return name === 'effect' ? server.effect : server.done;
+      return server.done;
   }
 }
 

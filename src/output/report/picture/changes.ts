@@ -149,6 +149,9 @@ function toPictureChanges(event: TraceEvent, worldBefore: WorldState): PictureCh
     case 'step-ended':
     case 'expectation':
     case 'fault-unfired':
+    case 'notified':
+    case 'still-asleep':
+    case 'code-failed':
     case 'query-answered':
     case 'program-failed':
     case 'program-log':

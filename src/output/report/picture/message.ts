@@ -1,11 +1,13 @@
 import { limits } from '../../../common/base/limits.js';
 import { faultText } from '../../../common/model/fault-text.js';
+import { builtInOperations } from '../../../common/model/operations.js';
 import type { LogRecord } from '../../../common/model/record.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import { serverOf } from '../../picture/nodes.js';
 import type { Message } from '../../picture/picture.js';
+import { describeWait } from '../narration/inline-code.js';
 import { operationName } from '../narration/reply.js';
 import {
   describeClientView,
@@ -46,7 +48,20 @@ export function buildMessage(facts: OperationFacts, database: string): Message {
     ...(record && { record: { key: record.key, value: shownValue(record.value) } }),
     ...(locks && { locks }),
   };
+  if (name === 'wait') return asWait(message, operation);
   return name === 'respond' ? asResponse(message, operation) : message;
+}
+
+/** A wait gets no reply, and the server does nothing for it. */
+function asWait(message: Message, operation: OperationDone): Message {
+  return {
+    ...message,
+    request: 'wait for notification',
+    clientKnows: localText((format) => describeWait(operation, format)),
+    serverHas: builtInOperations.wait.done,
+    differs: false,
+    ...(operation.client === 'ok' && { oneWay: true }),
+  };
 }
 
 /** A response is a single arrow, so in a picture a lost response is a message that did not arrive. */

@@ -1,3 +1,4 @@
+import { siteText } from '../../../common/model/operation-site.js';
 import { hasChecks, type Run } from '../../../simulator/engine/run.js';
 import type { Expectation, StepBegan, TraceEvent } from '../../../simulator/trace/event.js';
 import { isOptionalOperation } from '../../../simulator/trace/external-handler.js';
@@ -39,8 +40,8 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
       const unmetInStep = isWithinStep ? { step: stepOf(event, startedSteps), expectation: event } : null;
       problems.push({ code: 'expectation', line: event.line, text, unmetInStep, event });
     } else if (event.kind === 'fault-unfired') {
-      const { line, operation, fault, occurrence } = event;
-      const text = wording.unfired(line, event.step, operation, fault, occurrence);
+      const { line, fault, occurrence } = event;
+      const text = wording.unfired(line, event.step, siteText(event), fault, occurrence);
       problems.push({ code: 'fault-unfired', line, text, unmetInStep: null, event });
     } else if (event.kind === 'step-skipped') {
       const line = event.of?.line ?? step?.line ?? null;

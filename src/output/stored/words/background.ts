@@ -1,6 +1,5 @@
 import type { TraceEvent } from '../../../simulator/trace/event.js';
-import type { GroupChanged, GroupMember } from '../../../simulator/trace/group-event.js';
-import { memberName } from '../../../simulator/trace/group-event.js';
+import { type GroupChanged, type GroupMember, memberName } from '../../../simulator/trace/group-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { kafkaEventText, partialAssignmentText } from './kafka-events.js';
 
@@ -31,6 +30,12 @@ export function backgroundText(event: TraceEvent, world: WorldState): string | n
       return `queued for ${log}; the broker knows nothing of it yet`;
     case 'effect-done':
       return `${event.effect}${event.event === null ? '' : ` for ${event.event}`} is done, outside the databases`;
+    case 'notified':
+      return `${event.session} gets a notification on ${event.channel}${event.payload && `: ${event.payload}`}`;
+    case 'still-asleep':
+      return `${event.actor} still waits for a notification`;
+    case 'code-failed':
+      return `the code of ${event.actor} fails${event.missingName === null ? '' : `: :${event.missingName} has no value`}`;
     case 'group-changed':
       return `group ${event.group}: ${event.state}, generation ${event.generation}, ${memberNames(event) || 'no members'}`;
     case 'member-removed':

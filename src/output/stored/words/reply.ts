@@ -31,6 +31,7 @@ const results: Readonly<Record<BuiltInOperation | StatementKind, string>> = {
   confirm: 'the position',
   effect: 'the effect',
   respond: 'responded',
+  wait: 'nothing',
   marker: 'done, not committed',
   insert: 'done, not committed',
   update: 'done, not committed',
@@ -101,6 +102,9 @@ function successReply({ name, result, subject, server }: OperationDone): Reply {
     const count = result.transactions;
     return [count === 0 ? 'nothing new' : `${count} ${count === 1 ? 'transaction' : 'transactions'}`];
   }
+  if (result?.kind === 'effect' && result.key !== undefined)
+    return ['ok', `key ${result.key}${result.isRepeat ? ' is known: not applied again' : ''}`];
+  if (result?.kind === 'wait') return result.endedBy ? ['ends at once', result.endedBy] : ['sleeps'];
   if (result?.kind === 'position') return [`position ${result.position}`];
   if (result?.kind === 'offset') return [`offset ${result.offset}`];
   if (result?.kind !== 'sql') return ['ok'];

@@ -164,6 +164,7 @@ const impossibleFaultReasons: Readonly<Record<ImpossibleFault, (detail: string) 
   'fetch-delay': () => 'a delayed fetch is the same as an empty poll; remove the step or use lost-request',
   'member-delay': () =>
     'a group member blocks until it gets this reply; move the step to the point where the reply should arrive',
+  wait: () => 'a wait sends no request; use crash-before, or lost-reply to break its connection',
   'no-request': () =>
     'it sends no request, so only crash-before and crash-after apply; put this fault on the first produce or send-offsets of the transaction',
   response: () => 'a response fails in two ways: lost-reply loses it, and crash-before keeps it from being sent',

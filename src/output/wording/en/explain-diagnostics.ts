@@ -153,7 +153,8 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'A real client would not start with these settings, so there is nothing to simulate.',
   },
   'wrong-code': {
-    means: 'A line in the code of a handler, an endpoint or a poller is neither SQL nor a supported command.',
+    means:
+      'A command in the code of a handler, an endpoint or a poller is malformed or misplaced, or a step names a line that sends no operation.',
     why: 'inbox-sim cannot tell what the line is meant to do.',
   },
   'wrong-challenge': {
@@ -227,6 +228,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means:
       '"pending" names only a column, so a row counts as unpublished while that column is NULL. But the column is NOT NULL or has a default.',
     why: 'Every new row would count as published, and no-lost-event would report it as lost. List the values of an unpublished row instead.',
+  },
+  'unknown-command': {
+    means: 'A line of inline code starts neither a command nor an SQL statement.',
+    why: 'The line is sent to PostgreSQL, which rejects it or reads it as an alias in the statement above.',
   },
   'repeated-event-id': {
     means:

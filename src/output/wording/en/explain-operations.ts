@@ -24,6 +24,7 @@ export const operations: Readonly<Record<string, string>> = {
   'abort-transaction': 'Asks the coordinator to abort the Kafka transaction.',
   'read-changes': 'Reads committed changes from a replication slot.',
   confirm: 'Confirms a position to the replication slot, so that earlier changes are not sent again.',
+  wait: "A poller's wait for a notification. With lost-reply, its connection breaks while it waits.",
   respond: "An endpoint's response to its client. With lost-reply, the client never gets it.",
   effect: 'A call to an external system, for example to send an email or charge a card.',
 };

@@ -46,6 +46,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'commit-offset.metadata': 'A string that the broker stores with the offset.',
   'commit-offset.async': 'If true, the commit is asynchronous, like commitAsync.',
   'seek.offset': 'The offset to read next.',
+  'effect.key': 'An idempotency key. The service applies calls with the same name and key once.',
   'effect.name': 'The name of the external call, such as mail.',
   'effect.event':
     'The event that the call is for. By default, the event in the current "each" record, or else in the last fetched record.',
@@ -61,6 +62,8 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'fault.noticed':
     'When PostgreSQL notices that the client is gone after lost-request or lost-reply: a duration, a label or "later". Until then, the transaction keeps its locks.',
   'fault.connection': 'With "kept", a commit with lost-reply times out with 08007, and the client keeps its session.',
+  'fault.line': 'The line of inline code whose operation gets the fault. The first line of "code" is 1.',
+  'until.line': 'The line of inline code to pause before, in place of an operation. The first line of "code" is 1.',
   'fault.occurrence': 'Which occurrence of the operation in this step gets the fault, counting from 1.',
   'expect.outcome': 'The expected outcome: applied, already-applied, unknown or rejected.',
   'expect.rows':

@@ -81,6 +81,8 @@ export const exploration = {
     `Shortest counterexample: the scenario's own crash, ${pluralize(steps, 'step')}`,
   scenarioCrashSuffices: 'The crash in the scenario is enough: the search injected no fault.',
   drained: 'Then every process restarts and runs until idle.',
+  asleep: (names: string, duration: string | null) =>
+    `Still waiting for a notification: ${names}. Every other process restarts and runs ${duration ? `for ${duration}` : 'until idle'}.`,
   recovered: (duration: string) => `Then every process restarts and runs for ${duration}.`,
   suggestEventually: (names: string) =>
     `The search did not wait for ${names}. If later work may repair that, add "when: eventually".`,

@@ -30,7 +30,10 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
     why: "the simulator uses search_path to select the session's database",
     instead: 'set the actor\'s database in "actors"',
   },
-  notification: { why: 'notifications are not simulated', instead: 'poll with SELECT, or send a Kafka record' },
+  notification: {
+    why: 'only the sessions of actors and of inline code can listen, and an invariant cannot notify',
+    instead: 'run it in a step or in inline code',
+  },
   'prepared-statement': sessionStateRefusal('a prepared statement'),
   'cursor-with-hold': sessionStateRefusal('a cursor WITH HOLD'),
   'session-lock': sessionStateRefusal('this lock'),

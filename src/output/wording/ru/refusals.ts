@@ -30,8 +30,8 @@ export const refusals = {
     instead: 'укажите базу актора в "actors"',
   },
   notification: {
-    why: 'уведомления не симулируются',
-    instead: 'опрашивайте базу через SELECT или отправьте запись в Kafka',
+    why: 'слушать канал могут только сессии акторов и кода в сценарии, а инвариант не может отправлять уведомления',
+    instead: 'выполните это в шаге или в коде процесса',
   },
   'prepared-statement': sessionStateRefusal('prepared statement'),
   'cursor-with-hold': sessionStateRefusal('курсор WITH HOLD'),

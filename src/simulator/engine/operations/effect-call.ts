@@ -16,6 +16,7 @@ export class EffectCall implements ServerCall {
     readonly actor: string,
     readonly effect: string,
     readonly event: string | null,
+    readonly key: string | null = null,
   ) {}
 
   get subject(): string {
@@ -31,9 +32,12 @@ export class EffectCall implements ServerCall {
   }
 
   async apply(): Promise<ServerResult> {
-    const { actor, effect, event } = this;
-    this.world.recorder.emit({ kind: 'effect-done', actor, effect, event });
-    return successResult({ kind: 'effect' });
+    const { actor, effect, event, key } = this;
+    const { recorder } = this.world;
+    const isRepeat =
+      key !== null && recorder.monitor.world.ledger.some((call) => call.effect === effect && call.key === key);
+    if (!isRepeat) recorder.emit({ kind: 'effect-done', actor, effect, event, ...(key !== null && { key }) });
+    return successResult({ kind: 'effect', ...(key !== null && { key, isRepeat }) });
   }
 
   async refuse(code: string): Promise<ServerResult> {

@@ -22,6 +22,8 @@ export interface OperationWorld {
   now(): number;
   /** Called before a request can change the rows that the previous one committed. */
   checkCommits?(): Promise<void>;
+  /** Adds the notifications that have arrived to the trace, and wakes their pollers. */
+  deliverNotifications?(): void;
 }
 
 interface PendingOperation extends SentOperation {
@@ -46,7 +48,7 @@ export async function sendWithFault(
   if (call.connection) world.recorder.sessions?.addOperation(id, call.connection);
   const clientError = call.client.prepare?.();
   const isLocal = !clientError && call.client.sendsNothing?.() === true;
-  const fault = clientError || isLocal ? null : plan.take(call.name);
+  const fault = clientError || isLocal ? null : plan.take(call.name, sender.codeLine);
   const operation: PendingOperation = { world, id, sender, call, fault, resume };
   if (clientError) {
     recordOperation(operation, 'at-once', 'not-sent', null, clientError);
@@ -191,9 +193,12 @@ function recordOperation(
   error?: Error,
 ): void {
   const { world, sender, id } = operation;
-  world.recorder.emit(operationEvent(operation, timing, client, result, error));
+  const event = operationEvent(operation, timing, client, result, error);
+  if (sender.codeLine) Object.defineProperty(event, 'codeLine', { value: sender.codeLine });
+  world.recorder.emit(event);
   if (result?.failure) world.recorder.serverMessages.set(id, result.failure.message);
   if (error) sender.onError?.(error, id);
   // Statements that this request unblocked follow it directly in the trace.
   world.lockWaits.recordResults();
+  world.deliverNotifications?.();
 }

@@ -6,6 +6,8 @@ export interface Sender {
   readonly name: string;
   /** The 1-based number of the current unit of work; 0 for an actor. */
   readonly unit: number;
+  /** The line of inline code that sends the operation. */
+  readonly codeLine?: number | undefined;
   /** The step's `writes` and `reads`, if it has any. */
   readonly items?: ItemAccess | undefined;
   /** False once the participant has crashed or stopped, even if it has restarted since. */

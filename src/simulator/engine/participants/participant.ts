@@ -128,11 +128,12 @@ export abstract class Participant<State extends Incarnation> {
   /** The sender is tied to `incarnation`, so that a late reply never reaches a restarted participant. */
   protected createSender(
     incarnation: State,
-    { unit, items, onError }: Pick<Sender, 'unit' | 'items' | 'onError'>,
+    { unit, codeLine, items, onError }: Pick<Sender, 'unit' | 'codeLine' | 'items' | 'onError'>,
   ): Sender {
     return {
       name: this.name,
       unit,
+      codeLine,
       items,
       onError,
       gate: incarnation.gate,

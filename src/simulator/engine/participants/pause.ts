@@ -1,4 +1,5 @@
 import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js';
+import { matchesSite } from '../../../common/model/operation-site.js';
 import type { StopCondition } from '../../scenario/steps/world/run.js';
 
 /** Pause before a given operation, or before the program's next request. The last form also stops at an implicit commit. */
@@ -16,10 +17,10 @@ export class PauseCounter {
   }
 
   /** Counts an operation and returns whether to pause before it. */
-  reaches(operation: Operation): boolean {
+  reaches(operation: Operation, codeLine?: number): boolean {
     const { until } = this;
     if (typeof until !== 'object') return true;
-    if (operation !== until.operation) return false;
+    if (!matchesSite(until, { operation, codeLine })) return false;
     this.#occurrences++;
     return this.#occurrences === until.occurrence;
   }

@@ -66,8 +66,8 @@ export function createPorts(owner: PortOwner, clients: Clients, send: Send): Omi
     },
     changes: changeStream(owner, clients, send),
     effects: {
-      perform: async (effect, event) => {
-        await send(new EffectCall(world, name, effect, event));
+      perform: async (effect, event, key) => {
+        await send(new EffectCall(world, name, effect, event, key));
       },
     },
     requests: {

@@ -1,6 +1,7 @@
 import { Bug, present } from '../../../common/base/assert.js';
 import { yieldIfDue } from '../../../common/base/event-loop.js';
 import { BUILT_IN_OPERATIONS, IMPLICIT_COMMIT, type Operation, type Outcome } from '../../../common/model/names.js';
+import { recordName } from '../../../common/model/record.js';
 import type { Database } from '../../../servers/postgres/database.js';
 import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
 import type { WorkResult } from '../../programs/program.js';
@@ -19,6 +20,7 @@ import { type ClientResult, sendWithFault } from '../operations/send-with-fault.
 import type { ServerCall } from '../operations/server-call.js';
 import { SqlCall } from '../operations/sql-call.js';
 import { settleOrDeferCommit } from './implicit-commit.js';
+import { NotificationWait } from './notification-wait.js';
 import { type Incarnation, Participant } from './participant.js';
 import { type Pause, PauseCounter } from './pause.js';
 import { type Clients, createPorts, type ProcessWorld } from './process-ports.js';
@@ -34,6 +36,7 @@ interface ProcessIncarnation extends Clients {
   waiting: boolean;
   pause: PauseCounter | null;
   codeLine: number | null;
+  readonly wait: NotificationWait;
   /** See `whenResumed`. */
   onResumed: ((end: UnitRunResult) => Promise<void>) | null;
 }
@@ -86,6 +89,7 @@ export class Process extends Participant<ProcessIncarnation> {
       waiting: false,
       pause: null,
       codeLine: null,
+      wait: new NotificationWait(world, connections),
       onResumed: null,
     };
   }
@@ -115,6 +119,16 @@ export class Process extends Participant<ProcessIncarnation> {
 
   get waiting(): boolean {
     return this.incarnation?.waiting ?? false;
+  }
+
+  /** Null if the process is dead. */
+  get notificationWait(): NotificationWait | null {
+    return this.incarnation?.wait ?? null;
+  }
+
+  /** Whether the process waits for a notification. */
+  get isAsleep(): boolean {
+    return this.incarnation?.wait.isAsleep ?? false;
   }
 
   seek(partition: number, offset: number, topic: string | null = null): void {
@@ -165,6 +179,7 @@ export class Process extends Participant<ProcessIncarnation> {
   async runUnit(plan: FaultPlan, until: Pause | null): Promise<UnitRunResult> {
     const incarnation = this.requireIncarnation();
     const { variant, programOptions } = this.program;
+    if (this.isAsleep) return 'idle';
     incarnation.pause = until && new PauseCounter(until);
     incarnation.unit ??= new UnitOfWork(++this.#lastUnit, (send) =>
       variant.unit(this.#buildPorts(incarnation, send), incarnation.memory, programOptions),
@@ -190,15 +205,19 @@ export class Process extends Participant<ProcessIncarnation> {
       const wasPaused = incarnation.pausedCall !== null;
       incarnation.pausedCall = null;
       const mayPause = !wasPaused && !driverCall?.isPassive;
-      if (mayPause && pause?.reaches(signal.call.name)) {
+      const codeLine = incarnation.codeLine ?? undefined;
+      const reachesPause = mayPause && pause?.reaches(signal.call.name, codeLine);
+      if (reachesPause || incarnation.wait.isAsleep) {
         incarnation.pausedCall = signal;
-        return 'paused';
+        return reachesPause ? 'paused' : 'handled';
       }
       if (pause?.awaitsImplicitCommit && this.isAutocommitWrite(signal.call))
-        signal.call.defersCommit = pause.reaches(IMPLICIT_COMMIT) && !plan.hasFaultFor(signal.call.name);
+        signal.call.defersCommit =
+          pause.reaches(IMPLICIT_COMMIT, codeLine) && !plan.hasFaultFor(signal.call.name, codeLine);
       await yieldIfDue();
       const sender = this.createSender(incarnation, {
         unit: unit.number,
+        codeLine,
         onError: (error, operation) => this.#errorSources.set(error, operation),
       });
       let keepsRunning = false;
@@ -250,8 +269,13 @@ export class Process extends Participant<ProcessIncarnation> {
     const { name, world, spec } = this;
     return {
       ...createPorts({ name, world, topic: spec.topic }, incarnation, send),
-      atLine: (line) => {
-        incarnation.codeLine = line;
+      inline: {
+        atLine: (line) => {
+          incarnation.codeLine = line;
+        },
+        reportFailure: (missingName) => world.recorder.emit({ kind: 'code-failed', actor: name, missingName }),
+        identifyRecord: (record) => world.recorder.eventIdOf(record) ?? recordName(record),
+        wait: async (milliseconds) => (await send(incarnation.wait.createCall(milliseconds))) === true,
       },
       externalHandler: incarnation.host?.handler(send),
       conclude: (record, outcome, error) => this.#reportOutcome(record, outcome, error),

@@ -136,8 +136,8 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
   pause: setPaused,
   resume: setPaused,
 
-  *effect({ actor, effect, event }, { world, scope }) {
-    yield { call: new EffectCall(world, actor, effect, evaluate(event, scope)) };
+  *effect({ actor, effect, event, key }, { world, scope }) {
+    yield { call: new EffectCall(world, actor, effect, evaluate(event, scope), key && evaluate(key, scope)) };
   },
 };
 

@@ -1,5 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import { isApplied } from '../../../common/model/names.js';
+import { siteText } from '../../../common/model/operation-site.js';
 import { recordName } from '../../../common/model/record.js';
 import type { StopCondition } from '../../scenario/steps/world/run.js';
 import type { FaultPlan } from '../operations/fault-plan.js';
@@ -17,7 +18,8 @@ export async function runOneUnit(
     if (result === 'waiting') process.whenResumed(async (laterResult) => onEnd(laterResult));
     // Record a skip if the unit ended without reaching `until`. A crash does not count: the step's fault caused it.
     else if (until && result !== 'paused' && result !== 'dead') {
-      const { operation: subject, occurrence } = until;
+      const { occurrence } = until;
+      const subject = siteText(until);
       const handlerFlag = process.spec.externalHandler && ({ byExternalHandler: true } as const);
       skipStep(process.world.recorder, { why: 'never-came', subject, occurrence, ...handlerFlag }, origin);
     }

@@ -44,7 +44,7 @@ export class StepExecutor {
     for (const { name } of processes) this.setFirstPartition(name, null);
     // A live consumer first continues from its position in memory, which the restart discards.
     for (const process of processes) await runUnits(process, new FaultPlan([]));
-    for (const process of processes) await process.restart();
+    for (const process of processes) await this.#restartUnlessAsleep(process);
     await this.world.settleGroups();
     for (let round = 0; round < limits.drainRounds; round++) {
       let foundWork = false;
@@ -53,6 +53,13 @@ export class StepExecutor {
       }
       if (!foundWork) break;
     }
+  }
+
+  /** A restart would hide a lost wake-up. */
+  async #restartUnlessAsleep(process: Process): Promise<void> {
+    if (!process.notificationWait?.isAsleepWithoutTimeout) return process.restart();
+    if (process.state === 'frozen') await process.thaw();
+    this.world.recorder.emit({ kind: 'still-asleep', actor: process.name });
   }
 
   async #executeActorStep(step: Step & ActorAction, plan: FaultPlan): Promise<void> {

@@ -26,6 +26,7 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
     if (process.state !== 'ready') return skipStep(world.recorder, { why: process.state, subject: step.actor });
     const origin = currentStepOrigin(world.recorder, step);
     if (world.options.branch.recoveryMilliseconds !== undefined) process.keepPolling();
+    if (process.isAsleep) world.recorder.emit({ kind: 'still-asleep', actor: step.actor });
     process.submitRequest(step.request);
     if (step.until === 'idle') await runUntilIdle(process, plan, origin);
     else await runOneUnit(process, plan, step.until, origin);

@@ -197,6 +197,10 @@ export class Servers implements ProcessWorld {
     commitInitialOffsets(this, groups);
   }
 
+  protected get connections(): ReadonlySet<Connection> {
+    return this.#connections;
+  }
+
   protected connectionsInTransaction(): Connection[] {
     for (const connection of this.#connections) if (connection.sessionEnded) this.#connections.delete(connection);
     return [...this.#connections].filter(({ inTransaction }) => inTransaction);

@@ -118,6 +118,24 @@ export class World extends Servers {
     return answers;
   }
 
+  deliverNotifications(): void {
+    for (const connection of this.connections) {
+      const { owner, name, session, lost } = connection;
+      if (session.notifications.length === 0) continue;
+      const notifications = session.notifications.splice(0);
+      if (lost) continue;
+      const wakes = this.processes.get(owner)?.notificationWait?.receive(connection) ?? false;
+      for (const [index, notification] of notifications.entries())
+        this.recorder.emit({
+          kind: 'notified',
+          actor: owner,
+          session: name,
+          ...notification,
+          wakes: wakes && index === 0,
+        });
+    }
+  }
+
   /** The event that ends the run in its current state. */
   describeEnd(): RunEnded {
     return { kind: 'run-ended', unfinished: this.unfinishedParticipants(), blocked: this.blockedSessions() };

@@ -170,6 +170,7 @@ export class FreeRun {
     if (isGroupMember) changedBy = 'anything';
     else if (isIdle) changedBy = 'wake-up';
     else if (waiting) changedBy = 'unblocking';
+    else if (changedBy === 'nothing' && this.#processLoops.get(name)?.awaitsNotifications) changedBy = 'unblocking';
     const commonFingerprint = [state.fingerprintOf(name), clock.fingerprintOf(name), consumer?.client.fingerprint];
     const hasTimer = clock.time.timedClients.includes(name);
     const errors = this.errors?.errorsOf(name) ?? [];
@@ -191,7 +192,7 @@ export class FreeRun {
       fetchPositions: next === 'fetch' ? consumerPositions(state, name) : null,
       fetchesAnyPartition: true,
       changedBy,
-      hasTimer,
+      hasTimer: hasTimer || loop.process.isAsleep,
       errors,
     };
   }
@@ -226,6 +227,7 @@ export class FreeRun {
   async #settle(mover: string, firstEventIndex: number): Promise<Omit<MoveResult, 'stepFaults'>> {
     const { world } = this;
     await world.lockWaits.resumeSenders();
+    world.deliverNotifications();
     for (const event of world.recorder.events.slice(firstEventIndex)) {
       if (event.kind !== 'operation') continue;
       if (touchedRows(event)) this.#lastUnitWithRows.set(event.actor, event.unit);

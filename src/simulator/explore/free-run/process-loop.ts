@@ -6,6 +6,7 @@ import { recordName } from '../../../common/model/record.js';
 import { FaultPlan } from '../../engine/operations/fault-plan.js';
 import type { Process, UnitRunResult } from '../../engine/participants/process.js';
 import type { Request } from '../../programs/ports.js';
+import { listProcessInstructions } from '../../programs/written/programs.js';
 import type { RecordRef, TraceEvent } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
 import { serializationFailure } from './failures.js';
@@ -19,6 +20,8 @@ const noAttempts = { record: '', times: 0, conflicts: 0 };
 export class ProcessLoop {
   /** The process found no work and sleeps until another participant wakes it. */
   isIdle = false;
+  /** Whether its code has a `wait`. Otherwise, a notification does not affect it. */
+  readonly awaitsNotifications: boolean;
   currentRequest: Request | null = null;
   /** Client requests not yet handed to the process. */
   #requests: readonly Request[];
@@ -46,6 +49,7 @@ export class ProcessLoop {
     readonly sharesDatabase: boolean,
   ) {
     this.#requests = requests;
+    this.awaitsNotifications = listProcessInstructions(process.spec).some(({ kind }) => kind === 'wait');
     this.#failedRecords = getsRedelivery ? [] : null;
   }
 
@@ -72,6 +76,7 @@ export class ProcessLoop {
       client,
       streamPosition,
       producer?.keylessPositions,
+      this.awaitsNotifications && process.notificationWait?.fingerprint,
     ];
   }
 
@@ -114,7 +119,7 @@ export class ProcessLoop {
 
   async runToNextOperation(): Promise<void> {
     const { process } = this;
-    while (process.state === 'ready' && !process.nextCall && !this.isIdle && !this.#isStopped) {
+    while (process.state === 'ready' && !process.nextCall && !process.isAsleep && !this.isIdle && !this.#isStopped) {
       const [request = null, ...requests] = this.#requests;
       process.submitRequest(request);
       this.currentRequest = request;

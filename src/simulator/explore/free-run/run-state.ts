@@ -54,7 +54,7 @@ export interface LocalState {
   /** If true, the search tries each partition with unread records as the first one. */
   readonly fetchesAnyPartition: boolean;
   /**
-   * How other participants' moves can change this state: by unblocking a waiting participant, by waking an idle one, or
+   * How other participants' moves can change this state: by unblocking or notifying a participant, by waking an idle one, or
    * in any way if its consumer group assigns its partitions and another member or a transactional producer moves.
    */
   readonly changedBy: 'nothing' | 'unblocking' | 'wake-up' | 'anything';
@@ -75,10 +75,10 @@ export function computeBrokerScope({ steps }: Script, time: TimeDependence): Fin
   };
 }
 
-/** Returns the process's next action, or null if it is waiting, frozen or idle. */
-export function nextActionOf({ state, nextCall }: Process): MoveAction | null {
+/** Returns the process's next action, or null if it is waiting, asleep, frozen or idle. */
+export function nextActionOf({ state, nextCall, isAsleep }: Process): MoveAction | null {
   if (state === 'dead') return 'restart';
-  return state === 'ready' ? (nextCall?.name ?? null) : null;
+  return state === 'ready' && !isAsleep ? (nextCall?.name ?? null) : null;
 }
 
 /** Whether the process's program may read from a replication slot. */

@@ -5,7 +5,7 @@ import type { Row } from '../../../common/model/sql.js';
 import { blockTokens, codeTokens } from '../../../servers/postgres/sql/code.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
-import { listInstructions, parseCode } from '../../programs/written/code.js';
+import { listProcessInstructions } from '../../programs/written/programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 export interface SurrogateKey {
@@ -37,9 +37,10 @@ export function findUnusedSurrogateKeys({ databases, processes, branches }: Scen
   const { keys, rest } = splitSchema(database.schema.sql);
   // A `send` in a loop passes on every column of the row.
   if (processes.some(({ sendsTo }) => sendsTo.length > 0)) return [];
-  const statements = processes
-    .flatMap(({ programOptions }) => listInstructions(parseCode(programOptions.code ?? '', 'handler')))
-    .filter((instruction) => instruction.kind === 'sql');
+  const instructions = processes.flatMap(listProcessInstructions);
+  // An external call may be identified by a column.
+  if (instructions.some(({ kind }) => kind === 'effect')) return [];
+  const statements = instructions.filter((instruction) => instruction.kind === 'sql');
   // A handler can use a column of its query's result only by name.
   const code = statements.map(({ text }) => text.replace(leadingSelectStar, 'SELECT'));
   const queries = branches.flatMap(({ customInvariants }) => customInvariants.map(({ sql }) => sql));

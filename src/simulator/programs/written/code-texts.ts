@@ -1,12 +1,17 @@
 import type { LocalText } from '../../../common/model/text.js';
 
-const allowedForms: Readonly<Record<string, string>> = {
+export const allowedForms: Readonly<Record<string, string>> = {
   if: '"if row", "if no row"',
   for: '"for each row"',
-  on: '"on duplicate", "on bad data", "on any error"',
+  on: '"on duplicate", "on bad data", "on error 40001", "on any error"',
   commit: '"COMMIT", "commit offset"',
   send: '"send", "send to TOPIC", "send to TOPIC key :name"',
   respond: '"respond", "respond 201" (200-599)',
+  effect: '"effect NAME", "effect NAME key :name"',
+  fail: '"fail"',
+  wait: '"wait for notification", "wait for notification or 5s"',
+  else: '"else"',
+  end: '"end"',
 };
 
 /** Error messages for invalid program code. */
@@ -27,6 +32,15 @@ export const codeTexts = {
     en: 'only an endpoint has a client to respond to',
     ru: 'отвечать клиенту может только endpoint',
   },
+  noPoller: { en: 'only a poller can wait for a notification', ru: 'ждать уведомления может только poller' },
+  misspelled: (word: string, forms: string) => ({
+    en: `the line with "${word}" is neither a command nor an SQL statement; did you mean ${forms}?`,
+    ru: `строка со словом "${word}" — не команда и не SQL-запрос; может быть, ${forms}?`,
+  }),
+  unknownWord: (word: string, commands: string) => ({
+    en: `"${word}" starts neither a command nor an SQL statement; commands start with: ${commands}`,
+    ru: `с "${word}" не начинается ни команда, ни SQL-запрос; команды начинаются со слов: ${commands}`,
+  }),
   noTopic: {
     en: 'this process has no "topic" to send to; add that key, or write "send to TOPIC"',
     ru: 'у этого процесса нет "topic", куда отправлять; добавьте этот ключ или напишите "send to ТОПИК"',
@@ -36,8 +50,8 @@ export const codeTexts = {
     ru: `топика "${topic}" нет; есть топики: ${topicNames}`,
   }),
   wrongForm: (word: string) => ({
-    en: `write only this on the line: ${allowedForms[word] ?? `"${word}"`}`,
-    ru: `в строке должно быть только одно из этого: ${allowedForms[word] ?? `"${word}"`}`,
+    en: `write only this on the line: ${allowedForms[word]}`,
+    ru: `в строке должно быть только одно из этого: ${allowedForms[word]}`,
   }),
   unclosed: { en: 'a quote or a comment is not closed', ru: 'не закрыта кавычка или комментарий' },
   refused: (words: string) => ({ en: `the simulator does not run ${words}`, ru: `симулятор не выполняет ${words}` }),

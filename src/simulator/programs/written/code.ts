@@ -1,10 +1,14 @@
 // Parses the short scripts that a scenario or a student writes for a program. See
-// docs/reference/scenarios/challenges.md for the language.
+// docs/reference/scenarios/inline-code.md for the language.
 
+import { parseDuration } from '../../../common/base/time.js';
+import type { Operation } from '../../../common/model/names.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
+import { isWord } from '../../../servers/postgres/sql/split.js';
 import { describeStatement } from '../../../servers/postgres/sql/statement.js';
 import { codeTexts } from './code-texts.js';
+import { effectPattern, failPattern, waitPattern } from './commands.js';
 import { type Line, splitInstructions } from './lines.js';
 
 /** What triggers the code: a record, a request or a timer. */
@@ -21,6 +25,11 @@ export type Instruction = { readonly line: number } & (
     }
   | { readonly kind: 'begin'; readonly modes: string | null }
   | { readonly kind: 'commit' | 'rollback' | 'commit-offset' }
+  | { readonly kind: 'fail' }
+  /** `key` names the value that becomes the idempotency key. */
+  | { readonly kind: 'effect'; readonly name: string; readonly key: string | null }
+  /** `milliseconds` is null if the wait has no timeout. */
+  | { readonly kind: 'wait'; readonly milliseconds: number | null }
   /** `topic` is null for the process's own topic. `key` names the value that becomes the record's key. */
   | { readonly kind: 'send'; readonly topic: string | null; readonly key: string | null }
   | { readonly kind: 'respond'; readonly status: number }
@@ -34,8 +43,11 @@ export type ErrorKind = 'duplicate' | 'bad data' | 'any error';
 
 export interface Code {
   readonly main: readonly Instruction[];
-  /** The `on` sections. The first one that matches an error handles it. */
-  readonly errorSections: readonly { readonly error: ErrorKind; readonly body: readonly Instruction[] }[];
+  /** The `on` sections. The first one that matches an error handles it. A list holds SQLSTATEs. */
+  readonly errorSections: readonly {
+    readonly error: ErrorKind | readonly string[];
+    readonly body: readonly Instruction[];
+  }[];
 }
 
 /** An error in program code. `line` is 1-based. */
@@ -52,6 +64,8 @@ const maxLines = 60;
 /** The start of a line that is not SQL. */
 const commandWords = /^(?:if|for|on|send|respond|else|end)\b|^commit (?!work$|transaction$|and |prepared)/;
 const errorSectionPattern = /^on (duplicate|bad data|any error)$/;
+const sqlStateSectionPattern = /^on\s+error\s+(.*?)(?:\s*:|\s+then)?$/i;
+const sqlStatePattern = /^(?=.*\d)[0-9A-Z]{5}$/;
 const blockStartPattern = /^(?:if (?:no )?rows?|for each row)$/;
 const blockEndPattern = /^end(?: if| for)?$/;
 /** Also matches `commit-offset`, which the tokenizer splits into three words. */
@@ -86,7 +100,7 @@ export function parseCode(text: string, role: CodeRole): Code {
     const { number, words } = line;
     const problem = (why: LocalText) => new CodeProblem(number, why);
     if (index >= maxLines) throw problem(codeTexts.tooLong(maxLines));
-    const errorKind = errorSectionPattern.exec(words)?.[1] as ErrorKind | undefined;
+    const errorKind = (errorSectionPattern.exec(words)?.[1] as ErrorKind | undefined) ?? parseSqlStates(line.text);
     const block = openBlocks.at(-1);
     if (errorKind) {
       requireEnd();
@@ -124,6 +138,15 @@ export function parseCode(text: string, role: CodeRole): Code {
   return { main, errorSections };
 }
 
+/** Reads `on error 40001, 40P01`. */
+function parseSqlStates(text: string): string[] | undefined {
+  const codes = sqlStateSectionPattern
+    .exec(text)?.[1]
+    ?.toUpperCase()
+    .split(/\s+OR\s+|[\s,]+/);
+  return codes?.every((code) => sqlStatePattern.test(code)) ? codes : undefined;
+}
+
 function parseInstruction({ number: line, words, text, tokens }: Line, role: CodeRole): Instruction {
   const problem = (why: LocalText) => new CodeProblem(line, why);
   if (commitOffsetPattern.test(words)) {
@@ -136,6 +159,16 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
   if (respond) {
     if (role !== 'endpoint') throw problem(codeTexts.noClient);
     return { line, kind: 'respond', status: Number(respond.status ?? 200) };
+  }
+  const effect = effectPattern.exec(text)?.groups;
+  if (effect?.name) return { line, kind: 'effect', name: effect.name, key: effect.key?.toLowerCase() ?? null };
+  if (failPattern.test(text)) return { line, kind: 'fail' };
+  const wait = waitPattern.exec(text)?.groups;
+  if (wait) {
+    if (role !== 'poller') throw problem(codeTexts.noPoller);
+    const milliseconds = wait.timeout ? parseDuration(wait.timeout.toLowerCase()) : null;
+    if (wait.timeout && !milliseconds) throw problem(codeTexts.wrongForm('wait'));
+    return { line, kind: 'wait', milliseconds };
   }
   const word = commandWords.exec(words)?.[0].trim();
   if (word !== undefined) throw problem(codeTexts.wrongForm(word));
@@ -157,6 +190,18 @@ export function listInstructions({ main, errorSections }: Code): Instruction[] {
       return instruction.kind === 'each' ? flatten(instruction.body) : instruction;
     });
   return flatten([...main, ...errorSections.flatMap(({ body }) => body)]);
+}
+
+/** Whether `if row` and loops see its result. Transaction, savepoint and channel commands have none. */
+export function setsRows(instruction: Instruction): boolean {
+  if (instruction.kind !== 'sql' || instruction.savepoint) return false;
+  return !isWord(instruction.tokens[0], 'listen', 'unlisten', 'notify');
+}
+
+/** The first operation that the instruction sends; null if it sends none. */
+export function operationOf({ kind }: Instruction): Operation | null {
+  if (kind === 'if' || kind === 'each' || kind === 'fail') return null;
+  return kind === 'send' ? 'produce' : kind;
 }
 
 /** Finds the statement that was sent to PostgreSQL as `sent`. */

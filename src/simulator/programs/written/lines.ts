@@ -1,6 +1,10 @@
 // Splits code into instructions. An instruction ends at a semicolon, or when the next line starts a new one.
 
+import { present } from '../../../common/base/assert.js';
 import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
+import { isOperator } from '../../../servers/postgres/sql/split.js';
+import { hasCommandForm } from './commands.js';
+import { continuesSql, expectsMore } from './sql-words.js';
 
 export interface Line {
   /** The 1-based line on which the instruction starts. */
@@ -27,7 +31,11 @@ export function splitInstructions(text: string): Line[] {
   for (const [index, token] of tokens.entries()) {
     const last = current.at(-1);
     const beginsLine = last !== undefined && text.slice(last.end, token.start).includes('\n');
-    if (token.text === ';' || (beginsLine && startsInstruction(current, token, tokens[index + 1]))) {
+    if (
+      token.text === ';' ||
+      (beginsLine &&
+        (startsInstruction(current, token, tokens[index + 1]) || startsCommand(current, tokens, index, text)))
+    ) {
       groups.push(current);
       current = [];
     }
@@ -60,7 +68,7 @@ function continuesExpression(token: Token | undefined): boolean {
 }
 
 /** Returns the nesting at the end of `tokens`, and their words outside parentheses. */
-function scanNesting(tokens: readonly Token[]) {
+export function scanNesting(tokens: readonly Token[]) {
   let depth = 0;
   let openCases = 0;
   const topLevelWords: string[] = [];
@@ -81,6 +89,7 @@ function startsInstruction(precedingTokens: readonly Token[], token: Token, next
   const verb = topLevelWords[0] ?? '';
   const word = token.kind === 'word' ? token.value : '';
   if (verb === 'do') return !continuesDo(token);
+  if (verb === 'notify') return !isOperator(precedingTokens.at(-1), ',') && !isOperator(token, ',');
   if (![...queries, ...otherVerbs].includes(verb)) return true;
   // `respond` is also a valid name, such as a column on a line of its own.
   if (word === 'respond' && (depth > 0 || continuesExpression(precedingTokens.at(-1)))) return false;
@@ -98,4 +107,27 @@ function startsInstruction(precedingTokens: readonly Token[], token: Token, next
   );
   const isInsertSelect = lastQueryWord === 'insert' && word === 'select';
   return lastQueryWord !== undefined && !isInsertSelect;
+}
+
+/** Returns the tokens from `start` to the end of their line, or to a semicolon. */
+export function readLine(tokens: readonly Token[], start: number, text: string): Token[] {
+  const line: Token[] = [];
+  for (let index = start; index < tokens.length; index++) {
+    const token = present(tokens[index], 'token');
+    if (token.text === ';' || text.slice(line.at(-1)?.end ?? token.start, token.start).includes('\n')) break;
+    line.push(token);
+  }
+  return line;
+}
+
+/** Whether the line at `start` is a command such as `fail`, and not a column, a table or an alias with that name. */
+function startsCommand(statement: readonly Token[], tokens: readonly Token[], start: number, text: string): boolean {
+  const line = readLine(tokens, start, text);
+  if (!hasCommandForm(text.slice(line[0]?.start, line.at(-1)?.end))) return false;
+  const { depth, openCases } = scanNesting(statement);
+  if (depth > 0 || openCases > 0 || expectsMore(statement)) return false;
+  const [next, afterNext] = tokens.slice(start + line.length, start + line.length + 2);
+  if (!next || next.text === ';' || startsInstruction(statement, next, afterNext)) return true;
+  const mayBeAlias = line.length === 1 || continuesSql(present(line[1], 'token'));
+  return !mayBeAlias || (line.length === 1 && !continuesSql(next));
 }

@@ -6,15 +6,23 @@ import type { NewRecord } from '../../../common/model/record.js';
 import { type Response, toJson } from '../../../common/model/response.js';
 import type { SqlResult } from '../../../common/model/sql.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
-import { type ConsumedRecord, KafkaError, type Ports, SqlError } from '../ports.js';
+import { type ConsumedRecord, EffectError, KafkaError, type Ports, SqlError } from '../ports.js';
 import { findCasts } from './cast-search.js';
-import { type Code, type ErrorKind, type Instruction, listInstructions, type SqlInstruction } from './code.js';
+import {
+  type Code,
+  type ErrorKind,
+  type Instruction,
+  listInstructions,
+  type SqlInstruction,
+  setsRows,
+} from './code.js';
 import { addNullColumns } from './null-columns.js';
 import { applyCasts, type BoundStatement, bindValues, nameParameters } from './parameters.js';
-import { fromRow, toTexts, type Values } from './values.js';
+import { findRowId, fromRow, toTexts, type Values } from './values.js';
 
 const nullValueNotAllowed = '22004';
 const uniqueViolation = '23505';
+const raiseException = 'P0001';
 const syntaxError = '42601';
 /** Data exceptions, NOT NULL violations and CHECK violations. */
 const badDataCodes = /^(?:22|23502|23514)/;
@@ -25,10 +33,16 @@ const errorMatchers: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
   'any error': () => true,
 };
 
+type CodeError = SqlError | KafkaError | EffectError;
+
+export type CodePorts = Pick<Ports, 'sql' | 'producerTo' | 'effects' | 'inline'>;
+
 /** What the code runs for: a record, a request or a poll. */
 export interface Trigger {
   readonly fields: Values;
   readonly record?: ConsumedRecord;
+  /** Identifies the record or the request in the ledger of external calls. */
+  identify?(): string | null;
   /** `isLast` is true if no instruction follows. */
   commitOffset?(isLast: boolean): Promise<void>;
   respond?(status: number, body: Response['body']): Promise<void>;
@@ -36,6 +50,7 @@ export interface Trigger {
 
 interface Iteration {
   readonly row: Values;
+  readonly isOnlyRow: boolean;
   readonly columnsBeforeLoop: Values;
   readonly columnsAtStart: Values;
 }
@@ -46,12 +61,16 @@ export class CodeExecution {
   /** The topics that have acknowledged a record. */
   readonly sentTo = new Set<string>();
   hasResponded = false;
+  /** `passed` if every wait ended at once; null if the pass reached no wait. */
+  waitResult: 'slept' | 'passed' | null = null;
   /** Called before each instruction, including an `if` or a loop. */
   onInstruction: ((instruction: Instruction) => void) | undefined;
   #inTransaction = false;
   /** Whether the latest statement has a placeholder without a value. */
   #hasMissingValue = false;
   #executedLoopLines = 0;
+  /** The id of the first returned row that has one, or of the loop row that failed. */
+  #jobId: string | null = null;
   #lastRows: readonly Values[] = [];
   /** The number of rows that the latest statement returned or changed. */
   #lastRowCount = 0;
@@ -63,7 +82,7 @@ export class CodeExecution {
   #recoveringCode: Code | null = null;
 
   constructor(
-    private readonly ports: Pick<Ports, 'sql' | 'producerTo' | 'atLine'>,
+    private readonly ports: CodePorts,
     private readonly trigger: Trigger,
   ) {}
 
@@ -71,7 +90,7 @@ export class CodeExecution {
    * Runs the code. An error stops it, rolls back its transaction and runs the matching `on` section. A section that
    * starts with ROLLBACK TO continues the transaction instead. Returns the error if it was not handled.
    */
-  async run(code: Code): Promise<SqlError | KafkaError | null> {
+  async run(code: Code): Promise<CodeError | null> {
     let error = await this.#attempt(code.main);
     const section = error && findErrorSection(this.#lacksValue(error) ? nullValueNotAllowed : error.code, code);
     if (section) {
@@ -93,25 +112,28 @@ export class CodeExecution {
         ([name, value]) => Object.hasOwn(columnsBeforeLoop, name) || value !== columnsAtStart[name],
       );
       this.#columns = { ...Object.fromEntries(currentColumns), ...row };
+      this.#jobId = findRowId(row) ?? this.#jobId;
     }
   }
 
   /** A `:name` without a value reaches PostgreSQL as a syntax error, but its cause is the input. */
-  #lacksValue({ code }: SqlError | KafkaError): boolean {
+  #lacksValue({ code }: CodeError): boolean {
     return code === syntaxError && this.#hasMissingValue;
   }
 
-  #attempt(body: readonly Instruction[]): Promise<SqlError | KafkaError | null> {
+  #attempt(body: readonly Instruction[]): Promise<CodeError | null> {
     return this.#runBlock(body, null, body.at(-1)).then(
       () => null,
       (thrown: unknown) =>
-        thrown instanceof SqlError || thrown instanceof KafkaError ? thrown : Promise.reject(thrown),
+        thrown instanceof SqlError || thrown instanceof KafkaError || thrown instanceof EffectError
+          ? thrown
+          : Promise.reject(thrown),
     );
   }
 
   /** Rolls back any open transaction, as a pool does when a connection is returned. */
   #abandonTransaction(): Promise<void> {
-    this.ports.atLine?.(null);
+    this.ports.inline?.atLine(null);
     return this.#endTransaction('rollback').catch(() => {});
   }
 
@@ -132,7 +154,7 @@ export class CodeExecution {
     if (this.#executedLoopLines > limits.loopLines) throw new LimitExceeded('loop-lines', limits.loopLines, 'lines');
     for (const instruction of body) {
       this.onInstruction?.(instruction);
-      this.ports.atLine?.(instruction.line);
+      this.ports.inline?.atLine(instruction.line);
       if (instruction.kind === 'if') {
         if (await this.#runBlock(this.#selectBranch(instruction), row)) return true;
       } else if (instruction.kind === 'each') {
@@ -140,6 +162,9 @@ export class CodeExecution {
       } else if (instruction.kind === 'sql') await this.#query(instruction, row);
       else if (instruction.kind === 'begin') await this.#begin(instruction.modes);
       else if (instruction.kind === 'send') await this.#send(instruction, row);
+      else if (instruction.kind === 'effect') await this.#callService(instruction, row);
+      else if (instruction.kind === 'wait') await this.#wait(instruction.milliseconds);
+      else if (instruction.kind === 'fail') this.#fail(null);
       else if (instruction.kind === 'respond') await this.#respond(instruction.status);
       else if (instruction.kind === 'commit-offset') await this.trigger.commitOffset?.(instruction === lastInstruction);
       else await this.#endTransaction(instruction.kind);
@@ -149,13 +174,52 @@ export class CodeExecution {
 
   async #runLoop(body: readonly Instruction[]): Promise<boolean> {
     const columnsBeforeLoop = this.#columns;
+    const isOnlyRow = this.#lastRows.length === 1;
     for (const row of this.#lastRows) {
-      this.#iterations.push({ row, columnsBeforeLoop, columnsAtStart: this.#columns });
+      this.#iterations.push({ row, isOnlyRow, columnsBeforeLoop, columnsAtStart: this.#columns });
       const hasEnded = await this.#runBlock(body, row);
       this.#iterations.pop();
       if (hasEnded) return true;
     }
     return false;
+  }
+
+  /** Raises the error of `fail`, or of a line that needs the value `missingName`. Snapshots hold these messages. */
+  #fail(missingName: string | null): never {
+    this.ports.inline?.reportFailure(missingName);
+    if (missingName === null) throw new SqlError(raiseException, null, 'the code reached "fail"');
+    throw new SqlError(nullValueNotAllowed, null, `:${missingName} has no value`);
+  }
+
+  async #wait(milliseconds: number | null): Promise<void> {
+    if (await this.ports.inline?.wait(milliseconds)) this.waitResult = 'slept';
+    else this.waitResult ??= 'passed';
+  }
+
+  async #callService(
+    { name, key: keyName }: Instruction & { readonly kind: 'effect' },
+    row: Values | null,
+  ): Promise<void> {
+    const values = this.#knownValues(row);
+    if (keyName !== null && !Object.hasOwn(values, keyName)) this.#fail(keyName);
+    const key = keyName === null ? null : (values[keyName]?.text ?? null);
+    const event = this.#identifyWork();
+    await this.ports.effects.perform(name, event, key);
+    this.sideEffects.push([name, event, key]);
+  }
+
+  /** Names the work that an external call is for. The key cannot do that, because it may wrongly differ on a retry. */
+  #identifyWork(): string | null {
+    const eventId = this.#iterations.at(-1)?.row.event_id?.text;
+    const inputId = this.trigger.identify?.();
+    if (eventId) return eventId;
+    // An input that fans out needs one call for each row.
+    const rows = this.#iterations.filter(({ isOnlyRow }) => !inputId || !isOnlyRow).map(({ row }) => row);
+    const [outerRow] = rows;
+    const workId = inputId ?? (outerRow && findRowId(outerRow) !== null ? '' : this.#jobId);
+    if (workId === null) return null;
+    const rowIds = rows.map((row) => findRowId(row) ?? Object.values(row)[0]?.text);
+    return [workId, ...rowIds].filter(Boolean).join('/');
   }
 
   /** A request gets only one response. Its body is the first row of the last statement. */
@@ -206,11 +270,11 @@ export class CodeExecution {
       text,
       restoreFailure: (failure) => nameParameters(restorePosition(failure), instruction, statement),
     });
-    // Like BEGIN and COMMIT, a savepoint command does not affect `if row`.
-    if (instruction.savepoint) return;
+    if (!setsRows(instruction)) return;
     this.#lastRows = result.rows.map((resultRow) => fromRow(text, result.columns, resultRow));
     this.#lastRowCount = rowCount(result);
     this.#columns = { ...this.#columns, ...this.#lastRows[0] };
+    this.#jobId ??= findRowId(this.#columns);
     const hasChangedRows = !result.tag.startsWith('SELECT') && this.#lastRowCount > 0;
     const textUpToLastValue = statement.text.slice(0, statement.parameters.at(-1)?.end ?? 0);
     if (hasChangedRows) this.sideEffects.push([textUpToLastValue, values]);
@@ -247,5 +311,7 @@ export function findErrorSection(
   errorCode: string,
   { errorSections }: Code,
 ): Code['errorSections'][number] | undefined {
-  return errorSections.find(({ error }) => errorMatchers[error](errorCode));
+  return errorSections.find(({ error }) =>
+    typeof error === 'string' ? errorMatchers[error](errorCode) : error.includes(errorCode),
+  );
 }

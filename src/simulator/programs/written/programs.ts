@@ -3,12 +3,13 @@
 import { present } from '../../../common/base/assert.js';
 import type { Response } from '../../../common/model/response.js';
 import type { LocalText } from '../../../common/model/text.js';
+import type { OptionValues } from '../option.js';
 import type { ConsumedRecord, Ports } from '../ports.js';
 import { asVariant, type Program, type WorkResult } from '../program.js';
 import { requestTexts } from '../request.js';
-import { type Code, type CodeRole, listInstructions, parseCode } from './code.js';
+import { type Code, CodeProblem, type CodeRole, type Instruction, listInstructions, parseCode } from './code.js';
 import { CodeExecution } from './pass.js';
-import { fromJson, fromRequest, type Values } from './values.js';
+import { findRowId, fromJson, fromRequest, type Values } from './values.js';
 
 interface Memory {
   /** What a poller did in its last pass, and how many consecutive passes found or made more work. */
@@ -42,7 +43,9 @@ async function handleRecord(ports: Ports, code: Code, memory: Memory): Promise<W
     if (isLast) concludeAsDone();
     await consumer.commitOffset(topic, partition, offset + 1).catch(() => {});
   };
-  const execution: CodeExecution = new CodeExecution(ports, { fields: recordFields(record), record, commitOffset });
+  const fields = recordFields(record);
+  const identify = () => ports.inline?.identifyRecord(record) ?? null;
+  const execution: CodeExecution = new CodeExecution(ports, { fields, record, commitOffset, identify });
   const error = await execution.run(code);
   memory.busyPasses = execution.sentTo.has(topic) ? memory.busyPasses + 1 : 0;
   if (error && !hasConcluded) ports.conclude(record, 'unknown', error);
@@ -72,7 +75,14 @@ async function handleRequest(ports: Ports, code: Code): Promise<WorkResult> {
   if (!request) return 'idle';
   const respond = (status: number, body: Response['body']) =>
     ports.respond({ request: requestTexts(request), status, body });
-  const execution = new CodeExecution(ports, { fields: fromRequest(request), respond });
+  const fields = fromRequest(request);
+  const identify = () =>
+    findRowId(fields) ??
+    Object.keys(fields)
+      .sort()
+      .map((name) => `${name}=${fields[name]?.text}`)
+      .join();
+  const execution = new CodeExecution(ports, { fields, respond, identify });
   const error = await execution.run(code);
   if (error && !execution.hasResponded) {
     const usesRespond = listInstructions(code).some(({ kind }) => kind === 'respond');
@@ -86,12 +96,24 @@ async function poll(ports: Ports, code: Code, memory: Memory): Promise<WorkResul
   const execution = new CodeExecution(ports, { fields: {} });
   const error = await execution.run(code);
   const isIdle = execution.sideEffects.length === 0 || error !== null;
+  if (listInstructions(code).some(({ kind }) => kind === 'wait')) return continueUntilAsleep(execution, isIdle, memory);
   const work = isIdle ? '' : JSON.stringify(execution.sideEffects);
   if (isIdle) memory.busyPasses = 0;
   else if (work === memory.lastWork) memory.busyPasses = maxBusyPasses + 1;
   else memory.busyPasses++;
   memory.lastWork = work;
   return isIdle ? 'idle' : 'handled';
+}
+
+const noWork = 'none';
+
+/** A poller that can wait keeps going until it does, even if it repeats its work, or if one pass fails or finds none. */
+function continueUntilAsleep({ waitResult }: CodeExecution, isIdle: boolean, memory: Memory): WorkResult {
+  const work = isIdle && waitResult === null ? noWork : '';
+  const isSpinning = work === noWork && memory.lastWork === noWork;
+  memory.lastWork = work;
+  memory.busyPasses = waitResult === 'slept' || isSpinning ? 0 : memory.busyPasses + 1;
+  return isSpinning ? 'idle' : 'handled';
 }
 
 function keepPolling(memory: Memory): void {
@@ -106,6 +128,22 @@ function parseCached(text: string, role: CodeRole): Code {
   if (parsedCode.size > maxCachedPrograms) parsedCode.clear();
   if (!parsedCode.has(text)) parsedCode.set(text, parseCode(text, role));
   return present(parsedCode.get(text), 'code');
+}
+
+/** The instructions of a process with inline code. Empty for another program, or if the code is invalid. */
+export function listProcessInstructions({
+  program,
+  programOptions: { code },
+}: {
+  readonly program: string;
+  readonly programOptions: OptionValues;
+}): Instruction[] {
+  try {
+    return code === undefined ? [] : listInstructions(parseCached(code, program as CodeRole));
+  } catch (error) {
+    if (error instanceof CodeProblem) return [];
+    throw error;
+  }
 }
 
 const codeOption: Program['programOptions'][number] = {
@@ -138,7 +176,7 @@ function defineWrittenProgram(
     defaultVariant: variant.name,
     variants: [variant],
     programOptions: [codeOption],
-    sends: { begin: null, sql: null, commit: null, rollback: null, ...declaration.sends },
+    sends: { begin: null, sql: null, commit: null, rollback: null, effect: null, ...declaration.sends },
   };
 }
 
@@ -158,7 +196,7 @@ export const writtenPrograms: readonly Program[] = [
   defineWrittenProgram(
     'poller',
     { en: 'runs its code in a loop', ru: 'выполняет свой код в цикле' },
-    { ports: ['database', 'producerTo'], sends: { produce: null } },
+    { ports: ['database', 'producerTo'], sends: { produce: null, wait: null } },
     poll,
   ),
 ];

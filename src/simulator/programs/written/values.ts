@@ -32,6 +32,10 @@ export function fromRow(statement: string, columns: SqlResult['columns'], row: r
   );
 }
 
+export function findRowId(values: Values): string | null {
+  return values.event_id?.text ?? values.id?.text ?? null;
+}
+
 export function toTexts(values: Values): Record<string, SqlValue> {
   return Object.fromEntries(Object.entries(values).map(([name, { text }]) => [name, text]));
 }

@@ -1,10 +1,10 @@
 import type { Fault } from '../../../common/model/fault.js';
-import type { Operation, Outcome } from '../../../common/model/names.js';
+import type { Outcome } from '../../../common/model/names.js';
+import type { OperationSite } from '../../../common/model/operation-site.js';
 import type { Request } from '../../programs/ports.js';
 
 /** The nth time that a step sends `operation`, counting from 1. */
-export interface OperationOccurrence {
-  readonly operation: Operation;
+export interface OperationOccurrence extends OperationSite {
   readonly occurrence: number;
 }
 

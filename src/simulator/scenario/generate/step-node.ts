@@ -107,7 +107,8 @@ export const requestLiteralTag: ScalarTag = {
 
 function untilToYaml(until: OperationOccurrence | 'idle'): unknown {
   if (until === 'idle') return until;
-  const { operation, occurrence } = until;
+  const { operation, occurrence, codeLine } = until;
+  if (codeLine) return { operation, line: codeLine, ...(occurrence > 1 && { occurrence }) };
   return occurrence === 1 ? operation : { operation, occurrence };
 }
 
@@ -124,14 +125,14 @@ function faultsToYaml(faults: readonly ScheduledFault[]): object {
   );
 }
 
-function faultToYaml({ fault, occurrence }: ScheduledFault): string | object {
-  const occurrenceField = occurrence === 1 ? {} : { occurrence };
-  if (fault.kind === 'error') return { error: fault.code, ...occurrenceField };
-  if ('until' in fault) return { [fault.kind]: arrivalText(fault.until), ...occurrenceField };
-  if ('connection' in fault) return { ...fault, ...occurrenceField };
+function faultToYaml({ fault, occurrence, codeLine }: ScheduledFault): string | object {
+  const siteFields = { ...(codeLine && { line: codeLine }), ...(occurrence !== 1 && { occurrence }) };
+  if (fault.kind === 'error') return { error: fault.code, ...siteFields };
+  if ('until' in fault) return { [fault.kind]: arrivalText(fault.until), ...siteFields };
+  if ('connection' in fault) return { ...fault, ...siteFields };
   if ('noticed' in fault && fault.noticed)
-    return { kind: fault.kind, noticed: arrivalText(fault.noticed), ...occurrenceField };
-  return occurrence === 1 ? fault.kind : { kind: fault.kind, ...occurrenceField };
+    return { kind: fault.kind, noticed: arrivalText(fault.noticed), ...siteFields };
+  return occurrence === 1 && !codeLine ? fault.kind : { kind: fault.kind, ...siteFields };
 }
 
 function arrivalText(arrival: Arrival): string {

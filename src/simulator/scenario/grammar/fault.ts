@@ -15,6 +15,7 @@ import {
   takesValue,
 } from '../../../common/model/fault.js';
 import { isKafkaOperation, type Operation, SLOT_OPERATIONS } from '../../../common/model/names.js';
+import type { OperationSite } from '../../../common/model/operation-site.js';
 import { closesSession } from '../../../common/model/sql.js';
 import { type Field, mapping, optional } from '../../../common/yaml/collections.js';
 import { findSimilarNames } from '../../../common/yaml/nearest.js';
@@ -31,6 +32,7 @@ import { integer, type JsonSchema, oneOf, type Read, type Rule, text } from '../
 import { injectableErrors } from '../../../servers/kafka/errors.js';
 import { allOperations } from '../../programs/operations.js';
 import type { PlannedFault } from '../scenario.js';
+import { codeLineRule } from './values.js';
 
 const plainKinds = FAULT_KINDS.filter((kind) => !takesValue(kind));
 
@@ -59,6 +61,7 @@ export const longForm = mapping({
   ...delayFields,
   noticed: optional(text),
   connection: optional({ ...text, schema: { enum: ['kept'] } }),
+  line: optional(codeLineRule),
   occurrence: optional(integer(1, limits.faultOccurrence)),
 });
 
@@ -73,6 +76,7 @@ export const faultSchema: JsonSchema = {
   oneOf: [
     { enum: plainKinds },
     longForm.schema,
+    { type: 'array', items: longForm.schema },
     {
       type: 'object',
       properties: Object.fromEntries(allOperations.map((operation) => [operation, operationFaultsSchema])),
@@ -87,6 +91,7 @@ export interface FaultContext {
   readonly operations: readonly Operation[];
   /** The target of a fault that names no operation; null unless the step has exactly one. */
   readonly defaultOperation: Operation | null;
+  linkLine(line: Located<number>, operation: Operation | null): OperationSite | undefined;
   isLaterLabel(name: string): boolean;
   /** A few labels of later steps, for error messages. */
   laterLabels(): readonly string[];
@@ -94,9 +99,10 @@ export interface FaultContext {
 
 /**
  * Reads `fault: {operation: fault}`. The fault is a word, a mapping, or a list of mappings for several occurrences. A
- * step with a single operation may omit its name: `fault: lost-reply`.
+ * step with a single operation may omit its name: `fault: lost-reply`. So may faults that name a `line`.
  */
 export function readFaults(node: Node, context: FaultContext, reader: Reader): PlannedFault[] {
+  if (namesLines(node)) return readOccurrences(node, null, context, reader);
   const [first] = pairsOf(node);
   const omitsOperation =
     isScalar(node) || (isScalar(first?.key) && Object.hasOwn(longForm.fields, String(first.key.value)));
@@ -118,6 +124,11 @@ export function readFaults(node: Node, context: FaultContext, reader: Reader): P
     reader.report('fault-not-in-step', name.span, { operation: name.value, known: context.operations });
     return [];
   });
+}
+
+function namesLines(node: Node): boolean {
+  const forms = isSeq(node) ? (node.items as Node[]) : [node];
+  return forms.length > 0 && forms.every((form) => pairsOf(form).some(({ key }) => wordOf(key) === 'line'));
 }
 
 function reportUnknownFault(node: Node, reader: Reader): boolean {
@@ -155,16 +166,22 @@ function wordOf(node: Node): string {
   return isScalar(node) ? sourceOf(node) : '';
 }
 
-function readOccurrences(value: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault[] {
+function readOccurrences(
+  value: Node,
+  operation: Operation | null,
+  context: FaultContext,
+  reader: Reader,
+): PlannedFault[] {
   const nodes = isSeq(value) ? (value.items as Node[]) : [value];
   const diagnosticsBefore = reader.diagnostics.length;
   const faults = nodes.flatMap((node) => readFault(node, operation, context, reader) ?? []);
-  const seenOccurrences = new Set<number>();
-  for (const { occurrence } of faults) {
-    if (seenOccurrences.has(occurrence)) {
+  const seenOccurrences = new Set<string>();
+  for (const { occurrence, codeLine } of faults) {
+    const key = `${codeLine} ${occurrence}`;
+    if (seenOccurrences.has(key)) {
       reader.wrongValue(spanOf(value), { is: 'one-for-occurrence', occurrence });
     }
-    seenOccurrences.add(occurrence);
+    seenOccurrences.add(key);
   }
   if (faults.length === 0 && reader.diagnostics.length === diagnosticsBefore) {
     reader.wrongValue(spanOf(value), 'faults-by-operation');
@@ -172,9 +189,14 @@ function readOccurrences(value: Node, operation: Operation, context: FaultContex
   return faults;
 }
 
-function readFault(node: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault | undefined {
+function readFault(
+  node: Node,
+  operation: Operation | null,
+  context: FaultContext,
+  reader: Reader,
+): PlannedFault | undefined {
   const line = reader.lineAt(spanOf(node).start);
-  if (isScalar(node)) {
+  if (isScalar(node) && operation !== null) {
     const kind = plainKind.read(node, reader);
     if (!kind) return undefined;
     return checkPossible({ line, operation, fault: { kind: kind.value }, occurrence: 1 }, kind.span, reader);
@@ -183,14 +205,16 @@ function readFault(node: Node, operation: Operation, context: FaultContext, read
   const form = longForm.read(node, reader);
   // An invalid `kind` was already reported, so do not also report it as missing.
   if (!form || (Object.hasOwn(form, 'kind') && !form.kind)) return undefined;
+  const site = form.line ? context.linkLine(form.line, operation) : operation !== null && { operation };
+  if (!site) return undefined;
   const { connection } = form;
   const losesReply = isLoss(form.kind?.value) && effectOnRequest(form.kind.value) === 'executed';
-  const canKeepConnection = operation === 'commit' && losesReply && !form.noticed;
+  const canKeepConnection = site.operation === 'commit' && losesReply && !form.noticed;
   if (connection && (connection.value !== 'kept' || !canKeepConnection)) {
     return reader.wrongValue(connection.span, 'connection-kept');
   }
   const fault = readLongForm(form, context, reader);
-  return fault && checkPossible({ line, operation, fault, occurrence: form.occurrence?.value ?? 1 }, form.span, reader);
+  return fault && checkPossible({ line, ...site, fault, occurrence: form.occurrence?.value ?? 1 }, form.span, reader);
 }
 
 type LongForm = Read<typeof longForm>;
@@ -253,9 +277,10 @@ interface Impossibility {
 /** Explains why the fault cannot apply to the operation, or returns null if it can. */
 export function whyImpossible(operation: Operation, fault: Fault): Impossibility | null {
   if (operation === 'begin-transaction') return isCrash(fault.kind) ? null : { why: 'no-request', detail: '' };
-  if (operation === 'respond') {
+  if (operation === 'respond' || operation === 'wait') {
     const isPlainLoss = fault.kind === 'lost-reply' && !fault.noticed && !fault.connection;
-    return isPlainLoss || fault.kind === 'crash-before' ? null : { why: 'response', detail: '' };
+    const why = operation === 'wait' ? 'wait' : 'response';
+    return isPlainLoss || fault.kind === 'crash-before' ? null : { why, detail: '' };
   }
   if (operation === 'effect') {
     if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };

@@ -10,7 +10,7 @@ import {
   spanOf,
   valueNode,
 } from '../../../common/yaml/reader.js';
-import { type Rule, sqlValue, text } from '../../../common/yaml/rules.js';
+import { integer, type Rule, sqlValue, text } from '../../../common/yaml/rules.js';
 import { parseTemplate, type Template, type ValueTemplate } from '../../../common/yaml/template.js';
 
 function readTemplate(source: string, span: Span, reader: Reader): Template | undefined {
@@ -144,3 +144,6 @@ export function constantPayload(parsed: Payload): string | null | undefined {
   const parts = isJson(parsed) ? parsed.json : parsed;
   return parts.every((part) => typeof part === 'string') ? parts.join('') : undefined;
 }
+
+/** A line of inline code. Comments and blank lines count too. */
+export const codeLineRule = integer(1, 100_000);

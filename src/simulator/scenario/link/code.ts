@@ -5,6 +5,7 @@ import type { LocalText } from '../../../common/model/text.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { type Code, CodeProblem, type CodeRole, listInstructions, parseCode } from '../../programs/written/code.js';
 import { codeTexts } from '../../programs/written/code-texts.js';
+import { findUnknownLines } from '../../programs/written/unknown-lines.js';
 import type { ParsedProcess } from '../grammar/process.js';
 import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
@@ -32,6 +33,8 @@ export function linkCode(text: Located<string>, process: ParsedProcess, symbols:
   const { reader } = symbols;
   const code = readCode(text, process.program.value, reader);
   if (!code) return noCode;
+  for (const unknown of findUnknownLines(code))
+    reader.report('unknown-command', locateLines(text, reader)[unknown.line - 1] ?? text.span, unknown);
   const topics = symbols.topics.map(({ name }) => name);
   const sendsTo = new Set<string>();
   for (const instruction of listInstructions(code)) {

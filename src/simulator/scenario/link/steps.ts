@@ -22,6 +22,7 @@ import { operationWords, type ParsedAction, type ParsedStep } from '../grammar/s
 import type { DeclaredOutcome, Step } from '../scenario.js';
 import { actorStepType, type StepAction, stepType, worldStepType } from '../steps/registry.js';
 import { type LinkContext, RESTRICTED_MODIFIERS, type RestrictedModifier } from '../steps/step-type.js';
+import { linkCodeLine } from './code-line.js';
 import { checkResultKeys, linkStepExpectation } from './expectation.js';
 import { requireDeadLetter } from './groups.js';
 import { findOperationByName } from './mistyped-step.js';
@@ -284,10 +285,12 @@ export class StepLinker {
     };
   }
 
-  #createFaultContext({ operations }: LinkedAction, index: number): FaultContext {
+  #createFaultContext({ operations, action }: LinkedAction, index: number): FaultContext {
     const labels = this.#labels;
+    const process = action.action === 'run' ? findByName(this.symbols.processes, action.actor) : undefined;
     return {
       operations,
+      linkLine: (line, operation) => linkCodeLine(line, operation, process, this.symbols.reader),
       defaultOperation: operations.length === 1 ? (operations[0] ?? null) : null,
       isLaterLabel: (name) => (labels.get(name) ?? -1) > index,
       laterLabels: () =>

@@ -56,7 +56,7 @@ const crashedReason: NeverFiresReason = { why: 'dead', most: 0 };
 
 function whyNeverFires(
   step: Step,
-  { operation, occurrence }: PlannedFault,
+  { operation, occurrence, codeLine }: PlannedFault,
   process: ProcessSpec | undefined,
   resumesUnit: boolean,
 ): NeverFiresReason | null {
@@ -70,7 +70,7 @@ function whyNeverFires(
   const { until } = step;
   if (until === 'idle') return null;
   if (maxSends !== null && occurrence > maxSends) return { why: 'unit', most: maxSends };
-  if (until === null || until.operation !== operation) return null;
+  if (until === null || until.operation !== operation || until.codeLine !== codeLine) return null;
   // On resume, the pending operation is sent first.
   const sendsBeforePause = until.occurrence - 1 + (resumesUnit ? 1 : 0);
   return occurrence > sendsBeforePause ? { why: 'pause', most: sendsBeforePause } : null;
@@ -102,9 +102,10 @@ function locateFaults({ modifiers }: ParsedStep, step: Step): { planned: Planned
   return step.faults.map((planned, index) => ({ planned, span: nodes[index] ? spanOf(nodes[index]) : fault.key.span }));
 }
 
-const longFormKeys: readonly string[] = [...FAULT_KINDS, 'kind', 'noticed', 'connection', 'occurrence'];
+const longFormKeys: readonly string[] = [...FAULT_KINDS, 'kind', 'noticed', 'connection', 'line', 'occurrence'];
 
 function faultNodes(node: Node): Node[] {
+  if (isSeq(node)) return node.items as Node[];
   const pairs = pairsOf(node);
   const [first] = pairs;
   const isLongForm = first && isScalar(first.key) && longFormKeys.includes(sourceOf(first.key));

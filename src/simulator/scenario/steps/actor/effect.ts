@@ -10,17 +10,23 @@ const lastFetched: Template = [{ name: '', path: [] }];
 export const effect = defineActorStep({
   grammar: described(
     'Calls an external system. No rollback undoes the call.',
-    shorthand('name', mapping({ name: required(text), event: optional(value) })),
+    shorthand('name', mapping({ name: required(text), event: optional(value), key: optional(value) })),
   ),
-  link({ name, event }, context) {
+  link({ name, event, key }, context) {
     if (event) context.checkReferences(event.template, event.span);
-    return { actor: context.actor, effect: name.value, event: event ? event.template : lastFetched };
+    if (key) context.checkReferences(key.template, key.span);
+    return {
+      actor: context.actor,
+      effect: name.value,
+      event: event ? event.template : lastFetched,
+      ...(key && { key: key.template }),
+    };
   },
   modifiers: ['fault', 'each', 'unless', 'concludes'],
   expectKeys: REQUEST_KEYS,
   operations: () => ['effect'],
-  formatScriptLine: ({ actor, effect, event }) =>
-    `${actor}: effect ${effect}${event === lastFetched ? '' : ` for ${templateText(event)}`}`,
+  formatScriptLine: ({ actor, effect, event, key }) =>
+    `${actor}: effect ${effect}${event === lastFetched ? '' : ` for ${templateText(event)}`}${key ? ` key ${templateText(key)}` : ''}`,
   subject: ({ effect }) => ({ text: effect }),
   heading: ({ text }) => ({ en: `makes an external call: ${text}`, ru: `делает внешний вызов: ${text}` }),
 });

@@ -2,6 +2,7 @@ import { isScalar } from 'yaml';
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
 import { IMPLICIT_COMMIT, type Operation } from '../../../../common/model/names.js';
+import { type OperationSite, siteText } from '../../../../common/model/operation-site.js';
 import type { LocalText } from '../../../../common/model/text.js';
 import { type Entry, entries, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../../common/yaml/reader.js';
@@ -11,19 +12,27 @@ import type { Request } from '../../../programs/ports.js';
 import type { Program } from '../../../programs/program.js';
 import { programOf } from '../../../programs/registry.js';
 import { type RequestValue, requestTexts } from '../../../programs/request.js';
+import { listProcessInstructions } from '../../../programs/written/programs.js';
 import type { OperationDone } from '../../../trace/event.js';
 import { fetchedRecords } from '../../../trace/fetched-records.js';
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../../trace/steps.js';
+import { firstCharacterOf } from '../../first-character.js';
+import { codeLineRule } from '../../grammar/values.js';
+import { linkCodeLine } from '../../link/code-line.js';
 import { findByName, type SymbolTable } from '../../link/symbol-table.js';
 import type { ProcessSpec } from '../../setup.js';
 import { defineWorldStep, type LinkContext, RESULT_KEYS } from '../step-type.js';
 
 /** Where a `run` step stops: when the process has nothing left to do, or before it sends an operation. */
-export type StopCondition = 'idle' | { readonly operation: Operation; readonly occurrence: number };
+export type StopCondition = 'idle' | (OperationSite & { readonly occurrence: number });
 
 const untilRule = shorthand(
   'operation',
-  mapping({ operation: required(text), occurrence: optional(integer(1, limits.faultOccurrence)) }),
+  mapping({
+    operation: optional(text),
+    line: optional(codeLineRule),
+    occurrence: optional(integer(1, limits.faultOccurrence)),
+  }),
 );
 
 const jsonLiteralPattern = /^(?:true|false|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)$/;
@@ -55,9 +64,7 @@ export const run = defineWorldStep({
     const process = findProcess(name, context);
     if (!process) return undefined;
     const program = programOf(process);
-    const until = parsedUntil
-      ? linkUntil(parsedUntil, targetableOperations(process, context.symbols), context.reader)
-      : null;
+    const until = parsedUntil ? linkUntil(parsedUntil, process, context) : null;
     const linkedRequest = request ? linkRequest(request, name, program, context.reader) : null;
     if (until === undefined || linkedRequest === undefined) return undefined;
     return { actor: process.name, until, request: linkedRequest };
@@ -70,17 +77,20 @@ export const run = defineWorldStep({
     `run ${actor}${until ? ` until ${untilText(until)}` : ''}${request ? ` request ${requestText(request)}` : ''}`,
   subject: ({ until, request }) => ({
     ...(until ? { until: until === 'idle' ? 'idle' : until.operation } : {}),
+    ...(until !== 'idle' && until?.codeLine ? { codeLine: until.codeLine } : {}),
     ...(request ? { text: requestText(request) } : {}),
   }),
-  heading({ until, text: request }, step) {
+  heading({ until, codeLine, text: request }, step) {
     if (until === 'idle') return { en: 'runs until idle', ru: 'обрабатывает всё, что есть' };
     const isPauseMissed = eventsOf(step.events, 'step-skipped').some(({ why, of }) => why === 'never-came' && !of);
+    const place = codeLine ? { en: `line ${codeLine}`, ru: `строкой ${codeLine}` } : { en: until, ru: until };
     const withPause = ({ en, ru }: LocalText) =>
       until === undefined || isPauseMissed
         ? { en, ru }
-        : { en: `${en}, pauses before ${until}`, ru: `${ru}, пауза перед ${until}` };
+        : { en: `${en}, pauses before ${place.en}`, ru: `${ru}, пауза перед ${place.ru}` };
     if (request !== undefined)
       return withPause({ en: `handles a request (${request})`, ru: `принимает запрос (${request})` });
+    if (step.events.some(({ kind }) => kind === 'still-asleep')) return { en: 'does not run', ru: 'не работает' };
     const fetch = findFetchInHeading(step);
     if (!fetch) {
       const [first] = operationsSentByStep(step);
@@ -110,7 +120,11 @@ export function findFetchInHeading(step: StepEvents): OperationDone | undefined 
  * reject records. A consumer produces only if its code does, or to the dead-letter topic of its group.
  */
 function targetableOperations(process: ProcessSpec, { groups }: SymbolTable): readonly Operation[] {
-  const sentOperations = programOperations(programOf(process));
+  const lacksCommand = (operation: Operation) =>
+    process.codeLines.length > 0 && listProcessInstructions(process).every(({ kind }) => kind !== operation);
+  const sentOperations = programOperations(programOf(process)).filter(
+    (operation) => (operation !== 'effect' && operation !== 'wait') || !lacksCommand(operation),
+  );
   if (!process.consumer) return sentOperations;
   const hasDeadLetterTopic = findByName(groups, process.consumer.group)?.deadLetter !== undefined;
   const canProduce = hasDeadLetterTopic || process.sendsTo.length > 0;
@@ -130,13 +144,22 @@ function findProcess(name: Located<string>, { symbols, reader }: LinkContext): P
 }
 
 function linkUntil(
-  { operation, occurrence }: Read<typeof untilRule>,
-  sentOperations: readonly Operation[],
-  reader: Reader,
+  until: Read<typeof untilRule>,
+  process: ProcessSpec,
+  { symbols, reader }: LinkContext,
 ): StopCondition | undefined {
+  const { operation, line, occurrence, span } = until;
+  if (line) {
+    const site = linkCodeLine(line, operation?.value ?? null, process, reader);
+    return site && { ...site, occurrence: occurrence?.value ?? 1 };
+  }
+  if (!operation) {
+    const hasInvalidKey = 'operation' in until || 'line' in until;
+    return hasInvalidKey ? undefined : reader.report('missing-key', firstCharacterOf(span), { keys: ['operation'] });
+  }
   if (operation.value === 'idle')
     return occurrence ? reader.wrongValue(occurrence.span, 'occurrence-of-operation') : 'idle';
-  const stopPoints = ['idle', ...sentOperations, IMPLICIT_COMMIT];
+  const stopPoints = ['idle', ...targetableOperations(process, symbols), IMPLICIT_COMMIT];
   if (!stopPoints.includes(operation.value)) return reader.unknownName('end-of-run', operation, stopPoints);
   return { operation: operation.value, occurrence: occurrence?.value ?? 1 };
 }
@@ -165,7 +188,7 @@ function linkRequest(
 
 function untilText(until: StopCondition): string {
   if (until === 'idle') return until;
-  return until.occurrence > 1 ? `${until.operation} (#${until.occurrence})` : until.operation;
+  return until.occurrence > 1 ? `${siteText(until)} (#${until.occurrence})` : siteText(until);
 }
 
 export function requestText(request: Request): string {

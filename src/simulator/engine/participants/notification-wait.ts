@@ -1,0 +1,82 @@
+import { Bug } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { Connection } from '../clients/connection.js';
+import type { Connections } from '../clients/connections.js';
+import { replicationDriver } from '../operations/client-library.js';
+import type { OperationWorld } from '../operations/send-with-fault.js';
+import { type ServerCall, type ServerResult, successResult } from '../operations/server-call.js';
+
+/**
+ * A poller's `wait for notification`. The operation only starts the sleep. The process then sends nothing until a
+ * notification arrives, its connection breaks, or the timeout passes.
+ */
+export class NotificationWait {
+  /** Infinite for a wait without a timeout; null if a notification has ended the last wait. */
+  #wakesAt: Instant | null = null;
+  #watchedConnection: Connection | null = null;
+  /** The connection with notifications that no wait has taken yet. */
+  #notifiedConnection: Connection | null = null;
+
+  constructor(
+    readonly world: OperationWorld,
+    readonly connections: Connections,
+  ) {}
+
+  get isAsleep(): boolean {
+    return this.#wakesAt !== null && this.world.now() < this.#wakesAt && !isBroken(this.#watchedConnection);
+  }
+
+  get isAsleepWithoutTimeout(): boolean {
+    return this.isAsleep && this.#wakesAt === Number.POSITIVE_INFINITY;
+  }
+
+  get fingerprint(): unknown {
+    return [this.isAsleep && String(this.#wakesAt), this.#hasNotification];
+  }
+
+  get #hasNotification(): boolean {
+    return this.#notifiedConnection !== null && !isBroken(this.#notifiedConnection);
+  }
+
+  /** Takes the notifications of one commit. Returns whether they end a sleep; otherwise they end the next wait. */
+  receive(connection: Connection): boolean {
+    const { isAsleep } = this;
+    if (isAsleep) this.#wakesAt = null;
+    else this.#notifiedConnection = connection;
+    return isAsleep;
+  }
+
+  /** The reply says whether the process sleeps. With `lost-reply`, the connection breaks during the wait. */
+  createCall(milliseconds: number | null): ServerCall {
+    const throwUnsupportedFault = () => {
+      throw new Bug('a wait can only lose its connection');
+    };
+    return {
+      name: 'wait',
+      subject: null,
+      client: replicationDriver,
+      isServerDown: () => false,
+      apply: async () => this.#start(milliseconds),
+      refuse: throwUnsupportedFault,
+      loseConnection: async () => {
+        this.#wakesAt = null;
+        await this.connections.latest()?.disconnect();
+      },
+      setInFlight: throwUnsupportedFault,
+    };
+  }
+
+  #start(milliseconds: number | null): ServerResult {
+    this.world.deliverNotifications?.();
+    this.#watchedConnection = this.connections.latest();
+    const disconnect = isBroken(this.#watchedConnection) ? 'disconnect' : null;
+    const endedBy = this.#hasNotification ? 'notification' : disconnect;
+    this.#notifiedConnection = null;
+    this.#wakesAt = endedBy ? null : this.world.now() + (milliseconds ?? Number.POSITIVE_INFINITY);
+    return successResult({ kind: 'wait', milliseconds, endedBy }, endedBy === null);
+  }
+}
+
+function isBroken(connection: Connection | null): boolean {
+  return connection !== null && (connection.lost || connection.sessionEnded);
+}

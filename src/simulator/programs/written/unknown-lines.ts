@@ -1,0 +1,57 @@
+// Finds the lines that would reach PostgreSQL although they are probably not SQL, such as a misspelled command.
+
+import type { LocalText } from '../../../common/model/text.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
+import type { Token } from '../../../servers/postgres/sql/lexer.js';
+import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
+import { type Code, listInstructions, type SqlInstruction } from './code.js';
+import { allowedForms, codeTexts } from './code-texts.js';
+import { scanNesting } from './lines.js';
+import { continuesSql, expectsMore, sqlVerbs } from './sql-words.js';
+
+export interface UnknownLine {
+  readonly line: number;
+  readonly why: LocalText;
+}
+
+const commonVerbs = ['select', 'insert', 'update', 'delete', 'begin', 'rollback', 'listen', 'unlisten', 'notify'];
+const commandWords = Object.keys(allowedForms);
+
+export function findUnknownLines(code: Code): UnknownLine[] {
+  return listInstructions(code).flatMap((instruction) => {
+    const word = instruction.kind === 'sql' ? findUnknownWord(instruction) : undefined;
+    if (!word || instruction.kind !== 'sql') return [];
+    const linesBefore = instruction.text.slice(0, word.start).split('\n').length - 1;
+    const nearest = findNearestWord(word);
+    const why = nearest
+      ? codeTexts.misspelled(word.text, allowedForms[nearest] ?? nearest.toUpperCase())
+      : codeTexts.unknownWord(word.text, commandWords.join(', '));
+    return { line: instruction.line + linesBefore, why };
+  });
+}
+
+function findNearestWord({ value }: Token): string | undefined {
+  return findSimilarNames(value, [...commandWords, ...commonVerbs])[0];
+}
+
+/** A statement needs no semicolon, so an unknown line after one has become a part of it. */
+function findUnknownWord({ tokens, text }: SqlInstruction): Token | undefined {
+  const [first] = tokens;
+  if (first && !isOperator(first, '(') && !sqlVerbs.has(first.value)) return first;
+  return tokens.find((token, index) => {
+    const beginsLine = index > 0 && text.slice(tokens[index - 1]?.end, token.start).includes('\n');
+    if (!beginsLine || token.kind !== 'word' || continuesSql(token) || sqlVerbs.has(token.value)) return false;
+    const statement = tokens.slice(0, index);
+    if (scanNesting(statement).depth > 0 || expectsMore(statement)) return false;
+    return !mayBeAlias(token, tokens.slice(index + 1, index + 3));
+  });
+}
+
+const maxTypicalAliasLength = 2;
+
+function mayBeAlias(word: Token, [next, afterNext]: readonly Token[]): boolean {
+  if (!next) return word.value.length <= maxTypicalAliasLength;
+  if (isWord(next, 'for')) return isWord(afterNext, 'update', 'share', 'no', 'key');
+  if (isWord(next, 'offset')) return afterNext !== undefined;
+  return continuesSql(next) && !isWord(next, 'into', 'to', 'row', 'no', 'key');
+}
