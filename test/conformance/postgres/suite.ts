@@ -10,6 +10,7 @@ import { describeDriverSql } from './driver-sql.js';
 import { describeDrivers } from './drivers.js';
 import { describeFacts } from './facts.js';
 import { describeIsolation } from './isolation.js';
+import { describeNotifications } from './notifications.js';
 import { describeOpenTransactions } from './open-transactions.js';
 import { describeOwnership } from './ownership.js';
 import { describeReplicas } from './replicas.js';
@@ -75,6 +76,7 @@ const parts: readonly Part[] = [
   describeDriverSql,
   describeIsolation,
   describeSessionState,
+  describeNotifications,
 ];
 
 /** Defines the suite for an engine, or `only` some parts. All parts but the `quick` ones are tagged `slow`. */

@@ -37,6 +37,7 @@ function homework(language: ExampleName): Job {
 }
 
 const templateJobs: Readonly<Record<TemplateName, Job>> = {
+  code: scenario,
   operations: scenario,
   program: scenario,
   challenge: scenario,

@@ -14,6 +14,7 @@ import { newExample } from './new-example.js';
 import { createFiles, pathExists } from './new-files.js';
 import { newService } from './new-service.js';
 import { challengeTemplate } from './templates/challenge.js';
+import { codeTemplate } from './templates/code.js';
 import { operationsTemplate } from './templates/operations.js';
 import { programTemplate } from './templates/program.js';
 import {
@@ -33,6 +34,7 @@ export interface NewFlags {
 }
 
 const templates: Readonly<Record<ScenarioTemplateName, Template>> = {
+  code: codeTemplate,
   operations: operationsTemplate,
   program: programTemplate,
   challenge: challengeTemplate,

@@ -35,6 +35,7 @@ export function stepNotes({ run, messages }: ManualRun, stepNumber: number, lang
   return [...new Set(errors.map(wordings[lang].failure.postgresSays)), ...unfiredFaults(events)];
 }
 
-function occurrenceText({ operation, occurrence }: OperationOccurrence): string {
+function occurrenceText({ operation: name, codeLine, occurrence }: OperationOccurrence): string {
+  const operation = codeLine ? `${name} (line: ${codeLine})` : name;
   return occurrence === 1 ? operation : `${operation} ${occurrence}`;
 }

@@ -99,8 +99,8 @@ export function violationTexts(
   wording: Wording,
 ): string[] {
   const { exploration } = wording;
-  const describeWhen = (step: number) =>
-    step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step);
+  const afterSteps = eventsOf(run.trace, 'still-asleep').length > 0 ? '' : exploration.afterRestart;
+  const describeWhen = (step: number) => (step > schedule.steps.length ? afterSteps : wording.atStep(step));
   const findings = run.invariants
     .filter(({ name, verdict }) => verdict === 'violated' && ends.some((end) => end.violated.includes(name)))
     .toSorted((one, other) => rankByImpact(one.name) - rankByImpact(other.name))

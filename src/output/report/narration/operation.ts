@@ -83,6 +83,10 @@ export function operationBrief(operation: OperationDone, world: WorldState, form
     return [isImmediateSuccess(operation) ? { text, tone: 'plain' } : { text, tone: 'bad', sign: '✗' }];
   }
   if (!isImmediateSuccess(operation)) return failureBrief(operation, values || operationName(operation), world, format);
+  if (operation.result?.kind === 'effect' && operation.result.isRepeat)
+    return [
+      { text: `effect ${operation.subject}: ${describeKey(operation, format)}`, tone: 'plain', lacksActor: true },
+    ];
   const text = values ? `${values}: ${replyText(operation, world, format)}` : successBrief(operation, world, format);
   return [{ text, tone: 'done', lacksActor: true }];
 }
@@ -90,7 +94,7 @@ export function operationBrief(operation: OperationDone, world: WorldState, form
 function successBrief(operation: OperationDone, world: WorldState, format: Formatter): string {
   const { name, result } = operation;
   if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, format)}`;
-  const summary = name === 'effect' ? describeKey(operation, format) : replyText(operation, world, format);
+  const summary = name === 'effect' ? '' : replyText(operation, world, format);
   if (summary === '') return operationName(operation);
   const separator = statementKindOf(name) === 'marker' ? ' ' : ': ';
   return operationName(operation) + separator + summary;

@@ -39,7 +39,8 @@ export function operationName(operation: OperationDone): string {
   return sessionLabel(operation) + plainName(operation);
 }
 
-function plainName({ name, sql, subject }: OperationDone): string {
+function plainName({ name, sql, subject, result }: OperationDone): string {
+  if (result?.kind === 'effect' && result.key !== undefined) return `${name} ${subject} (key: ${result.key})`;
   const showsSubject = name === 'produce' || name === 'effect' || name === 'respond';
   if (showsSubject && subject !== null) return `${name} ${subject}`;
   return name === 'sql' && sql ? statementName(sql.text) : name;

@@ -140,6 +140,7 @@ export const en = {
   askId: 'Scenario id (also the file name)',
   askTemplate: 'Which template?',
   templates: {
+    code: 'code: you write a handler in a few lines of SQL and commands',
     operations: 'operations: you write each SQL statement and Kafka operation as a step',
     program: 'program: a built-in consumer and a fault',
     challenge: 'challenge: an exercise in which students fix a consumer',

@@ -125,6 +125,7 @@ export const ru = {
   askId: 'Id сценария, он же имя файла',
   askTemplate: 'Какой шаблон взять?',
   templates: {
+    code: 'code: вы пишете обработчик: несколько строк SQL и команд',
     operations: 'operations: вы сами пишете в шагах SQL и операции Kafka',
     program: 'program: консьюмер с готовой программой и сбой',
     challenge: 'challenge: задача, в которой студент чинит консьюмер',

@@ -79,7 +79,7 @@ const en = {
     ifRow: ['if row … else … end', 'if the last statement returned or changed a row; also: if no row'],
     loop: ['for each row … end', 'for each row that the last statement returned'],
     on: ['on duplicate', 'the lines below run after a unique key violation'],
-    onBadData: ['on bad data', 'the lines below run if PostgreSQL rejects a value; also: on any error'],
+    onBadData: ['on bad data', 'the lines below run if PostgreSQL rejects a value; also: on error 40001, on any error'],
   },
   afterError: {
     handler: 'After an error the transaction rolls back, and the record is redelivered.',

@@ -10,6 +10,7 @@ import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.j
 import { loadScenario } from '../../scenario/load.js';
 import type { Scenario, Step } from '../../scenario/scenario.js';
 import type { TraceEvent } from '../../trace/event.js';
+import { eventsOf } from '../../trace/steps.js';
 import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
 import type { TimeDependence } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
@@ -80,7 +81,11 @@ export async function shrink(
     triedTexts.add(text);
     const executed = await loadAndRun(text, serverFor, setup.time);
     if (!reproduces(violation, executed)) return false;
-    if (smaller !== schedule && (commitsInDrain(executed.run) || hidesFault(executed.run))) return false;
+    if (
+      smaller !== schedule &&
+      (commitsInDrain(executed.run) || fallsAsleepInDrain(executed.run) || hidesFault(executed.run))
+    )
+      return false;
     if (hasBuggyVariant) return isCausedByVariant(base, smaller, violation, serverFor);
     return !omitsInput(setup, schedule.steps, smaller.steps, executed.run);
   };
@@ -120,6 +125,13 @@ function commitsInDrain({ trace, invariants }: Run): boolean {
   if (inDrain.some((event) => event.kind === 'operation' && event.name === IMPLICIT_COMMIT)) return true;
   const omitsDrain = invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'not-exercised');
   return omitsDrain && inDrain.some(({ kind }) => kind === 'rows-committed');
+}
+
+/** Whether a poller starts its last wait only in the drain. The steps would then not show its lost wake-up. */
+function fallsAsleepInDrain({ trace }: Run): boolean {
+  const drain = trace.slice(trace.findIndex(({ kind }) => kind === 'drain-began'));
+  const sleepers = eventsOf(drain, 'still-asleep').map(({ actor }) => actor);
+  return eventsOf(drain, 'operation').some(({ name, actor }) => name === 'wait' && sleepers.includes(actor));
 }
 
 /**

@@ -10,6 +10,7 @@ import { describeStatement } from '../../../servers/postgres/sql/statement.js';
 import { codeTexts } from './code-texts.js';
 import { effectPattern, failPattern, waitPattern } from './commands.js';
 import { type Line, splitInstructions } from './lines.js';
+import { findUnknownLine, type UnknownLine } from './unknown-lines.js';
 
 /** What triggers the code: a record, a request or a timer. */
 export type CodeRole = 'handler' | 'endpoint' | 'poller';
@@ -174,6 +175,9 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
   if (word !== undefined) throw problem(codeTexts.wrongForm(word));
   if (tokens.some(({ closed }) => !closed)) throw problem(codeTexts.unclosed);
   const { kind, chain, refusal } = describeStatement(text);
+  // A misspelled INSERT INTO looks like the INTO of the SELECT above it.
+  const unknownLine = refusal && findUnknownLine({ line, text, tokens });
+  if (unknownLine) throw new CodeProblem(unknownLine.line, unknownLine.why);
   if (refusal || chain) throw problem(codeTexts.refused(text.slice(refusal?.start ?? 0, refusal?.end)));
   if (kind === 'commit' || kind === 'rollback') return { line, kind };
   if (kind === 'savepoint' || kind === 'release' || kind === 'rollback-to')
@@ -190,6 +194,12 @@ export function listInstructions({ main, errorSections }: Code): Instruction[] {
       return instruction.kind === 'each' ? flatten(instruction.body) : instruction;
     });
   return flatten([...main, ...errorSections.flatMap(({ body }) => body)]);
+}
+
+export function findUnknownLines(code: Code): UnknownLine[] {
+  return listInstructions(code).flatMap(
+    (instruction) => (instruction.kind === 'sql' && findUnknownLine(instruction)) || [],
+  );
 }
 
 /** Whether `if row` and loops see its result. Transaction, savepoint and channel commands have none. */

@@ -110,7 +110,7 @@ function startsInstruction(precedingTokens: readonly Token[], token: Token, next
 }
 
 /** Returns the tokens from `start` to the end of their line, or to a semicolon. */
-export function readLine(tokens: readonly Token[], start: number, text: string): Token[] {
+function readLine(tokens: readonly Token[], start: number, text: string): Token[] {
   const line: Token[] = [];
   for (let index = start; index < tokens.length; index++) {
     const token = present(tokens[index], 'token');
@@ -123,11 +123,13 @@ export function readLine(tokens: readonly Token[], start: number, text: string):
 /** Whether the line at `start` is a command such as `fail`, and not a column, a table or an alias with that name. */
 function startsCommand(statement: readonly Token[], tokens: readonly Token[], start: number, text: string): boolean {
   const line = readLine(tokens, start, text);
-  if (!hasCommandForm(text.slice(line[0]?.start, line.at(-1)?.end))) return false;
+  const textOf = (lineTokens: readonly Token[]) => text.slice(lineTokens[0]?.start, lineTokens.at(-1)?.end);
+  if (!hasCommandForm(textOf(line))) return false;
   const { depth, openCases } = scanNesting(statement);
   if (depth > 0 || openCases > 0 || expectsMore(statement)) return false;
   const [next, afterNext] = tokens.slice(start + line.length, start + line.length + 2);
   if (!next || next.text === ';' || startsInstruction(statement, next, afterNext)) return true;
-  const mayBeAlias = line.length === 1 || continuesSql(present(line[1], 'token'));
-  return !mayBeAlias || (line.length === 1 && !continuesSql(next));
+  if (hasCommandForm(textOf(readLine(tokens, start + line.length, text)))) return true;
+  // The first word is an alias if more SQL follows it.
+  return !continuesSql(line[1] ?? next);
 }

@@ -4,9 +4,8 @@ import type { LocalText } from '../../../common/model/text.js';
 import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
-import { type Code, listInstructions, type SqlInstruction } from './code.js';
 import { allowedForms, codeTexts } from './code-texts.js';
-import { scanNesting } from './lines.js';
+import { type Line, scanNesting } from './lines.js';
 import { continuesSql, expectsMore, sqlVerbs } from './sql-words.js';
 
 export interface UnknownLine {
@@ -17,25 +16,21 @@ export interface UnknownLine {
 const commonVerbs = ['select', 'insert', 'update', 'delete', 'begin', 'rollback', 'listen', 'unlisten', 'notify'];
 const commandWords = Object.keys(allowedForms);
 
-export function findUnknownLines(code: Code): UnknownLine[] {
-  return listInstructions(code).flatMap((instruction) => {
-    const word = instruction.kind === 'sql' ? findUnknownWord(instruction) : undefined;
-    if (!word || instruction.kind !== 'sql') return [];
-    const linesBefore = instruction.text.slice(0, word.start).split('\n').length - 1;
-    const nearest = findNearestWord(word);
-    const why = nearest
-      ? codeTexts.misspelled(word.text, allowedForms[nearest] ?? nearest.toUpperCase())
-      : codeTexts.unknownWord(word.text, commandWords.join(', '));
-    return { line: instruction.line + linesBefore, why };
-  });
-}
-
-function findNearestWord({ value }: Token): string | undefined {
-  return findSimilarNames(value, [...commandWords, ...commonVerbs])[0];
+export function findUnknownLine(
+  statement: Pick<Line, 'text' | 'tokens'> & { readonly line: number },
+): UnknownLine | null {
+  const word = findUnknownWord(statement);
+  if (!word) return null;
+  const linesBefore = statement.text.slice(0, word.start).split('\n').length - 1;
+  const [nearest] = findSimilarNames(word.value, [...commandWords, ...commonVerbs]);
+  const why = nearest
+    ? codeTexts.misspelled(word.text, allowedForms[nearest] ?? nearest.toUpperCase())
+    : codeTexts.unknownWord(word.text, commandWords.join(', '));
+  return { line: statement.line + linesBefore, why };
 }
 
 /** A statement needs no semicolon, so an unknown line after one has become a part of it. */
-function findUnknownWord({ tokens, text }: SqlInstruction): Token | undefined {
+function findUnknownWord({ tokens, text }: Pick<Line, 'text' | 'tokens'>): Token | undefined {
   const [first] = tokens;
   if (first && !isOperator(first, '(') && !sqlVerbs.has(first.value)) return first;
   return tokens.find((token, index) => {

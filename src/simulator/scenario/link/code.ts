@@ -3,9 +3,15 @@
 import type { Span } from '../../../common/model/diagnostic.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { type Code, CodeProblem, type CodeRole, listInstructions, parseCode } from '../../programs/written/code.js';
+import {
+  type Code,
+  CodeProblem,
+  type CodeRole,
+  findUnknownLines,
+  listInstructions,
+  parseCode,
+} from '../../programs/written/code.js';
 import { codeTexts } from '../../programs/written/code-texts.js';
-import { findUnknownLines } from '../../programs/written/unknown-lines.js';
 import type { ParsedProcess } from '../grammar/process.js';
 import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';

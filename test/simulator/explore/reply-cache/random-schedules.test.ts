@@ -33,12 +33,33 @@ function similarOrders(first: readonly number[], swaps: readonly number[]): numb
   });
 }
 
+const channelStatement = fc.constantFrom(
+  'LISTEN a',
+  'LISTEN b',
+  'UNLISTEN a',
+  'NOTIFY a',
+  "NOTIFY b, 'x'",
+  "SELECT pg_notify('a', n::text) FROM signals",
+  'UPDATE signals SET n = n + 1',
+);
+const channelTransaction = fc
+  .tuple(channelStatement, channelStatement, fc.constantFrom('COMMIT', 'COMMIT', 'ROLLBACK'))
+  .map((statements) => ['BEGIN', ...statements]);
+const channelWorkloads = fc.noBias(
+  fc.array(
+    fc
+      .tuple(fc.constantFrom('LISTEN a', 'LISTEN b'), channelTransaction, channelStatement)
+      .map((parts) => parts.flat()),
+    { minLength: 3, maxLength: 3 },
+  ),
+);
+
 describe('the reply cache answers as PostgreSQL does, and from the cache the second time', () => {
   it.for([
-    ['with tables only', plainSchema, plainWorkloads],
-    ['with functions and triggers', schema, workloads],
-  ] as const)('%s', { tags: 'slow', timeout: 60_000 * count }, async ([, tables, drawn]) => {
-    const definition = definitionOf(tables);
+    ['with tables only', definitionOf(plainSchema), plainWorkloads],
+    ['with functions and triggers', definitionOf(schema), workloads],
+    ['with notifications', 'CREATE TABLE signals AS SELECT 0 AS n', channelWorkloads],
+  ] as const)('%s', { tags: 'slow', timeout: 60_000 * count }, async ([, definition, drawn]) => {
     const swaps = fc.noBias(fc.array(fc.nat(), { minLength: 25, maxLength: 25 }));
     const totals = { replies: 0, misses: 0 };
     const property = fc.asyncProperty(drawn, turns, swaps, fc.boolean(), async (workload, first, drawnSwaps, fails) => {
@@ -46,6 +67,7 @@ describe('the reply cache answers as PostgreSQL does, and from the cache the sec
         texts.flatMap((text) => (fails && text === 'ROLLBACK' ? [failure, text] : text)),
       );
       const caching = new CachingServer(backing);
+      caching.setSqlTraits({ observesSessions: false, locksTables: false, listens: drawn === channelWorkloads });
       await plain.reset();
       const database = await plain.createDatabase('d', definition);
       const initial = await plain.save();

@@ -28,8 +28,11 @@ export async function repliesIn(database: Database, schedule: Schedule): Promise
       name,
       rest,
     ]);
+    const notifications = sessions.map((listener) => listener.notifications.splice(0));
     lines.push(
-      JSON.stringify(told, (key, value) => (['message', 'position', 'detail'].includes(key) ? undefined : value)),
+      JSON.stringify([told, notifications], (key, value) =>
+        ['message', 'position', 'detail'].includes(key) ? undefined : value,
+      ),
     );
   };
   for (const { session: index, text } of schedule) {

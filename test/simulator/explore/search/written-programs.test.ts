@@ -48,7 +48,24 @@ steps:
   - a: { produce: { topic: in, value: { n: 1 } } }
   - b: { produce: { topic: in, value: { n: 2 } } }`;
 
+const listener = (code: string, steps = '') => `id: listener
+databases: { d: { schema: CREATE TABLE t (n int) } }
+processes:
+  api: { program: endpoint, database: d, code: "INSERT INTO t VALUES (:n) RETURNING pg_notify('work', '')" }
+  worker: { program: poller, database: d, code: "${code}" }
+invariants: [{ name: done, when: eventually, sql: SELECT FROM t, message: not done }]
+steps: [{ run: api, request: { n: 1 } }, run: worker, ${steps}]`;
+
+const caller = (call: string) =>
+  forwarder(`${call}; commit offset`).replace(/invariants: .*/, 'invariants: [effect-once]');
+
 test.each([
+  ['LISTEN after the poll', listener('DELETE FROM t; LISTEN work; wait for notification'), noFaults, ['done']],
+  ['LISTEN before the poll', listener('LISTEN work; DELETE FROM t; wait for notification'), noFaults, []],
+  ['a wait before the poll', listener('LISTEN work; wait for notification; DELETE FROM t'), noFaults, ['done']],
+  ['a wait with a timeout', listener('DELETE FROM t; wait for notification or 5s', 'advance: 5s'), noFaults, []],
+  ['an external call without a key', caller('effect charge'), oneFault, ['effect-once']],
+  ['an external call with a key', caller('effect charge key :event_id'), oneFault, []],
   ['records without ids in either order', recordsWithoutIds, noFaults, ['one-first']],
   ['a response after the write', endpoint('INSERT INTO t VALUES (:n); respond'), oneFault, []],
   ['a response before the write', endpoint('respond; INSERT INTO t VALUES (:n)'), oneFault, ['once-per-fact']],

@@ -1,7 +1,7 @@
 import type { Language, LocalText } from '../../../../common/model/text.js';
 
-export const SCENARIO_TEMPLATES = ['operations', 'program', 'challenge'] as const;
-/** `operations` scripts actors step by step; `program` runs a program with a fault; `challenge` is an exercise. */
+export const SCENARIO_TEMPLATES = ['code', 'operations', 'program', 'challenge'] as const;
+/** `code` has inline code; `operations` scripts actors; `program` runs a built-in program; `challenge` is an exercise. */
 export type ScenarioTemplateName = (typeof SCENARIO_TEMPLATES)[number];
 
 export const EXAMPLES = ['go', 'typescript', 'python', 'java'] as const;
