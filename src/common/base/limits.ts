@@ -11,6 +11,8 @@ export const limits = {
    * the process.
    */
   scenarioDepthLevels: 100,
+  /** The text that YAML aliases add to a file. */
+  aliasedCharacters: 1_000_000,
   /**
    * Diagnostics per scenario, counted separately for errors and warnings. That many errors usually have a single cause.
    */

@@ -14,6 +14,8 @@ export type YamlProblem =
   | 'unclosed-bracket'
   | 'text-start'
   | 'alias'
+  | 'recursive-alias'
+  | 'alias-limit'
   | 'tag'
   | 'merge-key'
   | 'nul'

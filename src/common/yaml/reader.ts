@@ -1,4 +1,4 @@
-import { isAlias, isMap, isScalar, isSeq, LineCounter, type Node, type Pair, Scalar } from 'yaml';
+import { isMap, isScalar, isSeq, LineCounter, type Node, type Pair, Scalar } from 'yaml';
 import { limits } from '../base/limits.js';
 import {
   type Diagnostic,
@@ -217,7 +217,6 @@ export function spanOf(node: Node): Span {
 export function describeNode(node: Node): NonNullable<FoundValue> {
   if (isMap(node)) return 'mapping';
   if (isSeq(node)) return 'list';
-  if (isAlias(node)) return 'alias';
   if (isScalar(node)) return sourceOf(node) === '' ? 'nothing' : { text: sourceOf(node) };
   return 'other';
 }

@@ -1,14 +1,23 @@
 // Structural edits to a scenario's YAML that preserve its comments.
 
-import { isMap, parseDocument, Scalar } from 'yaml';
+import { type Document, isMap, parseDocument, Scalar } from 'yaml';
+import { expandAliases } from './anchors.js';
 import { normalizeSource } from './normalize-source.js';
 import { pairsOf, spanOf, valueNode } from './reader.js';
+import { parseYaml } from './syntax.js';
 
 type Path = readonly string[];
 
+/** Aliases are expanded first, so that an edit changes only its own path and never removes an anchor in use. */
+function parseExpanded(source: string, schema: 'core' | 'failsafe' = 'core'): Document {
+  const document = parseDocument(source, { schema });
+  expandAliases(document);
+  return document;
+}
+
 /** Writes each text as a literal block scalar at its path. */
 export function withBlocks(source: string, blocks: readonly (readonly [Path, string])[]): string {
-  const document = parseDocument(normalizeSource(source));
+  const document = parseExpanded(normalizeSource(source));
   for (const [path, text] of blocks) {
     for (const depth of path.keys()) {
       const parent = document.getIn(path.slice(0, depth));
@@ -21,7 +30,7 @@ export function withBlocks(source: string, blocks: readonly (readonly [Path, str
 
 /** Sets top-level keys. A null value deletes the key. */
 export function withKeys(source: string, values: Readonly<Record<string, unknown>>): string {
-  const document = parseDocument(source);
+  const document = parseExpanded(source);
   for (const [key, value] of Object.entries(values)) {
     if (value === null) document.delete(key);
     else document.set(key, value);
@@ -31,14 +40,27 @@ export function withKeys(source: string, values: Readonly<Record<string, unknown
 
 /** Appends an item to the list at `path`, which is created if necessary. */
 export function withItem(source: string, path: Path, item: unknown): string {
-  const document = parseDocument(source);
+  const document = parseExpanded(source);
   if (document.hasIn(path)) document.addIn(path, item);
   else document.setIn(path, [item]);
   return document.toString({ lineWidth: 0 });
 }
 
-/** Cuts one entry and its comments out of the mapping at `path`, without reformatting the rest. */
+/**
+ * Cuts one entry and its comments out of the mapping at `path`. The rest is reformatted only if it depends on the entry
+ * through an alias or a merge key.
+ */
 export function withoutEntry(source: string, path: Path, name: string): string {
+  const text = normalizeSource(source);
+  const cutText = cutEntry(source, path, name);
+  if (!/&|<</.test(text) || !parseYaml(text).document) return cutText;
+  // The failsafe schema keeps numbers as they are written.
+  const expandedText = cutEntry(parseExpanded(text, 'failsafe').toString({ lineWidth: 0 }), path, name);
+  const toJson = (yaml: string) => JSON.stringify(parseYaml(normalizeSource(yaml)).document);
+  return toJson(cutText) === toJson(expandedText) ? cutText : expandedText;
+}
+
+function cutEntry(source: string, path: Path, name: string): string {
   const text = normalizeSource(source);
   const parent = parseDocument(text).getIn(path);
   if (!isMap(parent)) return source;
@@ -59,11 +81,11 @@ export function withoutEntry(source: string, path: Path, name: string): string {
 }
 
 export function readScalar(source: string, path: Path): string {
-  return String(parseDocument(source).getIn(path));
+  return String(parseExpanded(source).getIn(path));
 }
 
 /** Returns the source range of the scalar at `path`. */
 export function findSourceRange(source: string, path: Path): readonly [start: number, end: number] {
-  const [start = 0, end = 0] = (parseDocument(source).getIn(path, true) as Scalar).range ?? [];
+  const [start = 0, end = 0] = (parseExpanded(source).getIn(path, true) as Scalar).range ?? [];
   return [start, end];
 }

@@ -15,8 +15,12 @@ import { present } from '../base/assert.js';
 import { limits } from '../base/limits.js';
 import type { Diagnostic, Span, YamlProblem } from '../model/diagnostic.js';
 import { isWellFormedText } from '../model/record.js';
+import { expandAliases } from './anchors.js';
 import { findLostWords, isLexerMarker } from './lost-words.js';
 import { type NodePair, pairsOf, sourceOf, spanOf } from './reader.js';
+
+/** Lets most files skip the expansion. */
+const aliasOrMergePattern = /(?<!\()\*\S|<</;
 
 export interface ParsedYaml {
   readonly document: Document.Parsed | null;
@@ -26,8 +30,16 @@ export interface ParsedYaml {
   readonly lost: readonly Diagnostic[];
 }
 
-/** Parses one YAML document and keeps positions. `document` is null if there are errors. */
+/** Parses one YAML document, keeps positions and expands aliases. `document` is null if there are errors. */
 export function parseYaml(text: string): ParsedYaml {
+  const parsed = parseUnexpanded(text);
+  if (!parsed.document || !aliasOrMergePattern.test(text)) return parsed;
+  const diagnostics = expandAliases(parsed.document);
+  return diagnostics.length === 0 ? parsed : { ...parsed, document: null, diagnostics };
+}
+
+/** Like `parseYaml`, but keeps aliases and merge keys, so that each node lies inside its parent's source range. */
+export function parseUnexpanded(text: string): ParsedYaml {
   const lines = new LineCounter();
   const lexemes: string[] = [];
   const tooDeepAt = lexWithDepthLimit(text, lexemes);
@@ -60,14 +72,12 @@ export function parseYaml(text: string): ParsedYaml {
 }
 
 /**
- * Parses one step that the user entered at a prompt. Rejects aliases, which could not be written back without their
- * anchors. Words that YAML drops as a comment or an anchor are errors here, not warnings.
+ * Parses one step that the user entered at a prompt. Words that YAML drops as a comment or an anchor are errors here,
+ * not warnings.
  */
 export function parseStep(text: string): ParsedYaml {
   const parsed = parseYaml(text);
   const diagnostics: Diagnostic[] = [...parsed.diagnostics, ...parsed.lost];
-  if (parsed.document)
-    visit(parsed.document, { Alias: (_, node) => void diagnostics.push(syntaxError('alias', spanOf(node))) });
   return diagnostics.length === 0 ? parsed : { ...parsed, document: null, diagnostics };
 }
 
@@ -119,7 +129,7 @@ function clampSpan(text: string, { start, end }: Span): Span {
   return { start: Math.min(start, text.length), end: Math.min(end, text.length) };
 }
 
-/** Finds what the parser accepts but scenarios do not: duplicate and merge keys, tags, NUL and lone surrogates. */
+/** Finds what the parser accepts but scenarios do not: duplicate keys, tags, NUL and lone surrogates. */
 function findUnsupported(document: Document.Parsed): Diagnostic[] {
   const diagnostics: Diagnostic[] = [];
   const report = (problem: YamlProblem, node: Node) => {
@@ -141,7 +151,6 @@ function findUnsupportedKeys(pairs: readonly NodePair[]): [problem: YamlProblem,
   const seen = new Set<unknown>();
   return pairs.flatMap(({ key }): [YamlProblem, Node][] => {
     if (!isScalar(key)) return [];
-    if (key.type === 'PLAIN' && key.value === '<<') return [['merge-key', key]];
     if (seen.has(key.value)) return [['same-key-twice', key]];
     seen.add(key.value);
     return [];

@@ -1,6 +1,6 @@
 import { isMap, isNode, isScalar, type Node, type Pair, visit } from 'yaml';
 import type { Span } from '../../common/model/diagnostic.js';
-import { parseYaml } from '../../common/yaml/syntax.js';
+import { parseUnexpanded } from '../../common/yaml/syntax.js';
 
 const expectationKeys: readonly unknown[] = ['expect', 'check', 'end'];
 /** Keys whose child keys are user-defined names. */
@@ -12,7 +12,7 @@ const contains = (outer: Span, { start }: Span) => outer.start <= start && start
 /** Blanks out each expectation that holds one of the `errors`. All other text keeps its line and column. */
 export function blankExpectations(source: string, errors: readonly Span[]): string {
   let text = source;
-  const { document, diagnostics: syntaxErrors } = parseYaml(text);
+  const { document, diagnostics: syntaxErrors } = parseUnexpanded(text);
   if (!document || syntaxErrors.length > 0) return text;
   const blankOut = ({ start, end }: Span, placeholder = '') => {
     const blanks = text.slice(start, end).replace(/[^\n]/g, ' ');

@@ -673,10 +673,10 @@ describe('how values are read', () => {
     expect(loadScenario(`\ufeff${right.replaceAll('\n', '\r\n')}`)).toEqual(loadScenario(right));
   });
 
-  test('aliases are rejected at their position, and never expanded', () => {
-    const text = right.replace('teaches: something', 'teaches: &a something').replace('key: k', 'key: *a');
+  test('an alias without an anchor is reported at its position', () => {
+    const text = right.replace('teaches: something', 'teaches: &a something').replace('key: k', 'key: *b');
     expect(diagnose(text)).toEqual([
-      'x.yaml:7:23 error wrong-type: expected a value, an expression such as ${name.first.column}, or null; found an alias (scenarios have no anchors and aliases; write the value out)',
+      'x.yaml:7:23 error yaml-syntax: invalid YAML: an alias ("*name") needs an anchor ("&name") earlier in the same file; quote a string that starts with "*" or "&"',
     ]);
   });
 });

@@ -2,6 +2,7 @@
 // value always ends where its indentation ends.
 
 export const ITEM = '-';
+const MERGE = '<<';
 const CURSOR = '\0';
 
 export interface OutlineNode {
@@ -10,6 +11,8 @@ export interface OutlineNode {
   readonly parent: OutlineNode | null;
   readonly children: OutlineNode[];
   value: string;
+  /** The anchored node, if this node is an alias. */
+  target?: OutlineNode;
 }
 
 export interface Cursor {
@@ -28,6 +31,7 @@ export interface Cursor {
 const blockKey = /^("[^"]*"|'[^']*'|[^\s"'[{#][^:#]*):(?: +|$)/;
 /** A comment, a quoted string, a punctuation mark or an unquoted scalar, inside brackets or braces. */
 const flowToken = /#.*|"(?:[^"\\]|\\.)*"|'[^']*'|[[\]{},:]|[^\s[\]{},:](?:[^\n[\]{},:#]|:(?![\s[\]{},]))*/g;
+const leadingAnchor = /^&([^\s[\]{},]+)\s*/;
 const wordAtCursor = new RegExp(`^([\\p{L}\\p{N}_.-]*)${CURSOR}([\\p{L}\\p{N}_.-]*)\\s*(?:#.*)?$`, 'u');
 
 export class Outline {
@@ -36,6 +40,7 @@ export class Outline {
   cursor: Cursor | null = null;
   readonly #lines: readonly string[];
   readonly #openNodes: { readonly column: number; readonly node: OutlineNode }[] = [];
+  readonly #anchors = new Map<string, OutlineNode>();
   #nextLine = 0;
 
   constructor(text: string, offset: number) {
@@ -59,7 +64,7 @@ export class Outline {
     const matchDash = () => /^-(?: +|$)/.exec(rest)?.[0];
     const openChild = (key: string, prefix: string) => {
       this.#openNodes.push({ column: column(), node: addChild(this.#current, key) });
-      rest = rest.slice(prefix.length);
+      rest = this.#takeAnchor(rest.slice(prefix.length), this.#current);
     };
     // List dashes may have the same indentation as their parent key.
     const isListOfKey = () => this.#column === column() && matchDash() && this.#current.key !== ITEM;
@@ -76,6 +81,13 @@ export class Outline {
       this.#readScalar(rest, this.#current, key ? 'value' : 'open', false);
       if (key || /^[|>"']/.test(rest)) this.#current.value += this.#takeIndentedLines().trimEnd();
     }
+  }
+
+  /** Records the anchor that `text` starts with, if any, and returns the remaining text. */
+  #takeAnchor(text: string, node: OutlineNode): string {
+    const [prefix = '', name] = leadingAnchor.exec(text) ?? [];
+    if (name) this.#anchors.set(name, node);
+    return text.slice(prefix.length);
   }
 
   #takeIndentedLines(): string {
@@ -103,8 +115,10 @@ export class Outline {
         owner ?? (innermost?.isList ? addChild(innermost.node, ITEM) : innermost?.node);
       if (!node) return;
       const hasColon = tokens[index + 1] === ':';
-      if (token === '{' || token === '[') openCollections.push({ node, isList: token === '[' });
-      else if (owner || (innermost?.isList && !hasColon)) this.#readScalar(token, node, 'value', true);
+      const value = this.#takeAnchor(token, node);
+      if (value === '') pendingKey = node;
+      else if (token === '{' || token === '[') openCollections.push({ node, isList: token === '[' });
+      else if (owner || (innermost?.isList && !hasColon)) this.#readScalar(value, node, 'value', true);
       else {
         this.#findCursor(token, { node, slot: 'key', isInFlow: true, hasColon });
         pendingKey = addChild(node, unquote(token));
@@ -115,6 +129,8 @@ export class Outline {
   #readScalar(text: string, node: OutlineNode, slot: Cursor['slot'], isInFlow: boolean): void {
     this.#findCursor(text, { node, slot, isInFlow, hasColon: false });
     node.value = unquote(text.replace(/ #.*/, ''));
+    const target = text.startsWith('*') && this.#anchors.get(node.value.slice(1));
+    if (target) Object.assign(node, { target, value: target.value });
   }
 
   #findCursor(text: string, place: Omit<Cursor, 'before' | 'after'>): void {
@@ -137,13 +153,30 @@ function unquote(text: string): string {
 export function pathOf(node: OutlineNode): string[] {
   const path: string[] = [];
   for (let ancestor = node; ancestor.parent; ancestor = ancestor.parent) path.push(ancestor.key);
-  return path.reverse();
+  // Merged entries belong to the mapping that has the merge key.
+  return path.filter((key, index) => key !== MERGE && !(key === ITEM && path[index + 1] === MERGE)).reverse();
 }
 
 /** The nodes at a path below `node`. `*` matches any key. */
 export function nodesAt(node: OutlineNode, ...path: string[]): OutlineNode[] {
   return path.reduce(
-    (nodes, part) => nodes.flatMap(({ children }) => children.filter(({ key }) => part === '*' || key === part)),
+    (nodes, part) => [
+      ...new Set(nodes.flatMap((parent) => listChildren(parent).filter(({ key }) => part === '*' || key === part))),
+    ],
     [node],
   );
+}
+
+/** Lists a node's own children, then those from aliases and merge keys. Half-typed aliases may form a cycle. */
+function listChildren(node: OutlineNode): OutlineNode[] {
+  const sources = new Set([node]);
+  const children: OutlineNode[] = [];
+  for (const source of sources) {
+    if (source.target) sources.add(source.target);
+    for (const child of source.children) {
+      if (child.key === MERGE || (source.key === MERGE && child.key === ITEM)) sources.add(child);
+      else children.push(child);
+    }
+  }
+  return children;
 }

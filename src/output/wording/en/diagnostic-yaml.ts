@@ -1,3 +1,4 @@
+import { limits } from '../../../common/base/limits.js';
 import type { OddCharacter, YamlProblem } from '../../../common/model/diagnostic.js';
 import { formatCodePoint } from '../../../common/text/code-point.js';
 
@@ -20,8 +21,11 @@ export const yamlParts = {
     'unclosed-quote': 'unclosed quote; add the closing quote',
     'unclosed-bracket': 'unclosed bracket or brace before this point; close it, or look for a missing comma',
     'text-start': 'an unquoted string cannot start with this character; quote it',
-    alias: 'anchors and aliases are not supported; quote a string that starts with "*" or "&"',
-    'merge-key': 'merge keys are not supported; copy the entries here, or quote "<<" if it is a name',
+    alias:
+      'an alias ("*name") needs an anchor ("&name") earlier in the same file; quote a string that starts with "*" or "&"',
+    'recursive-alias': 'this alias is inside the value that it refers to; move it out of that value',
+    'alias-limit': `aliases add more than ${limits.aliasedCharacters} characters to this file; use fewer aliases or smaller values`,
+    'merge-key': 'a merge key needs a mapping or a list of mappings, as in "<<: *name"; quote "<<" if it is a name',
     nul: 'PostgreSQL does not allow the character U+0000 in a string; remove it',
     surrogate: 'incomplete surrogate pair; write the whole character',
     tag: 'tags are not supported; quote a string that starts with "!"',

@@ -1,6 +1,7 @@
 import { type Node, visit } from 'yaml';
 import { limits } from '../../../common/base/limits.js';
 import type { Span } from '../../../common/model/diagnostic.js';
+import { countAliasedCharacters } from '../../../common/yaml/anchors.js';
 import type { Entry } from '../../../common/yaml/collections.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { type IncludedFile, pairsOf, type Reader, valueNode } from '../../../common/yaml/reader.js';
@@ -30,6 +31,7 @@ export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile):
     return (node && rule.read(node, reader)) ?? [];
   };
   const included: ParsedIncluded[] = [];
+  let aliasedCharacters = 0;
   for (const name of readOwnEntries('include', definitionFields.include)) {
     if (reader.files.some((file) => file.name.value === name.value)) continue;
     const readResult = readFile(name.value);
@@ -41,13 +43,16 @@ export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile):
       });
     }
     const text = 'text' in readResult ? normalizeSource(readResult.text) : '';
-    if (reader.text.length + text.length > limits.scenarioBytes) {
+    if (reader.text.length + text.length + aliasedCharacters > limits.scenarioBytes) {
       reader.wrongValue(name.span, 'smaller-expansion');
       break;
     }
     // A missing file is listed too, so that `--watch` notices when it appears.
     const parsedFile = readIncluded(reader.append(name, text), reader);
-    if (parsedFile) included.push(parsedFile);
+    if (parsedFile) {
+      included.push(parsedFile);
+      aliasedCharacters += countAliasedCharacters(parsedFile.root);
+    }
     if (reader.errorCount > 0) break;
   }
   const define = included.flatMap((file) => file.define ?? []);

@@ -9,6 +9,7 @@ import {
   TRANSACTION_OPERATIONS,
 } from '../../../common/model/names.js';
 import { parseSessionName } from '../../../common/model/session-name.js';
+import { countAliasedCharacters } from '../../../common/yaml/anchors.js';
 import {
   isRestOfText,
   type Located,
@@ -41,7 +42,7 @@ export class ExpansionBudget {
     const { start, end } = spanOf(node);
     // The minimum cost also bounds the number of steps.
     const minCost = limits.scenarioBytes / limits.steps;
-    this.#remainingCharacters -= copies * Math.max(end - start, minCost);
+    this.#remainingCharacters -= copies * Math.max(end - start + countAliasedCharacters(node), minCost);
     if (this.isSpent) this.reader.wrongValue(spanOf(cause), 'smaller-expansion');
     return !this.isSpent;
   }
