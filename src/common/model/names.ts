@@ -121,8 +121,18 @@ export const ACTOR_STEPS = [
 ] as const;
 export type ActorStep = (typeof ACTOR_STEPS)[number];
 
+/** A new modifier belongs here too, because existing scenarios may have a participant with its name. */
+const unreservedModifiers: readonly string[] = ['unless'];
+
 /** A scenario cannot use these as participant names. */
-export const RESERVED_WORDS = [...WORLD_STEPS, ...STEP_MODIFIERS] as const;
+export const RESERVED_WORDS = [...WORLD_STEPS, ...STEP_MODIFIERS].filter((word) => !unreservedModifiers.includes(word));
+
+/** Selects the modifiers among a step's keys. In a step without another action, an unreserved one names the actor. */
+export function selectModifiers(keys: readonly string[]): string[] {
+  const modifiers = keys.filter((key) => STEP_MODIFIERS.some((modifier) => modifier === key));
+  const hasAction = modifiers.length < keys.length;
+  return hasAction ? modifiers : modifiers.filter((key) => !unreservedModifiers.includes(key));
+}
 
 export const RESET_POLICIES = ['earliest', 'latest', 'none'] as const;
 /** Kafka's `auto.offset.reset`; `by_duration:` carries an ISO 8601 duration (KIP-1106). */

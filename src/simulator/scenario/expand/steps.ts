@@ -6,6 +6,7 @@ import {
   LOCAL_CALLS,
   RESERVED_WORDS,
   STEP_MODIFIERS,
+  selectModifiers,
   TRANSACTION_OPERATIONS,
 } from '../../../common/model/names.js';
 import { parseSessionName } from '../../../common/model/session-name.js';
@@ -196,9 +197,13 @@ export class StepExpander {
 
 /** Finds a step's `actor: {do: ...}` pair. */
 export function findActorUse(step: Node): NodePair | undefined {
-  return pairsOf(step).find(
-    (pair) => !hasKeyIn(RESERVED_WORDS, pair) && pair.value !== null && childOf(pair.value, 'do'),
-  );
+  return listActorPairs(step).find((pair) => pair.value !== null && childOf(pair.value, 'do'));
+}
+
+/** Lists the pairs of a step whose key may name an actor. */
+function listActorPairs(step: Node): NodePair[] {
+  const modifierKeys = selectModifiers(pairsOf(step).map(({ key }) => textOf(key)));
+  return pairsOf(step).filter((pair) => !hasKeyIn(RESERVED_WORDS, pair) && !hasKeyIn(modifierKeys, pair));
 }
 
 function hasKeyIn(words: readonly string[], { key }: NodePair): boolean {
@@ -218,7 +223,7 @@ function sqlOf(value: Node): string {
 }
 
 function describeStep(node: Node): ExpandedStep {
-  const action = pairsOf(node).find((pair) => !hasKeyIn(RESERVED_WORDS, pair));
+  const [action] = listActorPairs(node);
   if (!action) return { node, actor: '', sql: '', names: [], startedDefinitions: [] };
   const value = valueNode(action);
   const sql = sqlOf(value);

@@ -1,7 +1,7 @@
 import { type Document, isMap, type Node, type ScalarTag, YAMLMap } from 'yaml';
 import { assert, present } from '../../../common/base/assert.js';
 import type { Arrival } from '../../../common/model/fault.js';
-import { STEP_MODIFIERS } from '../../../common/model/names.js';
+import { selectModifiers } from '../../../common/model/names.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
 import type { Request } from '../../programs/ports.js';
 import type { OperationOccurrence, ScheduledFault, ScheduledStep } from './schedule.js';
@@ -62,9 +62,10 @@ function convertToPart(node: YAMLMap, part: 'begin' | 'statement' | 'commit', do
   if (part !== 'commit') node.delete('concludes');
   if (part === 'statement') return;
   const keptKeys = node.has('concludes') ? ['concludes', 'each', 'unless'] : [];
-  for (const key of STEP_MODIFIERS) if (!keptKeys.includes(key)) node.delete(key);
+  const modifierKeys = selectModifiers(node.items.map(({ key }) => String(key)));
+  for (const key of modifierKeys) if (!keptKeys.includes(key)) node.delete(key);
   const session = present(
-    node.items.find(({ key }) => !keptKeys.includes(String(key))),
+    node.items.find(({ key }) => !modifierKeys.includes(String(key))),
     'session',
   );
   session.value = document.createNode(part.toUpperCase());

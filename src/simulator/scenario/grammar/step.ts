@@ -1,7 +1,15 @@
 import { isMap, isScalar, type Node, Pair, Scalar, YAMLMap } from 'yaml';
 import { BARE_STEPS } from '../../../common/model/actor-step-traits.js';
 import type { Span } from '../../../common/model/diagnostic.js';
-import { ACTOR_STEPS, type ActorStep, OUTCOMES, WORLD_STEPS, type WorldStep } from '../../../common/model/names.js';
+import {
+  ACTOR_STEPS,
+  type ActorStep,
+  OUTCOMES,
+  RESERVED_WORDS,
+  selectModifiers,
+  WORLD_STEPS,
+  type WorldStep,
+} from '../../../common/model/names.js';
 import { list, localText, mapping, optional, required, shorthand } from '../../../common/yaml/collections.js';
 import {
   isRestOfText,
@@ -103,6 +111,7 @@ export const step: Rule<ParsedStep> = {
     if (!isMap(node)) return reader.wrongType(node, step.expects);
     const modifiers: Record<string, unknown> = {};
     const keys: StepKey[] = [];
+    const modifierKeys = selectModifiers(pairsOf(node).map(({ key }) => String(key)));
     for (const pair of pairsOf(node)) {
       const key = text.read(pair.key, reader);
       if (!key) continue;
@@ -110,7 +119,7 @@ export const step: Rule<ParsedStep> = {
         reader.report('unquoted-text', key.span, { rest: key.value });
         continue;
       }
-      if (Object.hasOwn(modifierRules, key.value)) {
+      if (modifierKeys.includes(key.value)) {
         const rule: Rule<unknown> = modifierRules[key.value as keyof typeof modifierRules];
         const parsed = rule.read(valueNode(pair), reader);
         if (parsed !== undefined) modifiers[key.value] = { key, parsed };
@@ -175,7 +184,14 @@ function readAction(key: Located<string>, node: Node, reader: Reader): ParsedAct
 function stepSchema(): JsonSchema {
   const schemas = (words: readonly (WorldStep | ActorStep)[]) =>
     Object.fromEntries(words.map((word) => [word, stepType(word).grammar.schema]));
-  const modifiers = Object.fromEntries(Object.entries(modifierRules).map(([name, { schema }]) => [name, schema]));
+  const modifiers = Object.fromEntries(
+    Object.entries(modifierRules).map(([name, { schema }]) => [
+      name,
+      RESERVED_WORDS.some((word) => word === name)
+        ? schema
+        : { description: schema.description, anyOf: [text.schema, { type: 'object' }] },
+    ]),
+  );
   // These keys are not reserved, so an actor with an operation may have such a name too.
   const useKeys = Object.entries(use.fields).map(([key, { rule }]) => [
     key,
