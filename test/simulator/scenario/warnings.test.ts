@@ -189,7 +189,23 @@ const rows: Row[] = [
   ],
   [
     'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT random(), clock_timestamp()',
-    '10:16 wall-clock: random differs from run to run; use now(), which follows the clock of the scenario, or write the value',
+    '10:16 wall-clock: random differs from run to run; use a constant, or nextval() of a sequence if the values must differ',
+  ],
+  [
+    'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT PG_BACKEND_PID()',
+    '10:16 wall-clock: PG_BACKEND_PID differs from run to run; identify the session by a constant, such as the participant name',
+  ],
+  [
+    'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT uuidv7()',
+    '10:16 wall-clock: uuidv7 differs from run to run; use gen_random_uuid() without a schema name, which returns the same UUIDs in every run',
+  ],
+  [
+    'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT pg_conf_load_time()',
+    '10:16 wall-clock: pg_conf_load_time differs from run to run; use now(), which follows the scenario clock, or a constant',
+  ],
+  [
+    'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT pg_current_wal_lsn()',
+    '10:16 wall-clock: pg_current_wal_lsn differs from run to run; add a database with "replica-of", which makes WAL positions repeatable, or use a sequence',
   ],
   [
     'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT i.xmin::text::bigint, CAST(xmax AS text), xmin::xid8, xmin FROM inbox i',

@@ -1,11 +1,20 @@
 import { limits } from '../../../common/base/limits.js';
 import type { DiagnosticArgs, DiagnosticCode } from '../../../common/model/diagnostic.js';
 import { formatCodePoint } from '../../../common/text/code-point.js';
+import { classifyUnrepeatable, type UnrepeatableKind } from '../../../servers/postgres/sql/unrepeatable.js';
 import { aroundWarnings, warnings } from '../../stored/words/warnings.js';
 import { parts } from './diagnostic-parts.js';
 import { describeMistakenWord } from './not-a-step.js';
 import { pluralize } from './pluralize.js';
 import { refusals } from './refusals.js';
+
+const repeatableAlternatives: Record<UnrepeatableKind, string> = {
+  time: 'use now(), which follows the scenario clock, or a constant',
+  random: 'use a constant, or nextval() of a sequence if the values must differ',
+  uuid: 'use gen_random_uuid() without a schema name, which returns the same UUIDs in every run',
+  backend: 'identify the session by a constant, such as the participant name',
+  wal: 'add a database with "replica-of", which makes WAL positions repeatable, or use a sequence',
+};
 
 const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => string } = {
   'yaml-syntax': ({ problem, message }) => `invalid YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
@@ -108,6 +117,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'unusable-file': ({ file, why }) =>
     `cannot use ${file}: ${typeof why === 'string' ? parts.fileProblem[why] : why.en}`,
   ...warnings,
+  'wall-clock': ({ word }) => `${word} differs from run to run; ${repeatableAlternatives[classifyUnrepeatable(word)]}`,
   'skipped-migration': (args) =>
     args.advice ? `${args.file} is skipped: ${args.advice.en}` : warnings['skipped-migration'](args),
 };

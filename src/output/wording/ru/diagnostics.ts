@@ -1,10 +1,19 @@
 import { limits } from '../../../common/base/limits.js';
 import type { DiagnosticArgs } from '../../../common/model/diagnostic.js';
 import { formatCodePoint } from '../../../common/text/code-point.js';
+import { classifyUnrepeatable, type UnrepeatableKind } from '../../../servers/postgres/sql/unrepeatable.js';
 import type { en } from '../en/diagnostics.js';
 import { parts } from './diagnostic-parts.js';
 import { describeMistakenWord } from './not-a-step.js';
 import { refusals } from './refusals.js';
+
+const repeatableAlternatives: Record<UnrepeatableKind, string> = {
+  time: 'используйте now() (время по часам сценария) или константу',
+  random: 'используйте константу или nextval(), если значения должны различаться',
+  uuid: 'используйте gen_random_uuid() без имени схемы: эти UUID одинаковы при каждом запуске',
+  backend: 'обозначьте сессию константой, например именем участника',
+  wal: 'добавьте базу с "replica-of", чтобы позиции WAL повторялись, или используйте sequence',
+};
 
 export const ru = {
   error: 'ошибка',
@@ -169,7 +178,7 @@ export const ru = {
         events: `здесь и в строке ${line} отправляются разные события с одним event_id «${id}»; дайте каждому свой`,
       })[why],
     'wall-clock': ({ word }) =>
-      `${word} при каждом запуске даёт новое значение; используйте now() (время по часам сценария) или константу`,
+      `${word} при каждом запуске даёт новое значение; ${repeatableAlternatives[classifyUnrepeatable(word)]}`,
     'plain-transaction-id': ({ column }) =>
       `в ${column} хранится id транзакции, и после приведения типа его значение зависит от сервера; уберите приведение типа`,
     'ambiguous-date': ({ found, read, other }) =>

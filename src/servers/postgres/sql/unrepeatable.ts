@@ -6,21 +6,24 @@ import { isOperator, isWord } from './split.js';
 /** These return a primary's WAL position. In a database with a replica, they are replaced by a count of commits. */
 export const walPositionFunctions = ['pg_current_wal_lsn', 'pg_current_wal_insert_lsn', 'pg_current_wal_flush_lsn'];
 
-/** Functions whose results differ between runs. */
-const unrepeatableFunctions = new Set([
-  'pg_postmaster_start_time',
-  'pg_conf_load_time',
-  'random',
-  'random_normal',
-  'uuidv4',
-  'uuidv7',
-  'pg_backend_pid',
-  'uuid_generate_v1',
-  'uuid_generate_v1mc',
-  'gen_random_bytes',
-  'gen_salt',
-  ...walPositionFunctions,
-]);
+/** Functions whose results differ between runs, by what they return. */
+const functionsByKind = {
+  time: ['pg_postmaster_start_time', 'pg_conf_load_time'],
+  random: ['random', 'random_normal', 'gen_random_bytes', 'gen_salt'],
+  uuid: ['gen_random_uuid', 'uuidv4', 'uuidv7', 'uuid_generate_v1', 'uuid_generate_v1mc'],
+  backend: ['pg_backend_pid'],
+  wal: walPositionFunctions,
+};
+const unrepeatableFunctions = new Set(Object.values(functionsByKind).flat());
+
+export type UnrepeatableKind = keyof typeof functionsByKind;
+
+/** `word` is the source text of a token that `findUnrepeatable` found. */
+export function classifyUnrepeatable(word: string): UnrepeatableKind {
+  const name = word.replaceAll('"', '').toLowerCase();
+  const kinds = Object.keys(functionsByKind) as UnrepeatableKind[];
+  return kinds.find((kind) => functionsByKind[kind].includes(name)) ?? 'random';
+}
 
 /** Finds tokens that make two runs differ: they read random numbers or the identity of the server or the backend. */
 export function findUnrepeatable(tokens: readonly Token[]): Span[] {
