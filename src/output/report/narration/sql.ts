@@ -28,6 +28,8 @@ export function statementName(text: string): string {
       isWord(firstWord, 'with') &&
       outsideParentheses(tokens).find((token) => isWord(token, 'select', 'insert', 'update', 'delete', 'merge'));
     if (mainKeyword) return `WITH … ${statementName(text.slice(mainKeyword.start))}`;
+    if (isWord(firstWord, 'listen', 'unlisten', 'notify'))
+      return `${firstWord?.text.toUpperCase()} ${tokens[1]?.text ?? ''}`;
     return isWord(firstWord, 'rollback') ? 'ROLLBACK TO SAVEPOINT' : (firstWord?.text.toUpperCase() ?? 'SQL');
   }
   const keyword = verb === 'lock' ? 'SELECT' : verb.toUpperCase();

@@ -70,8 +70,8 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
 }
 
 function inferRole(program: string | null, servers: ReadonlySet<string>) {
-  if (program === 'relay') return 'relay';
-  if (servers.has(clientId)) return 'service';
+  if (program === 'relay' || (program === 'poller' && servers.has(brokerId))) return 'relay';
+  if (program === 'endpoint') return 'service';
   return servers.has(brokerId) ? 'producer' : 'client';
 }
 

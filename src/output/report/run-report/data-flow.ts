@@ -61,7 +61,9 @@ function buildFlowGraph({ processes, actors, databases }: Scenario, branches: re
     const group = consumer && groups.get(consumer.group);
     for (const topic of group ? topicsOf(group) : []) add(`topic ${topic}`, node);
     if (process?.database)
-      connect(step.actor, process.database, { isRead: programOf(process).ports.includes('changes') });
+      connect(step.actor, process.database, {
+        isRead: process.program === 'poller' || programOf(process).ports.includes('changes'),
+      });
     if (process?.topic && processVariant(process, undefined).variant.sends?.produce !== 0)
       add(node, `topic ${process.topic}`);
     for (const topic of process?.sendsTo ?? []) add(node, `topic ${topic}`);

@@ -10,7 +10,7 @@ import { runsInlineProgram } from '../narration/inline-program.js';
 import type { Line, Moment, Request } from '../narration/moment.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { operationBrief } from '../narration/operation.js';
-import { sqlText } from '../narration/sql.js';
+import { sqlText, statementName } from '../narration/sql.js';
 
 const shownCounts = limits.report;
 
@@ -138,14 +138,14 @@ function layOut({ text, tone, sign }: Line, format: Formatter, prefix = ''): str
 }
 
 /**
- * Renders a program's statements for `--sql`, except one-word statements such as COMMIT. They are always shown for
- * external handlers and inline programs.
+ * Renders a program's statements for `--sql`, unless the name already says it all, as for COMMIT. They are always shown
+ * for external handlers and inline programs.
  */
 function sqlLines({ operation: { actor, unit, sql, arrived }, world }: Request, format: Formatter): string[] {
   const showsSql = format.options.sql || runsExternalHandler(actor, world) || runsInlineProgram(actor, world);
   const isSentByProgram = unit > 0 && !arrived;
   if (!showsSql || !isSentByProgram) return [];
-  return sql?.text.includes(' ') ? format.sql(sqlText(sql), indent + 2) : [];
+  return sql?.text.includes(' ') && sql.text !== statementName(sql.text) ? format.sql(sqlText(sql), indent + 2) : [];
 }
 
 /** A table of the rows that an actor's statement returned. */
