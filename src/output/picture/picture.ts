@@ -64,6 +64,8 @@ export type PictureNode = { readonly id: string; readonly name: string } & (
       readonly group: string | null;
       readonly variant: string | null;
       readonly readsCommitted?: boolean;
+      /** The lines of its code, if it has inline code or a listing. */
+      readonly listing?: readonly string[];
     }
   | {
       readonly kind: 'broker';
@@ -104,12 +106,29 @@ export interface Moment {
   /** A question that is asked before this moment and answered by it. */
   readonly question?: PictureQuestion;
   readonly message?: Message;
+  /** Present for a participant's operations and crashes. Absent from pictures written by earlier releases. */
+  readonly code?: CodePosition;
   readonly outcome?: Outcome;
   /** Whether the run stopped here. A request that was in flight gets no moment. */
   readonly stopped?: boolean;
   /** The invariants that this moment permanently violates. */
   readonly breaches?: readonly PictureViolation[];
   readonly changes: readonly PictureChange[];
+}
+
+/** Where a moment is in the code of its actor. Lines count from 1. */
+export interface CodePosition {
+  /** Numbers the actor's units of work: one for each record, request or poll. */
+  readonly unit: number;
+  /** False if the actor has no listing, or this unit of work departs from it. The unit then has no line numbers. */
+  readonly isListed: boolean;
+  /** The first and the last line of the statement. Absent for a fetch, and for the rollback after an error. */
+  readonly line?: number;
+  readonly lastLine?: number;
+  /** For a crash: the first line that did not run. It is one past the listing if all did. */
+  readonly crashedBefore?: number;
+  /** The operation's result in a word or two, such as `no row`. Absent for a plain success. */
+  readonly result?: LocalText;
 }
 
 export interface PictureViolation {
