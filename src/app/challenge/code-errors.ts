@@ -1,6 +1,6 @@
 // Finds and explains the line of a student's code or schema on which a run failed.
 
-import { findInstanceSpec } from '../../common/model/instance-name.js';
+import { declaredName, findInstanceSpec } from '../../common/model/instance-name.js';
 import { textOffset } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
 import { problemText } from '../../output/report/errors/failures.js';
@@ -44,7 +44,7 @@ export function openTransactionRemark({ processes }: Scenario): LocalText | null
     ({ programOptions: { code }, program }) =>
       code !== undefined && leavesTransactionOpen(parseCode(code, program as CodeRole)),
   );
-  return leakingProcess ? challengeTexts.openTransaction(leakingProcess.name) : null;
+  return leakingProcess ? challengeTexts.openTransaction(declaredName(leakingProcess)) : null;
 }
 
 export function asSchemaMessage(problem: LocalText): LocalText {
@@ -124,7 +124,7 @@ function findProcessCode(actor: string, { processes }: Scenario) {
   const process = findInstanceSpec(actor, processes);
   if (process?.programOptions.code === undefined) return null;
   const role = process.program as CodeRole;
-  return { name: process.name, role, code: parseCode(process.programOptions.code, role) };
+  return { name: declaredName(process), role, code: parseCode(process.programOptions.code, role) };
 }
 
 function statementAt({ sql }: OperationDone, code: Code) {

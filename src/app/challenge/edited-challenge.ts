@@ -2,6 +2,7 @@
 
 import { present } from '../../common/base/assert.js';
 import { isWarning } from '../../common/model/diagnostic.js';
+import { findDeclared } from '../../common/model/instance-name.js';
 import { findSourceRange, withBlocks } from '../../common/yaml/rewrite.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
 import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.js';
@@ -68,7 +69,7 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
 function validatePart({ id, kind, of: owner }: ChallengePart, text: string, { processes }: Scenario): void {
   if (text.trim().length > maxCharacters) throw new StudentCodeError(id, null, challengeTexts.tooLong(maxCharacters));
   try {
-    if (kind === 'code') parseCode(text, processes.find(({ name }) => name === owner)?.program as CodeRole);
+    if (kind === 'code') parseCode(text, findDeclared(owner, processes)?.program as CodeRole);
   } catch (error) {
     throw error instanceof CodeProblem ? new StudentCodeError(id, error.line, error.why) : error;
   }

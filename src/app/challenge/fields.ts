@@ -1,3 +1,4 @@
+import { declaredName, findDeclared } from '../../common/model/instance-name.js';
 import type { CodeCommand, CodeVocabulary } from '../../output/report/challenge/keywords.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 
@@ -6,8 +7,9 @@ export function availableFields(process: string, { branches, processes, events }
   const requestSteps = (branches[0]?.steps ?? []).flatMap((step) =>
     step.action === 'run' && step.request ? [step] : [],
   );
-  const isConsumer = Boolean(processes.find(({ name }) => name === process)?.consumer);
-  if (!isConsumer) return Object.keys(requestSteps.find(({ actor }) => actor === process)?.request ?? {});
+  const isConsumer = Boolean(findDeclared(process, processes)?.consumer);
+  const instances = processes.filter((spec) => declaredName(spec) === process).map(({ name }) => name);
+  if (!isConsumer) return Object.keys(requestSteps.find(({ actor }) => instances.includes(actor))?.request ?? {});
   try {
     const record = events[0] ? Object(JSON.parse(events[0].value ?? '')) : (requestSteps[0]?.request ?? {});
     return [...new Set([...Object.keys(record), 'value'])];
@@ -18,7 +20,7 @@ export function availableFields(process: string, { branches, processes, events }
 
 /** The help mentions `send` and `respond` only if the challenge has a use for them. */
 export function describeVocabulary(process: string, scenario: Scenario): CodeVocabulary {
-  const spec = scenario.processes.find(({ name }) => name === process);
+  const spec = findDeclared(process, scenario.processes);
   const part = scenario.challenge?.parts.find(({ id }) => id === `code:${process}`);
   const authorsCode = `${part?.start}\n${part?.solution}`;
   const commands: CodeCommand[] = [];

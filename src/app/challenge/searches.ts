@@ -1,4 +1,5 @@
 import { formatDuration } from '../../common/base/time.js';
+import { listDeclared } from '../../common/model/instance-name.js';
 import { withItem } from '../../common/yaml/rewrite.js';
 import type { PartitionerName } from '../../servers/kafka/producer/partitioner.js';
 import type { Run } from '../../simulator/engine/run.js';
@@ -26,7 +27,7 @@ export function planSearches(challenge: FixChallenge, { processes }: Scenario, r
   } = challenge.searches.find(({ branch }) => branch === run.branch.name) ?? {};
   const partitioning = partitions ? { partitions, partitioner: choosePartitioner(run) } : undefined;
   if (instances.length > 0) return [{ maxFaults, runsLast, partitioning, processes: 1, instances: new Map(instances) }];
-  const endpoints = processes.filter((spec) => programOf(spec).request);
+  const endpoints = listDeclared(processes).filter((spec) => programOf(spec).request);
   // Fewer instances are searched too: each one gets every record, so one can repair what another loses.
   return Array.from({ length: challenge.instanceCount }, (_, index) => ({
     maxFaults,

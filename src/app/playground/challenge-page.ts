@@ -1,4 +1,5 @@
 import { present } from '../../common/base/assert.js';
+import { findDeclared } from '../../common/model/instance-name.js';
 import type { PageChallenge, PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../output/picture/picture.js';
 import type { Report } from '../../output/report/report.js';
@@ -23,7 +24,7 @@ export function toPageChallenge(
 ): PageChallenge | undefined {
   const { challenge, teaches, processes } = scenario;
   if (!challenge || !run || !picture) return undefined;
-  const programOf = (process: string) => processes.find(({ name }) => name === process)?.program || null;
+  const programOf = (process: string) => findDeclared(process, processes)?.program || null;
   const parts = challenge.parts.map((part) => ({
     ...part,
     start: part.start.trimEnd(),

@@ -44,13 +44,16 @@ export function programReplacer(
     if (handlerByProcess.has(name)) throw new UsageError(adaptExample(texts.duplicateCommand(name)));
     handlerByProcess.set(name, childProgram(command, flags));
   }
+  const findNamedHandler = ({ name, instanceOf }: ProcessSpec) =>
+    handlerByProcess.get(name) ?? handlerByProcess.get(instanceOf ?? name);
   const defaultReplacedProgram = handlerByProcess.has(null)
-    ? defaultProgram(consumers.filter(({ name }) => !handlerByProcess.has(name)))
+    ? defaultProgram(consumers.filter((spec) => !findNamedHandler(spec)))
     : null;
   return (scenario) => {
-    const programs = scenario.processes.filter(isConsumer).flatMap(({ name, program }) => {
+    const programs = scenario.processes.filter(isConsumer).flatMap((spec) => {
+      const { name, program } = spec;
       const defaultHandler = program === defaultReplacedProgram ? handlerByProcess.get(null) : undefined;
-      const handler = handlerByProcess.get(name) ?? defaultHandler;
+      const handler = findNamedHandler(spec) ?? defaultHandler;
       return handler ? [[name, handler] as const] : [];
     });
     return programs.length === 0 ? null : withExternalHandlers(scenario, new Map(programs));
@@ -64,7 +67,7 @@ export function programReplacer(
 function splitValue(text: string, processes: readonly ProcessSpec[]): { name: string | null; command: string } {
   const nameAndCommand = /^([\p{L}\d_.-]+)=(.*)$/su;
   const [, name, command = ''] = nameAndCommand.exec(text) ?? [];
-  const matchingProcesses = processes.filter((process) => process.name === name);
+  const matchingProcesses = processes.filter((process) => process.name === name || process.instanceOf === name);
   if (name === undefined) return { name: null, command: text };
   const isEnvironmentVariable = matchingProcesses.length === 0 && /^[A-Z_][A-Z\d_]*$/.test(name);
   if (isEnvironmentVariable) return { name: null, command: text };

@@ -23,6 +23,8 @@ export const limits = {
   variants: 50,
   /** Answer options per quiz question, so that the user can pick one with a single digit. */
   answers: 9,
+  /** The `instances` of one process. */
+  instances: 16,
   /** Databases per scenario. */
   databases: 8,
   /** Files and subfolders in a folder of migrations. */

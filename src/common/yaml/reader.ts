@@ -9,6 +9,7 @@ import {
 } from '../model/diagnostic.js';
 import type { Expected, FoundValue, NameKind } from '../model/expected.js';
 import type { FileLine } from '../model/file-line.js';
+import { withoutInstanceNumber } from '../model/instance-name.js';
 import { whyNotAStep } from '../model/not-a-step.js';
 import { findLookAlike } from './look-alike.js';
 import { findSimilarNames } from './nearest.js';
@@ -115,6 +116,8 @@ export class Reader {
   unknownName(what: NameKind, name: Located<string>, known: readonly string[]): undefined {
     const isQualified = what === 'session' || what === 'table';
     if (this.#brokenNames.has(isQualified ? ownerOf(name.value) : name.value)) return undefined;
+    const mayBeInstance = what === 'process' || what === 'process-or-actor' || what === 'session';
+    if (mayBeInstance && this.#brokenNames.has(withoutInstanceNumber(name.value))) return undefined;
     if (this.#reportLookAlike(name, name.value, known)) return undefined;
     const why = what === 'operation' || what === 'broker-change' ? whyNotAStep(name.value) : undefined;
     if (why) return this.report('not-a-step', name.span, { word: name.value, why });

@@ -1,3 +1,4 @@
+import { declaredName, listDeclared } from '../../common/model/instance-name.js';
 import { programs } from '../programs/registry.js';
 import { withFormerNames } from '../scenario/former-names.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -28,9 +29,10 @@ export function listTestedPrograms({
   if (challenge?.kind !== 'mend') return [];
   const editablePartIds = challenge.parts.flatMap(({ id, solution }) => (solution === null ? [] : id));
   const testedProcesses = processes.filter(
-    ({ name, database }) => editablePartIds.includes(`code:${name}`) || editablePartIds.includes(`schema:${database}`),
+    (spec) =>
+      editablePartIds.includes(`code:${declaredName(spec)}`) || editablePartIds.includes(`schema:${spec.database}`),
   );
-  return testedProcesses.map(({ name: process, program, database, consumer }) => {
+  return listDeclared(testedProcesses).map(({ name: process, program, database, consumer }) => {
     const peers = testedProcesses.filter(
       (other) => other.program === program && other.database === database && other.consumer?.group === consumer?.group,
     );

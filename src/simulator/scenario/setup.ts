@@ -128,6 +128,8 @@ export interface ConsumerSpec {
 /** A participant that runs a program. Fields that the program does not need are null. */
 export interface ProcessSpec {
   readonly name: string;
+  /** The key under `processes`, if it has `instances`: `worker` for `worker-1`. */
+  readonly instanceOf?: string;
   readonly program: string;
   /** The variant named in the scenario or implied by the options. */
   readonly variant: string;

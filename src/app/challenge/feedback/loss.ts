@@ -1,5 +1,6 @@
 // Tells a student what went wrong in a run, and why.
 
+import { declaredName, listDeclared } from '../../../common/model/instance-name.js';
 import { type LocalText, toOneLine } from '../../../common/model/text.js';
 import { describeImpact } from '../../../output/report/challenge/ending.js';
 import type { Formatter } from '../../../output/report/formatter.js';
@@ -38,7 +39,7 @@ export async function explainLoss(
   challenge: FixChallenge,
 ): Promise<LossFeedback> {
   const harm = findHarm(run, challenge.losses);
-  const processes = listCodeProcesses(scenario);
+  const processes = listDeclared(listCodeProcesses(scenario));
   const passes = await tracePasses(run.trace, processes);
   const editableProcesses = listEditable(processes, challenge);
   const hasHarm = harm.evidence
@@ -88,7 +89,9 @@ export async function sendsForever(run: Run, scenario: Scenario, challenge: FixC
 }
 
 export function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge): CodeProcess[] {
-  return processes.filter(({ name }) => parts.some(({ id, solution }) => id === `code:${name}` && solution !== null));
+  return processes.filter((process) =>
+    parts.some(({ id, solution }) => id === `code:${declaredName(process)}` && solution !== null),
+  );
 }
 
 function countFaults({ trace }: Run, passes: readonly Pass[]): number {

@@ -44,6 +44,7 @@ interface Decision {
 
 export interface CodeProcess {
   readonly name: string;
+  readonly instanceOf?: string | undefined;
   readonly role: CodeRole;
   readonly database: string;
   readonly code: Code;
@@ -68,9 +69,9 @@ export const rowCount = ({ operation: { result } }: ExecutedLine) =>
 export const isApplied = ({ operation }: ExecutedLine) => operation.server === 'done';
 
 export function listCodeProcesses(scenario: Scenario): CodeProcess[] {
-  return scenario.processes.flatMap(({ name, program, database, programOptions: { code } }) => {
+  return scenario.processes.flatMap(({ name, instanceOf, program, database, programOptions: { code } }) => {
     const role = program as CodeRole;
-    return code === undefined ? [] : { name, role, database: database ?? '', code: parseCode(code, role) };
+    return code === undefined ? [] : { name, instanceOf, role, database: database ?? '', code: parseCode(code, role) };
   });
 }
 

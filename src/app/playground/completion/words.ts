@@ -2,6 +2,7 @@
 
 import { limits } from '../../../common/base/limits.js';
 import { DELAY_KINDS } from '../../../common/model/fault.js';
+import { nameInstances } from '../../../common/model/instance-name.js';
 import { INVARIANTS, RESET_POLICIES } from '../../../common/model/names.js';
 import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { consumerSettings, producerSettings } from '../../../servers/kafka/config/client-config.js';
@@ -42,7 +43,18 @@ function declaredInSteps(declaredIn: string): FindWords {
       .map(({ value }) => ({ label: value, declaredIn }));
 }
 
-const participants = namesDeclaredIn('processes', 'actors');
+/** The names by which steps refer to a process. */
+function listInstances(process: OutlineNode): string[] {
+  const count = Number(nodesAt(process, 'instances')[0]?.value);
+  return count >= 1 ? nameInstances(process.key, Math.min(count, limits.instances)) : [process.key];
+}
+
+const instances: FindWords = ({ root }) =>
+  nodesAt(root, 'processes', '*')
+    .flatMap(listInstances)
+    .map((label) => ({ label, declaredIn: 'processes' }));
+
+const participants: FindWords = (context) => [...instances(context), ...namesDeclaredIn('actors')(context)];
 
 const sessions: FindWords = ({ root }) =>
   nodesAt(root, 'actors', '*').flatMap((actor) =>
@@ -100,7 +112,9 @@ function enclosingProgram({ root, node, place }: CompletionContext) {
   let process = place.keys[0] === 'processes' ? place.keys[1] : undefined;
   for (let ancestor: OutlineNode | null = node; ancestor && !process; ancestor = ancestor.parent)
     process = [...nodesAt(ancestor, 'run', 'process'), ...nodesAt(ancestor, 'run')][0]?.value;
-  return nodesAt(root, 'processes', process ?? '').map(programOf)[0];
+  return nodesAt(root, 'processes', '*')
+    .filter((entry) => [entry.key, ...listInstances(entry)].includes(process ?? ''))
+    .map(programOf)[0];
 }
 
 function programOf(process: OutlineNode) {
@@ -136,7 +150,7 @@ function settingValues({ simulated }: Settings): FindWords {
 }
 
 const keyRules: readonly WordRule[] = [
-  [/^\/steps$/, namesDeclaredIn('actors', 'processes'), sessions, senders],
+  [/^\/steps$/, namesDeclaredIn('actors'), instances, sessions, senders],
   [/\/(expect|check|end)\/(offsets|lag|assignment)$|^\/branches\/\*\/groups$/, namesDeclaredIn('groups')],
   [
     /\/(offsets\/\*|lag\/\*|log|last-stable-offset|high-watermark|(expect|check|end)\/replicas)$/,
@@ -160,7 +174,8 @@ const keyRules: readonly WordRule[] = [
 ];
 
 const valueRules: readonly WordRule[] = [
-  [/\/(run|process|recreate-slot|runs-last|endpoint)$/, namesDeclaredIn('processes')],
+  [/\/(run|process|recreate-slot)$/, instances],
+  [/\/(runs-last|endpoint)$/, namesDeclaredIn('processes')],
   [/\/(crash|restart|freeze|thaw|without)$/, participants],
   [/\/(kill-session|blocked|resumed)$/, participants, sessions],
   [

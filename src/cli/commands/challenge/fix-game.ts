@@ -3,6 +3,7 @@ import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { describeVocabulary } from '../../../app/challenge/fields.js';
 import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
+import { listDeclared } from '../../../common/model/instance-name.js';
 import { meaningLines } from '../../../output/report/challenge/keywords.js';
 import { goalLines, partLines } from '../../../output/report/challenge/parts.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
@@ -60,7 +61,9 @@ export class FixGame implements Game {
       this.#editableParts.some(({ kind, of: owner }) => kind === 'code' && owner === process);
     const isUsedSchema = ({ kind, of: databaseName }: ChallengePart) =>
       kind === 'schema' &&
-      loaded.scenario.processes.some(({ name, database }) => database === databaseName && hasEditableCode(name));
+      listDeclared(loaded.scenario.processes).some(
+        ({ name, database }) => database === databaseName && hasEditableCode(name),
+      );
     screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
     screen.show(
       this.challenge.parts.flatMap((part) =>

@@ -1,5 +1,6 @@
 // Renders a challenge's goal and source text without the surrounding YAML.
 
+import { findDeclared } from '../../../common/model/instance-name.js';
 import { wrapValue } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CodeRole } from '../../../simulator/programs/written/code.js';
@@ -16,7 +17,7 @@ export function goalLines({ title }: Scenario, { kind, goal }: Challenge, format
 }
 
 function roleOf(part: ChallengePart, { processes }: Scenario): CodeRole {
-  return processes.find(({ name }) => name === part.of)?.program as CodeRole;
+  return findDeclared(part.of, processes)?.program as CodeRole;
 }
 
 function partTitle(part: ChallengePart, scenario: Scenario, { language }: Formatter): string {

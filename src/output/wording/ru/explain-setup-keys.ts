@@ -107,6 +107,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'processes.group': 'Группа консьюмера. По умолчанию он читает все партиции её топика.',
   'processes.partitions': 'Консьюмер читает только эти партиции.',
   'processes.subscribe': 'При true консьюмер вступает в группу, и партиции ему назначает она.',
+  'processes.instances': 'Число инстансов. При значении 2 процесс "worker" работает как "worker-1" и "worker-2".',
   'processes.expected-errors':
     'SQLSTATE ошибок в SQL, которые процесс допускает намеренно, например 42P01. С любой другой ошибкой в SQL прогон не проходит.',
   'processes.discover-partitions':

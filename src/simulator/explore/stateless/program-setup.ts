@@ -1,4 +1,5 @@
 import type { ExternalHandler } from '../../../common/model/external-handler.js';
+import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { listExternalHandlers, withExternalHandlers } from '../../scenario/external-handlers.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -6,16 +7,13 @@ import { prepareSetup, type RunSetup } from '../free-run/setup.js';
 
 export type ExternalHandlers = ReadonlyMap<string, ExternalHandler>;
 
-const instanceSuffix = /-\d+$/;
-
 /**
  * Like `prepareSetup`, with external handlers. An extra instance of a process, such as `history-2`, runs the same
  * handler as the original.
  */
 export function setupWithPrograms(base: BaseScenario, programs: ExternalHandlers): RunSetup {
   const setup = prepareSetup(base);
-  const originalOf = (name: string) =>
-    base.scenario.processes.some((process) => process.name === name) ? name : name.replace(instanceSuffix, '');
+  const originalOf = (name: string) => findInstanceSpec(name, base.scenario.processes)?.name ?? name;
   const scenario = attachPrograms(setup.scenario, (name) => programs.get(originalOf(name)));
   const redeliverableProcesses = [...listExternalHandlers(scenario).keys()];
   // The scenario does not show whether an external handler's SQL reads the clock.

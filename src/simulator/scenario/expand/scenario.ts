@@ -5,6 +5,7 @@ import { type Located, pairsOf, type Reader, valueNode } from '../../../common/y
 import { type ParsedScenario, scenario as scenarioRule } from '../grammar/scenario.js';
 import { defaultVariantName } from '../variants.js';
 import type { Definitions } from './definitions.js';
+import { expandInstances } from './instances.js';
 import { childOf, mapValues, newMap, textOf } from './nodes.js';
 import { ExpansionBudget, findActorUse, StepExpander } from './steps.js';
 
@@ -43,7 +44,7 @@ export function readExpanded(
     const expanded = hasDefinitions ? expandAll(root, expander) : root;
     const isComplete = reader.errorCount === errorsBefore;
     const read = scenarioRule.read(expanded, reader);
-    return isComplete ? read : undefined;
+    return isComplete && read ? expandInstances(read, reader) : undefined;
   };
   const noReplacements: Entry<Node[]>[] = [];
   const parsed = readWithReplacements(noReplacements, null);

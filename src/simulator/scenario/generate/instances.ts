@@ -1,3 +1,4 @@
+import { declaredName } from '../../../common/model/instance-name.js';
 import { programOf } from '../../programs/registry.js';
 import { type Scenario, withBranchCode } from '../scenario.js';
 import type { ProcessSpec } from '../setup.js';
@@ -38,13 +39,21 @@ export function nameExtraInstances(
     scenario,
     scenario.branches.find(({ name }) => name === base.branch),
   );
-  const peers = groupInstances(processes, ignoresCode).find(([first]) => first?.name === spec.name);
-  if (!peers) return [];
-  const count = instances?.get(spec.name) ?? (isScalable(spec, ignoresCode) ? base.processes : 1);
-  const names: string[] = [];
-  for (let number = 2; peers.length + names.length < count; number++) {
-    const name = `${spec.name}-${number}`;
-    if ([...processes, ...actors].every((participant) => participant.name !== name)) names.push(name);
+  // A branch can give the instances of one process different code, so several programs may share a name prefix.
+  const takenNames = new Set(
+    [...processes, ...actors].flatMap((participant) => [participant.name, declaredName(participant)]),
+  );
+  for (const [first, ...peers] of groupInstances(processes, ignoresCode)) {
+    if (!first) continue;
+    const prefix = declaredName(first);
+    const count = instances?.get(prefix) ?? (isScalable(first, ignoresCode) ? base.processes : 1);
+    const names: string[] = [];
+    for (let number = 2; 1 + peers.length + names.length < count; number++) {
+      const name = `${prefix}-${number}`;
+      if (!takenNames.has(name)) names.push(name);
+      takenNames.add(name);
+    }
+    if (first.name === spec.name) return names;
   }
-  return names;
+  return [];
 }

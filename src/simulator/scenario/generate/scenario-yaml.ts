@@ -1,6 +1,7 @@
 import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
 import { present } from '../../../common/base/assert.js';
 import { formatDuration } from '../../../common/base/time.js';
+import { declaredName, listDeclared } from '../../../common/model/instance-name.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
@@ -18,6 +19,7 @@ import { invariantNameOf } from '../expand/shared-setup.js';
 import type { Scenario } from '../scenario.js';
 import type { ProcessSpec, SchemaFile } from '../setup.js';
 import { expandedSteps } from './expanded-steps.js';
+import { joinInstances, splitInstances } from './instance-entries.js';
 import { type InstanceCounts, nameExtraInstances } from './instances.js';
 import { assignPartitions, type Partitioning, spreadRecords } from './partitioning.js';
 import type { Schedule } from './schedule.js';
@@ -74,6 +76,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   const { contents } = present(parseYaml(normalizeSource(base.source)).document, 'document');
   const root = asMap(base.scenario.sharedSetup?.root.clone() ?? contents);
   const branch = asMap(asMap(root.get('branches')).get(base.branch ?? ''));
+  for (const owner of [root, branch]) splitInstances(asMap(owner.get('processes')), base.scenario.processes);
   const document = new Document<Node>({}, { customTags: [requestLiteralTag] });
   const result = new YAMLMap();
   const setTopLevelKey = (key: string, value: unknown) => result.set(document.createNode(key), value);
@@ -218,19 +221,23 @@ function setProcesses(
     if (declaredErrors.length > 0)
       node.set('expected-errors', document.createNode([...spec.expectedErrors, ...declaredErrors]));
   }
-  const items = processes.items as Pair<Node, Node>[];
-  processes.items = items.flatMap((pair) => {
-    const spec = scenario.processes.find(({ name }) => isScalar(pair.key) && pair.key.value === name);
-    const extraInstances = spec ? nameExtraInstances(spec, base).filter((name) => !omittedNames.includes(name)) : [];
-    const instances = [pair, ...extraInstances.map((name) => document.createPair(name, (pair.value as Node).clone()))];
-    if (spec?.consumer && base.partitioning)
+  const pairByName = new Map(processes.items.map((pair) => [String(pair.key), pair]));
+  processes.items = listDeclared(scenario.processes).flatMap(({ name: process, instanceOf, consumer }) => {
+    const specs = scenario.processes.filter((spec) => declaredName(spec) === process && pairByName.has(spec.name));
+    const extraInstances = specs.flatMap((spec) =>
+      nameExtraInstances(spec, base)
+        .filter((name) => !omittedNames.includes(name))
+        .map((name) => document.createPair(name, asMap(processes.get(spec.name)).clone())),
+    );
+    const instances = [...specs.flatMap(({ name }) => pairByName.get(name) ?? []), ...extraInstances];
+    if (consumer && base.partitioning)
       assignPartitions(
         instances.map(({ value }) => asMap(value)),
         base.partitioning,
         document,
       );
-    return instances;
-  }) as typeof processes.items;
+    return instanceOf ? joinInstances(instanceOf, instances) : instances;
+  });
 }
 
 /** The variant called `name` if the process's program has it; otherwise the configured one. */

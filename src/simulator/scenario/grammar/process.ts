@@ -1,4 +1,5 @@
 import { isMap, isScalar, type Node } from 'yaml';
+import { limits } from '../../../common/base/limits.js';
 import type { Span } from '../../../common/model/diagnostic.js';
 import { enumValueCode } from '../../../common/model/expected.js';
 import {
@@ -42,6 +43,11 @@ export const consumerFields = {
   consumer: optional(config),
 };
 
+const instances = described(
+  'The number of instances. With 2, the process "worker" runs as "worker-1" and "worker-2".',
+  integer(1, limits.instances),
+);
+
 const expectedErrors = described(
   'The SQLSTATEs of invalid SQL that the process runs on purpose, such as 42P01. Any other invalid SQL fails the run.',
   oneOrMore(text),
@@ -62,6 +68,9 @@ const fieldsByPort: Readonly<Record<PortName, Readonly<Record<string, Field<unkn
 export interface ParsedProcess {
   readonly program: Located<string>;
   readonly variant?: Located<string> | undefined;
+  readonly instances?: Located<number> | undefined;
+  /** Set by `expandInstances`. */
+  readonly instanceOf?: string;
   readonly database?: Located<string> | undefined;
   readonly 'expected-errors'?: readonly Located<string>[] | undefined;
   readonly group?: Located<string> | undefined;
@@ -103,6 +112,7 @@ function buildProcessFields(candidates: readonly Program[]) {
   return {
     program: required(name),
     variant: optional(name),
+    instances: optional(instances),
     ...Object.assign({}, ...ports),
     ...Object.fromEntries(programOptions),
   } as Readonly<Record<string, Field<unknown, boolean>>>;

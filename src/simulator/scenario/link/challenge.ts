@@ -1,5 +1,6 @@
 import type { Span } from '../../../common/model/diagnostic.js';
 import { defaultFaults } from '../../../common/model/fault.js';
+import { listDeclared } from '../../../common/model/instance-name.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
@@ -104,7 +105,7 @@ function linkScripted({ scripted }: ParsedChallenge, { branches }: Scenario, rea
 }
 
 function linkProcessName(name: Located<string>, { processes }: Scenario, reader: Reader): string {
-  const knownNames = processes.map((process) => process.name);
+  const knownNames = listDeclared(processes).map((process) => process.name);
   if (!knownNames.includes(name.value)) reader.unknownName('process', name, knownNames);
   return name.value;
 }
@@ -140,7 +141,9 @@ function linkLosses({ losses }: ParsedChallenge, { branches }: Scenario, reader:
 }
 
 /** Lists the challenge's parts, placing each database before the first process that uses it. */
-function linkParts({ solution }: ParsedChallenge, { databases, processes }: Scenario, reader: Reader): ChallengePart[] {
+function linkParts({ solution }: ParsedChallenge, scenario: Scenario, reader: Reader): ChallengePart[] {
+  const { databases } = scenario;
+  const processes = listDeclared(scenario.processes);
   const starterTexts = {
     schema: new Map(databases.flatMap(({ name, schema }) => (schema.kind === 'custom' ? [[name, schema.sql]] : []))),
     code: new Map(

@@ -1,4 +1,5 @@
 import type { Span } from '../../../common/model/diagnostic.js';
+import { isInstanceOf } from '../../../common/model/instance-name.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import type { Located } from '../../../common/yaml/reader.js';
 import type { DataInvariantKind, DataInvariantSpec, TableRef } from '../../invariants/data/spec.js';
@@ -68,7 +69,7 @@ function linkFact(parsed: Declared<'once-per-fact'>, symbols: SymbolTable): Data
 
 function checkEndpoint(name: Located<string>, { processes, reader }: SymbolTable): void {
   const endpoints = processes.filter(({ program }) => program === 'endpoint').map((process) => process.name);
-  if (!endpoints.includes(name.value)) reader.unknownName('process', name, endpoints);
+  if (!endpoints.some((endpoint) => isInstanceOf(endpoint, name.value))) reader.unknownName('process', name, endpoints);
 }
 
 function linkCounter(parsed: Declared<'counter-matches-events'>, symbols: SymbolTable): DataInvariantSpec {

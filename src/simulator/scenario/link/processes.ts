@@ -82,6 +82,7 @@ function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: SymbolTable
     requireDeadLetter(value.variant, name.value, consumer.group, symbols);
   return {
     name: name.value,
+    ...(value.instanceOf && { instanceOf: value.instanceOf }),
     program: program.name,
     variant: resolved.variant.name,
     database: value.database?.value ?? null,

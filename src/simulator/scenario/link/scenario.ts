@@ -214,6 +214,7 @@ export class Linker {
     return [...new Set(names)].filter(
       (name) =>
         !symbols.isParticipant(name) &&
+        !symbols.hasInstances(name) &&
         !this.reader.isBroken(name) &&
         !(RESERVED_WORDS as readonly string[]).includes(name),
     );

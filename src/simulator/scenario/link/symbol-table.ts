@@ -57,12 +57,25 @@ export class SymbolTable {
   }
 
   process(name: Located<string>): ProcessSpec | undefined {
+    if (this.hasInstances(name.value)) return this.#requireInstance(name);
     return this.#find('process', name, this.processes);
   }
 
   participant(name: Located<string>): ProcessSpec | ActorSpec | undefined {
     const found = findByName(this.processes, name.value) ?? this.actor(name.value);
+    if (!found && this.hasInstances(name.value)) return this.#requireInstance(name);
     return found ?? this.reader.unknownName('process-or-actor', name, this.participantNames());
+  }
+
+  /** Whether `name` is a process with `instances`. Only its instances are participants. */
+  hasInstances(name: string): boolean {
+    return findByName(this.processes, `${name}-1`)?.instanceOf === name;
+  }
+
+  #requireInstance({ value, span }: Located<string>): undefined {
+    const names = this.processes.flatMap(({ name, instanceOf }) => (instanceOf === value ? name : [])).join(', ');
+    const text = { en: `one instance of this process (${names})`, ru: `имя одного из инстансов процесса (${names})` };
+    return this.reader.wrongValue(span, { is: 'described', text }, value);
   }
 
   /** Lists participant names for error messages. Empty once the error limit is reached. */

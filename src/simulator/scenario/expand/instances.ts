@@ -1,0 +1,48 @@
+import { nameInstances } from '../../../common/model/instance-name.js';
+import type { Entry } from '../../../common/yaml/collections.js';
+import type { Reader } from '../../../common/yaml/reader.js';
+import { actorName } from '../grammar/names.js';
+import type { ParsedProcess } from '../grammar/process.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
+
+const namePattern = new RegExp(String(actorName.schema.pattern), 'u');
+
+/** Replaces each process that has `instances` with one entry per instance, in the setup and in the branches. */
+export function expandInstances(parsed: ParsedScenario, reader: Reader): ParsedScenario {
+  const { processes = [], actors = [], branches = [] } = parsed;
+  if (!processes.some(({ value }) => value.instances)) return parsed;
+  const processNames = new Set(processes.map(({ name }) => name.value));
+  const actorNames = new Set(actors.map(({ name }) => name.value));
+  const instancesWithCode = new Map<string, string[]>();
+  const expanded = processes.flatMap(({ name, value }): Entry<ParsedProcess>[] => {
+    if (!value.instances) return [{ name, value }];
+    const names = nameInstances(name.value, value.instances.value);
+    const clash = actorNames.has(name.value) ? name.value : names.find((instance) => processNames.has(instance));
+    if (clash) reader.report('duplicate-name', name.span, { what: 'process-or-actor', name: clash });
+    const tooLong = names.find((instance) => !namePattern.test(instance));
+    if (tooLong) reader.wrongValue(name.span, actorName.expects, tooLong);
+    if (value.programOptions.some((option) => option.name.value === 'code')) instancesWithCode.set(name.value, names);
+    return repeatEntry({ name, value: { ...value, instanceOf: name.value } }, names);
+  });
+  return {
+    ...parsed,
+    processes: expanded,
+    branches: branches.map(({ name, value }) => ({
+      name,
+      value: value.processes ? { ...value, processes: expandOverrides(value.processes, instancesWithCode) } : value,
+    })),
+  };
+}
+
+/** An override for one instance takes precedence over the override for its process. */
+function expandOverrides<T>(overrides: readonly Entry<T>[], instances: ReadonlyMap<string, string[]>): Entry<T>[] {
+  const overriddenNames = new Set(overrides.map(({ name }) => name.value));
+  return overrides.flatMap((override) => {
+    const names = instances.get(override.name.value)?.filter((name) => !overriddenNames.has(name));
+    return names ? repeatEntry(override, names) : [override];
+  });
+}
+
+function repeatEntry<T>({ name: { span }, value }: Entry<T>, names: readonly string[]): Entry<T>[] {
+  return names.map((name) => ({ name: { value: name, span }, value }));
+}

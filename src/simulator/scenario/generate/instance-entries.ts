@@ -1,0 +1,32 @@
+// Converts between `worker: {instances: 2}` and one YAML entry per instance, which the generator can edit separately.
+
+import { Pair, Scalar, type YAMLMap } from 'yaml';
+import { limits } from '../../../common/base/limits.js';
+import { nameInstances } from '../../../common/model/instance-name.js';
+import type { ProcessSpec } from '../setup.js';
+import { asMap } from './step-node.js';
+
+/** Splits the entries of a scenario's or a branch's `processes`. An instance keeps an entry that it already has. */
+export function splitInstances(entries: YAMLMap, processes: readonly ProcessSpec[]): void {
+  entries.items = entries.items.flatMap((pair) => {
+    const instances = processes.filter(({ instanceOf }) => instanceOf === String(pair.key));
+    if (instances.length === 0) return [pair];
+    const settings = asMap(pair.value);
+    settings.delete('instances');
+    return instances
+      .filter(({ name }) => !entries.has(name))
+      .map(({ name }) => new Pair(new Scalar(name), settings.clone()));
+  });
+}
+
+/** Joins the instances of a process into one entry, if they have the same settings and are numbered from 1. */
+export function joinInstances(process: string, instances: readonly Pair[]): readonly Pair[] {
+  const settings = asMap(instances[0]?.value);
+  const names = nameInstances(process, instances.length);
+  const areAlike = instances.every(
+    ({ key, value }, index) => String(key) === names[index] && JSON.stringify(value) === JSON.stringify(settings),
+  );
+  if (!areAlike || instances.length === 0 || instances.length > limits.instances) return instances;
+  settings.items.unshift(new Pair(new Scalar('instances'), new Scalar(instances.length)));
+  return [new Pair(new Scalar(process), settings)];
+}
