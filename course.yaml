@@ -190,6 +190,7 @@ chapters:
       - isolation-levels
       - batch-deadlock
       - inbox-without-consumer
+      - fencing-token
 
   - id: dual-write
     title:
@@ -219,6 +220,7 @@ chapters:
       - sequence-gap
       - relay-meets-a-gap
       - two-relays-skip-locked
+      - missed-notification
       - cdc-relay
 
   - id: idempotent-consumer
@@ -232,6 +234,7 @@ chapters:
       - processed-events
       - reserved-twice
       - idempotency-key
+      - payment-provider
 
   - id: kafka-answers
     title:
@@ -270,6 +273,9 @@ twins:
   - [relay-crash-after-ack, relay-marks-first]
   - [processed-events, reserved-twice]
   - [consume-transform-produce, exactly-once-and-a-database]
+  - [retry-is-not-the-cure, payment-provider]
+  - [claim-before-work, fencing-token]
+  - [cdc-relay, missed-notification]
   - [stale-dashboard, read-from-write-side]
 
 homework:
