@@ -6,7 +6,7 @@ import type { Diagnostic, YamlProblem } from '../model/diagnostic.js';
 import { type NodePair, pairsOf, sourceOf, spanOf, valueNode } from './reader.js';
 
 /** A minimum size also limits the number of copied nodes. */
-const minNodeCharacters = 10;
+const minNodeCharacters = 50;
 const copiedNodes = new WeakSet<Node>();
 
 /**

@@ -188,12 +188,12 @@ describe('oversized input', () => {
     expect(found.map((fault) => fault.split(' ')[0])).toEqual(codes);
   });
 
-  test('aliases that would expand endlessly are rejected one by one', () => {
+  test('aliases that would expand endlessly are rejected', () => {
     const text = `a: &a0 [x, x]\n${lines(40, (index) => `b${index}: &a${index + 1} [*a${index}, *a${index}]\n`)}`;
     const inValue = withChange('value: {event_id: e1}', 'value: {a: &a [x], b: &b [*a, *a], c: [*b, *b]}');
     const codes = faultsOf(text).map((fault) => fault.split(' ')[0]);
-    expect(codes.sort()).toEqual(['missing-key', ...Array(41).fill('unknown-key')]);
-    expect(faultsOf(inValue)).toEqual(['wrong-type at *a', 'wrong-type at *a', 'wrong-type at *b', 'wrong-type at *b']);
+    expect(codes).toEqual(['alias-limit']);
+    expect(faultsOf(inValue)).toEqual(['topic-without-ids at t']);
   });
 
   test('10,000 steps and 1,000 events load', { tags: 'slow' }, () => {

@@ -1,11 +1,9 @@
 import { nameInstances } from '../../../common/model/instance-name.js';
 import type { Entry } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
-import { actorName } from '../grammar/names.js';
+import { actorNamePattern } from '../grammar/names.js';
 import type { ParsedProcess } from '../grammar/process.js';
 import type { ParsedScenario } from '../grammar/scenario.js';
-
-const namePattern = new RegExp(String(actorName.schema.pattern), 'u');
 
 /** Replaces each process that has `instances` with one entry per instance, in the setup and in the branches. */
 export function expandInstances(parsed: ParsedScenario, reader: Reader): ParsedScenario {
@@ -19,8 +17,8 @@ export function expandInstances(parsed: ParsedScenario, reader: Reader): ParsedS
     const names = nameInstances(name.value, value.instances.value);
     const clash = actorNames.has(name.value) ? name.value : names.find((instance) => processNames.has(instance));
     if (clash) reader.report('duplicate-name', name.span, { what: 'process-or-actor', name: clash });
-    const tooLong = names.find((instance) => !namePattern.test(instance));
-    if (tooLong) reader.wrongValue(name.span, actorName.expects, tooLong);
+    const tooLong = names.find((instance) => !actorNamePattern.test(instance));
+    if (tooLong) reader.wrongValue(name.span, 'actor-name', tooLong);
     if (value.programOptions.some((option) => option.name.value === 'code')) instancesWithCode.set(name.value, names);
     return repeatEntry({ name, value: { ...value, instanceOf: name.value } }, names);
   });

@@ -7,7 +7,8 @@ const largestOffset = Number.MAX_SAFE_INTEGER - 1;
 export const name = textMatching(/^[\p{L}\p{N}][\p{L}\p{N}._-]{0,99}$/u, 'name');
 
 /** Actor names cannot contain dots, because steps refer to a session as `actor.session`. */
-export const actorName = textMatching(/^[\p{L}\p{N}][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
+export const actorNamePattern = /^[\p{L}\p{N}][\p{L}\p{N}_-]{0,99}$/u;
+export const actorName = textMatching(actorNamePattern, 'actor-name');
 export const variableName = textMatching(/^[\p{L}\p{N}_][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
 export const databaseName = textMatching(/^[a-z][a-z0-9_]{0,50}$/, 'database-name');
 export const topicName = textMatching(topicNamePattern, 'topic-name');

@@ -112,9 +112,9 @@ function buildProcessFields(candidates: readonly Program[]) {
   return {
     program: required(name),
     variant: optional(name),
-    instances: optional(instances),
     ...Object.assign({}, ...ports),
     ...Object.fromEntries(programOptions),
+    instances: optional(instances),
   } as Readonly<Record<string, Field<unknown, boolean>>>;
 }
 
