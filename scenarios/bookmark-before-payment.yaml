@@ -28,7 +28,18 @@ groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 1 } }
 actors:
   shop: {}
-  billing: { database: billing, group: billing }
+  billing:
+    database: billing
+    group: billing
+    listing: |
+      commit offset
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id)
+        ON CONFLICT DO NOTHING RETURNING event_id
+      if row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      COMMIT
 invariants:
   - one-row-per-event
   - no-lost-event

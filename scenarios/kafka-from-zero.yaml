@@ -25,7 +25,12 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 actors:
-  billing: { database: billing, group: billing }
+  billing:
+    database: billing
+    group: billing
+    listing: |
+      INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      commit offset
 invariants:
   - one-row-per-event
   - no-lost-event

@@ -29,7 +29,18 @@ groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 1 } }
 actors:
   shop: {}
-  billing: { database: billing, group: billing }
+  billing:
+    database: billing
+    group: billing
+    listing: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id)
+        ON CONFLICT DO NOTHING RETURNING event_id
+      COMMIT
+      if row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      commit offset
 invariants:
   - one-row-per-event
   - no-lost-event

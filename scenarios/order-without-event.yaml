@@ -30,8 +30,23 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 actors:
-  shop: { database: shop }
-  billing: { database: billing, group: billing }
+  shop:
+    database: shop
+    listing: |
+      INSERT INTO orders VALUES (:event_id, :customer, :amount)
+      send to orders
+  billing:
+    database: billing
+    group: billing
+    listing: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id)
+        ON CONFLICT DO NOTHING RETURNING event_id
+      if row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      COMMIT
+      commit offset
 invariants:
   - one-row-per-event
   - no-lost-event

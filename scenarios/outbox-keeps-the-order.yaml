@@ -34,9 +34,33 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 1 } }
 actors:
-  shop: { database: shop }
-  relay: { database: shop }
-  billing: { database: billing, group: billing }
+  shop:
+    database: shop
+    listing: |
+      BEGIN
+      INSERT INTO orders VALUES (:event_id, :customer, :amount)
+      INSERT INTO outbox VALUES (:event_id, :customer, :amount, false)
+      COMMIT
+  relay:
+    database: shop
+    listing: |
+      SELECT * FROM outbox WHERE NOT sent
+      for each row
+        send to orders
+        UPDATE outbox SET sent = true WHERE event_id = :event_id
+      end
+  billing:
+    database: billing
+    group: billing
+    listing: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id)
+        ON CONFLICT DO NOTHING RETURNING event_id
+      if row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      COMMIT
+      commit offset
 invariants:
   - one-row-per-event
   - no-lost-event

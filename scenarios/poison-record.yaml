@@ -27,7 +27,12 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0, 1: 0 } }
 actors:
-  billing: { database: billing, group: billing }
+  billing:
+    database: billing
+    group: billing
+    listing: |
+      INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      commit offset
 invariants:
   - no-lost-event
   - name: good-orders-are-paid
@@ -124,6 +129,14 @@ branches:
   fix:
     title: { en: fixed with a dead-letter queue, ru: чиним с помощью DLQ }
     always-shown: true
+    actors:
+      billing:
+        listing: |
+          INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          commit offset
+          on bad data
+            INSERT INTO bad_orders VALUES (:event_id, :value) ON CONFLICT DO NOTHING
+            commit offset
     steps:
       - billing: { fetch: { max: 1, partition: 0 } }
         as: order

@@ -25,8 +25,24 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0, 1: 0 } }
 actors:
-  billing-1: { database: billing, group: billing, partitions: [0] }
-  billing-2: { database: billing, group: billing, partitions: [1] }
+  billing-1:
+    database: billing
+    group: billing
+    partitions: [0]
+    listing: &check-first |
+      BEGIN
+      SELECT 1 FROM inbox WHERE event_id = :event_id
+      if no row
+        INSERT INTO inbox VALUES (:event_id)
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      COMMIT
+      commit offset
+  billing-2:
+    database: billing
+    group: billing
+    partitions: [1]
+    listing: *check-first
 invariants:
   - one-row-per-event
   - no-lost-event
@@ -135,6 +151,18 @@ branches:
   fix:
     title: { en: fixed with a primary key, ru: чиним первичным ключом }
     always-shown: true
+    actors:
+      billing-1: &insert-first
+        listing: |
+          BEGIN
+          INSERT INTO inbox VALUES (:event_id)
+            ON CONFLICT DO NOTHING RETURNING event_id
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
+      billing-2: *insert-first
     databases:
       billing:
         schema: |

@@ -4,3 +4,4 @@ import './lessons.js';
 import './cases/cases.js';
 import '../simulator/invariants/lessons-with-gaps.js';
 import '../output/report/predict.js';
+import './listings.js';

@@ -78,7 +78,7 @@ export const pictureDefinitions = {
       outside: nodeFields,
     },
     {
-      participant: { readsCommitted: flag },
+      participant: { readsCommitted: flag, listing: list(text) },
       broker: {
         topics: list(object({ name: text, compacted: flag, minInSync: countOrNull })),
         unusedTopics: list(text),
@@ -96,6 +96,10 @@ export const pictureDefinitions = {
       ),
       message: ref('message'),
       outcome: { enum: OUTCOMES },
+      code: object(
+        { unit: count, isListed: flag },
+        { line: count, lastLine: count, crashedBefore: count, result: localText },
+      ),
       stopped: flag,
       breaches: list(
         object(

@@ -26,6 +26,8 @@ export interface TextOptions {
    * Whether the steps come from `--replay`. A suggested command would then run different steps unless it has the token.
    */
   readonly isReplay?: boolean;
+  /** For a caller that shows the code itself. */
+  readonly omitsListings?: boolean;
   /** Ends the report with an `explain` command for its new terms, as lessons do. */
   readonly offersTerms?: boolean;
   /** Turns the arguments of a suggestion into a shell command. */

@@ -13,6 +13,8 @@ import type { WorldState } from '../trace/world-state.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
 import { checkExternalHandlers } from './external-handler/built-in-reference.js';
 import { ProgramStopped } from './external-handler/program-stopped.js';
+import { findListings } from './listings/find-listings.js';
+import { type CodeTrace, traceCode } from './listings/trace-code.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
 import { SessionLog } from './session-log.js';
 import { queryAfterEachStep } from './step-answers.js';
@@ -58,6 +60,8 @@ export interface Run {
    * The invariant query results per step. Recorded only with `withViolationSteps`, if a custom invariant is violated.
    */
   readonly stepAnswers?: readonly StepAnswer[];
+  /** Recorded only with `withViolationSteps`. */
+  readonly code?: CodeTrace;
 }
 
 export interface RunOptions {
@@ -71,7 +75,10 @@ export interface RunOptions {
   readonly onLastStepEnded?: ((world: World) => void) | undefined;
   /** Also records the data for the diagram, so that the run's JSON trace includes it. */
   readonly withPicture?: boolean;
-  /** Reruns the branch to find the exact step at which a custom invariant was violated. Defaults to `withPicture`. */
+  /**
+   * For a report: finds the line of code behind each operation, and reruns the branch to find the exact step at which a
+   * custom invariant was violated. Defaults to `withPicture`.
+   */
   readonly withViolationSteps?: boolean;
   readonly onStatement?: (statement: Statement) => void;
   /** Called for each event, with the state after it. */
@@ -162,6 +169,9 @@ export async function runBranch(
     verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
     ...(sessions && { sessions: sessions.history }),
+    ...(withViolationSteps && {
+      code: await traceCode(findListings(scenario, branch, variant), recorder.events, recorder.monitor.world),
+    }),
     ...(needsRerun && {
       stepAnswers: await queryAfterEachStep({ scenario, branch, variant, server }, violatedCustomInvariants),
     }),

@@ -58,6 +58,8 @@ export interface BranchSpec {
   readonly databases?: readonly DatabaseSpec[];
   /** All processes. Present only if the branch overrides code. */
   readonly processes?: readonly ProcessSpec[];
+  /** All actors. Present only if the branch overrides a listing. */
+  readonly actors?: readonly ActorSpec[];
   readonly groups: readonly GroupSpec[];
   /** The scenario's invariants plus those of this branch. */
   readonly invariants: readonly InvariantName[];

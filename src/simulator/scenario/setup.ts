@@ -155,6 +155,8 @@ export interface ActorSpec {
   readonly name: string;
   /** The actor's name before it was renamed. */
   readonly formerly?: string;
+  /** Inline code that describes its steps. It is shown, and never run. */
+  readonly listing?: string;
   /** Maps session names to databases. The default session has the name ''. */
   readonly sessions: Readonly<Record<string, string>>;
   readonly consumer: ConsumerSpec | null;

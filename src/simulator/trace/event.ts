@@ -255,6 +255,8 @@ export interface ProcessChanged {
   readonly kind: 'process';
   readonly name: string;
   readonly state: 'started' | 'crashed' | 'stopped';
+  /** The line before which inline code was paused. Not enumerable, so that stored traces do not change. */
+  readonly codeLine?: number | null;
 }
 
 /** A consumer finished handling a record. */

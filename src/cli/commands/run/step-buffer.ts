@@ -1,6 +1,7 @@
 import { collapsesRoutines } from '../../../output/report/narration/routines.js';
 import { buildLookahead } from '../../../output/report/narration/violation.js';
 import type { RunReport } from '../../../output/report/run-report/run-report.js';
+import { findListings } from '../../../simulator/engine/listings/find-listings.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -61,12 +62,13 @@ export class StepBuffer {
 }
 
 /**
- * Whether the end of a run can affect how its steps are printed, through a verdict or a topic whose replicas are never
- * used.
+ * Whether the end of a run can affect how its steps are printed, through a verdict, a listing, or a topic whose replicas
+ * are never used.
  */
 function needsLookahead(scenario: Scenario): boolean {
   return (
     listExternalHandlers(scenario).size > 0 ||
+    scenario.branches.some((branch) => findListings(scenario, branch, undefined).size > 0) ||
     scenario.topics.some(({ replicas }) => replicas !== undefined) ||
     scenario.branches.some(
       ({ invariants, dataInvariants, customInvariants }) =>

@@ -9,6 +9,7 @@ import type { ProcessSpec } from '../../../simulator/scenario/setup.js';
 import { problemsOf } from '../../stored/problems/problems.js';
 import { programDetails } from '../findings/external-handler.js';
 import { block, Formatter, indent, type TextOptions } from '../formatter.js';
+import { listingDiffLines, listingTexts } from '../listing/code-lines.js';
 import { scenarioHeading } from '../narration/heading.js';
 import { isIdleDrain } from '../narration/narrator.js';
 import { buildLookahead } from '../narration/violation.js';
@@ -49,7 +50,19 @@ export function renderComparison(comparison: Comparison, display: Pick<TextOptio
     ...stepBlocks(comparison, branch, format),
     endLines(comparison, branch, format),
   ]);
-  return `${header.join('\n')}\n${blocks.map(block).join('')}`;
+  return `${header.join('\n')}\n${[codeDiffLines(comparison, processes, format), ...blocks].map(block).join('')}`;
+}
+
+/** Empty unless both variants have a listing. */
+function codeDiffLines(
+  { branches: [branch], variants }: Comparison,
+  [process]: readonly ProcessSpec[],
+  format: Formatter,
+): string[] {
+  const [left, right] = sides.map((side) => process && branch?.runs[side].code?.listings.get(process.name));
+  if (!process || !left || !right) return [];
+  const title = `${listingTexts[format.language].title(process.program)}: - ${variants.left.name}, + ${variants.right.name}`;
+  return [...format.item(title, 0).map(format.paint.heading), ...listingDiffLines(left, right, format)];
 }
 
 /** The processes that run a different variant on each side. */

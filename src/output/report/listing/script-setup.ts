@@ -24,8 +24,9 @@ import { rowText } from './expectation-text.js';
 
 interface Entry {
   readonly text: string;
-  /** Lines of a schema or of code, printed between the text and the details. */
+  /** Lines of a schema, printed between the text and the details. */
   readonly sql?: readonly string[];
+  readonly code?: string | undefined;
   readonly details: readonly string[];
 }
 
@@ -38,7 +39,7 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
       branch.customInvariants.map((invariant) => [invariant.name, invariant] as const),
     ),
   );
-  const actors = scenario.actors.filter(hasSettings);
+  const actors = scenario.actors.filter((actor) => hasSettings(actor) || actor.listing);
   const section = (heading: string, entries: readonly Entry[]) =>
     entries.length === 0 ? [] : ['', heading, ...entryLines(entries, wording, columns)];
   const databaseEntries = databases.map((database) => databaseEntry(database, processes, wording));
@@ -46,7 +47,7 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
   const brokerEntries = Object.keys(broker).length === 0 ? [] : [entry(settingTexts(broker).join(', '))];
   const eventEntries = events.map((event) => eventEntry(event, wording));
   const processEntries = processes.map((process) => processEntry(process, wording));
-  const actorEntries = actors.map((actor) => entry(actorText(actor, wording)));
+  const actorEntries = actors.map((actor) => actorEntry(actor, wording));
   const invariantEntries = [...customInvariants.values()].map(({ name, database, sql, message }) => ({
     text: `${name} (${database}): ${message[language]}`,
     details: [oneLine(sql)],
@@ -96,20 +97,37 @@ export function branchOverrideLines(
   const processes = (branch.processes ?? [])
     .filter((process) => !scenario.processes.includes(process))
     .map((process) => processEntry(process, wording));
+  const actors = (branch.actors ?? [])
+    .filter((actor) => !scenario.actors.includes(actor))
+    .map((actor) => actorEntry(actor, wording));
   const section = (heading: string, entries: readonly Entry[]) =>
     entries.length === 0 ? [] : [heading, ...entryLines(entries, wording, columns), ''];
-  return [...section(wording.script.databases, databases), ...section(wording.script.processes, processes)];
+  return [
+    ...section(wording.script.databases, databases),
+    ...section(wording.script.processes, processes),
+    ...section(wording.script.actors, actors),
+  ];
 }
 
 function processEntry(process: ProcessSpec, wording: Wording): Entry {
-  const sql = process.programOptions.code?.trimEnd().split('\n') ?? [];
-  return { text: processText(process, wording), sql, details: [] };
+  const code = process.programOptions.code ?? processVariant(process, undefined).variant.listing;
+  return { text: processText(process, wording), code, details: [] };
+}
+
+function actorEntry(actor: ActorSpec, wording: Wording): Entry {
+  return { text: actorText(actor, wording), code: actor.listing, details: [] };
 }
 
 function entryLines(entries: readonly Entry[], wording: Wording, columns: number): string[] {
-  return entries.flatMap(({ text, sql = [], details }) => [
+  const numberLine = (line: string, index: number) => {
+    const [first = '', ...rest] = sqlLines(excerpt(line, limits.report.passageChars, wording), 9, columns);
+    return [String(index + 1).padStart(7) + first.slice(7), ...rest];
+  };
+  return entries.flatMap(({ text, sql = [], code, details }, index) => [
     ...wrapIndented(excerpt(text, limits.report.passageChars, wording), 3, columns),
     ...sql.flatMap((line) => sqlLines(excerpt(line, limits.report.passageChars, wording), 6, columns)),
+    // Instances share the code below the last one.
+    ...(code && code !== entries[index + 1]?.code ? code.trimEnd().split('\n').flatMap(numberLine) : []),
     ...details.flatMap((detail) => wrapIndented(excerpt(detail, limits.report.passageChars, wording), 6, columns)),
   ]);
 }

@@ -10,6 +10,7 @@ import { brokerId, databaseId } from '../../picture/nodes.js';
 import { differenceLines } from '../../stored/problems/difference.js';
 import { stopText } from '../../stored/problems/stop.js';
 import { backgroundMoment, labelWriter, standaloneMoment } from './background.js';
+import { withCrashLine } from './code-place.js';
 import { assignmentMoment, groupMoment, positionMoment } from './group-events.js';
 import { codeMoment } from './inline-code.js';
 import {
@@ -33,7 +34,7 @@ type MomentBuilder<Event> = (event: Event, context: StepContext) => Moment | nul
  */
 const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentBuilder<Event> | null } = {
   concluded: outcomeMoment,
-  process: (event) => processMoment(event, event.state),
+  process: (event, { code }) => withCrashLine(processMoment(event, event.state), code),
   'rows-committed': (event, { world }) => {
     const replica = world.replicas.get(event.database);
     if (!replica) return null;

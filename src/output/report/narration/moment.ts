@@ -1,4 +1,5 @@
 import type { PartitionOffset } from '../../../common/model/record.js';
+import type { CodeTrace } from '../../../simulator/engine/listings/trace-code.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, StepBegan, TraceEvent } from '../../../simulator/trace/event.js';
 import type { RecordAppended } from '../../../simulator/trace/store-event.js';
@@ -47,6 +48,8 @@ export interface Request {
   readonly operation: OperationDone;
   readonly world: WorldState;
   readonly session: string;
+  /** Its line in the participant's code. */
+  readonly line?: number | undefined;
   /** Whether an earlier moment already showed the server executing the request, so that only the reply remains. */
   readonly wasExecuted: boolean;
   /** The record appended to a log in this moment. */
@@ -56,6 +59,7 @@ export interface Request {
 /** The context of the step that contains an event. */
 export interface StepContext {
   readonly scenario: Scenario;
+  readonly code?: CodeTrace | undefined;
   readonly began: StepBegan;
   readonly events: readonly TraceEvent[];
   readonly world: WorldState;

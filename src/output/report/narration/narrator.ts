@@ -1,4 +1,5 @@
 import { scenarioStart } from '../../../common/base/time.js';
+import { type CodeTrace, findPlace } from '../../../simulator/engine/listings/trace-code.js';
 import { isScenarioVariant, overriddenProcesses } from '../../../simulator/engine/participants/running-variants.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -37,6 +38,7 @@ export class Narrator {
   readonly #executedIds = new Set<number>();
   readonly #positions = new ReadPositions();
   #violations: ViolationQueue | undefined;
+  #code: CodeTrace | undefined;
   #unusedTopics: ReadonlySet<string> = new Set();
 
   /** With `sessions`, a sentence names the session that sends a statement instead of its owner. */
@@ -55,6 +57,7 @@ export class Narrator {
   setLookahead(lookahead: Lookahead | undefined): void {
     this.#violations = lookahead && new ViolationQueue(lookahead);
     this.#alwaysShowsQuestions = lookahead?.isQuiz === true;
+    this.#code = lookahead?.code;
     this.#unusedTopics = new Set(lookahead?.unusedTopics);
   }
 
@@ -72,7 +75,7 @@ export class Narrator {
   }
 
   #buildMoments(step: StepEvents, world: WorldState): Moment[] {
-    const context = buildStepContext(this.scenario, step, world, this.#positions);
+    const context = { ...buildStepContext(this.scenario, step, world, this.#positions), code: this.#code };
     const { action, subject } = step.began;
     const endsIdle = action === 'drain' || (subject.until === 'idle' && context.sentOperations.length > 1);
     const transientStates = transientGroupStates(step.events);
@@ -93,7 +96,15 @@ export class Narrator {
       if (event.kind !== 'operation') return transientStates.has(event) ? [] : (eventMoment(event, context) ?? []);
       if (endsIdle && isUneventfulPoll(event)) return [];
       const session = this.sessions?.targets.get(event.id)?.session ?? event.actor;
-      const request = { operation: event, world, session, wasExecuted: this.#executedIds.has(event.id), appended };
+      const line = findPlace(this.#code, event)?.line;
+      const request = {
+        operation: event,
+        world,
+        session,
+        line,
+        wasExecuted: this.#executedIds.has(event.id),
+        appended,
+      };
       if (event.client === 'waiting' && event.server === 'done') this.#executedIds.add(event.id);
       appended = null;
       const causedMoments = (brokerEventsByCall.get(event) ?? []).flatMap((brokerEvent) =>

@@ -7,6 +7,7 @@ import type { OperationDone } from '../../../simulator/trace/event.js';
 import { isAborted } from '../../../simulator/trace/partition-state.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
+import { listingTexts } from '../listing/code-lines.js';
 import { awaitedGap } from './awaited-gap.js';
 import { describeKey, describeWait } from './inline-code.js';
 import { runsInlineProgram } from './inline-program.js';
@@ -46,7 +47,7 @@ export function operationMoment(request: Request, context: StepContext, causedMo
       const isScriptedActor = operation.unit === 0;
       const isRepeated = isScriptedActor && !operation.arrived && sentOperations.length > 1;
       const values = isRepeated ? sql?.values.map((value, index) => `$${index + 1} = ${sqlValue(value)}`) : [];
-      return operationBrief(operation, world, format, values?.join(', '));
+      return operationBrief(operation, world, format, values?.join(', '), request.line);
     },
     notes: (format) => {
       const gap = awaitedGap(operation, operationsInUnit(actor, operation.unit), began);
@@ -77,12 +78,22 @@ function shortLabel(operation: OperationDone): string {
 }
 
 /** Returns an operation's brief form, shown under the step heading. `values`, if given, replaces its name. */
-export function operationBrief(operation: OperationDone, world: WorldState, format: Formatter, values = ''): Line[] {
+export function operationBrief(
+  operation: OperationDone,
+  world: WorldState,
+  format: Formatter,
+  values = '',
+  line?: number,
+): Line[] {
   if (operation.name === 'wait') {
     const text = `${operation.actor} ${describeWait(operation, format)}`;
     return [isImmediateSuccess(operation) ? { text, tone: 'plain' } : { text, tone: 'bad', sign: '✗' }];
   }
-  if (!isImmediateSuccess(operation)) return failureBrief(operation, values || operationName(operation), world, format);
+  if (!isImmediateSuccess(operation)) {
+    const name = values || operationName(operation);
+    const namesLine = line !== undefined && !operation.arrived;
+    return failureBrief(operation, namesLine ? listingTexts[format.language].atLine(name, line) : name, world, format);
+  }
   if (operation.result?.kind === 'effect' && operation.result.isRepeat)
     return [
       { text: `effect ${operation.subject}: ${describeKey(operation, format)}`, tone: 'plain', lacksActor: true },

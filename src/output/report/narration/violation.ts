@@ -2,6 +2,7 @@
 
 import { present } from '../../../common/base/assert.js';
 import { formatLocation } from '../../../common/model/place-text.js';
+import type { CodeTrace } from '../../../simulator/engine/listings/trace-code.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { type LocatedViolation, locateViolations } from '../../../simulator/invariants/violations/locate-violations.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
@@ -29,6 +30,7 @@ export interface Lookahead {
   readonly unusedTopics?: readonly string[];
   /** The steps that a lesson may show as one. */
   readonly routines?: readonly Routine[];
+  readonly code?: CodeTrace | undefined;
   /** Set to ask questions even where the author's remarks are hidden. */
   readonly isQuiz?: true;
   /** The first step that is shown. It also reports the violations from earlier steps. */
@@ -46,6 +48,7 @@ export function buildLookahead(run: Run): Lookahead {
   const violatingSteps = violations.map(({ step }) => step);
   return {
     violations,
+    code: run.code,
     routines: run.verdict === 'as-announced' ? findRoutines(run.trace, violatingSteps) : [],
     questions: eventsOf(run.trace, 'step-began').flatMap(({ ask, step }) => (ask ? step : [])),
     unusedTopics: findUnusedTopics(run),

@@ -7,7 +7,10 @@ import type { Moment, PictureNode } from '../../picture/picture.js';
 import { findUnusedTopics } from '../narration/unused-topics.js';
 
 /** Lists the participants and servers, omitting participants that do nothing in this branch. */
-export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: readonly Moment[]): PictureNode[] {
+export function buildNodes(
+  { world, trace, code }: Pick<Run, 'world' | 'trace' | 'code'>,
+  moments: readonly Moment[],
+): PictureNode[] {
   const serversByActor = new Map<string, Set<string>>();
   for (const { actor, message } of moments) {
     if (actor === null) continue;
@@ -19,6 +22,7 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
     if (!info) return [];
     const { group, variant, program, readsCommitted } = info;
     const role = group === null ? inferRole(program, serverIds) : 'consumer';
+    const listing = code?.listings.get(name)?.text.split('\n');
     return {
       id: name,
       name,
@@ -27,6 +31,7 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
       group,
       variant,
       ...(readsCommitted && { readsCommitted }),
+      ...(listing && { listing }),
     } as const;
   });
   const withRole = (...roles: string[]) => participants.filter(({ role }) => roles.includes(role));

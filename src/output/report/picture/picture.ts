@@ -1,12 +1,15 @@
 import type { LocalText } from '../../../common/model/text.js';
+import { findPlace } from '../../../simulator/engine/listings/trace-code.js';
 import { runningVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { scenarioVariants } from '../../../simulator/scenario/variants.js';
 import { variantInfos } from '../../../simulator/suite/cases.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
 import type { SessionHistory } from '../../../simulator/trace/session-history.js';
 import { groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Moment, Picture } from '../../picture/picture.js';
+import { describeLineResult } from '../narration/code-place.js';
 import { stepHeading } from '../narration/heading.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { isIdleDrain, Narrator } from '../narration/narrator.js';
@@ -41,7 +44,7 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
     const step = narrator.narrate(events, state.world);
     const heading = localText(({ wording, language }) => stepHeading(step, wording, language));
     const momentsWithEvents = new StepMoments(step, heading, state).build();
-    const stepMoments = momentsWithEvents.map(({ moment }) => moment);
+    const stepMoments = momentsWithEvents.map(({ moment, event }) => withCodePosition(moment, event, run));
     const isIdle = isIdleDrain(step) && step.began.subject.count !== 0;
     const moments = isIdle ? [idleMoment(step, stepMoments)] : withAuthorTexts(stepMoments, step.began);
     const origins = isIdle ? [step.began] : momentsWithEvents.map(({ event }) => event);
@@ -76,6 +79,13 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
     variants: variantInfos(report.scenario),
     ...(routines.length > 0 && { routines }),
   };
+}
+
+function withCodePosition(moment: Moment, event: TraceEvent, { code }: Run): Moment {
+  const place = findPlace(code, event);
+  if (!place) return moment;
+  const result = event.kind === 'operation' ? localText((format) => describeLineResult(event, format)) : null;
+  return { ...moment, code: { ...place, ...(result?.en && { result }) } };
 }
 
 /** Collapses a drain that found no work into a single moment. */

@@ -34,7 +34,7 @@ export function renderStep(
   stepNumber: number,
   lookahead?: Lookahead,
 ): string {
-  const report = new RunReport(scenario, options, textOptions);
+  const report = new RunReport(scenario, options, { ...textOptions, omitsListings: true });
   report.setLookahead(lookahead);
   const world = new WorldState();
   for (const event of runs[0]?.trace ?? []) {

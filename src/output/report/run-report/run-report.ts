@@ -6,8 +6,7 @@ import {
   overriddenProcesses,
   runningVariants,
 } from '../../../simulator/engine/participants/running-variants.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import { overallVerdict } from '../../../simulator/engine/run.js';
+import { overallVerdict, type Run } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import { scenarioVariants } from '../../../simulator/scenario/variants.js';
@@ -24,6 +23,7 @@ import type { ReportOptions } from '../report.js';
 import { branchHeading, branchTable } from './branches.js';
 import { dataFlowLines } from './data-flow.js';
 import { commandNotes, diagnosisLines } from './external-handler.js';
+import { NewListings } from './new-listings.js';
 import { RoutineLines } from './routine-lines.js';
 import { runVerdictText } from './run-verdict.js';
 import { SharedSteps } from './shared-steps.js';
@@ -53,6 +53,7 @@ export class RunReport {
   /** The Kafka state, captured when the first step begins and printed above it. */
   #initialKafka: string[] = [];
   readonly #sharedSteps = new SharedSteps();
+  readonly #listings = new NewListings();
   readonly #routines: RoutineLines | null;
   /** The databases that the current branch uses; null in a scenario without branches. */
   #databases: ReadonlySet<string> | null = null;
@@ -165,7 +166,9 @@ export class RunReport {
     // A question opens its step's paragraph, so the step needs no empty line of its own.
     const text = ask ? block(lines).slice('\n'.length) : block(lines);
     const sharedStepsNote = foldedCount > 0 ? format.prose(words.sharedSteps(foldedCount)).map(paint.quiet) : [];
-    const preamble = block([...this.#initialKafka.splice(0), ...sharedStepsNote]);
+    const listings =
+      routine || format.options.omitsListings ? [] : this.#listings.linesBefore(step, this.#lookahead?.code, format);
+    const preamble = [[...this.#initialKafka.splice(0), ...sharedStepsNote], ...listings].map(block).join('');
     return [preamble, this.#noteTerms(block(question)), this.#noteTerms(text)];
   }
 

@@ -52,6 +52,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'processes.topic': 'The topic that the process writes to.',
   'actors.sessions':
     'Several named connections, each with its database. A step refers to one as actor.session, such as U.write.',
+  'actors.listing': "Inline code that shows what the actor's steps do. It is shown only where it matches them.",
   'actors.formerly': 'The previous name of a renamed actor. It keeps stored links and quiz answers valid.',
   'actors.memory': 'The initial variables of the actor.',
   'invariants.name': 'The name of a custom invariant, for reports and "violates".',

@@ -117,6 +117,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'processes.topic': 'Топик, в который пишет процесс.',
   'actors.sessions':
     'Несколько именованных соединений, для каждого указана база. В шаге к ним обращаются так: U.write.',
+  'actors.listing': 'Код, который показывает, что делают шаги актора. Выводится только там, где совпадает с ними.',
   'actors.formerly':
     'Прежнее имя актора. Нужно, чтобы после переименования работали старые ссылки и не пропали ответы на вопросы.',
   'actors.memory': 'Начальные значения переменных актора.',
@@ -160,6 +161,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'branches.always-shown':
     'Если true, ветка показывается по умолчанию, как и первая. Подходит для ветки с исправлением бага.',
   'branches.databases': 'Переопределяет "schema" базы в этой ветке.',
+  'branches.actors': 'Переопределяет "listing" актора в этой ветке.',
   'branches.processes': 'Переопределяет "code" процесса в этой ветке.',
   'branches.groups': 'Переопределяет "reset" и "committed" группы в этой ветке.',
   'branches.invariants': 'Инварианты ветки, в дополнение к общим.',

@@ -55,6 +55,11 @@ export abstract class Participant<State extends Incarnation> {
     return this.waiting ? 'waiting' : 'ready';
   }
 
+  /** The line of inline code that the participant runs next, if it is paused. */
+  protected get pausedLine(): number | null {
+    return null;
+  }
+
   get consumer(): ConsumerSession | null {
     return this.#incarnation?.consumer ?? null;
   }
@@ -73,8 +78,10 @@ export abstract class Participant<State extends Incarnation> {
   async end(state: 'crashed' | 'stopped'): Promise<void> {
     const incarnation = this.#incarnation;
     if (!incarnation) return;
+    const event = { kind: 'process', name: this.name, state } as const;
+    if (this.pausedLine) Object.defineProperty(event, 'codeLine', { value: this.pausedLine });
     this.#incarnation = null;
-    this.world.recorder.emit({ kind: 'process', name: this.name, state });
+    this.world.recorder.emit(event);
     if (state === 'stopped' && !incarnation.gate.frozen) incarnation.producer?.close();
     incarnation.consumer?.end(state);
     await incarnation.connections.disconnectAll();

@@ -145,6 +145,10 @@ export class Process extends Participant<ProcessIncarnation> {
     return this.incarnation?.codeLine ?? null;
   }
 
+  protected override get pausedLine(): number | null {
+    return this.nextCall && this.codeLine;
+  }
+
   /** Whether the process can pause between `call` and its implicit commit. */
   isAutocommitWrite(call: ServerCall | null): call is SqlCall {
     if (!(call instanceof SqlCall) || !call.isAutocommit) return false;

@@ -52,7 +52,11 @@ export function prepareSetup(base: BaseScenario): RunSetup {
       base.scenario.processes.find((process) => process.name === name),
       `process ${name}`,
     );
-    const instances = [name, ...nameExtraInstances(spec, base)];
+    const idlePeers = base.scenario.processes.filter(
+      (peer) =>
+        spec.instanceOf && peer.instanceOf === spec.instanceOf && !originalScript.requests.get(peer.name)?.length,
+    );
+    const instances = [name, ...idlePeers.map((peer) => peer.name), ...nameExtraInstances(spec, base)];
     // Distribute the requests round-robin.
     return requests.map((request, index) => ({ run: instances[index % instances.length] ?? name, request }));
   });

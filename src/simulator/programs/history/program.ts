@@ -1,6 +1,7 @@
 import { enumOption } from '../option.js';
 import { asVariant, type Program } from '../program.js';
 import { type ConsumerMemory, consumeNextHistoryEvent, newConsumerMemory, type OnUnknown } from './consumer.js';
+import { historyListings } from './listings.js';
 import { historyVariants } from './variants.js';
 
 export const onUnknownOption = enumOption(
@@ -35,6 +36,7 @@ export const history: Program = {
   variants: historyVariants.map(({ strategy, ...variant }) =>
     asVariant<ConsumerMemory>({
       ...variant,
+      listing: historyListings[variant.name]?.join('\n'),
       newMemory: newConsumerMemory,
       unit: (ports, memory, programOptions) =>
         consumeNextHistoryEvent(ports, memory, strategy, programOptions['on-unknown'] as OnUnknown),

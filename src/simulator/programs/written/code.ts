@@ -208,6 +208,10 @@ export function setsRows(instruction: Instruction): boolean {
   return !isWord(instruction.tokens[0], 'listen', 'unlisten', 'notify');
 }
 
+export function lastLineOf(instruction: Instruction): number {
+  return instruction.kind === 'sql' ? instruction.line + instruction.text.split('\n').length - 1 : instruction.line;
+}
+
 /** The first operation that the instruction sends; null if it sends none. */
 export function operationOf({ kind }: Instruction): Operation | null {
   if (kind === 'if' || kind === 'each' || kind === 'fail') return null;

@@ -58,7 +58,7 @@ async function handleRecord(ports: Ports, code: Code, memory: Memory): Promise<W
   return 'handled';
 }
 
-function recordFields({ value, key, partition, offset }: ConsumedRecord): Values {
+export function recordFields({ value, key, partition, offset }: ConsumedRecord): Values {
   let members: [string, unknown][] = [];
   try {
     members = Object.entries(Object(JSON.parse(value ?? '')));

@@ -122,6 +122,7 @@ const actor = mapping({
   producer: optional(config),
   memory: optional(entries(variableName, sqlValue)),
   formerly: optional(actorName),
+  listing: optional(text),
 });
 
 const customInvariant = mapping({
@@ -152,6 +153,12 @@ export const branch = mapping({
     described(
       'Overrides the "code" of a process in this branch.',
       entries(name, mapping({ code: required(described('The lines that the program runs in this branch.', text)) })),
+    ),
+  ),
+  actors: optional(
+    described(
+      'Overrides the "listing" of an actor in this branch.',
+      entries(actorName, mapping({ listing: required(text) })),
     ),
   ),
   groups: optional(entries(name, mapping(groupStart))),

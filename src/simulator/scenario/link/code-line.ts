@@ -2,7 +2,7 @@ import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js'
 import type { OperationSite } from '../../../common/model/operation-site.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { type Instruction, operationOf } from '../../programs/written/code.js';
+import { lastLineOf, operationOf } from '../../programs/written/code.js';
 import { listProcessInstructions } from '../../programs/written/programs.js';
 import type { ProcessSpec } from '../setup.js';
 
@@ -43,8 +43,4 @@ export function linkCodeLine(
   if (namedOperation && namedOperation !== operation && !isOwnCommit)
     return report(texts.otherOperation(operation, namedOperation));
   return { operation: namedOperation ?? operation, codeLine: instruction.line };
-}
-
-function lastLineOf(instruction: Instruction): number {
-  return instruction.kind === 'sql' ? instruction.line + instruction.text.split('\n').length - 1 : instruction.line;
 }

@@ -18,7 +18,7 @@ import { constantPayload, type Payload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
 import type { ActorSpec, CustomInvariantSpec, DatabaseSpec, EventSpec } from '../setup.js';
 import { defaultVariantName } from '../variants.js';
-import { checkFormerNames, linkActors } from './actors.js';
+import { checkFormerNames, linkActors, overrideListings } from './actors.js';
 import { linkChallenge } from './challenge.js';
 import { overrideCode } from './code.js';
 import { linkConfig } from './config.js';
@@ -145,6 +145,7 @@ export class Linker {
       ...(branch['always-shown']?.value && { isAlwaysShown: true }),
       ...(databases && { databases }),
       ...(branch.processes && { processes }),
+      ...(branch.actors && { actors: overrideListings(branch.actors, parsed, symbols) }),
       groups,
       ...invariants,
       ...(recoveryMilliseconds !== null && { recoveryMilliseconds }),

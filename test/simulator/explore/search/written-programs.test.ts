@@ -59,7 +59,14 @@ steps: [{ run: api, request: { n: 1 } }, run: worker, ${steps}]`;
 const caller = (call: string) =>
   forwarder(`${call}; commit offset`).replace(/invariants: .*/, 'invariants: [effect-once]');
 
+const declaredInstances = `id: instances
+databases: { d: { schema: CREATE TABLE t (n int) } }
+processes: { api: { program: endpoint, instances: 2, database: d, code: "TABLE t; if no row; INSERT INTO t VALUES (:n); end" } }
+invariants: [once-per-fact: { table: d.t, fact: n }]
+steps: [{ run: api-1, request: { n: 1 } }, { run: api-1, request: { n: 1 } }]`;
+
 test.each([
+  ['requests that name only one of two instances', declaredInstances, noFaults, ['once-per-fact']],
   ['LISTEN after the poll', listener('DELETE FROM t; LISTEN work; wait for notification'), noFaults, ['done']],
   ['LISTEN before the poll', listener('LISTEN work; DELETE FROM t; wait for notification'), noFaults, []],
   ['a wait before the poll', listener('LISTEN work; wait for notification; DELETE FROM t'), noFaults, ['done']],

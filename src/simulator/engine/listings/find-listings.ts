@@ -1,0 +1,31 @@
+import type { CodeRole } from '../../programs/written/code.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { processVariant } from '../participants/variant.js';
+
+export interface Listing {
+  readonly text: string;
+  readonly role: CodeRole;
+  /** Inline code runs. The listing of an actor or of a built-in program only describes what runs. */
+  readonly source: 'inline' | 'actor' | 'built-in';
+}
+
+/** The code to show for each participant that has any. */
+export function findListings(
+  scenario: Scenario,
+  branch: BranchSpec | undefined,
+  variant: string | undefined,
+): Map<string, Listing> {
+  const listings = new Map<string, Listing>();
+  for (const spec of branch?.processes ?? scenario.processes) {
+    if (spec.externalHandler) continue;
+    const { code } = spec.programOptions;
+    const { listing } = processVariant(spec, variant).variant;
+    if (code !== undefined)
+      listings.set(spec.name, { text: code.trimEnd(), role: spec.program as CodeRole, source: 'inline' });
+    else if (listing) listings.set(spec.name, { text: listing, role: 'handler', source: 'built-in' });
+  }
+  for (const { name, listing, consumer } of branch?.actors ?? scenario.actors)
+    if (listing)
+      listings.set(name, { text: listing.trimEnd(), role: consumer ? 'handler' : 'poller', source: 'actor' });
+  return listings;
+}

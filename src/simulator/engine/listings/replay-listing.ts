@@ -1,0 +1,160 @@
+// A listing cannot lie: the interpreter of inline code runs it on the recorded replies, and it must send what really ran.
+
+import { present } from '../../../common/base/assert.js';
+import { parseOrNull } from '../../../common/model/json.js';
+import type { Operation } from '../../../common/model/names.js';
+import { type NewRecord, recordName } from '../../../common/model/record.js';
+import { type ConsumedRecord, SqlError } from '../../programs/ports.js';
+import type { Code, Instruction } from '../../programs/written/code.js';
+import { CodeExecution, type CodePorts } from '../../programs/written/pass.js';
+import { recordFields } from '../../programs/written/programs.js';
+import { fromJson } from '../../programs/written/values.js';
+import type { OperationDone } from '../../trace/event.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { StatementMatcher } from './same-statement.js';
+
+export interface ReplayedPass {
+  /** The instruction behind each operation that the pass used, in order; null for the rollback after an error. */
+  readonly instructions: readonly (Instruction | null)[];
+  /** The instruction that would have run after the last operation; null if there is none. */
+  readonly next: Instruction | null;
+}
+
+class EndOfRecording extends Error {}
+class Departure extends Error {}
+
+/** Runs the code once, from `operations[start]`. Returns null if it would have sent something else. */
+export async function replayListing(
+  code: Code,
+  record: ConsumedRecord | undefined,
+  operations: readonly OperationDone[],
+  start: number,
+  world: WorldState,
+): Promise<ReplayedPass | null> {
+  const replay = new ListingReplay(record, operations, start, world);
+  try {
+    await replay.run(code);
+  } catch (error) {
+    if (!(error instanceof EndOfRecording || error instanceof Departure)) throw error;
+  }
+  return replay.hasDeparted ? null : replay;
+}
+
+class ListingReplay implements ReplayedPass {
+  readonly instructions: (Instruction | null)[] = [];
+  next: Instruction | null = null;
+  hasDeparted = false;
+  readonly #statements: StatementMatcher;
+  #current: Instruction | null = null;
+  #hasFailed = false;
+
+  constructor(
+    readonly record: ConsumedRecord | undefined,
+    readonly operations: readonly OperationDone[],
+    readonly start: number,
+    readonly world: WorldState,
+  ) {
+    this.#statements = new StatementMatcher(record === undefined);
+  }
+
+  async run(code: Code): Promise<void> {
+    const { record } = this;
+    const execution = new CodeExecution(this.#createPorts(), {
+      fields: record ? recordFields(record) : {},
+      ...(record && { record }),
+      commitOffset: async () => this.#commitOffset(),
+    });
+    execution.onInstruction = (instruction) => {
+      this.#current = instruction;
+    };
+    await execution.run(code);
+  }
+
+  #createPorts(): CodePorts {
+    const expectCall = async (matches: (sent: OperationDone) => boolean) => void this.#take(matches);
+    const expectNamed = (name: Operation) => () => expectCall((sent) => sent.name === name);
+    return {
+      sql: {
+        begin: expectNamed('begin'),
+        commit: expectNamed('commit'),
+        rollback: async () => (this.#current || !this.#hasFailed ? expectNamed('rollback')() : this.#skipRollback()),
+        query: async (_name, text, values) => {
+          const { result } = this.#take(
+            ({ sql }) => sql !== undefined && this.#statements.matches({ text, values }, sql),
+          );
+          return result?.kind === 'sql' ? result : { tag: '', columns: [], rows: [] };
+        },
+      },
+      producerTo: (topic) => {
+        const send = (listed: NewRecord) => expectCall((sent) => this.#isSameRecord(listed, sent));
+        return { topic: topic ?? '', send, enqueue: (listed) => ({ deliver: () => send(listed) }) };
+      },
+      effects: { perform: (name, _event, key) => expectCall((sent) => isSameEffect(name, key ?? undefined, sent)) },
+      inline: {
+        atLine: (line) => {
+          if (line === null) this.#current = null;
+        },
+        reportFailure: () => {
+          this.#hasFailed = true;
+        },
+        identifyRecord: recordName,
+        wait: () => expectNamed('wait')().then(() => false),
+      },
+    };
+  }
+
+  get #nextOperation(): OperationDone | undefined {
+    return this.operations[this.start + this.instructions.length];
+  }
+
+  #skipRollback(): void {
+    if (this.#nextOperation?.name === 'rollback') this.instructions.push(null);
+  }
+
+  /** Takes the next operation, and throws its error, if it had one. */
+  #take(matches: (sent: OperationDone) => boolean): OperationDone {
+    const sent = this.#nextOperation;
+    if (!sent) {
+      this.next = this.#current;
+      throw new EndOfRecording();
+    }
+    this.hasDeparted ||= !matches(sent);
+    if (this.hasDeparted) throw new Departure();
+    this.instructions.push(this.#current);
+    if (sent.client === 'crashed' || sent.client === 'waiting') throw new EndOfRecording();
+    if (sent.client === 'ok' || sent.name === 'commit-offset') return sent;
+    this.#hasFailed = true;
+    // After a failed COMMIT, the interpreter sends no rollback, but other programs do.
+    if (sent.name === 'commit') this.#skipRollback();
+    throw new SqlError(sent.error?.code ?? '', null, '');
+  }
+
+  #commitOffset(): void {
+    const { partition, offset } = present(this.record, 'record');
+    this.#take(
+      ({ name, result }) =>
+        name === 'commit-offset' &&
+        (result?.kind !== 'offset' || (result.partition === partition && result.offset === offset + 1)),
+    );
+  }
+
+  /** A script may leave out a column of its row, such as `sent`, so only the fields that both records have are compared. */
+  #isSameRecord(listed: NewRecord, { name, subject, result }: OperationDone): boolean {
+    if (name !== 'produce') return false;
+    const stored = result?.kind === 'record' && result.record ? this.world.stored(result.record)?.record : undefined;
+    if (stored && listed.topic !== '' && listed.topic !== stored.topic) return false;
+    if (stored && listed.key !== null && listed.key !== stored.key) return false;
+    const sentFields = stored ? readFields(stored.value) : new Map([['event_id', subject]]);
+    return [...this.#statements.requestFields, ...readFields(listed.value)].every(
+      ([field, value]) => !sentFields.has(field) || sentFields.get(field) === value,
+    );
+  }
+}
+
+function readFields(json: string | null): Map<string, string | null> {
+  return new Map(Object.entries(Object(parseOrNull(json))).map(([name, value]) => [name, fromJson(value).text]));
+}
+
+function isSameEffect(effect: string, key: string | undefined, { name, subject, result }: OperationDone): boolean {
+  return name === 'effect' && subject?.split(' ')[0] === effect && (result?.kind !== 'effect' || result.key === key);
+}

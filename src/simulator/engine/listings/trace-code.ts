@@ -1,0 +1,136 @@
+// Maps the operations and crashes of a finished run to lines of code.
+
+import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
+import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
+import { recordName } from '../../../common/model/record.js';
+import { type Code, type Instruction, lastLineOf, listInstructions, parseCode } from '../../programs/written/code.js';
+import type { OperationDone, ProcessChanged, RecordRef, TraceEvent } from '../../trace/event.js';
+import type { WorldState } from '../../trace/world-state.js';
+import type { Listing } from './find-listings.js';
+import { type ReplayedPass, replayListing } from './replay-listing.js';
+import { listCountedOperations, listReceivedRecords, type Segment, splitIntoSegments } from './segments.js';
+
+/** See `CodePosition` of a picture. */
+export interface CodePlace {
+  readonly unit: number;
+  readonly isListed: boolean;
+  readonly line?: number;
+  readonly lastLine?: number;
+  readonly crashedBefore?: number;
+}
+
+export interface CodeTrace {
+  readonly listings: ReadonlyMap<string, Listing>;
+  /** By the id of an operation, or by the event of a crash between operations. */
+  readonly places: ReadonlyMap<number | ProcessChanged, CodePlace>;
+}
+
+export function findPlace(code: CodeTrace | undefined, event: TraceEvent): CodePlace | undefined {
+  if (event.kind === 'operation') return code?.places.get(event.id);
+  return event.kind === 'process' ? code?.places.get(event) : undefined;
+}
+
+export async function traceCode(
+  listings: CodeTrace['listings'],
+  trace: readonly TraceEvent[],
+  world: WorldState,
+): Promise<CodeTrace> {
+  const places = new Map<number | ProcessChanged, CodePlace>();
+  const tracers = new Map<string, ParticipantTracer>();
+  for (const segment of splitIntoSegments(trace)) {
+    const tracer = tracers.get(segment.actor) ?? new ParticipantTracer(listings.get(segment.actor), places, world);
+    tracers.set(segment.actor, tracer);
+    await tracer.add(segment);
+  }
+  return { listings, places };
+}
+
+class ParticipantTracer {
+  readonly #code: Code | null;
+  /** By record: the operations of a pass that a script left at an error, to handle it after a later fetch. */
+  readonly #postponedPasses = new Map<string, readonly OperationDone[]>();
+  #lastUnit = 0;
+
+  constructor(
+    readonly listing: Listing | undefined,
+    readonly places: Map<number | ProcessChanged, CodePlace>,
+    readonly world: WorldState,
+  ) {
+    this.#code = listing ? parseCode(listing.text, listing.role) : null;
+  }
+
+  async add(segment: Segment): Promise<void> {
+    const passes = await this.#findPasses(segment);
+    const counted = listCountedOperations(segment);
+    const firstUnit = this.#lastUnit + 1;
+    const lines = (passes ?? []).flatMap(({ instructions }, index) =>
+      instructions.map((instruction) => ({ instruction, unit: firstUnit + index })),
+    );
+    const lineByOperation = new Map(counted.map((operation, index) => [operation, lines[index]]));
+    const isListed = passes !== null;
+    let place: CodePlace = { unit: firstUnit, isListed };
+    for (const operation of segment.operations) {
+      const { instruction = null, unit = place.unit } = lineByOperation.get(operation) ?? {};
+      if (operation.name !== IMPLICIT_COMMIT)
+        place = { unit, isListed, ...(instruction && locate(instruction, operation)) };
+      this.places.set(operation.id, place);
+    }
+    this.#lastUnit = place.unit;
+    if (segment.end) this.#postponedPasses.clear();
+    if (segment.end?.state !== 'crashed' || isCrash(segment.operations.at(-1)?.fault?.kind)) return;
+    const crashedBefore = passes?.at(-1)?.next?.line ?? (place.lastLine && place.lastLine + 1);
+    this.places.set(segment.end, { unit: place.unit, isListed, ...(crashedBefore && { crashedBefore }) });
+  }
+
+  /** Null if the segment departs from the listing, or if there is none. */
+  async #findPasses(segment: Segment): Promise<ReplayedPass[] | null> {
+    if (!this.#code) return null;
+    const operations = listCountedOperations(segment);
+    if (this.listing?.source === 'inline') {
+      const instructions = listInstructions(this.#code);
+      const findAt = (codeLine?: number | null) => instructions.find(({ line }) => line === codeLine) ?? null;
+      return [
+        { instructions: operations.map(({ codeLine }) => findAt(codeLine)), next: findAt(segment.end?.codeLine) },
+      ];
+    }
+    const records = this.listing?.role === 'handler' ? listReceivedRecords(segment) : null;
+    const passes: ReplayedPass[] = [];
+    let used = 0;
+    while (records ? passes.length < records.length : used < operations.length) {
+      const pass = await this.#replay(this.#code, records?.[passes.length], operations, used);
+      if (!pass || (!records && pass.instructions.length === 0)) return null;
+      passes.push(pass);
+      used += pass.instructions.length;
+      if (pass.next) break;
+    }
+    if (used < operations.length) return null;
+    if (!segment.isFinished || !passes.at(-1)?.next) return passes;
+    const [record] = records ?? [];
+    if (!record || records?.length !== 1 || operations.at(-1)?.client !== 'error') return null;
+    this.#postponedPasses.set(recordName(record), operations);
+    return passes;
+  }
+
+  async #replay(
+    code: Code,
+    reference: RecordRef | undefined,
+    operations: readonly OperationDone[],
+    start: number,
+  ): Promise<ReplayedPass | null> {
+    if (!reference) return replayListing(code, undefined, operations, start, this.world);
+    const stored = this.world.stored(reference);
+    if (!stored) return null;
+    const record = { ...stored.record, logStart: 0 };
+    const earlier = this.#postponedPasses.get(recordName(reference));
+    this.#postponedPasses.delete(recordName(reference));
+    if (!earlier) return replayListing(code, record, operations, start, this.world);
+    const pass = await replayListing(code, record, [...earlier, ...operations.slice(start)], 0, this.world);
+    return pass && { instructions: pass.instructions.slice(earlier.length), next: pass.next };
+  }
+}
+
+function locate(instruction: Instruction, { fault }: OperationDone): Omit<CodePlace, 'unit' | 'isListed'> {
+  const lines = { line: instruction.line, lastLine: lastLineOf(instruction) };
+  if (!isCrash(fault?.kind)) return lines;
+  return { ...lines, crashedBefore: effectOnRequest(fault.kind) === 'unsent' ? lines.line : lines.lastLine + 1 };
+}
