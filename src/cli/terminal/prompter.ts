@@ -2,6 +2,7 @@ import { createInterface, emitKeypressEvents, type Key } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { input, select } from '@inquirer/prompts';
 import { cliMessages } from '../../app/cli-messages.js';
+import { present } from '../../common/base/assert.js';
 import { wrapValue } from '../../common/text/layout.js';
 import { createPalette } from '../../common/text/paint.js';
 import { escapeControlChars } from '../../common/text/visible.js';
@@ -9,6 +10,7 @@ import { exitCodes } from '../exit-codes.js';
 import { LineInput } from './line-input.js';
 import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
 import { wrapPromptText, wrapSuffix } from './prompt-layout.js';
+import { rowMenu } from './row-menu.js';
 import { detectDisplay } from './terminal.js';
 
 export interface Choice<T> {
@@ -16,6 +18,8 @@ export interface Choice<T> {
   readonly name: string;
   /** Replaces a long name once it is chosen. */
   readonly short?: string;
+  /** One word, for {@link Prompter.chooseInRow}. */
+  readonly label?: string;
   /** Help text shown while the choice is highlighted. */
   readonly description?: string;
   /** The reason why the choice is disabled. */
@@ -29,6 +33,8 @@ export interface Choice<T> {
 export interface Prompter {
   /** `mark` replaces the green check mark shown before the selected choice. */
   choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null, mark?: string): Promise<T>;
+  /** Like `choose`, with a compact menu below a temporary panel. Absent if the prompts never redraw the screen. */
+  chooseInRow?<T>(message: string, choices: readonly Choice<T>[], panel: readonly string[]): Promise<T>;
   /** Reads a line. Asks again as long as `findProblem` returns an error message. */
   input(message: string, defaultText?: string, findProblem?: (text: string) => string | null): Promise<string>;
 }
@@ -75,6 +81,10 @@ const menuPrompter: TextPrompter = {
       ...preselected,
     };
     return runPrompt((context) => select<T>(config, context), isQuitInput);
+  },
+  chooseInRow: async (message, choices, panel) => {
+    const index = await runPrompt((context) => rowMenu({ message, choices, panel }, context), isQuitInput);
+    return present(choices[index], 'choice').value;
   },
   input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, { isPrefilled: false }),
   edit: (message, text) => readText(message, text, undefined, { isPrefilled: true }),

@@ -228,6 +228,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   commander: ['cli'],
   chokidar: ['cli'],
   tinyglobby: ['cli'],
+  '@inquirer/core': ['cli'],
   '@inquirer/prompts': ['cli'],
   chalk: ['cli', 'common/text'],
   'cli-table3': ['common/text'],

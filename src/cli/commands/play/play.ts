@@ -1,5 +1,4 @@
 import { createInterface } from 'node:readline';
-import { cliMessages } from '../../../app/cli-messages.js';
 import type { EngineOptions, PostgresEngine } from '../../../app/engine.js';
 import { withoutScenarioTimeout } from '../../../app/limits.js';
 import type { LoadedScenario } from '../../../app/load.js';
@@ -56,7 +55,7 @@ async function runSandbox(
   const options = { target: file.target, variant: base.variant, lang, server: about };
   const textOptions = { ...detectDisplay(process.stdout, process.env, false), tables: 'changed' as const };
   const sandbox = new Sandbox(base, server, options, textOptions, output);
-  output.write(`${cliMessages().sandbox.welcome}\n`);
+  await sandbox.welcome();
   const lines = openInput(sandbox.vocabulary, flags.plain === true);
   for (let line = await lines.next(); line !== null; line = await lines.next()) {
     if (!(await sandbox.handleLine(line))) break;

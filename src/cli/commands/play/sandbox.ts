@@ -5,11 +5,14 @@ import type { Language } from '../../../common/model/text.js';
 import { wrapParagraph } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { parseStep } from '../../../common/yaml/syntax.js';
-import type { TextOptions } from '../../../output/report/formatter.js';
+import { Formatter, type TextOptions } from '../../../output/report/formatter.js';
+import { groupListings, listingLines } from '../../../output/report/listing/code-lines.js';
 import type { ReportOptions } from '../../../output/report/report.js';
+import { dataFlowLines } from '../../../output/report/run-report/data-flow.js';
 import { renderStep, renderStores } from '../../../output/report/run-report/render.js';
 import { RunReport } from '../../../output/report/run-report/run-report.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { findListings } from '../../../simulator/engine/listings/find-listings.js';
 import { type BaseScenario, guestName } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
 import { type ManualRun, runManually, scenarioToSave } from '../../../simulator/stepping/manual-run.js';
@@ -86,6 +89,26 @@ export class Sandbox {
     return true;
   }
 
+  /** Prints the setup, its code, and three things to try. */
+  async welcome(): Promise<void> {
+    const { scenario, variant } = this.base;
+    const { welcome, tryFirst } = cliMessages().sandbox;
+    const format = new Formatter(this.lang, this.textOptions);
+    const world = (await this.#currentRun())?.run.world;
+    const listings = findListings(scenario, scenario.branches[0], variant ?? undefined);
+    const { produce, fault, restart, fetch, advance } = buildExamples(scenario);
+    const steps = [produce, fault, restart, fetch, advance].filter((step) => step !== undefined).slice(0, 2);
+    this.#print([
+      ...(world ? dataFlowLines(scenario, scenario.branches.slice(0, 1), world, format) : []),
+      ...groupListings(listings).flatMap(({ names, listing }) => ['', ...listingLines(names, listing, format)]),
+      '',
+      tryFirst,
+      ...[...steps, 'look'].map((step) => `   ${format.paint.code(step)}`),
+      '',
+      welcome,
+    ]);
+  }
+
   help(): void {
     const { commands, steps, guest, availableNames } = cliMessages().sandbox;
     const { processes, actors, events, databases } = this.base.scenario;
@@ -138,7 +161,10 @@ export class Sandbox {
     }
     const { scenario, run } = outcome;
     this.output.write(
-      renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, stepNumber, lookahead),
+      renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, stepNumber, {
+        ...lookahead,
+        code: run.code,
+      }),
     );
     this.#print(
       this.#wrap([...stepNotes(outcome, stepNumber, this.lang), ...redeliveryHints(run.trace, stepNumber)], 3),

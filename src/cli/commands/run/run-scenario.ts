@@ -14,8 +14,8 @@ import type { ReportOptions } from '../../../output/report/report.js';
 import { RunReport } from '../../../output/report/run-report/run-report.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import { overallVerdict } from '../../../simulator/engine/run.js';
+import { findListings } from '../../../simulator/engine/listings/find-listings.js';
+import { overallVerdict, type Run } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import { BranchesRefused } from '../../../simulator/suite/run-all-branches.js';
@@ -164,12 +164,14 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
     const branch = requestedBranch ?? (await chooseBranch(scenario, lang, prompter));
     const base = { source: file.text, scenario, branch: branch.name, variant: options.variant, processes: 1 };
     const runOriginal = () => runBranchWithReference(scenario, branch, server, { variant: flags.variant });
+    const hasListings = findListings(scenario, branch, flags.variant).size > 0;
     const screen = new StepScreen(
       scenario,
       options,
       { ...textOptions, branch: scenario.branches.indexOf(branch) + 1 },
       output,
       runOriginal,
+      hasListings && prompter.chooseInRow !== undefined && textOptions.tables === 'changed',
     );
     stepper = await Stepper.begin(base, server, screen, prompter);
     await stepper.run();

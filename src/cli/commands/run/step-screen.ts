@@ -16,6 +16,8 @@ import {
   withChanges,
 } from '../../../output/report/run-report/store-counts.js';
 import { countLines, uncommittedLines } from '../../../output/report/run-report/stores.js';
+import { codePanelLines } from '../../../output/report/stepping/code-panel.js';
+import { dataPanelLines } from '../../../output/report/stepping/data-panel.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario, Step } from '../../../simulator/scenario/scenario.js';
 import type { ManualRun } from '../../../simulator/stepping/manual-run.js';
@@ -32,6 +34,8 @@ export class StepScreen {
   #report: RunReport;
   #world = new WorldState();
   #shownEvents = 0;
+  /** The lines printed since the last menu. */
+  #newLineCount = 0;
   #previousCounts: readonly StoreCount[] = [];
   #uncommitted: readonly OpenTransaction[] = [];
   /** The transactions whose rows have already been printed. */
@@ -46,9 +50,26 @@ export class StepScreen {
     readonly output: Output,
     /** Runs the unmodified branch, which provides the verdict if the user changed nothing. */
     readonly runOriginal: () => Promise<Run>,
+    /** Whether a panel above the menu shows the code and the data, in place of the steps' text. */
+    readonly hasPanel: boolean,
   ) {
     this.lang = options.lang;
-    this.#report = new RunReport(scenario, options, textOptions);
+    this.#report = this.#createReport();
+  }
+
+  #createReport(): RunReport {
+    const overrides = this.hasPanel ? ({ tables: 'none', omitsListings: true } as const) : {};
+    return new RunReport(this.scenario, this.options, { ...this.textOptions, ...overrides });
+  }
+
+  /** Renders the panel. It shows less code if the text since the last menu needs some of the `freeRows`. */
+  takePanel(run: Run, stop: Stop | undefined, freeRows: number): string[] {
+    const preferredRows = freeRows - this.#newLineCount;
+    this.#newLineCount = 0;
+    if (!this.hasPanel) return [];
+    const data = dataPanelLines(this.#world, this.#uncommitted, this.#format);
+    const code = stop ? codePanelLines(run, stop, preferredRows - data.length, this.#format) : [];
+    return ['', ...code, ...data].slice(0, Math.max(0, freeRows));
   }
 
   get columns(): number {
@@ -88,8 +109,8 @@ export class StepScreen {
     if (this.#shownEvents === 0) this.#report.setLookahead({ ...buildLookahead(run), routines: [] });
     const isWithinStep = trace.slice(this.#shownEvents, traceIndex).every(({ kind }) => kind !== 'step-ended');
     for (const event of trace.slice(this.#shownEvents, traceIndex)) {
-      this.output.write(this.#applyEvent(event));
-      if (event.kind === 'world-began') this.output.write(this.#report.header(this.#world));
+      this.#write(this.#applyEvent(event));
+      if (event.kind === 'world-began') this.#write(this.#report.header(this.#world));
       // The text of a finished step already includes its operations.
       if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#format));
     }
@@ -113,7 +134,7 @@ export class StepScreen {
 
   /** Moves to `traceIndex` without printing anything. */
   seek(run: Run, traceIndex: number): void {
-    this.#report = new RunReport(this.scenario, this.options, this.textOptions);
+    this.#report = this.#createReport();
     this.#report.setLookahead({ ...buildLookahead(run), routines: [] });
     this.#world = new WorldState();
     for (const event of run.trace.slice(0, traceIndex)) this.#applyEvent(event);
@@ -131,7 +152,7 @@ export class StepScreen {
 
   /** Prints all stored data at the current position. */
   showState(trace: readonly TraceEvent[]): void {
-    this.output.write(renderStores(trace.slice(0, this.#shownEvents), this.lang, this.textOptions, this.#uncommitted));
+    this.#write(renderStores(trace.slice(0, this.#shownEvents), this.lang, this.textOptions, this.#uncommitted));
   }
 
   /** Prints the state that each program keeps between units of work. */
@@ -158,7 +179,7 @@ export class StepScreen {
   /** Prints one step of another run, such as the user's query. */
   showStep(manualRun: ManualRun, stepNumber: number): void {
     const { scenario, run } = manualRun;
-    this.output.write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, stepNumber));
+    this.#write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, stepNumber));
     this.#printNotes(stepNotes(manualRun, stepNumber, this.lang));
   }
 
@@ -167,11 +188,11 @@ export class StepScreen {
     if (this.#endedRun === run) return;
     this.#endedRun = run;
     if (isChanged) {
-      this.output.write(this.#report.verdicts(run));
+      this.#write(this.#report.verdicts(run));
       return;
     }
     const original = await this.runOriginal();
-    this.output.write(this.#report.branchEnd(original) + this.#report.closing([original]));
+    this.#write(this.#report.branchEnd(original) + this.#report.closing([original]));
   }
 
   get #format() {
@@ -182,7 +203,12 @@ export class StepScreen {
     for (const note of notes) this.#print(wrapParagraph(note, 3, this.columns).map(this.#format.paint.warning));
   }
 
+  #write(text: string): void {
+    this.#newLineCount += text.split('\n').length - 1;
+    this.output.write(text);
+  }
+
   #print(lines: readonly string[]): void {
-    this.output.write(`${lines.join('\n')}\n`);
+    this.#write(`${lines.join('\n')}\n`);
   }
 }

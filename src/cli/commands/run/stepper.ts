@@ -5,6 +5,7 @@ import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { stepText } from '../../../output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { findPlace } from '../../../simulator/engine/listings/trace-code.js';
 import { createFault } from '../../../simulator/explore/free-run/move.js';
 import { selectedBranch } from '../../../simulator/explore/free-run/setup.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
@@ -24,10 +25,12 @@ import {
   withoutNarration,
 } from '../../../simulator/stepping/manual-run.js';
 import { findStops, type Stop } from '../../../simulator/stepping/stops.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { writeStderr } from '../../stderr.js';
 import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import type { Choice, Prompter } from '../../terminal/prompter.js';
+import { rowMenuLines } from '../../terminal/row-menu.js';
 import { armedFaults } from './step-notes.js';
 import type { StepScreen } from './step-screen.js';
 
@@ -39,6 +42,7 @@ interface UserChange {
 
 /** Room for the prompt's prefix and a right margin. */
 const marginColumns = 4;
+const defaultRows = 24;
 
 /** Returns false to quit. */
 type MenuAction = () => Promise<boolean | undefined> | boolean | undefined;
@@ -102,11 +106,20 @@ export class Stepper {
       const { run } = this.manualRun;
       this.screen.showUpTo(run, stop?.at ?? run.trace.length);
       if (!stop) await this.screen.showVerdict(run, this.isChanged);
-      this.screen.showSummary();
-      const action = await this.prompter.choose(this.#promptText(stop), this.#menuChoices(stop));
+      const action = await this.#chooseAction(stop);
       // Esc or `q` in a submenu leads back here.
       if ((await unlessDismissed(Promise.resolve(action()))) === false) return;
     }
+  }
+
+  #chooseAction(stop: Stop | undefined): Promise<MenuAction> {
+    const { screen, prompter } = this;
+    if (!screen.hasPanel) screen.showSummary();
+    const message = this.#promptText(stop);
+    const choices = this.#menuChoices(stop);
+    if (!prompter.chooseInRow) return prompter.choose(message, choices);
+    const freeRows = (process.stdout.rows || defaultRows) - message.split('\n').length - rowMenuLines;
+    return prompter.chooseInRow(message, choices, screen.takePanel(this.manualRun.run, stop, freeRows));
   }
 
   #promptText(stop: Stop | undefined): string {
@@ -120,6 +133,8 @@ export class Stepper {
     if (stop.sentOperations.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
     const { events } = this.manualRun.scenario;
     this.screen.showQuestion(step);
+    const listedStep = this.#describeListedStep(stop);
+    if (listedStep) return texts.next(stop.actor, listedStep);
     const text =
       step.action === 'say' ? texts.authorComment : escapeControlChars(stepText({ ...step, faults: [] }, events));
     // Keep the prompt on one line.
@@ -127,30 +142,44 @@ export class Stepper {
     return texts.nextStep(text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text);
   }
 
+  /** The panel shows an actor's listing, so the prompt need not show the step as its author wrote it. */
+  #describeListedStep({ at, actor, next }: Stop): string | null {
+    const { trace, code } = this.manualRun.run;
+    if (!this.screen.hasPanel || code?.listings.get(actor ?? '')?.source !== 'actor') return null;
+    const { codeLine, skippedLine } = cliMessages().stepping;
+    const began = trace[at];
+    if (!next) return began?.kind === 'step-began' && began.subject.skippedBy ? skippedLine : null;
+    const operation = eventsOf(trace.slice(at), 'operation').find((event) => event.actor === actor && !event.arrived);
+    const line = operation && findPlace(code, operation)?.line;
+    return line ? codeLine(line) : null;
+  }
+
   #menuChoices(stop: Stop | undefined): Choice<MenuAction>[] {
-    const { choices, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } = cliMessages().stepping;
+    const { choices, labels, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } =
+      cliMessages().stepping;
+    const textsOf = (key: keyof typeof choices) => ({ name: choices[key], label: labels[key] });
     const otherProcesses = this.base.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
     const isUnsplittable = stop && stepsUpTo(this.#steps, selectedBranch(this.base), stop) === null;
     const whyUnsplittable = isUnsplittable ? runsUntilIdle : false;
     const forwardChoices: Choice<MenuAction>[] = stop
       ? [
-          { value: () => this.#moveTo(this.#stopIndex + 1), name: choices.on },
-          { value: () => this.#moveTo(this.#stopAfter(stop)), name: choices.step },
-          { value: () => this.#moveTo(this.#stops.length), name: choices.end },
-          { value: () => this.#injectFault(stop), name: choices.fault, disabled: stop.next ? false : noOperation },
+          { value: () => this.#moveTo(this.#stopIndex + 1), ...textsOf('on') },
+          { value: () => this.#moveTo(this.#stopAfter(stop)), ...textsOf('step') },
+          { value: () => this.#moveTo(this.#stops.length), ...textsOf('end') },
+          { value: () => this.#injectFault(stop), ...textsOf('fault'), disabled: stop.next ? false : noOperation },
           {
             value: () => this.#insertStep(stop),
-            name: choices.other,
+            ...textsOf('other'),
             disabled: otherProcesses.length === 0 ? noOtherProcess : whyUnsplittable,
           },
         ]
       : [];
     return [
       ...forwardChoices,
-      { value: () => this.#inspect(stop), name: choices.look },
-      { value: () => this.#goBack(), name: choices.back, disabled: this.#stopIndex === 0 ? isBeginning : false },
-      { value: () => this.#save(), name: choices.save, disabled: this.isChanged ? false : nothingChanged },
-      { value: () => false, name: choices.quit },
+      { value: () => this.#inspect(stop), ...textsOf('look') },
+      { value: () => this.#goBack(), ...textsOf('back'), disabled: this.#stopIndex === 0 ? isBeginning : false },
+      { value: () => this.#save(), ...textsOf('save'), disabled: this.isChanged ? false : nothingChanged },
+      { value: () => false, ...textsOf('quit') },
     ];
   }
 

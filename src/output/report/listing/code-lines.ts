@@ -29,6 +29,14 @@ export function splitListing({ text, source }: Listing): string[] {
   return (source === 'built-in' ? text.replace(longListPattern, '(…)') : text).split('\n');
 }
 
+/** Participants with the same code share one listing. */
+export function groupListings(listings: ReadonlyMap<string, Listing>): { names: string[]; listing: Listing }[] {
+  const groups = new Map<string, { names: string[]; listing: Listing }>();
+  for (const [name, listing] of listings)
+    groups.set(listing.text, { names: [...(groups.get(listing.text)?.names ?? []), name], listing });
+  return [...groups.values()];
+}
+
 /** A title, and the numbered lines. */
 export function listingLines(names: readonly string[], listing: Listing, format: Formatter): string[] {
   const { title, forEachRecord } = listingTexts[format.language];

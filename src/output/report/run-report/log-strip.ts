@@ -59,6 +59,10 @@ export function changedLogLines(events: readonly TraceEvent[], world: WorldState
   ];
 }
 
+export function logStripLines(log: PartitionState, world: WorldState, format: Formatter): string[] {
+  return stripLines(log, listPointers(log, new Set(), world, format), world, format);
+}
+
 /** Omits a group that has always been at offset 0, because it has made no progress to show. */
 function listPointers(
   { topic, partition }: PartitionState,

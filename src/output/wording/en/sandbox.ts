@@ -1,5 +1,6 @@
 /** Messages for `play`. */
 export const sandbox = {
+  tryFirst: 'Try these, in order:',
   welcome: 'Nothing has happened yet. Type a step, or "help"; Tab completes.',
   /** Help for the commands that are not steps. */
   commands: {

@@ -8,6 +8,8 @@ const actions: Readonly<Record<'run' | 'crash' | 'restart', (process: string) =>
 export const stepping = {
   /** The prompt in the middle of a step. */
   next: (actor: string | null, operation: string) => `Next: ${actor} · ${operation}`,
+  codeLine: (line: number) => `line ${line}`,
+  skippedLine: 'checks the result',
   nextStep: (step: string) => `Next: ${step}`,
   /** A line of the prompt: a fault of this step that has not fired yet. */
   armed: (fault: string, operation: string) => `Fault scheduled: ${fault} at ${operation}`,
@@ -23,6 +25,17 @@ export const stepping = {
     look: 'inspect ...',
     back: 'go back ...',
     save: 'save as a scenario ...',
+    quit: 'quit',
+  },
+  labels: {
+    on: 'next',
+    step: 'step',
+    end: 'end',
+    fault: 'fault',
+    other: 'process',
+    look: 'inspect',
+    back: 'back',
+    save: 'save',
     quit: 'quit',
   },
   whichBranch: 'Which branch?',

@@ -9,6 +9,7 @@ const kinds = {
 } as const;
 
 export const sandbox = {
+  tryFirst: 'Попробуйте по порядку:',
   welcome: 'Песочница готова. Введите шаг или "help". Автодополнение — Tab.',
   commands: {
     help: 'показать справку',

@@ -2,6 +2,8 @@ import type * as en from '../en/stepping.js';
 
 export const stepping = {
   next: (actor, operation) => `Дальше: ${actor} · ${operation}`,
+  codeLine: (line) => `строка ${line}`,
+  skippedLine: 'проверяет результат',
   nextStep: (step) => `Дальше: ${step}`,
   armed: (fault, operation) => `Запланирован сбой: ${fault} на ${operation}`,
   faultNotTriggered: (fault, operation, step) =>
@@ -17,6 +19,17 @@ export const stepping = {
     back: 'вернуться назад ...',
     save: 'сохранить как сценарий ...',
     quit: 'выйти',
+  },
+  labels: {
+    on: 'дальше',
+    step: 'шаг',
+    end: 'конец',
+    fault: 'сбой',
+    other: 'процесс',
+    look: 'данные',
+    back: 'назад',
+    save: 'в файл',
+    quit: 'выход',
   },
   whichBranch: 'Какую ветку пройти?',
   whichFault: (operation) => `Какой сбой внести на ${operation}?`,

@@ -42,7 +42,7 @@ describe('run --step', () => {
       await failTheCommit(terminal, 3);
       terminal.choose(actions.step);
       const step = await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
-      const lost = /✗ commit: [\s\S]*?can be redelivered\n/;
+      const lost = /✗ commit \(line 6\): [\s\S]*?can be redelivered\n/;
       expect(step).toMatch(lost);
       expect(lost.exec(step)?.[0]).toBe(lost.exec(twin)?.[0]);
       terminal.choose(actions.end);
