@@ -28,6 +28,8 @@ export interface TextOptions {
   readonly isReplay?: boolean;
   /** For a caller that shows the code itself. */
   readonly omitsListings?: boolean;
+  /** For a caller that shows the data itself. A step that violates an invariant still shows its rows. */
+  readonly omitsState?: boolean;
   /** Ends the report with an `explain` command for its new terms, as lessons do. */
   readonly offersTerms?: boolean;
   /** Turns the arguments of a suggestion into a shell command. */

@@ -10,12 +10,12 @@ describe('the statements of programs', () => {
     ).toMatchInlineSnapshot(`
       {
         "billing": "begin tryInbox commit rollback fetch commit-offset join effect",
-        "endpoint": "begin commit rollback sql produce respond",
-        "handler": "begin commit rollback sql fetch commit-offset produce join",
+        "endpoint": "begin commit rollback sql produce effect respond",
+        "handler": "begin commit rollback sql fetch commit-offset produce join effect",
         "history": "begin tryInbox saveHistory commit rollback sql fetch commit-offset produce join",
         "inventory": "begin tryInbox reserve mark commit rollback sql fetch commit-offset join",
         "order-service": "begin saveOrder saveOutbox commit rollback produce",
-        "poller": "begin commit rollback sql produce",
+        "poller": "begin commit rollback sql produce effect wait",
         "relay": "begin poll mark commit rollback produce read-changes confirm",
       }
     `);

@@ -58,7 +58,7 @@ export class StepScreen {
   }
 
   #createReport(): RunReport {
-    const overrides = this.hasPanel ? ({ tables: 'none', omitsListings: true } as const) : {};
+    const overrides = { omitsListings: this.hasPanel, omitsState: this.hasPanel };
     return new RunReport(this.scenario, this.options, { ...this.textOptions, ...overrides });
   }
 

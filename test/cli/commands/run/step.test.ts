@@ -60,27 +60,29 @@ describe('run --step', () => {
     });
   });
 
-  test('shows the rows of an open transaction as uncommitted', async () => {
+  test('shows the code, the log and the uncommitted rows on one screen', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       const pending = /not committed, visible only to history:\n {3}inbox\n {5}event_id\n {3}\+ event-ticket-900\n/;
       const screen = await advanceTo(terminal, 'history · saveHistory');
-      expect(screen).toMatch(pending);
-      expect(screen).toContain('tables: inbox 0 rows + 1 uncommitted, history_events empty');
+      const panel = screen.slice(screen.lastIndexOf('Code of'));
+      expect(panel).toMatchSnapshot();
+      expect(panel.split('\n').length).toBeLessThanOrEqual(24);
       terminal.choose(actions.look);
       await terminal.shown(/query[\s\S]*↑ ↓/);
       terminal.choose(0);
       expect(await terminal.shown(/Next: history · saveHistory[\s\S]*↑ ↓/)).toMatch(pending);
       terminal.choose(actions.step);
-      const committed = await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
-      expect(committed).toContain('tables: inbox 1 row (was 0)');
+      const frames = await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
+      const committed = frames.slice(frames.lastIndexOf('✔'));
+      expect(committed).toContain('inbox: +(event-ticket-900)\n');
       expect(committed).not.toMatch(/uncommitted|not committed/);
     });
   });
 
   test("does not label a group's initial offset as new", async () => {
     await inFolder(async (cwd) => {
-      const terminal = new SimulatedTerminal(['run', 'commit-lost-in-network', '--step'], { cwd });
+      const terminal = new SimulatedTerminal(['run', 'commit-lost-in-network', '--step', '--tables', 'none'], { cwd });
       await terminal.shown(/Next: publisher[\s\S]*↑ ↓/);
       terminal.choose(actions.on);
       expect((await terminal.shown(/Next: run history[\s\S]*↑ ↓/)).replace(/\s+/g, ' ')).toContain(
@@ -91,7 +93,7 @@ describe('run --step', () => {
 
   test('describes each change, and exits a submenu and then the run on Esc and q', async () => {
     await inFolder(async (cwd) => {
-      const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
+      const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step', '--tables', 'none'], { cwd });
       await beforeTheCommit(terminal);
       terminal.choose(actions.step);
       expect((await terminal.shown(/Next: run history[\s\S]*Esc or q to exit/)).replace(/\s+/g, ' ')).toContain(
@@ -119,7 +121,7 @@ describe('run --step', () => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await failTheCommit(terminal, 0);
       terminal.choose(actions.end);
-      await terminal.shown(/✗ commit: the process crashes[\s\S]*End of the scenario[\s\S]*↑ ↓/);
+      await terminal.shown(/✗ commit \(line 6\): the process crashes[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       terminal.choose(afterAll.back);
       await terminal.shown(/Go back to which point\?[\s\S]*6 · history\n[\s\S]*5 · history · commit[\s\S]*↑ ↓/);
       terminal.choose(1);

@@ -22,7 +22,7 @@ describe('an invariant violation is shown on the row of the step that causes it'
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', ...noInbox, '--step'], { cwd });
       for (let step = 1; step <= 6; step++) {
-        expect(await terminal.shown(/Next: .*\n❯ continue[\s\S]*↑ ↓/)).not.toContain('one-row-per-event');
+        expect(await terminal.shown(/Next: .*\n.*\n❯ continue[\s\S]*↑ ↓/)).not.toContain('one-row-per-event');
         terminal.choose(1);
       }
       expect(await terminal.shown(/End of the scenario[\s\S]*↑ ↓/)).toMatch(duplicate);
