@@ -30,9 +30,16 @@ export async function findErrors(
   const examples: ErrorExample[] = [];
   const findDeadlock = ({ errors }: State) => errors?.find(({ kind }) => kind === 'deadlock');
   for (const findError of [findDeadlock, createRacyRequestFinder(root)]) {
-    const path = states.some(findError) ? findShortestPath(root, findError) : null;
-    const example = path && (await runMoves(path.moves));
-    if (path && example) examples.push({ error: path.error, example });
+    if (!states.some(findError)) continue;
+    // A schedule that stops at the error may not replay, because it leaves another transaction unfinished.
+    const findErrorAtEnd = (state: State) => (state.violated === null ? undefined : findError(state));
+    for (const findTarget of [findError, findErrorAtEnd]) {
+      const path = findShortestPath(root, findTarget);
+      const example = path && (await runMoves(path.moves));
+      if (!path || !example) continue;
+      examples.push({ error: path.error, example });
+      break;
+    }
   }
   return examples;
 }

@@ -32,6 +32,7 @@ const cases: [name: string, source: string, flags: string[], exitCode: number][]
   ['nothing is exercised', draft('stranded-job').replace(/INSERT INTO jobs.*/, ''), [], 3],
   ['a query has no rows to check', noAdvance.replace(/INSERT INTO jobs.*/, ''), noFaults, 3],
   ['a deadlock is a warning', draft('deadlock'), [], 0],
+  ['a deadlock between two requests is a warning', draft('transfers'), [...twoInstances, ...noFaults], 0],
   ['a request that loses a race is a warning', uniqueRace, [...twoInstances, ...noFaults], 0],
   [
     'a handled error is no warning',
