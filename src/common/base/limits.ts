@@ -48,6 +48,10 @@ export const limits = {
     /** The default virtual time that missing work gets at the end of a run. */
     milliseconds: 86_400_000,
     firstStepMilliseconds: 1000,
+    /** Steps that each bring progress stop growing, so that this many fit into the recovery. */
+    progressSteps: 32,
+    /** Short steps are close enough to any SQL interval up to this length. */
+    shortIntervalMilliseconds: 60_000,
     /** Units of work for each row and record. A process that needs more makes work for itself. */
     unitsPerItem: 25,
   },

@@ -3,9 +3,11 @@
 
 import { limits } from '../../common/base/limits.js';
 import { findUnreadEvents } from '../invariants/data/in-transit.js';
-import { mayProgressWithTime } from '../scenario/clock-use.js';
+import type { NamedVerdict } from '../invariants/registry.js';
+import { findSqlIntervals, mayProgressWithTime } from '../scenario/clock-use.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import type { TraceEvent } from '../trace/event.js';
+import { eventsOf } from '../trace/steps.js';
 import type { WorldState } from '../trace/world-state.js';
 import { FaultPlan } from './operations/fault-plan.js';
 import type { Process } from './participants/process.js';
@@ -47,6 +49,8 @@ function wouldSkipRecords({ recorder: { monitor } }: World): boolean {
 class Recovery {
   /** The number of missing pieces of work at the last check. */
   #missingWork = 0;
+  /** The verdict of `drained` at the last check, if it was violated. */
+  #undrained: NamedVerdict | undefined;
   /** For each process, the last unit of work that it may start without waiting for the clock. */
   readonly #unitLimits = new Map<Process, number>();
 
@@ -68,11 +72,18 @@ class Recovery {
     const end = world.now() + milliseconds;
     let step: number = limits.recovery.firstStepMilliseconds;
     let leastMissingWork = this.#missingWork;
+    const stops = [...listIntervalEnds(world), end];
+    const retryStep = Math.ceil(milliseconds / limits.recovery.progressSteps);
     while (this.#missingWork > 0 && world.now() < end) {
-      await this.#advance(Math.min(step, end - world.now()));
-      await this.#runProcesses();
+      const untilStops = stops.map((stop) => stop - world.now()).filter((remaining) => remaining > 0);
+      const hasProgressed = await this.#makesProgress(async () => {
+        await this.#advance(Math.min(step, ...untilStops));
+        await this.#runProcesses();
+      });
+      // A job with a fixed retry delay needs one step for each attempt.
+      const maxStep = hasProgressed ? Math.max(step, retryStep) : milliseconds;
       // A rate-limited worker needs one step for each job.
-      if (this.#missingWork >= leastMissingWork) step *= 2;
+      if (this.#missingWork >= leastMissingWork) step = Math.min(step * 2, maxStep);
       leastMissingWork = Math.min(leastMissingWork, this.#missingWork);
     }
     // A query may read the clock.
@@ -113,9 +124,14 @@ class Recovery {
     return process.unit < (this.#unitLimits.get(process) ?? 0);
   }
 
-  #runOnce(process: Process): Promise<boolean> {
+  async #runOnce(process: Process): Promise<boolean> {
+    const { events, monitor } = this.world.recorder;
+    const firstEventIndex = events.length;
     process.keepPolling();
-    return this.#makesProgress(() => runUnits(process, new FaultPlan([])));
+    const hasProgressed = await this.#makesProgress(() => runUnits(process, new FaultPlan([])));
+    if (this.#undrained && discardsUnsentRow(events.slice(firstEventIndex), monitor.world))
+      monitor.finalize(this.#undrained);
+    return hasProgressed;
   }
 
   async #makesProgress(act: () => Promise<unknown>): Promise<boolean> {
@@ -136,11 +152,39 @@ class Recovery {
     const { monitor } = this.world.recorder;
     monitor.observe(this.world.describeEnd());
     this.#missingWork = 0;
-    for (const verdict of monitor.verdicts()) {
+    const verdicts = monitor.verdicts();
+    this.#undrained = verdicts.find(({ name, verdict }) => name === 'drained' && verdict === 'violated');
+    for (const verdict of verdicts) {
       if (monitor.lacksWork(verdict)) this.#missingWork += 1 + verdict.evidence.length + verdict.furtherEvidence;
       else if (verdict.verdict === 'violated') monitor.finalize(verdict);
     }
   }
+}
+
+/** The clock stops right after each interval, so that a long step does not jump from a lease to a later deadline. */
+function listIntervalEnds(world: World): number[] {
+  const { firstStepMilliseconds, shortIntervalMilliseconds } = limits.recovery;
+  return findSqlIntervals(world.options.scenario, world.options.branch)
+    .filter((interval) => interval > shortIntervalMilliseconds)
+    .map((interval) => world.now() + interval + firstStepMilliseconds);
+}
+
+/** Whether a process did nothing but delete rows, including a pending one whose event is in no topic. */
+function discardsUnsentRow(events: readonly TraceEvent[], world: WorldState): boolean {
+  const onlyDeletes = events
+    .filter(isProgress)
+    .every((event) => event.kind === 'rows-committed' && event.changes.every(({ kind }) => kind === 'delete'));
+  if (!onlyDeletes) return false;
+  const logs = [...world.partitions.values()].flat();
+  return eventsOf(events, 'rows-committed').some(({ database, changes }) =>
+    changes.some(({ table: name, before }) => {
+      const table = world.databases.get(database)?.get(name);
+      if (!before || table?.info.binding?.role !== 'source' || !table.isPending({ values: before })) return false;
+      const id = before[table.info.columns.indexOf(table.info.binding.eventColumn)];
+      // A record without an event id may have come from this row.
+      return !logs.some(({ records }) => records.some(({ event }) => event === id || event === null));
+    }),
+  );
 }
 
 function countRowsAndRecords({ databases, partitions }: WorldState): number {

@@ -17,13 +17,26 @@ export function hasBuiltInClock({ consumer, programOptions }: ProcessSpec): bool
 
 /** Whether the SQL that the author wrote may read the clock. */
 export function sqlMayReadClock(scenario: Scenario, branch: BranchSpec): boolean {
+  return listSql(scenario, branch).some(mayReadClock);
+}
+
+const intervalPattern = /'(\d+) *(?=([smh]))(?:s|secs?|seconds?|m|mins?|minutes?|h|hours?)'/g;
+const unitMilliseconds: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000 };
+
+/** Finds simple literals such as `'10 minutes'` in the author's SQL, and returns them in milliseconds. */
+export function findSqlIntervals(scenario: Scenario, branch: BranchSpec): number[] {
+  const matches = listSql(scenario, branch).flatMap((sql) => [...sql.toLowerCase().matchAll(intervalPattern)]);
+  return matches.map(([, count, unit = '']) => Number(count) * (unitMilliseconds[unit] ?? 0));
+}
+
+function listSql(scenario: Scenario, branch: BranchSpec): string[] {
   const { databases = scenario.databases, processes = scenario.processes } = branch;
   return [
     ...databases.flatMap(({ schema }) => (schema.kind === 'custom' ? schema.sql : [])),
     ...processes.flatMap(({ programOptions }) => programOptions.code ?? []),
     ...branch.steps.flatMap((step) => (step.action === 'sql' ? step.statement.source : [])),
     ...branch.customInvariants.map(({ sql }) => sql),
-  ].some(mayReadClock);
+  ];
 }
 
 /** Whether waiting can finish work, for example because a lease expires or a timer fires. */

@@ -56,6 +56,22 @@ test.each([
     ['holds', 29],
   ],
   [
+    'allows twenty retries with a fixed delay',
+    queue(1, '0s', {
+      processes: {
+        worker: poller(
+          "UPDATE jobs SET id = id + 1, done = id = 20, due = now() + interval '1 min' WHERE due <= now()",
+        ),
+      },
+    }),
+    ['holds', 36_495],
+  ],
+  [
+    'does not skip from a delay to a later deadline',
+    queue(1, '10 min', { processes: { worker: poller(`${finishOne} AND now() < due + interval '5 minutes'`) } }),
+    ['holds', 601],
+  ],
+  [
     'ends although a poller is never idle',
     queue(1, '0s', { processes: { worker: poller('INSERT INTO runs VALUES (1)') } }),
     ['violated', 86_400],
@@ -99,6 +115,23 @@ test.each([
     counterexample?.violated,
     counterexample?.run.world.table('q', 'runs').size,
   ]).toEqual([[[], [name]], [name], 1]);
+});
+
+test.each([
+  ['an unsent row', ['SELECT 1'], 'violated'],
+  ['a row that was sent', ['SELECT event_id FROM outbox', 'for each row', 'send to out', 'end'], 'holds'],
+])('drained after a cleanup job deletes %s', async (_, relayCode, verdict) => {
+  const schema = `CREATE TABLE outbox (event_id text, at timestamptz DEFAULT now(), sent timestamptz);`;
+  const source = queue(0, '0s', {
+    databases: { q: { schema, roles: { source: { table: 'outbox', event: 'event_id', pending: 'sent' } } } },
+    topics: { out: { partitions: 1 } },
+    actors: { shop: { database: 'q' } },
+    processes: { relay: poller(...relayCode), cleaner: poller("DELETE FROM outbox WHERE at < now() - interval '2s'") },
+    invariants: ['drained'],
+    recovery: '3s',
+    steps: [{ shop: "INSERT INTO outbox VALUES ('e1')" }],
+  });
+  expect(await summarize(source)).toEqual([verdict, 3]);
 });
 
 test('retention does not finish the record that a consumer is stuck on', async () => {
