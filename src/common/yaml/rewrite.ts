@@ -3,6 +3,7 @@
 import { type Document, isMap, parseDocument, Scalar } from 'yaml';
 import { expandAliases } from './anchors.js';
 import { normalizeSource } from './normalize-source.js';
+import { keepNumberText } from './number-text.js';
 import { pairsOf, spanOf, valueNode } from './reader.js';
 import { parseYaml } from './syntax.js';
 
@@ -10,7 +11,7 @@ type Path = readonly string[];
 
 /** Aliases are expanded first, so that an edit changes only its own path and never removes an anchor in use. */
 function parseExpanded(source: string, schema: 'core' | 'failsafe' = 'core'): Document {
-  const document = parseDocument(source, { schema });
+  const document = parseDocument(source, { schema, customTags: keepNumberText });
   expandAliases(document);
   return document;
 }

@@ -4,6 +4,7 @@ import { formatDuration } from '../../../common/base/time.js';
 import { declaredName, listDeclared } from '../../../common/model/instance-name.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
+import { keepNumberText } from '../../../common/yaml/number-text.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { withSeededFunctions } from '../../../servers/postgres/sql/unrepeatable.js';
@@ -77,7 +78,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   const root = asMap(base.scenario.sharedSetup?.root.clone() ?? contents);
   const branch = asMap(asMap(root.get('branches')).get(base.branch ?? ''));
   for (const owner of [root, branch]) splitInstances(asMap(owner.get('processes')), base.scenario.processes);
-  const document = new Document<Node>({}, { customTags: [requestLiteralTag] });
+  const document = new Document<Node>({}, { customTags: (tags) => [...keepNumberText(tags), requestLiteralTag] });
   const result = new YAMLMap();
   const setTopLevelKey = (key: string, value: unknown) => result.set(document.createNode(key), value);
   setTopLevelKey('id', script.id);
