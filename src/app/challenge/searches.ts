@@ -1,7 +1,7 @@
 import { formatDuration } from '../../common/base/time.js';
 import { listDeclared } from '../../common/model/instance-name.js';
 import { withItem } from '../../common/yaml/rewrite.js';
-import type { PartitionerName } from '../../servers/kafka/producer/partitioner.js';
+import { type PartitionerName, partitionOfKey } from '../../servers/kafka/producer/partitioner.js';
 import type { Run } from '../../simulator/engine/run.js';
 import { programOf } from '../../simulator/programs/registry.js';
 import type { FixChallenge } from '../../simulator/scenario/challenge.js';
@@ -18,14 +18,16 @@ export type SearchLimits = Pick<BaseScenario, 'processes' | 'instances' | 'parti
 };
 
 /** Plans the searches of a branch from its fault-free run. */
-export function planSearches(challenge: FixChallenge, { processes }: Scenario, run: Run): SearchLimits[] {
+export function planSearches(challenge: FixChallenge, { processes, topics }: Scenario, run: Run): SearchLimits[] {
   const {
     maxFaults = challenge.maxFaults,
     runsLast = challenge.runsLast,
     instances = [],
     partitions,
   } = challenge.searches.find(({ branch }) => branch === run.branch.name) ?? {};
-  const partitioning = partitions ? { partitions, partitioner: choosePartitioner(run) } : undefined;
+  // A step may name any partition that its topic declares.
+  const count = partitions && Math.max(partitions, ...topics.map((topic) => topic.partitions));
+  const partitioning = count ? { partitions: count, partitioner: choosePartitioner(run, count) } : undefined;
   if (instances.length > 0) return [{ maxFaults, runsLast, partitioning, processes: 1, instances: new Map(instances) }];
   const endpoints = listDeclared(processes).filter((spec) => programOf(spec).request);
   // Fewer instances are searched too: each one gets every record, so one can repair what another loses.
@@ -38,14 +40,24 @@ export function planSearches(challenge: FixChallenge, { processes }: Scenario, r
   }));
 }
 
-/** Different keys can hash to one partition by chance, so keys count only if different records share one. */
-function choosePartitioner({ trace }: Run): PartitionerName {
-  const records = eventsOf(trace, 'record-appended').filter(({ record }) => record.key !== null);
+/**
+ * Different keys can hash to one partition by chance, so keys count only if different records share one. Then the hash
+ * function that spreads them best is used.
+ */
+function choosePartitioner({ trace }: Run, partitions: number): PartitionerName {
+  const allRecords = eventsOf(trace, 'record-appended');
+  const records = allRecords.filter(({ record }) => record.key !== null);
   const keys = new Set(records.map(({ record }) => JSON.stringify([record.topic, record.key])));
   const events = new Set(
     records.map(({ record, event }) => JSON.stringify([record.topic, record.key, event ?? record.value])),
   );
-  return keys.size < events.size ? 'kafkajs' : 'round-robin';
+  if (keys.size === events.size) return 'round-robin';
+  // The other hashing partitioners do not spread records without a key.
+  if (records.length < allRecords.length) return 'kafkajs';
+  const countUsed = (name: PartitionerName) =>
+    new Set(records.map(({ record }) => `${record.topic}-${partitionOfKey(name, record.key ?? '', partitions)}`)).size;
+  const candidates: PartitionerName[] = ['kafkajs', 'crc32', 'fnv-1a'];
+  return candidates.reduce((best, name) => (countUsed(name) > countUsed(best) ? name : best));
 }
 
 /**

@@ -217,6 +217,43 @@ test.each(designs)('the final challenge grades %s', { tags: 'slow' }, async (_, 
   expect(await grade('build-it-all', texts, branches, onlySearches)).toMatchSnapshot();
 });
 
+/** Grades a handler that loses an update if two instances overlap. `records` are the keys of `produce` steps. */
+async function gradeCounter(records: string[], condition: string, id = ':id', partitions = 1): Promise<string> {
+  const code = JSON.stringify(
+    lines(`INSERT INTO seen VALUES (${id})`, 'SELECT n FROM total', 'UPDATE total SET n = :n + 1', 'commit offset'),
+  );
+  const text = `id: counter
+databases: { d: { schema: "CREATE TABLE seen (id bigint CHECK (id % 100 > 0)); CREATE TABLE total AS SELECT 0 AS n" } }
+topics: { t: { partitions: ${partitions} } }
+groups: { g: { topic: t, reset: earliest } }
+processes: { h: { program: handler, database: d, group: g, code: commit offset } }
+actors: { shop: {} }
+invariants:
+  - drained
+  - { name: counted, sql: SELECT n FROM total WHERE n <> (SELECT count(DISTINCT id) FROM seen), message: Miscounted. }
+challenge: { goal: Count., max-faults: 0, solution: { code: { h: ${code} } }, ${condition} }
+branches:
+  main:
+    steps: [${records.map((record) => `{ shop: { produce: { topic: t, ${record} } } }`)}, { run: h }]
+`;
+  const loaded = loadFile({ ...(await readScenario('mend-the-relay')), text }, 'en');
+  return (await attack(loaded, solutionTexts(present(loaded.scenario.challenge, 'challenge')), server)).kind;
+}
+
+const twoPartitions = 'searches: { main: { partitions: 2, instances: { h: 2 } } }';
+const backlog = `backlog: { id: "\${n}" }`;
+const keyed = (...keys: string[]) => keys.map((key, index) => `key: ${key}, value: { id: ${index + 1} }`);
+
+test.each<[string, Parameters<typeof gradeCounter>, string]>([
+  ['separates two keys although one repeats', [keyed('a', 'b', 'a'), twoPartitions], 'lost'],
+  ['keeps a partition that a step names', [['partition: 2, value: { id: 1 }'], twoPartitions, ':id', 3], 'won'],
+  ['copies an escaped expression into a backlog', [[`value: { id: 1, note: "$\${x}" }`], backlog], 'won'],
+  ['changes a key together with its field', [keyed('1'), backlog, ':key'], 'won'],
+  ['keeps all digits of a bigint', [['value: { id: 1234567890123456789 }'], twoPartitions], 'won'],
+])('grading a counter %s', { tags: 'slow' }, async (_, options, result) => {
+  expect(await gradeCounter(...options)).toBe(result);
+});
+
 test.each([
   [{ outage: 'ordres' }, '"ordres" is neither a topic that a process sends to nor a table'],
   [{ outage: 'billing.paymets' }, '"billing.paymets" is neither a topic'],

@@ -139,7 +139,7 @@ async function pollUntilSend(poller: Process, world: World): Promise<void> {
 
 const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
 
-/** A field stays a number if it is one in the original. */
+/** A field stays a number if it is one in the original. A key that equals a field changes with it. */
 function copyInput(input: FirstInput, fields: Readonly<Record<string, string>>, number: number): ScheduledStep {
   const copyFields = <Value>(original: Readonly<Record<string, Value>>, toNumber: (text: string) => Value) => {
     const changed = Object.entries(fields).map(([name, template]) => {
@@ -150,6 +150,9 @@ function copyInput(input: FirstInput, fields: Readonly<Record<string, string>>, 
   };
   if ('request' in input) return { run: input.actor, request: copyFields(input.request, (literal) => ({ literal })) };
   const { actor, topic, key, value } = input;
-  const record = { topic, ...(key !== null && { key }), value: copyFields(value, Number) };
-  return { yaml: `${actor}: { produce: ${JSON.stringify(record)} }` };
+  const copy = copyFields(value, Number);
+  const keyField = Object.keys(fields).find((name) => String(value[name]) === key);
+  const record = { topic, ...(key !== null && { key: keyField ? String(copy[keyField]) : key }), value: copy };
+  const escapedRecord = JSON.stringify(record).replaceAll('${', () => '$${');
+  return { yaml: `${actor}: { produce: ${escapedRecord} }` };
 }
