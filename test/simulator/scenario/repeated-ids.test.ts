@@ -52,3 +52,8 @@ test.each([
       : loaded.diagnostics;
   expect(found.map(({ args }) => args)).toEqual(expected);
 });
+
+test('a copy with an extra field is a deliberate duplicate', () => {
+  const loaded = loadScenario(`${setup.replace('n: 2', 'n: 1, attempt: 2')}  - P: {produce: e1}\n  - P: {produce: e2}`);
+  expect(loaded.kind === 'scenario' && loaded.warnings.filter(({ code }) => code === 'repeated-event-id')).toEqual([]);
+});

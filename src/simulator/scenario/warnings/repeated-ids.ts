@@ -15,8 +15,10 @@ interface Send {
   readonly idInTopic: string;
   /** The name of the declared event; null for an inline record. */
   readonly event: string | null;
-  /** The key and the payload. */
-  readonly content: string;
+  /** The key as JSON. */
+  readonly key: string;
+  /** Undefined if the payload contains expressions. */
+  readonly value: string | null | undefined;
   readonly count: number;
   readonly span: Span;
   readonly line: number;
@@ -45,13 +47,20 @@ export function warnOfRepeatedIds(sends: readonly Send[], reader: Reader): void 
 export function warnOfSharedIds(sends: readonly Send[], reader: Reader): void {
   const firstSends = new Map<string, Send>();
   for (const send of sends) {
-    const { span, id, idInTopic, event, content, count } = send;
+    const { span, id, idInTopic, event, count } = send;
     if (event === null || count > 1) continue;
     const first = firstSends.get(idInTopic);
     if (!first) firstSends.set(idInTopic, send);
-    else if (first.event !== event && first.content !== content)
+    else if (first.event !== event && !isCopy(send, first))
       reader.report('repeated-event-id', span, { id, why: 'events', line: first.line });
   }
+}
+
+/** A copy may append JSON fields, such as an attempt number. */
+function isCopy({ key, value }: Send, original: Send): boolean {
+  if (key !== original.key) return false;
+  const appendsFields = original.value?.endsWith('}') && value?.startsWith(`${original.value.slice(0, -1)},`);
+  return value === original.value || Boolean(appendsFields);
 }
 
 export function initialSends(topics: readonly TopicSpec[], parsed: ParsedScenario, reader: Reader): Send[] {
@@ -62,8 +71,8 @@ export function initialSends(topics: readonly TopicSpec[], parsed: ParsedScenari
       const id = findEventId(record, topics);
       const span = parsedRecords?.[index]?.span;
       if (id === null || !span) return [];
-      const content = JSON.stringify([key, value]);
-      return { id, idInTopic: `${name} ${id}`, event, content, count, span, line: reader.lineAt(span.start) };
+      const line = reader.lineAt(span.start);
+      return { id, idInTopic: `${name} ${id}`, event, key: JSON.stringify(key), value, count, span, line };
     });
   });
 }
@@ -79,7 +88,8 @@ export function collectSends(steps: readonly StepPair[], topics: readonly TopicS
       id,
       idInTopic: `${topic} ${id}`,
       event,
-      content: JSON.stringify([constantKey === undefined ? key : constantKey, constantPayload(value)]),
+      key: JSON.stringify(constantKey === undefined ? key : constantKey),
+      value: constantPayload(value),
       count: step.count,
       span: parsed.action?.span ?? parsed.span,
       line: step.line,
