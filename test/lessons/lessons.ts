@@ -74,7 +74,7 @@ describe.each(cases)('$name', (suiteCase) => {
     test.each(LANGUAGES)('is short by default, answers its questions and suggests what to try, in %s', (lang) => {
       const printed = renderText(
         { scenario, runs, options: { target: name, variant, lang } },
-        { color: 0, tables: 'changed', columns: 80 },
+        { color: 0, tables: 'changed', columns: 80, omitsListings: true },
       );
       expect(printed.trimEnd().split('\n').length).toBeLessThanOrEqual(150);
       const shown = scenario.branches.filter(({ isAlwaysShown }, index) => index === 0 || isAlwaysShown);

@@ -1,10 +1,10 @@
 // A menu on one line, which leaves the screen to the panel above it. The panel disappears with the menu.
 
 import { createPrompt, isEnterKey, useKeypress, useState } from '@inquirer/core';
+import { cliMessages } from '../../app/cli-messages.js';
 import { present } from '../../common/base/assert.js';
 import { packItems } from '../../common/text/layout.js';
 import { createPalette } from '../../common/text/paint.js';
-import { cliMessages } from '../../app/cli-messages.js';
 import { wrapPromptText, wrapSuffix } from './prompt-layout.js';
 import { detectDisplay } from './terminal.js';
 
@@ -41,6 +41,11 @@ export const rowMenu = createPrompt<number, RowMenuConfig>(({ panel, message, ch
   if (isDone) return `${paint.good('✔')} ${question} ${paint.code(wrapSuffix(message, name, columns))}`;
   const labels = choices.map(({ label = '' }, position) => (position === index ? `[${label}]` : label));
   const row = packItems(labels, ' ·', 2, columns).map((line) => line.replace(/\[.*\]/, (label) => paint.code(label)));
-  const help = packItems([`❯ ${name}${disabled ? ` (${disabled})` : ''}`, `← → ${cliMessages().prompts.keys}`], ' ·', 0, columns);
+  const help = packItems(
+    [`❯ ${name}${disabled ? ` (${disabled})` : ''}`, `← → ${cliMessages().prompts.keys}`],
+    ' ·',
+    0,
+    columns,
+  );
   return [...panel, `? ${question}`, ...row, ...help.map((line) => paint.quiet(line))].join('\n') + hideCursor;
 });

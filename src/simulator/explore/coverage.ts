@@ -10,7 +10,7 @@ import { type RunSetup, selectedBranch } from './free-run/setup.js';
 import type { State } from './search/state-graph.js';
 
 interface CoveredProgram {
-  /** The name of its first instance. */
+  /** The name of its first process, as the scenario declares it. */
   readonly name: string;
   readonly instances: number;
   /** Whether the `processes` option adds instances. */
@@ -48,7 +48,7 @@ export function measureCoverage(
       const first = present(instances[0], 'instance');
       const requests = instances.flatMap(({ name }) => script.requests.get(name) ?? []);
       return {
-        name: first.name,
+        name: first.instanceOf ?? first.name,
         instances: instances.length,
         isScalable: isScalable(first),
         requests: programOf(first).request ? requests.length : null,

@@ -18,7 +18,10 @@ describe('a report that is longer than the screen', () => {
     const terminal = start();
     const screenful = await terminal.shown(paused);
     terminal.press(' ');
-    const first = screenful + (await terminal.shown(paused));
+    const listing = await terminal.shown(paused);
+    expect([listing.includes('Code of history'), steps(listing)]).toEqual([true, undefined]);
+    terminal.press(' ');
+    const first = screenful + listing + (await terminal.shown(paused));
     expect(steps(screenful)).toBe('1234');
     terminal.press(' ');
     const question = await terminal.shown(paused);

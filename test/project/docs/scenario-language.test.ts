@@ -1,7 +1,7 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { type Document, isSeq, parse, parseDocument } from 'yaml';
+import { type Document, isSeq, parseDocument } from 'yaml';
 import { runBranch } from '../../../src/simulator/engine/run.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { cli, inFolder } from '../../support/cli.js';
@@ -12,7 +12,7 @@ const examplesIn = (page: string) => codeBlocks(readText(page), 'yaml');
 const index = 'docs/reference/scenarios/README.md';
 const invariants = 'docs/reference/scenarios/invariants.md';
 const [setup = ''] = examplesIn(index);
-const [withActors = '', stepsOfTemplate = ''] = examplesIn('docs/guide/02-scenarios.md');
+const [guideExample = ''] = examplesIn('docs/guide/02-scenarios.md');
 const examples = [
   ...listPages('docs/reference/scenarios')
     .filter((page) => page !== index && page !== invariants)
@@ -55,20 +55,12 @@ test.each(examples)('%s runs as expected', async (_, part) => {
 });
 
 test('the reference has examples', () => {
-  expect(examples).toHaveLength(38);
+  expect(examples).toHaveLength(41);
 });
 
-test('the first example of the guide runs as written, without a warning', async () => {
+test('the example of the guide runs as written, without a warning', async () => {
   await inFolder(async (cwd) => {
-    writeFileSync(join(cwd, 'redelivery.yaml'), withActors);
+    writeFileSync(join(cwd, 'redelivery.yaml'), guideExample);
     expect(await cli(['run', 'redelivery.yaml'], { cwd })).toMatchObject({ code: 0, err: '' });
-  });
-});
-
-test('the second example of the guide has the steps of the template, without their texts', async () => {
-  await inFolder(async (cwd) => {
-    await cli(['new', 'mine', '--template', 'program'], { cwd });
-    const { steps } = parse(readFileSync(join(cwd, 'mine.yaml'), 'utf8')) as { steps: Record<string, unknown>[] };
-    expect(parse(stepsOfTemplate)).toEqual({ steps: steps.map(({ say, ask, ...step }) => step) });
   });
 });

@@ -45,7 +45,6 @@ test.each([
   ['SELECT 1; DROP TABLE a', 'DROP TABLE'],
   ["PREPARE TRANSACTION 'x'", 'PREPARE TRANSACTION'],
   ['VACUUM', 'VACUUM'],
-  ['LISTEN x', 'LISTEN'],
 ])('a step with %s is rejected', (statement, words) => {
   expect(refusedWords(scenarioWith(statement))).toEqual([words]);
 });

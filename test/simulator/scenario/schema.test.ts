@@ -26,7 +26,7 @@ test('each definition is used, and each reference has one', () => {
 });
 
 test.each(bundledIds())('%s matches the schema', (id) => {
-  validate(parse(bundledText(id)));
+  validate(parse(bundledText(id), { merge: true }));
   expect(validate.errors).toBeNull();
 });
 

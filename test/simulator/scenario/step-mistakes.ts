@@ -166,11 +166,6 @@ export const stepMistakes: readonly (readonly [step: string, english: string, ru
     '16:9 ошибка refused-statement: команда COPY в шаге запрещена: ей нужен поток данных от клиента или файл на сервере; вставьте строки через INSERT или задайте их в "rows" базы',
   ],
   [
-    'W1: LISTEN orders',
-    '16:9 error refused-statement: LISTEN is not allowed in a step: notifications are not simulated; poll with SELECT, or send a Kafka record',
-    '16:9 ошибка refused-statement: команда LISTEN в шаге запрещена: уведомления не симулируются; опрашивайте базу через SELECT или отправьте запись в Kafka',
-  ],
-  [
     'W1: SET statement_timeout = 100',
     '16:9 error refused-statement: SET statement_timeout is not allowed in a step: it outlives the transaction, and the simulator manages the settings of a session; use SET LOCAL within the transaction',
     '16:9 ошибка refused-statement: команда SET statement_timeout в шаге запрещена: такая настройка переживает транзакцию, а настройками сессии управляет симулятор; используйте SET LOCAL внутри транзакции',

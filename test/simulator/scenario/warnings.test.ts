@@ -230,6 +230,10 @@ const rows: Row[] = [
     diagnosticExamples['never-compacted'].wrong,
     '8:30 never-compacted: tickets is never compacted here: the cleaner leaves the active segment alone, and that stays active for 7 days; add "segment.ms: 1m", and send a record after that time',
   ],
+  [
+    diagnosticExamples['unknown-command'].wrong,
+    '14:7 unknown-command: in line 2 of the code: the line with "efect" is neither a command nor an SQL statement; did you mean "effect NAME", "effect NAME key :name"?',
+  ],
   ['steps: []', '1:5 no-steps: nothing happens in this scenario; give it "steps"'],
   [
     'invariants: []\nsteps:\n  - run: history',

@@ -37,7 +37,7 @@ describe('the cases of a scenario', () => {
 
   test('include every variant that a bundled scenario names', () => {
     const all = bundledScenarios().flatMap((scenario) => declaredCases(scenario).map(({ name }) => name));
-    expect(all).toHaveLength(111);
+    expect(all).toHaveLength(114);
     expect(new Set(all).size).toBe(all.length);
   });
 

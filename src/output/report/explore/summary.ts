@@ -109,7 +109,8 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
   }
   const { coverage } = exploration;
-  const budgetHint = complete ? [] : [outcome.incomplete];
+  const whyIncomplete = exploration.hitStateLimit ? outcome.tooManyStates : outcome.incomplete;
+  const budgetHint = complete ? [] : [whyIncomplete];
   if (exercisedNothing(coverage)) return [outcome.nothingExercised, ...budgetHint];
   if (coverage.invariants.every(({ isDeclared }) => !isDeclared)) {
     const hasCheckedDrain = coverage.invariants.some(({ isExercised }) => isExercised);
@@ -120,7 +121,7 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     const text = isPartial || !complete ? outcome.onlyExempt : outcome.holdsExceptExempt;
     return [text(notGuaranteed.join(', ')), ...budgetHint];
   }
-  if (!complete) return [expected === 'breaks' ? outcome.holdsSoFarDespiteBug : outcome.holdsSoFar, outcome.incomplete];
+  if (!complete) return [expected === 'breaks' ? outcome.holdsSoFarDespiteBug : outcome.holdsSoFar, whyIncomplete];
   if (expected === 'breaks') return [outcome.holdsDespiteBug];
   if (exploration.unavoidable.schedules > 0n) return [outcome.onlyUnavoidable];
   if (isPartial) return [outcome.holdsInPart];

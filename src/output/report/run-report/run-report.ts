@@ -155,7 +155,9 @@ export class RunReport {
     const answer = quiz ? format.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
     const violations = violationLines(step.violations, format);
     const omitsState = format.options.omitsState && violations.length === 0;
-    const stateLines = omitsState ? [] : storeLines(step, world, this.#databases, format, violations, this.#unusedNames);
+    const stateLines = omitsState
+      ? []
+      : storeLines(step, world, this.#databases, format, violations, this.#unusedNames);
     const foldsSharedSteps = typeof format.options.branch !== 'number' && format.options.tables !== 'all';
     const foldedCount = foldsSharedSteps
       ? this.#sharedSteps.foldedBefore(step.began, [...heading, ...body, ...violations].join('\n'))

@@ -90,7 +90,7 @@ export const exploration = {
   coverage: {
     instances: (list: string) => `Instances: ${list}.`,
     checked: (groups: string) => `Checked ${groups}.`,
-    times: { always: 'throughout', end: 'only at the end', eventually: 'at the end, after recovery' },
+    times: { always: 'throughout', end: 'only at the end', eventually: 'after a final restart and recovery' },
     suggestAlways: 'To check a query after every commit, add "when: always".',
     notExercised: (names: string) => `Nothing to check for ${names}.`,
     noPendingWork:
@@ -143,6 +143,7 @@ export const exploration = {
     violatedByActorFault: "Violation found when a fault is injected into an actor's step.",
     /** This message and the next are appended to one of the messages above. */
     violated: (invariants: string) => `Violated: ${invariants}.`,
+    tooManyStates: 'The search is incomplete, because it reached its limit of states.',
     incomplete: 'The search is incomplete; a larger --budget may find more.',
   },
   /** Browser replacements for the messages that mention a command-line flag. */

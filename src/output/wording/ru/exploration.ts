@@ -82,7 +82,11 @@ export const exploration = {
   coverage: {
     instances: (list) => `Инстансы: ${list}.`,
     checked: (groups) => `Проверено ${groups}.`,
-    times: { always: 'на всём прогоне', end: 'только в конце', eventually: 'в конце, после восстановления' },
+    times: {
+      always: 'на всём прогоне',
+      end: 'только в конце',
+      eventually: 'после финального перезапуска и восстановления',
+    },
     suggestAlways: 'Чтобы проверять запрос после каждого коммита, добавьте "when: always".',
     notExercised: (names) => `Нечего было проверять: ${names}.`,
     noPendingWork:
@@ -130,6 +134,7 @@ export const exploration = {
     violatedByActorOrder: 'Найдено нарушение как минимум при одном порядке шагов акторов.',
     violatedByActorFault: 'Найдено нарушение при сбое на шаге актора.',
     violated: (invariants) => `Нарушено: ${invariants}.`,
+    tooManyStates: 'Перебор не завершён: достигнут лимит состояний.',
     incomplete: 'Перебор неполный, попробуйте увеличить --budget.',
   },
   inPage: {

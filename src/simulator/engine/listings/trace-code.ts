@@ -78,7 +78,9 @@ class ParticipantTracer {
     this.#lastUnit = place.unit;
     if (segment.end) this.#postponedPasses.clear();
     if (segment.end?.state !== 'crashed' || isCrash(segment.operations.at(-1)?.fault?.kind)) return;
-    const crashedBefore = passes?.at(-1)?.next?.line ?? (place.lastLine && place.lastLine + 1);
+    // A crash after an error belongs to the line that failed, not to its error handler.
+    const next = counted.at(-1)?.error ? null : passes?.at(-1)?.next;
+    const crashedBefore = next?.line ?? (place.lastLine && place.lastLine + 1);
     this.places.set(segment.end, { unit: place.unit, isListed, ...(crashedBefore && { crashedBefore }) });
   }
 

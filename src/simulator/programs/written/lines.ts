@@ -83,6 +83,12 @@ export function scanNesting(tokens: readonly Token[]) {
   return { depth, openCases, topLevelWords };
 }
 
+/** Whether an UPDATE, or a SEARCH or CYCLE clause, still lacks its SET. */
+function awaitsSetClause(words: readonly string[]): boolean {
+  const index = words.findLastIndex((word) => ['update', 'search', 'cycle', 'set'].includes(word));
+  return index >= 0 && words[index] !== 'set' && !['for', 'key'].includes(words[index - 1] ?? '');
+}
+
 /** Whether `token`, the first token on its line, starts a new instruction. */
 function startsInstruction(precedingTokens: readonly Token[], token: Token, next: Token | undefined): boolean {
   const { depth, openCases, topLevelWords } = scanNesting(precedingTokens);
@@ -97,6 +103,8 @@ function startsInstruction(precedingTokens: readonly Token[], token: Token, next
   if (depth > 0) return ['commit', 'begin', 'send'].includes(word);
   if (word === 'on') return ['duplicate', 'bad', 'any', 'error'].includes(next?.value ?? '');
   if (word === 'do') return next !== undefined && continuesDo(next);
+  if (word === 'set')
+    return !['alter', 'create'].includes(verb) && !awaitsSetClause(topLevelWords) && !expectsMore(precedingTokens);
   if (word === 'for') return next?.value === 'each';
   if (word === 'else' || word === 'end') return openCases <= 0;
   if (!queries.includes(word)) return [...keywords, ...otherVerbs].includes(word);

@@ -97,7 +97,9 @@ describe('without a terminal', () => {
 
   it('show lists the code as lines', async () => {
     const { out } = await cli(['show', id]);
-    expect(out).toContain('      INSERT INTO payments VALUES (:event_id, :customer, :amount)\n      commit offset\n');
+    expect(out).toContain(
+      '      1  INSERT INTO payments VALUES (:event_id, :customer, :amount)\n      2  commit offset\n',
+    );
     expect(out).not.toMatch(/own-handler|options \(/);
   });
 });

@@ -81,7 +81,7 @@ describe('usage errors of new', () => {
     [[], 'a new scenario needs an id: inbox-sim new <id>'],
     [
       ['one'],
-      'a new scenario needs a template: use --template operations or --template program or --template challenge',
+      'a new scenario needs a template: use --template code or --template operations or --template program or --template challenge',
     ],
     [['One', '--template', 'program'], expect.stringMatching(/^"One" is not a valid id; /)],
     [['../one', '--template', 'program'], expect.stringMatching(/^"\.\.\/one" is not a valid id; /)],

@@ -9,6 +9,12 @@ function answered(lines: string, ...args: string[]): Promise<CliResult> {
   return cli(['run', 'commit-lost-in-network', '--predict', ...args], { input: lines });
 }
 
+/** The listing does not fit on the first screen, so the pager pauses before it. */
+async function skipToQuestion(terminal: SimulatedTerminal): Promise<void> {
+  await terminal.shown(/q quit/);
+  terminal.press('a');
+}
+
 describe('run --predict', () => {
   test('asks, shows the step and explains it, with answers from a pipe and output to a file', async () => {
     await inFolder(async (folder) => {
@@ -50,6 +56,7 @@ describe('run --predict', () => {
     await inFolder(async (cwd) => {
       const args = ['run', 'commit-lost-in-network', '--predict', '--tables', 'none'];
       const terminal = new SimulatedTerminal(args, { cwd });
+      await skipToQuestion(terminal);
       await terminal.shown(/What will history know\?[\s\S]*↑ ↓/);
       terminal.press('\u001b[B\u001b[B\r');
       await terminal.shown(/✓ Correct\. A COMMIT that never[\s\S]*q quit/);
@@ -59,6 +66,7 @@ describe('run --predict', () => {
       await terminal.shown(/Correct answers: 1 of 1\./);
       expect(await terminal.ended).toBe(130);
       const other = new SimulatedTerminal(args, { cwd });
+      await skipToQuestion(other);
       await other.shown(/↑ ↓/);
       other.press('\u0004');
       expect(await other.ended).toBe(3);
@@ -69,6 +77,7 @@ describe('run --predict', () => {
 test('a wrong answer is never marked correct, nor a correct answer wrong', () =>
   inFolder(async (cwd) => {
     const terminal = new SimulatedTerminal(['run', 'commit-lost-in-network', '--predict', '--tables', 'none'], { cwd });
+    await skipToQuestion(terminal);
     await terminal.shown(/\? Your answer[\s\S]*↑ ↓/);
     terminal.press('\r');
     const shown = await terminal.shown(/The answer is/);

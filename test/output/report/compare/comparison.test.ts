@@ -29,8 +29,8 @@ async function compared(text: string, names: readonly [string, string], lang: La
   const left = variant(names[0]);
   const right = variant(names[1]);
   const runs = {
-    left: await runAllBranches(scenario, server, { variant: left.name }),
-    right: await runAllBranches(scenario, server, { variant: right.name }),
+    left: await runAllBranches(scenario, server, { variant: left.name, withViolationSteps: true }),
+    right: await runAllBranches(scenario, server, { variant: right.name, withViolationSteps: true }),
   };
   return compare(scenario, { left, right }, runs, lang, null);
 }
@@ -107,6 +107,18 @@ describe('a comparison', () => {
       "small
       p: variant inbox: saves the event id with the row to deduplicate, then commits the offset
       p: variant no-inbox, deliberate bug: has no inbox, so every delivery adds a row
+
+      Code of history: - inbox, + no-inbox
+        1  1    BEGIN
+        2    -  INSERT INTO inbox(event_id) VALUES (:event_id)
+        3    -    ON CONFLICT (event_id) DO NOTHING RETURNING event_id -- tryInbox
+        4    -  if row
+        5  2      INSERT INTO history_events(…) VALUES (…) -- saveHistory
+        6  3      COMMIT
+        7    -  else
+        8    -    ROLLBACK
+        9    -  end
+       10  4    commit offset
 
       1  publisher sends e1                                                   offset 0
 

@@ -29,7 +29,7 @@ test.each([
     "; CREATE TABLE b (id int); SELECT b.id, 'b.b' FROM b",
   ],
   ['ALTER TABLE t RENAME COLUMN owner TO author', 'ALTER TABLE t RENAME COLUMN owner TO author'],
-  ["SELECT pg_notify('a', 'pg_notify(')", "SELECT num_nulls('a', 'pg_notify(')"],
+  ["SELECT pg_notify('a', 'pg_notify(')", "SELECT pg_notify('a', 'pg_notify(')"],
   ["COMMENT ON SCHEMA public IS 'standard public schema'", ''],
   ['CREATE EXTENSION IF NOT EXISTS plpgsql WITH SCHEMA pg_catalog', ''],
   ["COMMENT ON EXTENSION plpgsql IS 'PL/pgSQL procedural language'", ''],

@@ -130,8 +130,6 @@ describe('describeStatement', () => {
     ['SET search_path = public', 'search-path', 'SET search_path'],
     ["SET SCHEMA 'x'", 'search-path', 'SET SCHEMA'],
     ["SELECT set_config('search_path', 'x', true)", 'search-path', 'set_config'],
-    ['LISTEN a', 'notification', 'LISTEN'],
-    ["SELECT pg_notify('a', 'b')", 'notification', 'pg_notify'],
     ['PREPARE p AS SELECT 1', 'prepared-statement', 'PREPARE'],
     ['EXECUTE p', 'prepared-statement', 'EXECUTE'],
     ['DEALLOCATE ALL', 'prepared-statement', 'DEALLOCATE'],

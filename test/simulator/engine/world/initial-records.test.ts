@@ -10,7 +10,7 @@ end: {log: {t: {0: [e1-1, e1-2, e1]}}, tables: {history.inbox: [{event_id: e1}]}
 test('a group continues after the records that it had read, and they are not lost', async () => {
   const ended = await onScenario(partlyRead, 'run');
   expect(ended).toMatchObject(passed);
-  expect(ended.out).toContain('Kafka at the start: t 3 records, group g at offset 2 1 ');
+  expect(ended.out).toContain('Kafka at the start: t 3 records, group g at offset 2 Code of p');
   expect((await onScenario(partlyRead, 'show')).out).toContain('record e1 x 2 record e1');
 });
 

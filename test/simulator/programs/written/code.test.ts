@@ -27,7 +27,11 @@ test.each<[string, CodeRole, string]>([
   ['end', 'handler', '1: this "end" has no matching "if" or "for"'],
   ['for each row\nelse\nend', 'poller', '2: this "else" has no matching "if"'],
   ['\n\nif inserted', 'handler', '3: write only this on the line: "if row", "if no row"'],
-  ['SELECT 1\non error', 'handler', '2: write only this on the line: "on duplicate", "on bad data", "on any error"'],
+  [
+    'SELECT 1\non error',
+    'handler',
+    '2: write only this on the line: "on duplicate", "on bad data", "on error 40001", "on any error"',
+  ],
   ['BEGIN\ncommit ofset', 'handler', '2: write only this on the line: "COMMIT", "commit offset"'],
   ['SELECT 1\nCOMMIT', 'handler', '2: COMMIT needs a BEGIN above it'],
   ['respond', 'handler', '1: only an endpoint has a client to respond to'],

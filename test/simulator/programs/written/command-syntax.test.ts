@@ -23,6 +23,7 @@ test.each([
   'UPDATE|effect e|SET wait = 1,|fail = 2|RETURNING|notify n',
   'INSERT INTO t (|fail|)|VALUES (1)|ON CONFLICT|DO|NOTHING',
   'SELECT * FROM t|FOR UPDATE|SKIP LOCKED|LIMIT 1',
+  'INSERT INTO t VALUES (1) ON CONFLICT (a) DO UPDATE|SET local = 1',
   'CALL effect(1)',
   "NOTIFY work,|'payload'",
 ])('stays one SQL statement, without a warning: %s', (code) => {
@@ -46,6 +47,7 @@ test.each([
   ['effect release', 'effect'],
   ['Effect send-mail KEY :id -- once', 'effect'],
   ['wait for notification or 5s', 'wait'],
+  ["SET LOCAL lock_timeout = '1s'", 'sql'],
   ['LISTEN work', 'sql'],
   ['UNLISTEN *', 'sql'],
   ["NOTIFY work, 'a'", 'sql'],
