@@ -60,6 +60,8 @@ export function Cell({ view, log, offset, lastOffset, order, summarizeValue }: C
   const violation = violationsIn(scene, log, offset).find(
     (candidate) => !record || record.at <= (scene.brokenAt.get(candidate) ?? 0),
   );
+  const position = log.positions.get(view.moment?.actor ?? '');
+  const isJustRead = view.moment?.message?.operation === 'fetch' && Boolean(view.moment.message.record) && position?.at === scene.at && position.offset === offset + 1;
   const head = (
     <div class="place-offset">
       <b>{lastOffset > offset ? `${offset}–${lastOffset}` : offset}</b>
@@ -82,6 +84,8 @@ export function Cell({ view, log, offset, lastOffset, order, summarizeValue }: C
       style={{ '--order': String(order) }}
       data-record={record?.offset}
       data-event={record?.event}
+      data-color={view.events.colorOf(record?.event)}
+      data-read={isJustRead}
       data-status={status}
       data-marker={marker?.outcome}
       data-lost={log.lost.get(offset)?.offset}

@@ -7,7 +7,7 @@ import type { View } from './view.js';
 export function IdleDatabases({ view }: { view: View }) {
   const { picture, cast, scene, words } = view;
   const [isOpen, setOpen] = useState(false);
-  const idle = picture.cast.filter((member) => !cast.includes(member));
+  const idle = picture.cast.filter((member) => member.kind === 'database' && !cast.includes(member));
   if (idle.length === 0) return null;
   const rowsIn = (name: string) =>
     scene.tables.reduce((sum, { database, rows }) => sum + (database === name ? rows.length : 0), 0);

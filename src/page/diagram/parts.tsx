@@ -1,22 +1,6 @@
-import type { ComponentChildren } from 'preact';
 import type { PictureViolation } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 import type { View } from './view.js';
-
-const maxMeasuredTexts = 12;
-
-/** Reserves the height of the longest of `texts`, so that the layout does not shift when the text changes. */
-export function StableHeight(props: { class: string; texts: readonly string[]; children: ComponentChildren }) {
-  const longest = [...new Set(props.texts)].sort((one, other) => other.length - one.length).slice(0, maxMeasuredTexts);
-  return (
-    <div class={`place-steady ${props.class}`}>
-      <div>{props.children}</div>
-      {longest.map((text) => (
-        <div key={text} data-reserve={text} />
-      ))}
-    </div>
-  );
-}
 
 export function ShowAll(props: { name: string; isOpen: boolean; words: Labels; onChange(isOpen: boolean): void }) {
   const { name, isOpen, words, onChange } = props;

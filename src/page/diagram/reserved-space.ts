@@ -124,9 +124,9 @@ export function cellIndex({ cells }: LogSpace, offset: number): number {
   return offset > (cells.at(-1) ?? 0) ? cells.length : cells.findLastIndex((firstOffset) => firstOffset <= offset);
 }
 
-const pixels = { cell: 66, cellWithStatus: 92, cellPadding: 15, perCharacter: 4, minTopic: 180 };
+const pixels = { cell: 96, cellWithStatus: 150, cellPadding: 44, perCharacter: 8, minTopic: 180 };
 
-/** Returns the width in pixels needed to draw the log in one row, with two text lines per cell for the event. */
+/** Returns the width in pixels needed to draw the log in one row. */
 export function logWidth(logSpace: LogSpace): number {
   const showsRecordStatus = logSpace.hasLastStable || logSpace.replicas > 0;
   const minCellWidth = showsRecordStatus ? pixels.cellWithStatus : pixels.cell;

@@ -5,7 +5,7 @@ import type { Scene } from '../../output/picture/scene.js';
 import { Term } from '../popup/terms.js';
 import { emptyTableSpace, topicsIn } from './reserved-space.js';
 import { Table } from './table.js';
-import { buildTableLines, buildTableNotes, type Line, measureHeight } from './table-lines.js';
+import { buildTableLines, buildTableNotes, type Line, listRolledBackLines, measureHeight } from './table-lines.js';
 import { Topic } from './topic.js';
 import type { View } from './view.js';
 
@@ -54,7 +54,7 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
                 name={table.name}
                 database={member.name}
                 columns={member.tables.find(({ name }) => name === table.name)?.columns ?? []}
-                lines={buildTableLines(scene, table)}
+                lines={[...buildTableLines(scene, table), ...listRolledBackLines(view.picture, scene, table)]}
                 tableSpace={reservedSpace.tables[primaryTableIndex(table.name)] ?? emptyTableSpace()}
                 notes={buildTableNotes(scene, table)}
                 view={view}

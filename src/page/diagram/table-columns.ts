@@ -18,7 +18,7 @@ const lastInformativeRank = 3;
 const maxCharacters = 24;
 const maxHolderCharacters = 10;
 /** `value` and `heading` are per character. */
-const pixels = { value: 7.3, heading: 6.7, padding: 10, sign: 18, lockIcon: 12 };
+const pixels = { value: 7.9, heading: 6.7, padding: 10, sign: 18, lockIcon: 12 };
 
 /** Returns the width of the first column, which shows the change symbol and the session that locks the row. */
 export function firstColumnWidth({ holderLength }: { readonly holderLength: number }): number {

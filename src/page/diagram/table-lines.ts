@@ -1,7 +1,7 @@
 import type { Row } from '../../common/model/sql.js';
 import { databaseId } from '../../output/picture/nodes.js';
-import type { PictureViolation } from '../../output/picture/picture.js';
-import { isSameRow, type Scene, type SceneTable } from '../../output/picture/scene.js';
+import type { Picture, PictureViolation } from '../../output/picture/picture.js';
+import { isSameRow, type Scene, type SceneTable, sceneAt } from '../../output/picture/scene.js';
 
 export interface Line {
   readonly values: Row;
@@ -14,6 +14,8 @@ export interface Line {
   /** The session that has locked the stored row with `FOR UPDATE`. */
   readonly holder?: string | undefined;
   readonly violation?: PictureViolation | undefined;
+  /** Set for an uncommitted row at the moment that discards it. */
+  readonly isRolledBack?: boolean;
 }
 
 /** A line below the rows. */
@@ -64,6 +66,16 @@ export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
     }
   }
   return lines;
+}
+
+/** Lists the uncommitted rows that the scene's last moment discarded. */
+export function listRolledBackLines(picture: Picture, { at }: Scene, table: SceneTable): Line[] {
+  const changes = (picture.moments[at - 1]?.changes ?? []).filter((change) => 'database' in change && change.database === table.database);
+  const sessions = changes.flatMap((change) => (change.kind === 'transaction' && !change.rows?.length ? change.session : []));
+  if (sessions.length === 0 || changes.some(({ kind }) => kind === 'row')) return [];
+  return buildTableLines(sceneAt(picture, at - 1), table)
+    .filter(({ session }) => session !== null && sessions.includes(session))
+    .map((line) => ({ ...line, at, isRolledBack: true }));
 }
 
 /**

@@ -1,3 +1,4 @@
+import { databaseId } from '../../output/picture/nodes.js';
 import { useMemo, useState } from 'preact/hooks';
 import type { Labels } from './labels.js';
 import { ShowAll, scrollableProps, ViolationNote } from './parts.js';
@@ -23,7 +24,7 @@ const minWidth = 200;
 const isStored = ({ session, sign }: Line) => session === null && sign !== '-';
 
 export function Table({ name, database, columns, lines, tableSpace, notes, view }: TableProps) {
-  const { words, moment } = view;
+  const { words } = view;
   const firstWidth = firstColumnWidth(tableSpace);
   const [ref, width] = useWidth();
   const [isOpen, setOpen] = useState(false);
@@ -47,10 +48,6 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
     minWidth,
     allColumns.reduce((sum, column) => sum + column.width, firstWidth),
   );
-  const wasJustWrittenBy = (session: string | null) =>
-    moment?.changes.some(
-      (change) => change.kind === 'transaction' && change.session === session && change.rows?.at(-1)?.table === name,
-    ) ?? false;
   const emptyText = isCallList ? words.noCalls : words.noRows;
   return (
     <div
@@ -62,12 +59,12 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
     >
       <div class="place-caption">
         <b title={name}>{name}</b>
-        <span class="place-count">{isCallList ? lines.length : words.rows(lines.filter(isStored).length)}</span>
+        {(isOpen || visibleLines.length < lines.length) && <span class="place-count">{words.rows(lines.filter(isStored).length)}</span>}
         {(isOpen || isTruncated) && <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />}
       </div>
       <div
         class="place-rows"
-        style={{ '--lines': String(tableSpace.height + 1) }}
+        style={{ '--lines': String(tableSpace.height) }}
         {...(isOpen && scrollableProps(name))}
       >
         <table aria-label={name}>
@@ -79,27 +76,7 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
             words={words}
           />
           {[...new Set(visibleLines.map(({ session }) => session))].map((session) => (
-            <tbody key={session} data-session={session} data-new={wasJustWrittenBy(session)}>
-              {session !== null && (
-                <tr>
-                  <th scope="rowgroup" colSpan={visibleColumns.length + 1}>
-                    {words.uncommitted(session)}
-                  </th>
-                </tr>
-              )}
-              {visibleLines
-                .filter((line) => line.session === session)
-                .map((line, index) => (
-                  <TableRow
-                    key={index}
-                    line={line}
-                    columns={visibleColumns}
-                    isOpen={isOpen}
-                    isCallList={isCallList}
-                    words={words}
-                  />
-                ))}
-            </tbody>
+<RowGroup key={session} view={view} name={name} database={database} lines={visibleLines.filter((line) => line.session === session)} columns={visibleColumns} isOpen={isOpen} />
           ))}
           {(lines.length === 0 || visibleLines.length < lines.length) && (
             <tfoot>
@@ -115,7 +92,7 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
           note.kind === 'violation' ? (
             <ViolationNote view={view} violation={note.violation} />
           ) : (
-            <div class="place-note place-wait" data-waiter={note.waiter} data-new={Boolean(moment?.message?.blockedBy)}>
+            <div class="place-note place-wait" data-waiter={note.waiter} data-new={Boolean(view.moment?.message?.blockedBy)}>
               {words.waitsFor(note.waiter, note.holders.join(', '))}
             </div>
           ),
@@ -153,16 +130,61 @@ function Head(props: {
   );
 }
 
-function TableRow(props: { line: Line; columns: Column[]; isOpen: boolean; isCallList: boolean; words: Labels }) {
-  const { line, columns, isOpen, isCallList, words } = props;
+interface RowProps {
+  readonly view: View;
+  readonly name: string;
+  readonly database: string | undefined;
+  readonly columns: readonly Column[];
+  readonly isOpen: boolean;
+}
+
+/** The committed rows, or one session's uncommitted rows. Their note comes last, so that a commit fills them in place. */
+function RowGroup({ lines, ...props }: RowProps & { readonly lines: readonly Line[] }) {
+  const { view: { moment, words }, name, columns } = props;
+  const { session, isRolledBack } = lines[0] ?? {};
+  const isJustWritten = moment?.changes.some(
+    (change) => change.kind === 'transaction' && change.session === session && change.rows?.at(-1)?.table === name,
+  );
+  return (
+    <tbody data-session={session} data-new={isJustWritten || isRolledBack} data-rolled-back={isRolledBack}>
+      {lines.map((line, index) => (
+        <TableRow key={index} line={line} {...props} />
+      ))}
+      {session && (
+        <tr>
+          <th scope="rowgroup" colSpan={columns.length + 1}>
+            {isRolledBack ? words.rolledBack : words.uncommitted(session)}
+          </th>
+        </tr>
+      )}
+    </tbody>
+  );
+}
+
+/** Whether the current statement read the event's row in this table, or inserted nothing because the table has one. */
+function findAccess({ view: { moment, events }, name, database = '' }: RowProps, event: string | undefined) {
+  const message = moment?.message;
+  if (!moment || !event || message?.to !== databaseId(database)) return undefined;
+  const [, verb, table] = /^(select|insert)\b.*?\b(?:from|into)\s+(\w+)/is.exec(message.request) ?? [];
+  if (table !== name || events.inMoment(moment) !== event) return undefined;
+  const result = `${moment.code?.result?.en} ${message.clientKnows.en}`;
+  const isEmpty = /\b(no|0) row|unique_violation/.test(result);
+  if (verb?.toLowerCase() === 'insert') return isEmpty ? 'conflict' : undefined;
+  return message.client === 'ok' && !isEmpty ? 'read' : undefined;
+}
+
+function TableRow(props: RowProps & { readonly line: Line }) {
+  const { line, columns, isOpen, database, view: { words, events } } = props;
   const { values, before, sign, holder, violation } = line;
   const shownSign = violation ? '✗' : sign;
-  const [effect, event] = values;
-  const dataAttributes = isCallList
-    ? { 'data-effect': effect, 'data-event': event }
-    : { 'data-row': JSON.stringify(values) };
+  const isCall = database === undefined;
+  const event = events.inRow(isCall ? values.slice(1, 2) : values);
+  const access = isStored(line) ? findAccess(props, event) : undefined;
+  const dataAttributes = isCall ? { 'data-effect': values[0] } : { 'data-row': JSON.stringify(values) };
   return (
     <tr
+      class="place-row"
+ data-event={event} data-color={events.colorOf(event)} data-read={access === 'read'} data-conflict={access === 'conflict'}
       data-sign={sign}
       data-holder={holder}
       data-breach={violation?.invariant}
@@ -174,6 +196,7 @@ function TableRow(props: { line: Line; columns: Column[]; isOpen: boolean; isCal
             {shownSign}
           </b>
         )}
+        {access === 'conflict' && <em>{words.alreadyHere}</em>}
         {holder && (
           <span class="place-holder" role="img" aria-label={words.lockedBy(holder)} title={words.lockedBy(holder)}>
             <svg viewBox="0 0 10 12" aria-hidden="true">

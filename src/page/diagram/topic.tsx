@@ -11,7 +11,6 @@ import type { View } from './view.js';
 import './topic.css';
 
 const maxListedCells = 9;
-const maxShortIdLength = 8;
 /** Only the width above this counts when topics share a row. */
 const unweightedPixels = 120;
 
@@ -54,7 +53,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
     >
       <div class="place-caption">
         <b title={name}>{name}</b>
-        {onlyLog?.log && <span class="place-count">{words.records(onlyLog.log.records.length)}</span>}
+        {isList && onlyLog?.log && <span class="place-count">{words.records(onlyLog.log.records.length)}</span>}
         {settingsOf(view, name)?.compacted && (
           <span class="place-count">
             <Term term="compaction">compact</Term>
@@ -70,10 +69,11 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
             (group) => isOpen || isActive(group),
           );
           const consumers = [...logSpace.consumers].filter((consumer) => isOpen || isInDiagram(consumer));
-          const size = isList ? Math.min(maxCells, logSpace.cells.length) : longestLogCells;
+          const size = isList ? Math.min(maxCells, logSpace.cells.length) : Math.max(2, logSpace.cells.length);
           // One line for each replica, and one for the in-sync set.
           const replicaLines = logSpace.replicas > 0 ? logSpace.replicas + 1 : 0;
           const style = {
+            '--least': `${isList ? 0 : logWidth(logSpace)}px`,
             '--cells': String(size),
             '--positions': String(consumers.length + Number(logSpace.hasLastStable)),
             '--groups': String(visibleGroups.length + logSpace.pendingGroups.size),
@@ -85,7 +85,6 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
               key={logSpace.partition}
               class="place-log"
               style={style}
-              data-short-ids={logSpace.maxTextLength <= maxShortIdLength}
               data-topic={log?.topic}
               data-partition={log?.partition}
             >

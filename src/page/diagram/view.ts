@@ -3,7 +3,9 @@ import type { Language } from '../../common/model/text.js';
 import { clientId } from '../../output/picture/nodes.js';
 import type { Moment, Picture, PictureNode } from '../../output/picture/picture.js';
 import { type Scene, sceneAt } from '../../output/picture/scene.js';
-import { arrangeColumns } from './columns.js';
+import { EventIndex } from './events.js';
+import { type Flow, traceFlow } from './layout.js';
+import { splitIntoUnits, type WorkUnit } from './work-units.js';
 import { type Labels, labels } from './labels.js';
 import { measureReservedSpace, type ReservedSpace } from './reserved-space.js';
 
@@ -12,7 +14,10 @@ export interface View {
   readonly picture: Picture;
   /** The participants and servers that have a card in the diagram. */
   readonly cast: readonly PictureNode[];
-  readonly columns: readonly PictureNode[][];
+  readonly flow: Flow;
+  readonly events: EventIndex;
+  /** The units of work, keyed by participant. */
+  readonly units: ReadonlyMap<string, readonly WorkUnit[]>;
   readonly scene: Scene;
   readonly reservedSpace: ReservedSpace;
   /** The current moment; undefined at the start of the run. */
@@ -29,21 +34,18 @@ interface ViewOptions extends Pick<View, 'picture' | 'lang'> {
 
 export function useView({ picture, at, first, lang }: ViewOptions): View {
   const reservedSpace = useMemo(() => measureReservedSpace(picture), [picture]);
-  const columns = useMemo(() => arrangeColumns(picture), [picture]);
+  const flow = useMemo(() => traceFlow(picture), [picture]);
+  const events = useMemo(() => new EventIndex(picture), [picture]);
+  const units = useMemo(() => splitIntoUnits(picture, events), [picture, events]);
+  const cast = [...flow.sources, ...flow.programs, ...flow.sinks];
   const scene = useMemo(() => sceneAt(picture, at, first), [picture, at, first]);
   const moment = picture.moments[scene.at - 1];
-  return { picture, cast: columns.flat(), columns, scene, reservedSpace, moment, lang, words: labels[lang] };
+  return { picture, cast, flow, events, units, scene, reservedSpace, moment, lang, words: labels[lang] };
 }
 
-/**
- * Returns an unambiguous name for use in text. A service and its database often share a name, which is clear only on
- * their cards.
- */
 export function nameOf(view: View, id: string | null | undefined): string | undefined {
   const member = view.picture.cast.find((other) => other.id === id);
-  const title = member && titleOf(view, member);
-  const isShared = member?.kind === 'database' && view.cast.some((other) => other.id === title);
-  return isShared ? view.words.databaseOf(member.name) : title;
+  return member && titleOf(view, member);
 }
 
 export function titleOf({ cast, words }: View, member: PictureNode): string {
@@ -51,5 +53,7 @@ export function titleOf({ cast, words }: View, member: PictureNode): string {
   if (member.id === clientId) return words.apiClient;
   if (member.kind !== 'database') return member.kind === 'broker' ? 'Kafka' : words.outside;
   const isOnlyDatabase = cast.includes(member) && !cast.some((other) => other.kind === 'database' && other !== member);
-  return isOnlyDatabase ? 'PostgreSQL' : member.name;
+  if (isOnlyDatabase) return 'PostgreSQL';
+  // A service and its database often share a name.
+  return cast.some(({ id }) => id === member.name) ? words.databaseOf(member.name) : member.name;
 }

@@ -8,7 +8,7 @@ import { languageNames } from './labels.js';
 import type { Playback } from './use-playback.js';
 import './header.css';
 
-export function Header({ playback, home }: { playback: Playback; home: ComponentChildren }) {
+export function Header({ playback, home, children }: { playback: Playback; home: ComponentChildren; children: ComponentChildren }) {
   const { lang, words, course, run, setLanguage } = playback;
   return (
     <header class="header">
@@ -17,6 +17,7 @@ export function Header({ playback, home }: { playback: Playback; home: Component
         {!home && course && <CourseLink course={course} lang={lang} />}
         <h1>{run.picture.title[lang]}</h1>
       </div>
+      {children}
       <GlossaryButton label={words.glossary} />
       <fieldset class="header-languages" aria-label={words.language}>
         {LANGUAGES.map((language) => (
@@ -31,7 +32,6 @@ export function Header({ playback, home }: { playback: Playback; home: Component
           </button>
         ))}
       </fieldset>
-      <Controls playback={playback} />
     </header>
   );
 }
@@ -43,7 +43,7 @@ function nextLesson({ course, run, other }: Playback) {
 }
 
 /** The playback buttons. They use `aria-disabled`, because a disabled button loses focus. */
-function Controls({ playback }: { playback: Playback }) {
+export function Controls({ playback }: { playback: Playback }) {
   const { lang, words, screen, screens, index, go, continuation } = playback;
   const nextButton = useRef<HTMLButtonElement>(null);
   const focused = document.activeElement;
@@ -63,8 +63,8 @@ function Controls({ playback }: { playback: Playback }) {
   else if (continuesToBranch) nextLabel = words.continueTo.branch;
   return (
     <nav class="controls" aria-label={words.controls}>
-      <button type="button" data-action="back" aria-disabled={index === 0} onClick={() => go(index - 1)}>
-        <span aria-hidden="true">←</span> {words.back}
+      <button type="button" data-action="back" aria-label={words.back} title={words.back} aria-disabled={index === 0} onClick={() => go(index - 1)}>
+        <span aria-hidden="true">←</span>
       </button>
       <input
         type="range"

@@ -1,5 +1,6 @@
 import './narration.css';
-import type { ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
+import { FaultInjection } from '../diagram/fault-menu.js';
 import type { Moment, PictureRoutine, PictureViolation } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { End } from './end.js';
@@ -13,8 +14,6 @@ interface Props {
   readonly side: number;
   /** The latest moment, with the violations that can be revealed so far. */
   readonly moment?: Moment | undefined;
-  /** The moment's request. */
-  readonly children?: ComponentChildren;
 }
 
 /** The text of the screen. The element stays in place, so that a screen reader announces each change. */
@@ -27,7 +26,7 @@ export function Narration(props: Props) {
   );
 }
 
-function Content({ playback, run, side, moment, children }: Props) {
+function Content({ playback, run, side, moment }: Props) {
   const { lang, words, screen, question } = playback;
   const { moments, steps } = run.picture;
   const at = screen.at[side] ?? 0;
@@ -38,11 +37,7 @@ function Content({ playback, run, side, moment, children }: Props) {
   if (question) return <p class="narration-note">{screen.isActing[side] ? words.asksBoth : words.asksOther}</p>;
   if (!moment || !screen.isActing[side])
     return <p class="narration-note">{at === moments.length ? words.finished : words.waiting}</p>;
-  // The heading summarizes the whole step, so it could give away the answer to a later question.
-  const hasLaterQuestion = moments.slice(at).some((later) => later.step === moment.step && later.question);
-  const heading = !hasLaterQuestion && steps.find(({ index }) => index === moment.step)?.heading[lang];
   const stepMoments = moments.filter(({ step }) => step === moment.step);
-  const addsToText = heading && !moment.text[lang].toLowerCase().includes(heading.toLowerCase());
   return (
     <>
       <div>
@@ -50,28 +45,26 @@ function Content({ playback, run, side, moment, children }: Props) {
           {words.step(moment.step, steps.at(-1)?.index ?? moment.step)}
           {stepMoments.length > 1 &&
             words.part(at - moments.findIndex(({ step }) => step === moment.step), stepMoments.length)}
-          {addsToText && ` · ${heading}`}
         </p>
         <h2>
           <Prose text={moment.text} />
         </h2>
-        {moment.breaches?.map((violation) => (
-          <Violation playback={playback} violation={violation} />
-        ))}
         {moment.notes?.map((note) => (
           <p class="narration-note">
             <Prose text={note} />
           </p>
         ))}
-        {children}
-      </div>
-      <div class="narration-aside">
-        {moment.question && <Answer playback={playback} question={moment.question} at={at} />}
         {moment.say && moment.say[lang] !== moment.text[lang] && (
           <p class="narration-remark">
             <Prose text={moment.say} />
           </p>
         )}
+      </div>
+      <div class="narration-aside">
+        {moment.breaches?.map((violation) => (
+          <Violation playback={playback} violation={violation} />
+        ))}
+        {moment.question && <Answer playback={playback} question={moment.question} at={at} />}
       </div>
     </>
   );
@@ -117,6 +110,7 @@ function Violation({ playback: { lang, words }, violation }: { playback: Playbac
 }
 
 function Start({ playback: { words, other, startPrompt }, run: { picture } }: Props) {
+  const canInject = useContext(FaultInjection) !== null;
   // An open panel leaves little room, so its instruction replaces the intro.
   const intro = startPrompt === words.startPrompt && picture.intro;
   return (
@@ -125,8 +119,7 @@ function Start({ playback: { words, other, startPrompt }, run: { picture } }: Pr
         <p class="narration-caption">{words.start}</p>
         {!other && <h2>{intro ? <Prose text={intro} /> : startPrompt}</h2>}
         {!other && intro && <p>{startPrompt}</p>}
-        {!other && <p class="narration-note narration-keys">{words.keys}</p>}
-        {!other && picture.terms && <p class="narration-note">{words.touchTerms}</p>}
+{!other && <p class="narration-note"><span class="narration-keys">{words.keys}</span> {picture.terms && words.touchTerms} {canInject && words.clickLine}</p>}
       </div>
       {picture.variantSummary && (
         <p class="narration-remark">

@@ -1,6 +1,7 @@
 import './player.css';
+import { scrollableProps } from '../diagram/parts.js';
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { PageData } from '../../output/json-trace/page-data.js';
 import { lastDeferredViolation, revealDeferredViolations } from '../../output/picture/deferred-violations.js';
 import { findFirstAppearances } from '../../output/picture/first-appearances.js';
@@ -10,7 +11,7 @@ import { useView } from '../diagram/view.js';
 import { PopupHost } from '../popup/popup.js';
 import { TermsProvider } from '../popup/terms.js';
 import { Timeline } from '../timeline/timeline.js';
-import { Header } from './header.js';
+import { Controls, Header } from './header.js';
 import { Narration } from './narration.js';
 import { RunChoice, SideChoice } from './run-choice.js';
 import { extractRuns, type Run, runName } from './runs.js';
@@ -50,7 +51,8 @@ interface ViewProps {
 export function PlayerView({ playback, home, tools, children }: ViewProps) {
   const { lang, words, run, runs, sides, screen } = playback;
   useKeys(playback);
-  const isPinned = useFollow(playback);
+  const [hasTimeline, setTimeline] = useState(false);
+  const isPinned = useFollow(playback, hasTimeline);
   const terms = useMemo(() => collectTerms(sides), [sides]);
   useLayoutEffect(() => {
     document.documentElement.lang = lang;
@@ -60,7 +62,9 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
     <PopupHost closeLabel={words.close}>
       <TermsProvider terms={terms} lang={lang}>
         <div class="player" data-sides={sides.length} data-screen={screen.id} data-pinned={isPinned}>
-          <Header playback={playback} home={home} />
+          <Header playback={playback} home={home}>
+<button type="button" class="link" data-action="timeline" aria-expanded={hasTimeline} onClick={() => setTimeline(!hasTimeline)}>{words.timeline}</button>
+</Header>
           <main>
             {(runs.length > 1 || tools) && (
               <div class="runs">
@@ -71,8 +75,9 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
             {children}
             <div class="sides">
               {sides.map((sideRun, side) => (
-                <Side playback={playback} run={sideRun} side={side} />
+                <Side playback={playback} run={sideRun} side={side} hasTimeline={hasTimeline} />
               ))}
+<Controls playback={playback} />
             </div>
           </main>
         </div>
@@ -85,7 +90,7 @@ function collectTerms(sides: readonly Run[]) {
   return [...new Map(sides.flatMap(({ picture }) => picture.terms ?? []).map((term) => [term.term, term])).values()];
 }
 
-function Side({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
+function Side({ playback, run, side, hasTimeline }: { playback: Playback; run: Run; side: number; hasTimeline: boolean }) {
   const { lang, words, runs, other, screen, screens, reached, jump, expand } = playback;
   const at = screen.at[side] ?? 0;
   const furthestSeen = reached[side] ?? 0;
@@ -109,17 +114,15 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
   };
   return (
     <section class="side" aria-label={other && name}>
-      <div class="side-text">
+      <div class="side-text" {...scrollableProps(words.explanation)}>
         {other && <SideChoice playback={playback} side={side} name={name} />}
-        <Narration playback={playback} run={run} side={side} moment={view.moment}>
-          <Request view={view} />
-        </Narration>
+        <Narration playback={playback} run={run} side={side} moment={view.moment} />
       </div>
-      <div class="side-place">
+      <div class="side-place" {...scrollableProps(words.stage)}>
         {other && <p class="side-name">{`${name}: ${runName(runs, run, lang)}`}</p>}
         <Diagram key={run.id} view={view} hiddenIds={hiddenIds} />
       </div>
-      <div class="side-time">
+      {hasTimeline && <div class="side-time">
         <Timeline
           key={run.id}
           at={at}
@@ -129,7 +132,8 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
           reached={furthestSeen}
           onSelect={onSelect}
         />
-      </div>
+<Request view={view} />
+      </div>}
     </section>
   );
 }

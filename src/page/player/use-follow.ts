@@ -4,60 +4,58 @@ import type { Playback } from './use-playback.js';
 const NEW_ROWS = 'tbody:not([data-session]) [data-sign], tbody[data-new="true"]';
 /** What a moment can change, from the least to the most important. */
 const CHANGES = [
-  '.place-exchange, .place-body:not(:has(.place-exchange)) [data-kind="participant"] > [data-active="true"]',
-  `.place-card:has(${NEW_ROWS})`,
+  '.place-card[data-active="true"] .place-title',
+  '.code-cut',
+  '.code [data-latest="true"]',
+  '.code-cut[data-past="false"]',
+  '.code [aria-current]',
+  '[data-read="true"], [data-conflict="true"]',
   '[data-new="true"]',
   `.place-table:has(${NEW_ROWS})`,
   NEW_ROWS,
-  '[data-differs="true"] .place-exchange',
+  '.place-exchange',
   '[data-alarm="true"]',
 ];
-const MARGIN = 12;
-
-const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
+const MARGIN = 6;
 
 /**
- * Scrolls each screen's new content into view. Returns whether a phone should pin the narration and scroll to the
- * changed cards, which it does unless the moment is only text. Avoids `scrollIntoView`, which would also scroll an
- * iframe's parent page.
+ * Scrolls each screen's new content into view. Returns whether a phone should fit the stage and the narration into one
+ * screen. Avoids `scrollIntoView`, which would also scroll an iframe's parent page.
  */
-export function useFollow({ run, other, screen }: Playback): boolean {
-  const moment = screen.kind === 'moment' ? run.picture.moments[(screen.at[0] ?? 0) - 1] : undefined;
-  const affectsDiagram = moment && (moment.actor !== null || moment.breaches || moment.changes.length > 0);
-  const isPinned = Boolean(affectsDiagram) && !other;
+export function useFollow({ run, other, screen, lang }: Playback, hasTimeline: boolean): boolean {
+  const isPinned = screen.kind !== 'start' && screen.kind !== 'end' && !other;
   useLayoutEffect(() => {
-    const narration = document.querySelector('.side-text');
-    // The timeline must stay under the user's finger.
-    if (!narration?.clientWidth || (moment && document.activeElement?.closest('.time'))) return undefined;
-    if (getComputedStyle(narration).position === 'sticky') {
-      narration.scrollTop = 0;
-      revealChanges();
-      // A new diagram gets its final height only when its tables and logs know their widths.
-      const frame = requestAnimationFrame(revealChanges);
-      return () => cancelAnimationFrame(frame);
-    }
-    const hiddenHeight = Math.max(0, boxOf('.header')?.bottom ?? 0) - narration.getBoundingClientRect().top;
-    if (hiddenHeight > 0 && (!moment || matchMedia('(width < 760px)').matches)) scrollBy(0, -hiddenHeight);
-    return undefined;
-  }, [screen.id, run.id]);
+    const sides = document.querySelector('.sides');
+    if (!sides) return undefined;
+    for (const text of sides.querySelectorAll('.side-text')) text.scrollTop = 0;
+    const { top } = sides.getBoundingClientRect();
+    if (matchMedia('(width < 760px)').matches && (isPinned || top < 0)) scrollBy(0, top);
+    const reveal = () => {
+      for (const selector of ['.code-lines', '.place-servers', '.side-place'])
+        for (const scroller of sides.querySelectorAll(selector)) revealChanges(scroller);
+    };
+    reveal();
+    // A new stage gets its final size only when its tables and logs know their widths.
+    const observer = new ResizeObserver(reveal);
+    for (const element of sides.querySelectorAll('.code-lines, .side-place')) observer.observe(element);
+    return () => observer.disconnect();
+  }, [screen.id, run, lang, hasTimeline]);
   return isPinned;
 }
 
-/**
- * Scrolls the changes into the area between the pinned narration and the controls. If they do not all fit, the more
- * important kind takes priority, and within a kind the last change.
- */
-function revealChanges(): void {
+/** If the changes do not all fit, the more important kind takes priority, and within a kind the last change. */
+function revealChanges(scroller: Element): void {
+  if (scroller.scrollHeight <= scroller.clientHeight) return;
+  const visible = scroller.getBoundingClientRect();
   for (const selector of CHANGES) {
-    const boxes = [...document.querySelectorAll(`.side-place :is(${selector})`)]
+    const boxes = [...scroller.querySelectorAll(selector)]
+      .filter((element) => !scroller.contains(element.closest('.program[data-active="false"]')))
       .map((element) => element.getBoundingClientRect())
       .filter(({ height }) => height > 0);
     if (boxes.length === 0) continue;
-    const hiddenAbove = (boxOf('.side-text')?.height ?? 0) + MARGIN - Math.min(...boxes.map(({ top }) => top));
-    const hiddenBelow =
-      Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - (boxOf('.controls')?.top ?? innerHeight);
+    const hiddenAbove = visible.top + MARGIN - Math.min(...boxes.map(({ top }) => top));
+    const hiddenBelow = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - visible.bottom;
     // Scroll up only as far as the bottom of the changes stays visible.
-    const upwardScroll = Math.max(hiddenBelow, Math.min(0, -hiddenAbove));
-    scrollBy(0, hiddenBelow > 0 ? hiddenBelow : upwardScroll);
+    scroller.scrollTop += Math.max(hiddenBelow, Math.min(0, -hiddenAbove));
   }
 }

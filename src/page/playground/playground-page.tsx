@@ -1,3 +1,5 @@
+import { FaultInjection } from '../diagram/fault-menu.js';
+import { createLineInjector } from './break/line-faults.js';
 import { PlayerView } from '../player/player.js';
 import { buildUrl } from '../player/use-address.js';
 import { EngineStatus } from './client/status.js';
@@ -22,6 +24,7 @@ export function PlaygroundPage(data: PlaygroundData) {
       data-outdated={isOutdated}
       data-playing={playground.isPlaying}
     >
+<FaultInjection.Provider value={playground.playback.other ? null : createLineInjector(playground)}>
       <PlayerView
         playback={playground.playback}
         home={playground.isEmbedded ? <FullPageLink playground={playground} /> : undefined}
@@ -35,6 +38,7 @@ export function PlaygroundPage(data: PlaygroundData) {
         <PanelSlot playground={playground} />
         <Notices playground={playground} />
       </PlayerView>
+</FaultInjection.Provider>
     </div>
   );
 }

@@ -2,7 +2,7 @@ import './editor.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { highlight } from '../../../output/report/challenge/highlight.js';
-import { CodeLine } from './code-line.js';
+import { CodeLine } from '../../diagram/code-line.js';
 import type { ChallengeLabels } from './labels.js';
 import { endOfLine, lineAt, withLineMoved } from './lines.js';
 

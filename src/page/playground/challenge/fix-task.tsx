@@ -1,3 +1,5 @@
+import { highlight } from '../../../output/report/challenge/highlight.js';
+import { CodeLine } from '../../diagram/code-line.js';
 import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
@@ -116,6 +118,7 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
     <Verdict end={end.kind} title={title} result={result}>
       {isOutdated && <p class="playground-hint">{words.outdated}</p>}
       {'why' in end && <p>{end.why[lang]}</p>}
+      <QuotedLines game={game} result={result} />
       {end.kind === 'won' && <p>{end.tried[lang]}</p>}
       {end.kind === 'won' && end.remark && (
         <p class="playground-notice" data-kind="warning">
@@ -140,6 +143,22 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
       )}
       {picture && <JumpButtons game={game} />}
     </Verdict>
+  );
+}
+
+/** Quotes the lines that a loss's explanation names, as they were at the time of the attack. */
+function QuotedLines({ game: { challenge }, result: { end, texts } }: { game: Game; result: AttackResult }) {
+  if (end.kind !== 'lost') return null;
+  const hasSeveralPrograms = challenge.parts.filter(({ kind }) => kind === 'code').length > 1;
+  return challenge.parts.flatMap(({ id, start, of: owner }) =>
+    highlight(texts[id] ?? start).map(
+      (spans, index) =>
+        end.lines.some(({ part, line }) => part === id && line === index + 1) && (
+          <code class="challenge-quote">
+            <b>{hasSeveralPrograms ? `${owner}:${index + 1}` : index + 1}</b> <CodeLine spans={spans} />
+          </code>
+        ),
+    ),
   );
 }
 

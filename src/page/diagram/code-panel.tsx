@@ -1,0 +1,89 @@
+import { Fragment } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { highlight, type SyntaxSpan } from '../../output/report/challenge/highlight.js';
+import { CodeLine } from './code-line.js';
+import { useFaultMenu } from './fault-menu.js';
+import type { Participant } from './layout.js';
+import { describeResult } from './line-result.js';
+import { scrollableProps } from './parts.js';
+import { shortenIds } from './short-id.js';
+import type { View } from './view.js';
+import { coversLine, listStatements, type ProgramLine, type ProgramState } from './work-units.js';
+
+interface Props {
+  readonly view: View;
+  readonly member: Participant;
+  readonly program: ProgramState;
+}
+
+const maxReservedStatements = 8;
+const indentOf = (text: string) => ({ '--indent': `${text.length - text.trimStart().length + 2}ch` });
+
+/** A program's lines with their results. Invisible lines give it one height for the whole run. */
+export function CodePanel(props: Props) {
+  const { view, member, program } = props;
+  const { lines, cut } = program;
+  const { words, units } = view;
+  const listing = useMemo(() => highlight(member.listing?.join('\n') ?? ''), [member]);
+  const reserved = useMemo(() => {
+    const unlisted = (units.get(member.id) ?? []).filter((unit) => !unit.some(({ code }) => code?.isListed));
+    const texts = unlisted.map((unit) => listStatements(unit).slice(0, maxReservedStatements).map(({ text }) => shortenIds(text)));
+    return [member.listing ?? [], ...texts].sort((one, other) => other.length - one.length)[0] ?? [];
+  }, [units, member]);
+  const cutMark = cut && (
+    <li class="code-cut" data-past={cut.isPast}>
+      ↯ {cut.isPast ? words.crashedEarlier(shortenIds(cut.event ?? '')) : words.crashedHere}
+    </li>
+  );
+  return (
+    <div class="code" data-short={Boolean(member.listing) && reserved.length <= maxReservedStatements}>
+      <div class="code-space">
+        {reserved.map((text) => (
+          <div class="code-line" style={indentOf(text)} data-reserve={text} />
+        ))}
+      </div>
+      <div class="code-lines" {...scrollableProps(words.codeOf(member.name))}>
+        <ol>
+          {lines.map((line, index) => (
+            <Fragment key={index}>
+              {cut?.index === index && cutMark}
+              <Line {...props} line={line} index={index} spans={(line.number ? listing[index] : highlight(shortenIds(line.text).replaceAll('\n', ' '))[0]) ?? []} />
+            </Fragment>
+          ))}
+          {cut && cut.index >= lines.length && cutMark}
+        </ol>
+      </div>
+    </div>
+  );
+}
+
+function Line(props: Props & { line: ProgramLine; index: number; spans: readonly SyntaxSpan[] }) {
+  const { view, member, program, line, index, spans } = props;
+  const { action, number, text } = line;
+  const { cut, lines, latest } = program;
+  const executions = (view.units.get(member.id) ?? [])
+    .flat()
+    .filter(({ message }) => message && !message.late)
+    .filter((other) => (number ? coversLine(other, number) : other.message?.id === action?.message?.id));
+  const openFaultMenu = useFaultMenu(view, line, executions);
+  const isCutOff = cut && !cut.isPast && index >= cut.index;
+  const isCurrent = action?.at === view.scene.at;
+  const result = action && lines[index + 1]?.action !== action ? describeResult(view, action) : undefined;
+  const isSkipped = !action && lines.slice(index).some((later) => later.number && later.action);
+  const Tag = openFaultMenu ? 'button' : 'div';
+  return (
+    <li
+      data-line={number}
+      data-tone={result?.tone}
+      data-latest={action && action === latest}
+      data-dim={isCutOff || (isSkipped && /^\s/.test(text))}
+      aria-current={isCurrent ? 'step' : undefined}
+    >
+      <Tag class="code-line" style={indentOf(text)} title={action?.message?.request} {...(openFaultMenu && { 'aria-haspopup': 'dialog', onClick: openFaultMenu })}>
+        <i>{number}</i>
+        <CodeLine spans={spans} />
+        <small title={action?.message?.clientKnows[view.lang]}>{result?.text}</small>
+      </Tag>
+    </li>
+  );
+}

@@ -1,0 +1,103 @@
+// Gives every card its place for the whole run: the servers above, and the programs below, both in data flow order.
+
+import { activeNodes, brokerId, clientId, databaseId } from '../../output/picture/nodes.js';
+import type { Picture, PictureNode } from '../../output/picture/picture.js';
+import { emptyTableSpace, type ReservedSpace, topicsIn, topicWidth } from './reserved-space.js';
+import { describeColumns, firstColumnWidth, informativeWidth } from './table-columns.js';
+
+export type Participant = Extract<PictureNode, { kind: 'participant' }>;
+
+export interface Flow {
+  /** Kafka and the servers before it. */
+  readonly sources: readonly PictureNode[];
+  readonly sinks: readonly PictureNode[];
+  readonly programs: readonly Participant[];
+  /** The ids of the cards between which data moves. */
+  readonly links: readonly { readonly from: string; readonly to: string }[];
+}
+
+const pixels = { card: 30, gap: 28, program: 430, minProgram: 350, feeder: 230, phone: 600 };
+const maxSinkLines = 19;
+
+export function traceFlow(picture: Picture): Flow {
+  const { cast, moments } = picture;
+  const brokerIndex = cast.findIndex(({ id }) => id === brokerId);
+  const isSource = (member: PictureNode) => member.id === clientId || cast.indexOf(member) <= brokerIndex;
+  const databases = cast.filter((member) => member.kind === 'database');
+  const links = databases.flatMap(({ id, replicaOf }) => (replicaOf ? { from: databaseId(replicaOf), to: id } : []));
+  const ranked = cast
+    .filter((member) => member.kind === 'participant')
+    .map((member) => {
+      const messages = moments.flatMap(({ actor, message }) => (actor === member.id && message ? message : []));
+      const serverIds = new Set(messages.map(({ to }) => to));
+      // Code that a student has not written yet still has its place in the pipeline.
+      const isEmptyRelay = member.listing && member.role === 'client' && serverIds.size === 0 && brokerIndex >= 0;
+      const isEmptyConsumer = member.listing && member.role === 'consumer' && cast[0]?.id === clientId;
+      if (isEmptyRelay) serverIds.add(brokerId).add(databases.findLast(isSource)?.id ?? brokerId);
+      if (isEmptyConsumer && serverIds.size < 2) serverIds.add(brokerId).add(databases.at(-1)?.id ?? brokerId);
+      const role = isEmptyRelay ? 'relay' : member.role;
+      const reads = (id: string) => {
+        if (id === brokerId || id === clientId) return id === clientId || role === 'consumer';
+        const first = messages.find(({ to, operation }) => to === id && operation !== 'begin');
+        return role === 'relay' || (role === 'producer' && /^select/i.test(first?.request ?? ''));
+      };
+      for (const id of serverIds) links.push(reads(id) ? { from: id, to: member.id } : { from: member.id, to: id });
+      return { member: { ...member, role }, rank: isEmptyRelay ? brokerIndex : cast.indexOf(member) };
+    });
+  const active = activeNodes(picture);
+  const programs = ranked.sort((one, other) => one.rank - other.rank).map(({ member }) => member);
+  const isWritten = (id: string) => links.some(({ from, to }) => to === id && programs.some(({ id }) => id === from));
+  const servers = cast.filter((member) => member.kind !== 'participant' && (active.includes(member) || isWritten(member.id)));
+  return { sources: servers.filter(isSource), sinks: servers.filter((member) => !isSource(member)), programs, links };
+}
+
+/** Depends only on the run and the width, so that no card moves between moments. */
+export function arrangeStage({ sources, sinks, programs: all, links }: Flow, space: ReservedSpace, width: number) {
+  const sizes = new Map([...sources, ...sinks].map((member) => [member, measureServer(member, space)]));
+  const widthOf = (member: PictureNode) => sizes.get(member)?.width ?? 0;
+  const sinkWidth = Math.max(width / 4, ...sinks.map(widthOf));
+  const mainWidth = sinks.length > 0 ? width - sinkWidth - pixels.gap : width;
+  const sourceWidth = sources.reduce((sum, member) => sum + Math.min(widthOf(member), pixels.program), 0);
+  const senders = all.filter(({ id }) =>
+    links.every(({ from, to }) => to !== id && (from !== id || to === brokerId)),
+  ).filter(({ role, listing = [] }) => role === 'producer' && listing.length <= 2);
+  const hasFeeder = senders.length === 1 && all.length > 1 && sources.length === 1;
+  const feeders = hasFeeder && sourceWidth + pixels.feeder + pixels.gap <= mainWidth ? senders : [];
+  const programs = all.filter((member) => !feeders.includes(member));
+  const sharesPanel = programs.length > 1 && programs.length * pixels.minProgram > width;
+  const sinkLines = sinks.reduce((sum, member) => sum + (sizes.get(member)?.lines ?? 0), 0);
+  const codeWidth = (sharesPanel ? 1 : programs.length) * pixels.program;
+  const isSinkShort = sinks.length === 1 || sinkLines <= maxSinkLines;
+  return {
+    /** A producer that only sends records. It stands before Kafka, and leaves the width to the other programs. */
+    feeders,
+    programs,
+    /** Whether the programs shrink to their titles, above one code panel. */
+    sharesPanel,
+    /** Whether the servers after Kafka get the stage's full height. */
+    hasSinkColumn: sinks.length > 0 && programs.length > 0 && isSinkShort && Math.max(codeWidth, sourceWidth) <= mainWidth,
+    isNarrow: width < pixels.phone,
+    sinkWidth,
+    widthOf,
+  };
+}
+
+/** The width at which a card shows what distinguishes its rows or records, and its height in lines. */
+function measureServer(member: PictureNode, space: ReservedSpace): { width: number; lines: number } {
+  if (member.id === clientId) return { width: 90, lines: 2 };
+  if (member.kind === 'broker') {
+    const width = topicsIn(space).reduce((sum, topic) => sum + topicWidth(space, topic) + pixels.card, 0);
+    return { width: Math.min(Math.max(width, 230 * space.logs.length), 700), lines: 0 };
+  }
+  if (member.kind !== 'database') return { width: 320, lines: 4 + space.finalScene.effects.length };
+  let width = 270;
+  let lines = 3;
+  for (const { name, columns } of member.tables) {
+    const index = space.finalScene.tables.findIndex((table) => table.database === member.name && table.name === name);
+    const table = space.tables[index] ?? emptyTableSpace();
+    const described = describeColumns(columns, [...table.rows], table.updatedColumns);
+    width = Math.max(width, firstColumnWidth(table) + informativeWidth(described) + pixels.card);
+    lines += table.height + 2;
+  }
+  return { width: Math.min(width, 460), lines };
+}

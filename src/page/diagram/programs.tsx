@@ -1,0 +1,97 @@
+import { useState } from 'preact/hooks';
+import { Prose } from '../popup/terms.js';
+import { Badge, describeRole, stateOf } from './card.js';
+import { CodePanel } from './code-panel.js';
+import type { Participant } from './layout.js';
+import { shortenIds } from './short-id.js';
+import type { View } from './view.js';
+import { deriveProgramState, type ProgramState } from './work-units.js';
+import './programs.css';
+
+interface Props {
+  readonly view: View;
+  readonly members: readonly Participant[];
+  readonly hiddenIds: readonly string[];
+  readonly sharesPanel: boolean;
+}
+
+/** A row of programs. A shared panel shows the one that acted last, or the one whose title the user clicked. */
+export function Programs({ view, members, hiddenIds, sharesPanel }: Props) {
+  const { picture, scene, moment, units } = view;
+  const [choice, setChoice] = useState({ id: '', at: -1 });
+  if (members.length === 0) return null;
+  const actors = picture.moments.map(({ actor }) => members.find(({ id }) => id === actor)?.id);
+  const activeId = actors.slice(0, scene.at).findLast(Boolean) ?? actors.find(Boolean);
+  const shownId = choice.at === scene.at ? choice.id : activeId;
+  return (
+    <div class="programs" data-shared={sharesPanel} style={{ '--count': String(members.length) }}>
+      {members.map((member) => {
+        const { id, name, listing } = member;
+        const state = stateOf(view, member);
+        const program = deriveProgramState(units.get(id) ?? [], listing, scene.at, state === 'crashed');
+        const isOpen = !sharesPanel || id === shownId;
+        return (
+          <div key={id} class="program" data-program={id} data-state={state} data-open={isOpen} data-active={moment?.actor === id} data-later={hiddenIds.includes(id)}>
+            <div class="program-title" data-member={id}>
+              <Badge view={view} member={member} />
+              {sharesPanel ? (
+                <button type="button" class="place-name" title={name} aria-pressed={isOpen} onClick={() => setChoice({ id, at: scene.at })}>
+                  {name}
+                </button>
+              ) : (
+                <>
+                  <b class="place-name">{name}</b>
+                  <Work view={view} member={member} program={program} />
+                </>
+              )}
+            </div>
+            <div class="program-body">
+              {sharesPanel && <Work view={view} member={member} program={program} />}
+              <Partitions view={view} member={member} />
+              <CodePanel view={view} member={member} program={program} />
+            </div>
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+/** The event that a program is handling, or else its role. */
+function Work({ view, member, program }: { view: View; member: Participant; program: ProgramState }) {
+  const { words, events } = view;
+  const { event, outcome } = program.latest ?? {};
+  const isRepeat = program.attempt > 1 && (member.role === 'consumer' || program.cut?.isPast);
+  const repeat = isRepeat && words[member.role === 'consumer' ? 'delivery' : 'attempt'](program.attempt);
+  const status = [repeat, outcome && words.outcomes[outcome]].filter(Boolean).join(' · ');
+  const role = describeRole(view, member);
+  return (
+    <div class="program-work">
+      {event && (
+        <b class="place-event" data-color={events.colorOf(event)}>
+          {shortenIds(event)}
+        </b>
+      )}
+      <span title={status || role}>{status ? <b>{status}</b> : role !== member.name && <Prose text={role} />}</span>
+    </div>
+  );
+}
+
+function Partitions({ view, member: { id, group } }: { view: View; member: Participant }) {
+  const { scene, reservedSpace, words, flow } = view;
+  const sharesGroup = group !== null && flow.programs.some((other) => other.id !== id && other.group === group);
+  if (!sharesGroup && !reservedSpace.pausingConsumers.has(id)) return null;
+  const topics = [...(reservedSpace.finalScene.assignments.get(id)?.keys() ?? [])];
+  const describe = (topic: string, partitions: readonly number[] = []) =>
+    (topics.length > 1 ? `${topic}: ` : '') + words.assigned(partitions.join(', '));
+  const assigned = scene.evicted.has(id) ? undefined : scene.assignments.get(id);
+  const paused = [...(scene.paused.get(id) ?? [])].flatMap(([topic, partitions]) =>
+    partitions.length > 0 ? words.paused(describe(topic, partitions)) : [],
+  );
+  const text = [...paused, ...(sharesGroup ? topics.map((topic) => describe(topic, assigned?.get(topic))) : [])];
+  return (
+    <div class="place-note" title={text.join('; ')}>
+      {text.join('; ')}
+    </div>
+  );
+}

@@ -1,0 +1,31 @@
+import { faultButtons } from '../../../output/wording/fault-names.js';
+import type { FaultInjector } from '../../diagram/fault-menu.js';
+import type { Playground } from '../use-playground.js';
+import { createEditContext, findChoices } from './editing.js';
+import { labels } from './labels.js';
+
+/** Injects the fault that the user picks on a line, and opens the panel, which has the verdict and Undo. */
+export function createLineInjector(playground: Playground): FaultInjector {
+  const { runResult, isPlaying, error, store, lang } = playground;
+  const choices = findChoices(runResult, playground);
+  return {
+    prepare() {
+      if (!runResult && !isPlaying) void store.replay();
+    },
+    faultsAt(moment) {
+      if (!choices || isPlaying) return error?.message ?? labels[lang].waiting;
+      const target = choices.targets.find((candidate) => candidate.moment === moment);
+      if (!target) return [];
+      return target.possible
+        .filter((kind) => kind !== target.fault)
+        .map((kind) => ({
+          kind,
+          label: faultButtons[lang][kind],
+          inject() {
+            playground.openPanel('break');
+            createEditContext(playground, choices).add({ kind: 'fault', at: target.at, fault: kind });
+          },
+        }));
+    },
+  };
+}
