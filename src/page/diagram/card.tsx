@@ -14,7 +14,12 @@ export function stateOf({ scene }: View, { kind, id }: PictureNode) {
 }
 
 /** A server. `width` is its share of the row. */
-export function Card({ view, member, isLater, width }: CardProps & { readonly width?: number; readonly isLater?: boolean }) {
+export function Card({
+  view,
+  member,
+  isLater,
+  width,
+}: CardProps & { readonly width?: number; readonly isLater?: boolean }) {
   const { moment } = view;
   const title = titleOf(view, member);
   const isActive = moment?.actor === member.id || moment?.message?.to === member.id;
@@ -47,8 +52,7 @@ export function Card({ view, member, isLater, width }: CardProps & { readonly wi
 export function describeRole(view: View, member: PictureNode): string {
   const { words, picture } = view;
   if (member.kind === 'database' && member.replicaOf) return words.replica(member.replicaOf);
-  if (member.kind === 'database')
-    return titleOf(view, member) === 'PostgreSQL' ? member.name : 'PostgreSQL';
+  if (member.kind === 'database') return titleOf(view, member) === 'PostgreSQL' ? member.name : 'PostgreSQL';
   if (member.id === clientId) return words.sendsRequests;
   if (member.kind !== 'participant') return member.kind === 'broker' ? words.broker : words.noRollback;
   const groups = new Set(

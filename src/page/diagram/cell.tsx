@@ -61,7 +61,11 @@ export function Cell({ view, log, offset, lastOffset, order, summarizeValue }: C
     (candidate) => !record || record.at <= (scene.brokenAt.get(candidate) ?? 0),
   );
   const position = log.positions.get(view.moment?.actor ?? '');
-  const isJustRead = view.moment?.message?.operation === 'fetch' && Boolean(view.moment.message.record) && position?.at === scene.at && position.offset === offset + 1;
+  const isJustRead =
+    view.moment?.message?.operation === 'fetch' &&
+    Boolean(view.moment.message.record) &&
+    position?.at === scene.at &&
+    position.offset === offset + 1;
   const head = (
     <div class="place-offset">
       <b>{lastOffset > offset ? `${offset}–${lastOffset}` : offset}</b>

@@ -27,7 +27,11 @@ export function CodePanel(props: Props) {
   const listing = useMemo(() => highlight(member.listing?.join('\n') ?? ''), [member]);
   const reserved = useMemo(() => {
     const unlisted = (units.get(member.id) ?? []).filter((unit) => !unit.some(({ code }) => code?.isListed));
-    const texts = unlisted.map((unit) => listStatements(unit).slice(0, maxReservedStatements).map(({ text }) => shortenIds(text)));
+    const texts = unlisted.map((unit) =>
+      listStatements(unit)
+        .slice(0, maxReservedStatements)
+        .map(({ text }) => shortenIds(text)),
+    );
     return [member.listing ?? [], ...texts].sort((one, other) => other.length - one.length)[0] ?? [];
   }, [units, member]);
   const cutMark = cut && (
@@ -47,7 +51,12 @@ export function CodePanel(props: Props) {
           {lines.map((line, index) => (
             <Fragment key={index}>
               {cut?.index === index && cutMark}
-              <Line {...props} line={line} index={index} spans={(line.number ? listing[index] : highlight(shortenIds(line.text).replaceAll('\n', ' '))[0]) ?? []} />
+              <Line
+                {...props}
+                line={line}
+                index={index}
+                spans={(line.number ? listing[index] : highlight(shortenIds(line.text).replaceAll('\n', ' '))[0]) ?? []}
+              />
             </Fragment>
           ))}
           {cut && cut.index >= lines.length && cutMark}
@@ -79,7 +88,12 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
       data-dim={isCutOff || (isSkipped && /^\s/.test(text))}
       aria-current={isCurrent ? 'step' : undefined}
     >
-      <Tag class="code-line" style={indentOf(text)} title={action?.message?.request} {...(openFaultMenu && { 'aria-haspopup': 'dialog', onClick: openFaultMenu })}>
+      <Tag
+        class="code-line"
+        style={indentOf(text)}
+        title={action?.message?.request}
+        {...(openFaultMenu && { 'aria-haspopup': 'dialog', onClick: openFaultMenu })}
+      >
         <i>{number}</i>
         <CodeLine spans={spans} />
         <small title={action?.message?.clientKnows[view.lang]}>{result?.text}</small>

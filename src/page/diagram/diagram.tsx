@@ -26,7 +26,13 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
   const stage = useFit([picture, lang, width]);
   useTravel(stage, view, lastMove.current.isForward);
   const cardOf = (member: PictureNode) => (
-    <Card key={member.id} view={view} member={member} width={layout.widthOf(member)} isLater={hiddenIds.includes(member.id)} />
+    <Card
+      key={member.id}
+      view={view}
+      member={member}
+      width={layout.widthOf(member)}
+      isLater={hiddenIds.includes(member.id)}
+    />
   );
   return (
     <div
@@ -37,7 +43,12 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
       data-moving={lastMove.current.isForward}
       data-narrow={layout.isNarrow}
     >
-      <div class="place-stage" ref={stage} data-column={layout.hasSinkColumn} style={{ '--sinks': `${layout.sinkWidth}px` }}>
+      <div
+        class="place-stage"
+        ref={stage}
+        data-column={layout.hasSinkColumn}
+        style={{ '--sinks': `${layout.sinkWidth}px` }}
+      >
         <div class="place-servers" {...(layout.isNarrow && scrollableProps(words.servers))}>
           <div class="place-sources">
             <Programs view={view} members={layout.feeders} hiddenIds={hiddenIds} sharesPanel={false} />

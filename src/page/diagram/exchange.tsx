@@ -19,7 +19,9 @@ export function Exchange({ view }: { view: View }) {
         <b>{shortenIds(message.clientKnows[lang])}</b>
       </p>
       <div>
-        <span data-leg={request}>{`${requestLabel(message, words)} ${request === 'arrived' ? '→' : signs[request]}`}</span>
+        <span
+          data-leg={request}
+        >{`${requestLabel(message, words)} ${request === 'arrived' ? '→' : signs[request]}`}</span>
         <b aria-hidden="true">≠</b>
         <span data-leg={reply}>{`${reply === 'arrived' ? '←' : signs[reply]} ${replyLabel(message, words)}`}</span>
       </div>

@@ -42,7 +42,13 @@ function FaultMenu(props: { view: View; targets: readonly Action[]; nearest: Act
     <div class="fault-menu">
       <div>
         {targets.map((target) => (
-          <button type="button" class="place-event" data-color={view.events.colorOf(target.event)} aria-pressed={target === chosen} onClick={() => setChosen(target)}>
+          <button
+            type="button"
+            class="place-event"
+            data-color={view.events.colorOf(target.event)}
+            aria-pressed={target === chosen}
+            onClick={() => setChosen(target)}
+          >
             {target.event && `${shortenIds(target.event)}, `}
             {view.words.step(target.step)}
           </button>
@@ -52,7 +58,15 @@ function FaultMenu(props: { view: View; targets: readonly Action[]; nearest: Act
         <p role="status">{typeof faults === 'string' ? faults : view.words.noFaults}</p>
       ) : (
         faults.map(({ kind, label, inject }) => (
-          <button type="button" class="playground-button" data-fault={kind} onClick={() => { close(); inject(); }}>
+          <button
+            type="button"
+            class="playground-button"
+            data-fault={kind}
+            onClick={() => {
+              close();
+              inject();
+            }}
+          >
             {label}
           </button>
         ))

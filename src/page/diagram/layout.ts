@@ -47,7 +47,9 @@ export function traceFlow(picture: Picture): Flow {
   const active = activeNodes(picture);
   const programs = ranked.sort((one, other) => one.rank - other.rank).map(({ member }) => member);
   const isWritten = (id: string) => links.some(({ from, to }) => to === id && programs.some(({ id }) => id === from));
-  const servers = cast.filter((member) => member.kind !== 'participant' && (active.includes(member) || isWritten(member.id)));
+  const servers = cast.filter(
+    (member) => member.kind !== 'participant' && (active.includes(member) || isWritten(member.id)),
+  );
   return { sources: servers.filter(isSource), sinks: servers.filter((member) => !isSource(member)), programs, links };
 }
 
@@ -58,9 +60,9 @@ export function arrangeStage({ sources, sinks, programs: all, links }: Flow, spa
   const sinkWidth = Math.max(width / 4, ...sinks.map(widthOf));
   const mainWidth = sinks.length > 0 ? width - sinkWidth - pixels.gap : width;
   const sourceWidth = sources.reduce((sum, member) => sum + Math.min(widthOf(member), pixels.program), 0);
-  const senders = all.filter(({ id }) =>
-    links.every(({ from, to }) => to !== id && (from !== id || to === brokerId)),
-  ).filter(({ role, listing = [] }) => role === 'producer' && listing.length <= 2);
+  const senders = all
+    .filter(({ id }) => links.every(({ from, to }) => to !== id && (from !== id || to === brokerId)))
+    .filter(({ role, listing = [] }) => role === 'producer' && listing.length <= 2);
   const hasFeeder = senders.length === 1 && all.length > 1 && sources.length === 1;
   const feeders = hasFeeder && sourceWidth + pixels.feeder + pixels.gap <= mainWidth ? senders : [];
   const programs = all.filter((member) => !feeders.includes(member));
@@ -75,7 +77,8 @@ export function arrangeStage({ sources, sinks, programs: all, links }: Flow, spa
     /** Whether the programs shrink to their titles, above one code panel. */
     sharesPanel,
     /** Whether the servers after Kafka get the stage's full height. */
-    hasSinkColumn: sinks.length > 0 && programs.length > 0 && isSinkShort && Math.max(codeWidth, sourceWidth) <= mainWidth,
+    hasSinkColumn:
+      sinks.length > 0 && programs.length > 0 && isSinkShort && Math.max(codeWidth, sourceWidth) <= mainWidth,
     isNarrow: width < pixels.phone,
     sinkWidth,
     widthOf,

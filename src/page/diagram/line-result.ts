@@ -22,6 +22,10 @@ export function describeResult(view: View, { message, code, at }: Action): LineR
   if (message.blockedBy) return { tone: 'unknown', text: words.blockedBy(message.blockedBy.join(', ')) };
   if (message.client === 'error') return { tone: 'lost', text: `✕ ${result ?? words.error}` };
   const { request } = messageLegs(message);
-  if (request === 'none') return { tone: 'lost', text: message.client === 'crashed' ? words.notRun : words.request.none };
-  return { tone: 'unknown', text: `? ${request === 'arrived' ? replyLabel(message, words) : requestLabel(message, words)}` };
+  if (request === 'none')
+    return { tone: 'lost', text: message.client === 'crashed' ? words.notRun : words.request.none };
+  return {
+    tone: 'unknown',
+    text: `? ${request === 'arrived' ? replyLabel(message, words) : requestLabel(message, words)}`,
+  };
 }

@@ -31,11 +31,25 @@ export function Programs({ view, members, hiddenIds, sharesPanel }: Props) {
         const program = deriveProgramState(units.get(id) ?? [], listing, scene.at, state === 'crashed');
         const isOpen = !sharesPanel || id === shownId;
         return (
-          <div key={id} class="program" data-program={id} data-state={state} data-open={isOpen} data-active={moment?.actor === id} data-later={hiddenIds.includes(id)}>
+          <div
+            key={id}
+            class="program"
+            data-program={id}
+            data-state={state}
+            data-open={isOpen}
+            data-active={moment?.actor === id}
+            data-later={hiddenIds.includes(id)}
+          >
             <div class="program-title" data-member={id}>
               <Badge view={view} member={member} />
               {sharesPanel ? (
-                <button type="button" class="place-name" title={name} aria-pressed={isOpen} onClick={() => setChoice({ id, at: scene.at })}>
+                <button
+                  type="button"
+                  class="place-name"
+                  title={name}
+                  aria-pressed={isOpen}
+                  onClick={() => setChoice({ id, at: scene.at })}
+                >
                   {name}
                 </button>
               ) : (

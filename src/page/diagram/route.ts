@@ -18,13 +18,29 @@ export function computeRoute(from: Box, to: Box, cards: readonly Box[]): Point[]
   const right = Math.min(from.right, to.right);
   const routes: Point[][] = [];
   if (from.bottom > to.top) {
-    routes.push([[sideX, to.top + inset], [isRightward ? to.left - clearance : to.right + clearance, to.top + inset]]);
-    if (from.top < laneY) routes.push([[sideX, laneY], [nearX, laneY], [nearX, endY]]);
+    routes.push([
+      [sideX, to.top + inset],
+      [isRightward ? to.left - clearance : to.right + clearance, to.top + inset],
+    ]);
+    if (from.top < laneY)
+      routes.push([
+        [sideX, laneY],
+        [nearX, laneY],
+        [nearX, endY],
+      ]);
   } else if (right - left > 2 * inset) {
-    routes.push([[(left + right) / 2, startY], [(left + right) / 2, endY]]);
+    routes.push([
+      [(left + right) / 2, startY],
+      [(left + right) / 2, endY],
+    ]);
   } else {
     const startX = isRightward ? from.right - inset : from.left + inset;
-    routes.push([[startX, startY], [startX, laneY], [nearX, laneY], [nearX, endY]]);
+    routes.push([
+      [startX, startY],
+      [startX, laneY],
+      [nearX, laneY],
+      [nearX, endY],
+    ]);
   }
   return routes.find((route) => !cards.some((card) => crosses(route, card))) ?? [];
 }
@@ -32,6 +48,8 @@ export function computeRoute(from: Box, to: Box, cards: readonly Box[]): Point[]
 function crosses(route: readonly Point[], { left, right, top, bottom }: Box): boolean {
   return route.some(([x, y], index) => {
     const [nextX, nextY] = route[index + 1] ?? [x, y];
-    return Math.max(x, nextX) > left && Math.min(x, nextX) < right && Math.max(y, nextY) > top && Math.min(y, nextY) < bottom;
+    return (
+      Math.max(x, nextX) > left && Math.min(x, nextX) < right && Math.max(y, nextY) > top && Math.min(y, nextY) < bottom
+    );
   });
 }

@@ -70,8 +70,12 @@ export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
 
 /** Lists the uncommitted rows that the scene's last moment discarded. */
 export function listRolledBackLines(picture: Picture, { at }: Scene, table: SceneTable): Line[] {
-  const changes = (picture.moments[at - 1]?.changes ?? []).filter((change) => 'database' in change && change.database === table.database);
-  const sessions = changes.flatMap((change) => (change.kind === 'transaction' && !change.rows?.length ? change.session : []));
+  const changes = (picture.moments[at - 1]?.changes ?? []).filter(
+    (change) => 'database' in change && change.database === table.database,
+  );
+  const sessions = changes.flatMap((change) =>
+    change.kind === 'transaction' && !change.rows?.length ? change.session : [],
+  );
   if (sessions.length === 0 || changes.some(({ kind }) => kind === 'row')) return [];
   return buildTableLines(sceneAt(picture, at - 1), table)
     .filter(({ session }) => session !== null && sessions.includes(session))

@@ -1,5 +1,5 @@
-import { databaseId } from '../../output/picture/nodes.js';
 import { useMemo, useState } from 'preact/hooks';
+import { databaseId } from '../../output/picture/nodes.js';
 import type { Labels } from './labels.js';
 import { ShowAll, scrollableProps, ViolationNote } from './parts.js';
 import type { TableSpace } from './reserved-space.js';
@@ -59,14 +59,12 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
     >
       <div class="place-caption">
         <b title={name}>{name}</b>
-        {(isOpen || visibleLines.length < lines.length) && <span class="place-count">{words.rows(lines.filter(isStored).length)}</span>}
+        {(isOpen || visibleLines.length < lines.length) && (
+          <span class="place-count">{words.rows(lines.filter(isStored).length)}</span>
+        )}
         {(isOpen || isTruncated) && <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />}
       </div>
-      <div
-        class="place-rows"
-        style={{ '--lines': String(tableSpace.height) }}
-        {...(isOpen && scrollableProps(name))}
-      >
+      <div class="place-rows" style={{ '--lines': String(tableSpace.height) }} {...(isOpen && scrollableProps(name))}>
         <table aria-label={name}>
           <Head
             visibleColumns={visibleColumns}
@@ -76,7 +74,15 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
             words={words}
           />
           {[...new Set(visibleLines.map(({ session }) => session))].map((session) => (
-<RowGroup key={session} view={view} name={name} database={database} lines={visibleLines.filter((line) => line.session === session)} columns={visibleColumns} isOpen={isOpen} />
+            <RowGroup
+              key={session}
+              view={view}
+              name={name}
+              database={database}
+              lines={visibleLines.filter((line) => line.session === session)}
+              columns={visibleColumns}
+              isOpen={isOpen}
+            />
           ))}
           {(lines.length === 0 || visibleLines.length < lines.length) && (
             <tfoot>
@@ -92,7 +98,11 @@ export function Table({ name, database, columns, lines, tableSpace, notes, view 
           note.kind === 'violation' ? (
             <ViolationNote view={view} violation={note.violation} />
           ) : (
-            <div class="place-note place-wait" data-waiter={note.waiter} data-new={Boolean(view.moment?.message?.blockedBy)}>
+            <div
+              class="place-note place-wait"
+              data-waiter={note.waiter}
+              data-new={Boolean(view.moment?.message?.blockedBy)}
+            >
               {words.waitsFor(note.waiter, note.holders.join(', '))}
             </div>
           ),
@@ -140,7 +150,11 @@ interface RowProps {
 
 /** The committed rows, or one session's uncommitted rows. Their note comes last, so that a commit fills them in place. */
 function RowGroup({ lines, ...props }: RowProps & { readonly lines: readonly Line[] }) {
-  const { view: { moment, words }, name, columns } = props;
+  const {
+    view: { moment, words },
+    name,
+    columns,
+  } = props;
   const { session, isRolledBack } = lines[0] ?? {};
   const isJustWritten = moment?.changes.some(
     (change) => change.kind === 'transaction' && change.session === session && change.rows?.at(-1)?.table === name,
@@ -174,7 +188,13 @@ function findAccess({ view: { moment, events }, name, database = '' }: RowProps,
 }
 
 function TableRow(props: RowProps & { readonly line: Line }) {
-  const { line, columns, isOpen, database, view: { words, events } } = props;
+  const {
+    line,
+    columns,
+    isOpen,
+    database,
+    view: { words, events },
+  } = props;
   const { values, before, sign, holder, violation } = line;
   const shownSign = violation ? '✗' : sign;
   const isCall = database === undefined;
@@ -184,7 +204,10 @@ function TableRow(props: RowProps & { readonly line: Line }) {
   return (
     <tr
       class="place-row"
- data-event={event} data-color={events.colorOf(event)} data-read={access === 'read'} data-conflict={access === 'conflict'}
+      data-event={event}
+      data-color={events.colorOf(event)}
+      data-read={access === 'read'}
+      data-conflict={access === 'conflict'}
       data-sign={sign}
       data-holder={holder}
       data-breach={violation?.invariant}

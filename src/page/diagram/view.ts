@@ -4,10 +4,10 @@ import { clientId } from '../../output/picture/nodes.js';
 import type { Moment, Picture, PictureNode } from '../../output/picture/picture.js';
 import { type Scene, sceneAt } from '../../output/picture/scene.js';
 import { EventIndex } from './events.js';
-import { type Flow, traceFlow } from './layout.js';
-import { splitIntoUnits, type WorkUnit } from './work-units.js';
 import { type Labels, labels } from './labels.js';
+import { type Flow, traceFlow } from './layout.js';
 import { measureReservedSpace, type ReservedSpace } from './reserved-space.js';
+import { splitIntoUnits, type WorkUnit } from './work-units.js';
 
 /** The data shared by all diagram components. */
 export interface View {

@@ -88,7 +88,11 @@ export function deriveProgramState(
   }
   const findCrash = (actions: WorkUnit = []) => actions.findLast(({ code }) => code?.crashedBefore !== undefined);
   const crash = findCrash(unit) ?? findCrash(started.at(-2));
-  const cut = crash && { index: (crash.code?.crashedBefore ?? 1) - 1, isPast: !unit.includes(crash), event: crash.event };
+  const cut = crash && {
+    index: (crash.code?.crashedBefore ?? 1) - 1,
+    isPast: !unit.includes(crash),
+    event: crash.event,
+  };
   return { lines: annotateListing(listing, unit), latest, attempt, cut };
 }
 

@@ -8,7 +8,15 @@ import { languageNames } from './labels.js';
 import type { Playback } from './use-playback.js';
 import './header.css';
 
-export function Header({ playback, home, children }: { playback: Playback; home: ComponentChildren; children: ComponentChildren }) {
+export function Header({
+  playback,
+  home,
+  children,
+}: {
+  playback: Playback;
+  home: ComponentChildren;
+  children: ComponentChildren;
+}) {
   const { lang, words, course, run, setLanguage } = playback;
   return (
     <header class="header">
@@ -63,7 +71,14 @@ export function Controls({ playback }: { playback: Playback }) {
   else if (continuesToBranch) nextLabel = words.continueTo.branch;
   return (
     <nav class="controls" aria-label={words.controls}>
-      <button type="button" data-action="back" aria-label={words.back} title={words.back} aria-disabled={index === 0} onClick={() => go(index - 1)}>
+      <button
+        type="button"
+        data-action="back"
+        aria-label={words.back}
+        title={words.back}
+        aria-disabled={index === 0}
+        onClick={() => go(index - 1)}
+      >
         <span aria-hidden="true">←</span>
       </button>
       <input

@@ -1,7 +1,7 @@
 import './narration.css';
 import { useContext } from 'preact/hooks';
-import { FaultInjection } from '../diagram/fault-menu.js';
 import type { Moment, PictureRoutine, PictureViolation } from '../../output/picture/picture.js';
+import { FaultInjection } from '../diagram/fault-menu.js';
 import { Prose } from '../popup/terms.js';
 import { End } from './end.js';
 import { Answer, Question } from './quiz.js';
@@ -119,7 +119,12 @@ function Start({ playback: { words, other, startPrompt }, run: { picture } }: Pr
         <p class="narration-caption">{words.start}</p>
         {!other && <h2>{intro ? <Prose text={intro} /> : startPrompt}</h2>}
         {!other && intro && <p>{startPrompt}</p>}
-{!other && <p class="narration-note"><span class="narration-keys">{words.keys}</span> {picture.terms && words.touchTerms} {canInject && words.clickLine}</p>}
+        {!other && (
+          <p class="narration-note">
+            <span class="narration-keys">{words.keys}</span> {picture.terms && words.touchTerms}{' '}
+            {canInject && words.clickLine}
+          </p>
+        )}
       </div>
       {picture.variantSummary && (
         <p class="narration-remark">

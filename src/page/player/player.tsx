@@ -1,11 +1,11 @@
 import './player.css';
-import { scrollableProps } from '../diagram/parts.js';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { PageData } from '../../output/json-trace/page-data.js';
 import { lastDeferredViolation, revealDeferredViolations } from '../../output/picture/deferred-violations.js';
 import { findFirstAppearances } from '../../output/picture/first-appearances.js';
 import { Diagram } from '../diagram/diagram.js';
+import { scrollableProps } from '../diagram/parts.js';
 import { Request } from '../diagram/request.js';
 import { useView } from '../diagram/view.js';
 import { PopupHost } from '../popup/popup.js';
@@ -63,8 +63,16 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
       <TermsProvider terms={terms} lang={lang}>
         <div class="player" data-sides={sides.length} data-screen={screen.id} data-pinned={isPinned}>
           <Header playback={playback} home={home}>
-<button type="button" class="link" data-action="timeline" aria-expanded={hasTimeline} onClick={() => setTimeline(!hasTimeline)}>{words.timeline}</button>
-</Header>
+            <button
+              type="button"
+              class="link"
+              data-action="timeline"
+              aria-expanded={hasTimeline}
+              onClick={() => setTimeline(!hasTimeline)}
+            >
+              {words.timeline}
+            </button>
+          </Header>
           <main>
             {(runs.length > 1 || tools) && (
               <div class="runs">
@@ -77,7 +85,7 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
               {sides.map((sideRun, side) => (
                 <Side playback={playback} run={sideRun} side={side} hasTimeline={hasTimeline} />
               ))}
-<Controls playback={playback} />
+              <Controls playback={playback} />
             </div>
           </main>
         </div>
@@ -90,7 +98,17 @@ function collectTerms(sides: readonly Run[]) {
   return [...new Map(sides.flatMap(({ picture }) => picture.terms ?? []).map((term) => [term.term, term])).values()];
 }
 
-function Side({ playback, run, side, hasTimeline }: { playback: Playback; run: Run; side: number; hasTimeline: boolean }) {
+function Side({
+  playback,
+  run,
+  side,
+  hasTimeline,
+}: {
+  playback: Playback;
+  run: Run;
+  side: number;
+  hasTimeline: boolean;
+}) {
   const { lang, words, runs, other, screen, screens, reached, jump, expand } = playback;
   const at = screen.at[side] ?? 0;
   const furthestSeen = reached[side] ?? 0;
@@ -122,18 +140,20 @@ function Side({ playback, run, side, hasTimeline }: { playback: Playback; run: R
         {other && <p class="side-name">{`${name}: ${runName(runs, run, lang)}`}</p>}
         <Diagram key={run.id} view={view} hiddenIds={hiddenIds} />
       </div>
-      {hasTimeline && <div class="side-time">
-        <Timeline
-          key={run.id}
-          at={at}
-          lang={lang}
-          hiddenIds={hiddenIds}
-          picture={timelinePicture}
-          reached={furthestSeen}
-          onSelect={onSelect}
-        />
-<Request view={view} />
-      </div>}
+      {hasTimeline && (
+        <div class="side-time">
+          <Timeline
+            key={run.id}
+            at={at}
+            lang={lang}
+            hiddenIds={hiddenIds}
+            picture={timelinePicture}
+            reached={furthestSeen}
+            onSelect={onSelect}
+          />
+          <Request view={view} />
+        </div>
+      )}
     </section>
   );
 }

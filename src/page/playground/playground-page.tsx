@@ -1,7 +1,7 @@
 import { FaultInjection } from '../diagram/fault-menu.js';
-import { createLineInjector } from './break/line-faults.js';
 import { PlayerView } from '../player/player.js';
 import { buildUrl } from '../player/use-address.js';
+import { createLineInjector } from './break/line-faults.js';
 import { EngineStatus } from './client/status.js';
 import { Notices } from './notices.js';
 import { OpeningScreen } from './opening.js';
@@ -24,21 +24,21 @@ export function PlaygroundPage(data: PlaygroundData) {
       data-outdated={isOutdated}
       data-playing={playground.isPlaying}
     >
-<FaultInjection.Provider value={playground.playback.other ? null : createLineInjector(playground)}>
-      <PlayerView
-        playback={playground.playback}
-        home={playground.isEmbedded ? <FullPageLink playground={playground} /> : undefined}
-        tools={
-          <>
-            {!playground.panel && <EngineStatus client={playground.client} lang={playground.lang} />}
-            <PanelButtons playground={playground} />
-          </>
-        }
-      >
-        <PanelSlot playground={playground} />
-        <Notices playground={playground} />
-      </PlayerView>
-</FaultInjection.Provider>
+      <FaultInjection.Provider value={playground.playback.other ? null : createLineInjector(playground)}>
+        <PlayerView
+          playback={playground.playback}
+          home={playground.isEmbedded ? <FullPageLink playground={playground} /> : undefined}
+          tools={
+            <>
+              {!playground.panel && <EngineStatus client={playground.client} lang={playground.lang} />}
+              <PanelButtons playground={playground} />
+            </>
+          }
+        >
+          <PanelSlot playground={playground} />
+          <Notices playground={playground} />
+        </PlayerView>
+      </FaultInjection.Provider>
     </div>
   );
 }

@@ -6,6 +6,7 @@ import type {
   PageMove,
   PageOperation,
 } from '../../../output/json-trace/page-challenge.js';
+import type { FaultInjector } from '../../diagram/fault-menu.js';
 import { Prose } from '../../popup/terms.js';
 import { EngineStatus } from '../client/status.js';
 import { FileButtons } from './file-buttons.js';
@@ -13,7 +14,7 @@ import { FoldedPart, Hints } from './help.js';
 import type { ChallengeLabels } from './labels.js';
 import { describeFirstViolation, faultMoments } from './shown-run.js';
 import type { Game } from './use-challenge.js';
-import { type Turn, useMoves } from './use-moves.js';
+import type { Moves, Turn } from './use-moves.js';
 import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
 
 type Props = { readonly game: Game; readonly challenge: PageChallenge & { readonly kind: 'break' } };
@@ -24,17 +25,40 @@ const nameOf = ({ at, sql }: Pick<PageOperation, 'at' | 'sql'>, words: Challenge
 const unitName = ({ at, record }: Pick<PageOperation, 'at' | 'record'>, words: ChallengeLabels) =>
   record === null ? `${words.works(at.actor)}, ${words.step(at.step)}` : words.handles(at.actor, record);
 
-export function BreakTask({ game, challenge }: Props) {
+/** Turns a click on a line of the stage into a move. */
+export function createMoveInjector({ challenge, words, setView }: Game, { turn, add }: Moves): FaultInjector | null {
+  if (challenge.kind !== 'break' || challenge.operations.length === 0) return null;
+  const operations = turn?.attempt.operations ?? challenge.operations;
+  return {
+    faultsAt(moment) {
+      const operation = operations.find((candidate) => candidate.moment === moment);
+      if (!operation || operation.fault) return [];
+      return operation.faults.map((kind) => ({
+        kind,
+        label: words.faults[kind],
+        inject() {
+          add({ at: operation.at, fault: kind });
+          // A narrow window shows the verdict only with the task.
+          setView('task');
+        },
+      }));
+    },
+  };
+}
+
+export function BreakTask({ game, challenge, moves }: Props & { readonly moves: Moves }) {
   const { words, client, lang } = game;
-  const { turn, appliedMoves, isPlaying, error, add, replace, undo } = useMoves(game);
+  const { turn, appliedMoves, isPlaying, error, add, replace, undo } = moves;
   const codeParts = challenge.parts.filter(({ kind }) => kind === 'code');
   const schemas = challenge.parts.filter(({ kind }) => kind === 'schema');
   const operations = turn?.attempt.operations ?? challenge.operations;
   return (
     <>
-      {codeParts.map((part) => (
-        <FoldedPart key={part.id} game={game} part={part} isOpen />
-      ))}
+      <div class="challenge-code">
+        {codeParts.map((part) => (
+          <FoldedPart key={part.id} game={game} part={part} isOpen />
+        ))}
+      </div>
       <Operations key={turn?.moves.length} game={game} operations={operations} isPlaying={isPlaying} add={add} />
       <EngineStatus client={client} lang={lang} />
       <div role="status">

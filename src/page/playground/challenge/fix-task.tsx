@@ -1,8 +1,8 @@
-import { highlight } from '../../../output/report/challenge/highlight.js';
-import { CodeLine } from '../../diagram/code-line.js';
 import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
+import { highlight } from '../../../output/report/challenge/highlight.js';
+import { CodeLine } from '../../diagram/code-line.js';
 import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
 import { Editor } from './editor.js';
 import { FileButtons } from './file-buttons.js';

@@ -3,8 +3,8 @@ import { useState } from 'preact/hooks';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { highlight } from '../../../output/report/challenge/highlight.js';
 import { pathLinks } from '../../course/lesson-page.js';
-import { Prose } from '../../popup/terms.js';
 import { CodeLine } from '../../diagram/code-line.js';
+import { Prose } from '../../popup/terms.js';
 import type { Game } from './use-challenge.js';
 
 /** Reveals the hints one at a time, followed by the solution in `children`. */

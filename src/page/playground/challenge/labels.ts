@@ -7,7 +7,7 @@ const en = {
   isWon: 'won',
   part: { code: (name: string) => `${name} code`, schema: (name: string) => `${name} tables` },
   readOnly: 'read only',
-  operations: 'Choose an operation, then a fault',
+  operations: 'Choose a line of code or an operation, then a fault',
   handles: (actor: string, record: string) => `${actor} handles ${record}`,
   works: (actor: string) => `${actor} runs`,
   requests: {
@@ -94,7 +94,7 @@ const ru: typeof en = {
   isWon: 'решена',
   part: { code: (name) => `Код ${name}`, schema: (name) => `Таблицы ${name}` },
   readOnly: 'только чтение',
-  operations: 'Выберите операцию, а затем сбой',
+  operations: 'Выберите строку кода или операцию, а затем сбой',
   handles: (actor, record) => `${actor} обрабатывает ${record}`,
   works: (actor) => `Работает ${actor}`,
   requests: { fetch: 'прочитать запись из Kafka', 'commit-offset': 'commit offset', produce: 'отправить в Kafka' },

@@ -2,43 +2,52 @@ import './challenge.css';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
 import { CourseLink } from '../../course/course-link.js';
+import { FaultInjection } from '../../diagram/fault-menu.js';
 import { PlayerView } from '../../player/player.js';
 import { Prose } from '../../popup/terms.js';
 import { labels as playgroundLabels } from '../labels.js';
 import type { PlaygroundData } from '../state/run-set.js';
-import { BreakTask } from './break-task.js';
+import { BreakTask, createMoveInjector } from './break-task.js';
 import { FixTask } from './fix-task.js';
 import { type Game, useChallenge } from './use-challenge.js';
+import { useMoves } from './use-moves.js';
 
 /** Shows the task next to the player. A narrow window shows one at a time. */
 export function ChallengePage({ data, challenge }: { data: PlaygroundData; challenge: PageChallenge }) {
   const game = useChallenge(data, challenge);
   const { words, lang, playback, view, setView, winStatus } = game;
+  const moves = useMoves(game);
   useViewChange(view);
   return (
     <div class="challenge" data-view={view} data-kind={challenge.kind}>
-      <PlayerView playback={playback} home={<Home game={game} />}>
-        <section class="challenge-task playground-stack" aria-label={words.task}>
-          <div class="challenge-goal">
-            <h2>
-              {words.kinds[challenge.kind]} {winStatus.isWon && <small>✓ {words.isWon}</small>}
-            </h2>
-            <p>
-              <Prose text={challenge.goal} />
-            </p>
-          </div>
-          {challenge.kind === 'break' ? <BreakTask game={game} challenge={challenge} /> : <FixTask game={game} />}
-        </section>
-        <p class="challenge-caption">{playback.run.picture.end.summary[lang]}</p>
-        <button
-          type="button"
-          class="playground-button challenge-return"
-          data-action="task"
-          onClick={() => setView('task')}
-        >
-          {words.toTask}
-        </button>
-      </PlayerView>
+      <FaultInjection.Provider value={createMoveInjector(game, moves)}>
+        <PlayerView playback={playback} home={<Home game={game} />}>
+          <section class="challenge-task playground-stack" aria-label={words.task}>
+            <div class="challenge-goal">
+              <h2>
+                {words.kinds[challenge.kind]} {winStatus.isWon && <small>✓ {words.isWon}</small>}
+              </h2>
+              <p>
+                <Prose text={challenge.goal} />
+              </p>
+            </div>
+            {challenge.kind === 'break' ? (
+              <BreakTask game={game} challenge={challenge} moves={moves} />
+            ) : (
+              <FixTask game={game} />
+            )}
+          </section>
+          <p class="challenge-caption">{playback.run.picture.end.summary[lang]}</p>
+          <button
+            type="button"
+            class="playground-button challenge-return"
+            data-action="task"
+            onClick={() => setView('task')}
+          >
+            {words.toTask}
+          </button>
+        </PlayerView>
+      </FaultInjection.Provider>
     </div>
   );
 }

@@ -9,6 +9,8 @@ export interface Turn {
   readonly attempt: BreakAttemptResult;
 }
 
+export type Moves = ReturnType<typeof useMoves>;
+
 /** Stores the run after each move, so that undo does not need the simulator. */
 export function useMoves({ client, source, lang, start, show, win }: Game) {
   const [turns, setTurns] = useState<readonly Turn[]>([]);
