@@ -4,7 +4,7 @@ import { getOrAddTable, sceneAt } from '../../src/output/picture/scene.js';
 import { classifyLegs as timelineLegsOf } from '../../src/output/report/timeline/legs.js';
 import { messageLegs } from '../../src/page/diagram/legs.js';
 import { cellIndex, measureReservedSpace, windowStart } from '../../src/page/diagram/reserved-space.js';
-import { computeRoute, firstHalf, parallelRoute } from '../../src/page/diagram/route.js';
+import { computeRoute } from '../../src/page/diagram/route.js';
 import { describeColumns, fitColumns } from '../../src/page/diagram/table-columns.js';
 import { buildTableLines, selectVisibleLines } from '../../src/page/diagram/table-lines.js';
 
@@ -144,9 +144,8 @@ test('a crash after begin-transaction loses no request, because none is sent', (
   expect([messageLegs(message).request, timelineLegsOf(message, undefined).request]).toEqual(['none', 'unsent']);
 });
 
-test('an arrow to a far column passes above the cards, and a lost one stops half way', () => {
-  const card = (left: number) => ({ left, right: left + 100, top: 60, bottom: 200, arrowY: 120 });
-  const route = parallelRoute(computeRoute(card(0), card(320), 60, 20), -10);
-  expect(route.join(' ')).toBe('100,110 120,110 120,10 300,10 300,110 320,110');
-  expect(firstHalf(route).at(-1)).toEqual([210, 10]);
+test('an arrow to a far card passes above its neighbor, and never through a card', () => {
+  const card = (left: number, top: number) => ({ left, right: left + 100, top, bottom: 200 });
+  const route = (neighborTop: number) => computeRoute(card(0, 100), card(240, 0), [card(120, neighborTop)]).join(' ');
+  expect([route(100), route(0)]).toEqual(['82,97 82,88 237,88', '']);
 });

@@ -1,3 +1,4 @@
+import { isSqlOperation } from '../../common/model/names.js';
 import { Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { highlight, type SyntaxSpan } from '../../output/report/challenge/highlight.js';
@@ -18,6 +19,11 @@ interface Props {
 
 const maxReservedStatements = 8;
 const indentOf = (text: string) => ({ '--indent': `${text.length - text.trimStart().length + 2}ch` });
+
+function highlightRequest({ text, action }: ProgramLine): SyntaxSpan[] | undefined {
+  const line = shortenIds(text).replaceAll('\n', ' ');
+  return isSqlOperation(action?.message?.operation ?? '') ? highlight(line)[0] : [{ kind: 'plain', text: line }];
+}
 
 /** A program's lines with their results. Invisible lines give it one height for the whole run. */
 export function CodePanel(props: Props) {
@@ -55,7 +61,7 @@ export function CodePanel(props: Props) {
                 {...props}
                 line={line}
                 index={index}
-                spans={(line.number ? listing[index] : highlight(shortenIds(line.text).replaceAll('\n', ' '))[0]) ?? []}
+                spans={(line.number ? listing[index] : highlightRequest(line)) ?? []}
               />
             </Fragment>
           ))}

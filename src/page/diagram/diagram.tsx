@@ -23,7 +23,7 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
   if (lastMove.current.at !== at) lastMove.current = { at, isForward: at === lastMove.current.at + 1 };
   const [ref, width] = useWidth();
   const layout = useMemo(() => arrangeStage(flow, reservedSpace, width), [flow, reservedSpace, width]);
-  const stage = useFit([picture, lang, width]);
+  const stage = useFit(layout.maxZoom, [picture, lang, width]);
   useTravel(stage, view, lastMove.current.isForward);
   const cardOf = (member: PictureNode) => (
     <Card
@@ -47,7 +47,7 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
         class="place-stage"
         ref={stage}
         data-column={layout.hasSinkColumn}
-        style={{ '--sinks': `${layout.sinkWidth}px` }}
+        style={{ '--sinks': `${layout.sinkWidth}px`, '--feeder': `${layout.feederWidth}px` }}
       >
         <div class="place-servers" {...(layout.isNarrow && scrollableProps(words.servers))}>
           <div class="place-sources">

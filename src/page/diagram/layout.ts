@@ -16,7 +16,7 @@ export interface Flow {
   readonly links: readonly { readonly from: string; readonly to: string }[];
 }
 
-const pixels = { card: 30, gap: 28, program: 430, minProgram: 350, feeder: 230, phone: 600 };
+const pixels = { card: 30, gap: 28, program: 430, minProgram: 350, feeder: 160, character: 8, phone: 600, smallStage: 1160, stage: 1320 };
 const maxSinkLines = 19;
 
 export function traceFlow(picture: Picture): Flow {
@@ -57,14 +57,15 @@ export function traceFlow(picture: Picture): Flow {
 export function arrangeStage({ sources, sinks, programs: all, links }: Flow, space: ReservedSpace, width: number) {
   const sizes = new Map([...sources, ...sinks].map((member) => [member, measureServer(member, space)]));
   const widthOf = (member: PictureNode) => sizes.get(member)?.width ?? 0;
-  const sinkWidth = Math.max(width / 4, ...sinks.map(widthOf));
+  const sinkWidth = Math.max(Math.min(width, pixels.smallStage) / 4, ...sinks.map(widthOf));
   const mainWidth = sinks.length > 0 ? width - sinkWidth - pixels.gap : width;
   const sourceWidth = sources.reduce((sum, member) => sum + Math.min(widthOf(member), pixels.program), 0);
   const senders = all
     .filter(({ id }) => links.every(({ from, to }) => to !== id && (from !== id || to === brokerId)))
     .filter(({ role, listing = [] }) => role === 'producer' && listing.length <= 2);
   const hasFeeder = senders.length === 1 && all.length > 1 && sources.length === 1;
-  const feeders = hasFeeder && sourceWidth + pixels.feeder + pixels.gap <= mainWidth ? senders : [];
+  const feederWidth = pixels.feeder + pixels.character * Math.min(20, Math.max(0, ...space.logs.map((log) => log.maxTextLength)));
+  const feeders = hasFeeder && sourceWidth + feederWidth + pixels.gap <= mainWidth ? senders : [];
   const programs = all.filter((member) => !feeders.includes(member));
   const sharesPanel = programs.length > 1 && programs.length * pixels.minProgram > width;
   const sinkLines = sinks.reduce((sum, member) => sum + (sizes.get(member)?.lines ?? 0), 0);
@@ -80,7 +81,9 @@ export function arrangeStage({ sources, sinks, programs: all, links }: Flow, spa
     hasSinkColumn:
       sinks.length > 0 && programs.length > 0 && isSinkShort && Math.max(codeWidth, sourceWidth) <= mainWidth,
     isNarrow: width < pixels.phone,
+    maxZoom: Math.max(1, width / (programs.length > 1 ? pixels.stage : pixels.smallStage)),
     sinkWidth,
+    feederWidth,
     widthOf,
   };
 }

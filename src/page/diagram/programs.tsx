@@ -79,6 +79,7 @@ function Work({ view, member, program }: { view: View; member: Participant; prog
   const repeat = isRepeat && words[member.role === 'consumer' ? 'delivery' : 'attempt'](program.attempt);
   const status = [repeat, outcome && words.outcomes[outcome]].filter(Boolean).join(' · ');
   const role = describeRole(view, member);
+  const hasRole = role !== member.name && (!event || role !== words.roles[member.role]);
   return (
     <div class="program-work">
       {event && (
@@ -86,7 +87,7 @@ function Work({ view, member, program }: { view: View; member: Participant; prog
           {shortenIds(event)}
         </b>
       )}
-      <span title={status || role}>{status ? <b>{status}</b> : role !== member.name && <Prose text={role} />}</span>
+      <span title={status || role}>{status ? <b>{status}</b> : hasRole && <Prose text={role} />}</span>
     </div>
   );
 }

@@ -4,12 +4,15 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 /** The minimum zoom. Below it, table text is too small to read, so the stage scrolls instead. */
 const MIN_ZOOM = 0.76;
 const ZOOM_STEP = 0.02;
+/** A small stage stretches up to this height, which keeps it close to the narration. */
+const MAX_STRETCH = 540;
+const PADDING = 20;
 
 /**
- * Zooms the stage out until it leaves the height `--text-room` to the narration, where the style sheet sets that. The
+ * Zooms the stage until it leaves the height `--text-room` to the narration, where the style sheet sets that. The
  * zoom does not depend on the current text, so the cards do not move.
  */
-export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | null> {
+export function useFit(maxZoom: number, inputs: readonly unknown[]): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const stage = ref.current;
@@ -20,9 +23,9 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
     let frame = 0;
     const fit = () => {
       const room = side.clientHeight - Number.parseFloat(getComputedStyle(side).getPropertyValue('--text-room'));
-      if (room !== lastRoom) zoom = 1;
+      if (room !== lastRoom) zoom = maxZoom;
       lastRoom = room;
-      stage.style.zoom = String(zoom);
+      Object.assign(stage.style, { zoom: String(zoom), minHeight: '' });
       // A table that the user expanded is allowed to overflow.
       if (stage.querySelector('[aria-expanded="true"]')) return;
       // Zoom out in small steps, because a zoomed-out stage has more inner width and wraps less.
@@ -30,6 +33,7 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
         zoom = Math.max(MIN_ZOOM, zoom - ZOOM_STEP);
         stage.style.zoom = String(zoom);
       }
+      if (room > 0) stage.style.minHeight = `${Math.min(MAX_STRETCH, (room - PADDING) / zoom)}px`;
     };
     // Changing a size inside the observer's callback is reported as an error.
     const observer = new ResizeObserver(() => {

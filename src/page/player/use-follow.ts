@@ -28,8 +28,9 @@ export function useFollow({ run, other, screen, lang }: Playback, hasTimeline: b
     const sides = document.querySelector('.sides');
     if (!sides) return undefined;
     for (const text of sides.querySelectorAll('.side-text')) text.scrollTop = 0;
-    const { top } = sides.getBoundingClientRect();
-    if (matchMedia('(width < 760px)').matches && (isPinned || top < 0)) scrollBy(0, top);
+    // The mark of a changed run must stay in view.
+    const { top } = (document.querySelector('.playground-mark') ?? sides).getBoundingClientRect();
+    if (matchMedia('(width < 760px)').matches && (isPinned || top < 0)) scrollBy(0, Math.floor(top));
     const reveal = () => {
       for (const selector of ['.code-lines', '.place-servers', '.side-place'])
         for (const scroller of sides.querySelectorAll(selector)) revealChanges(scroller);

@@ -82,7 +82,7 @@ it('steps, answers and jumps by touch', async () => {
   await player.walkTo('answers');
   await player.part('answers').first().tap();
   await page.getByText('would cause the same error').first().waitFor();
-  await player.moment(2).tap();
+  await player.jumpTo(2, 'tap');
   await expect.poll(() => player.at()).toBe(2);
 });
 

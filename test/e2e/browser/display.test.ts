@@ -24,15 +24,19 @@ function changedParts({ changes, message, breaches }: Moment): string[] {
   });
 }
 
+function wantedParts(moment: Moment): string[] {
+  const currentLine = moment.message && moment.code?.line ? ['.code [aria-current][data-tone]'] : [];
+  return [...currentLine, ...changedParts(moment)];
+}
+
 /** Presses Next to the end, and lists the parts that are off screen or covered at their moment. */
 function findHiddenParts(page: Page, parts: string[][]): Promise<string[]> {
   return page.locator('html').evaluate(async (html, parts) => {
     const one = (selector: string) => html.querySelector<HTMLElement>(selector);
     const isSeen = (element: Element | null) => {
       const { top = 0, bottom = 0, left = 0, right = 0 } = element?.getBoundingClientRect() ?? {};
-      return [top + 2, bottom - 2].every((y) =>
-        document.elementFromPoint((left + right) / 2, y)?.closest('.side-place'),
-      );
+      const area = element?.closest('.place-servers, .code, .place-exchange');
+      return [top + 2, bottom - 2].every((y) => area?.contains(document.elementFromPoint((left + right) / 2, y)));
     };
     const hidden: string[] = [];
     for (let screen = '0'; screen !== 'end'; ) {
@@ -62,7 +66,7 @@ for (const { lesson } of bundledCourse().path ?? []) {
     for (const { id, picture } of extractRuns([await traceOf([lesson.id])])) {
       for (const lang of ['en', 'ru']) {
         const page = await open(`${address}#run=${id}&lang=${lang}`, { viewport: phone });
-        expect.soft(await findHiddenParts(page, picture.moments.map(changedParts)), `${id}, ${lang}`).toEqual([]);
+        expect.soft(await findHiddenParts(page, picture.moments.map(wantedParts)), `${id}, ${lang}`).toEqual([]);
       }
     }
   });
@@ -85,7 +89,7 @@ it('shows a routine on one screen, which the button, the timeline and a link exp
   await expectCaption('Step 8 of');
   await page.goto(`${address}#at=17`);
   await expectCaption('Step 17 of');
-  await player.moment(11).click();
+  await player.jumpTo(11);
   await expectCaption('Step 11 of');
 });
 

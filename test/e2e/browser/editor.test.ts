@@ -72,7 +72,7 @@ describe('Write it', () => {
     const player = new Player(page);
     await openFile(page, `\ufeff${own.replaceAll('\n', '\r\n')}`);
     await status(page, 'played');
-    await player.moment(2).click();
+    await player.jumpTo(2);
     await texts(page, '.cm-shown-step').toEqual(['  - expect: { count: 1 }']);
     await page.locator('.cm-line', { hasText: 'steps:' }).click();
     await page.keyboard.type('\n- Anna: SELECT 1');

@@ -12,7 +12,7 @@ const hash = (page: Page) => page.evaluate('location.hash');
 
 it('stops a jump at a question, hides the result, and then checks the answer', async () => {
   const page = await open(await writePage(lesson));
-  await page.locator('[data-moment="6"]').click();
+  await new Player(page).jumpTo(6);
   expect(await hash(page)).toBe('#at=6a');
   expect(await page.locator('main').textContent()).not.toMatch(/same error|is executed|committed or not/);
   await page.keyboard.press('9');

@@ -26,9 +26,15 @@ export class Player {
     return this.root.locator(selectors[name]);
   }
 
-  /** A column of the timeline. */
-  moment(at: number) {
-    return this.root.locator(`[data-moment="${at}"]`);
+  async openTimeline(): Promise<void> {
+    const button = this.root.locator('[data-action=timeline]');
+    if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+  }
+
+  /** Presses a column of the timeline. */
+  async jumpTo(at: number, gesture: 'click' | 'tap' = 'click'): Promise<void> {
+    await this.openTimeline();
+    await this.root.locator(`[data-moment="${at}"]`)[gesture]();
   }
 
   /** How many moments have been played. */

@@ -63,6 +63,7 @@ it('adds each card and lane when it is first used, and moves none', async () => 
   const relay = page.locator('[data-member=relay]');
   const shop = page.locator('[data-member=shop]');
   const lane = page.locator('.time-names b', { hasText: /^relay$/ });
+  await player.openTimeline();
   const left = (await shop.boundingBox())?.x;
   expect([await relay.isVisible(), await lane.isVisible()]).toEqual([false, false]);
   await player.walkTo('answers');

@@ -9,24 +9,35 @@ import { lessonTags } from './sample.js';
 
 const open = useBrowser();
 const lessons = courseIds();
-const MAX_LANES = 6;
+const MAX_CARDS = 6;
 
 /** Presses Next through all branches, and returns what `inspect` finds. */
 function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
   return page.locator('html').evaluate(
-    async (html, { inspect, maxLanes }) => {
+    async (html, { inspect, maxCards }) => {
       const one = (selector: string) => html.querySelector<HTMLElement>(selector) as HTMLElement;
       const all = (selector: string) => [...html.querySelectorAll<HTMLElement>(selector)];
       const box = (element: Element) => element.getBoundingClientRect();
-      const onLaptop = () =>
-        all('.time-names > *').length > maxLanes
-          ? []
-          : ['.side-place', '.side-time']
-              .filter((part) => box(one(part)).bottom + scrollY > innerHeight + 0.5)
-              .map((part) => `${part} ends at ${Math.round(box(one(part)).bottom + scrollY)}`);
+      let places = '';
+      const onLaptop = () => {
+        const cards = all('[data-member]');
+        const stage = one('.side-place');
+        // The summary may cover the stage, which then scrolls.
+        const mustFit = cards.length <= maxCards && !html.querySelector('[data-end]');
+        const bottom = Math.max(...all('.place-card > *, .code li, .place-exchange').filter((part) => !part.matches('li') || part.ariaCurrent).map((part) => box(part).bottom));
+        const covered = Math.round(bottom + stage.scrollTop - box(stage).bottom);
+        const now = cards.map(({ offsetLeft, offsetTop }) => [offsetLeft, offsetTop]).join(' ');
+        const hasMoved = places !== '' && places !== now;
+        places = now;
+        return [
+          hasMoved && 'a card moved',
+          mustFit && covered > 0 && `${covered}px of the stage are covered`,
+          html.scrollHeight > innerHeight && 'the page scrolls',
+        ];
+      };
       let order = '';
       const onPhone = () => {
-        const now = all('[data-member], [data-table], [data-topic]')
+        const now = all('.place-card, [data-table], [data-topic]')
           .sort((first, second) => box(first).top - box(second).top || box(first).left - box(second).left)
           .map(({ dataset }) => dataset.member ?? dataset.table ?? `${dataset.topic} ${dataset.partition}`);
         const kept = now.filter((name) => order.split('\n').includes(name)).join('\n');
@@ -43,7 +54,7 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
       let isNew = true;
       for (;;) {
         // The layout takes a few frames to settle, whereas rendering is immediate.
-        if (isNew || (inspect === 'laptop' && onLaptop().length > 0))
+        if (isNew)
           for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
         const { screen } = one('.player').dataset;
         const problems = inspect === 'laptop' ? onLaptop() : onPhone();
@@ -56,10 +67,11 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
         if (isNew) {
           branch = one('[name=branch]').getAttribute('value') ?? '';
           order = '';
+ places = '';
         }
       }
     },
-    { inspect, maxLanes: MAX_LANES },
+    { inspect, maxCards: MAX_CARDS },
   );
 }
 
@@ -70,7 +82,7 @@ describe.each(lessons)('%s', (lesson) => {
     const page = await open(await writePage([lesson]), { viewport: laptop });
     // In a site, every lesson has the row with the playground's buttons.
     await page.evaluate(
-      'document.querySelector(".runs") || (document.querySelector("main").style.paddingTop = "34px")',
+      'document.querySelector(".runs") || (document.querySelector("main").style.paddingTop = "28px")',
     );
     for (const lang of ['en', 'ru']) {
       await page.evaluate(`location.hash = "lang=${lang}"`);

@@ -12,7 +12,7 @@ it.each([laptop, phone])('shows a duplicate in red on its rows at once, at $widt
   await new Player(page).walkTo('breach');
   expect(await page.locator('.narration-breach').textContent()).toMatch(/An event is stored more than once.*order-2/);
   expect(await page.locator('tr[data-breach] td:nth-child(2)').allTextContents()).toEqual(['order-2', 'order-2']);
-  expect(await page.locator('.place-slot[data-volume=now][data-tone=done]').count()).toBe(0);
+  expect(await page.locator('.code [aria-current]').getAttribute('data-tone')).toBe('harm');
   expect(await axeFindings(page)).toEqual([]);
   await page.keyboard.press('Home');
   expect(await page.locator('[data-breach], .place-alarm').count()).toBe(0);
@@ -28,9 +28,9 @@ it('shows a loss at the step where it occurred once the reader answers the quest
   expect(await red()).toEqual([[], 0]);
   await player.walkTo('breach');
   expect(await red()).toEqual([['Step 5: anna-100 is lost.'], 1]);
-  await player.moment(6).click();
+  await player.jumpTo(6);
   expect(await red()).toEqual([['anna-100 is lost.'], 1]);
-  await player.moment(5).click();
+  await player.jumpTo(5);
   expect(await red()).toEqual([[], 0]);
 });
 
@@ -137,7 +137,7 @@ it('shows who holds a row and who waits for it', async () => {
   const page = await open(await writePage(['concurrent-duplicate']));
   await new Player(page).walkTo('wait');
   expect(await page.locator('[data-table=inbox]').textContent()).toMatch(
-    /uncommitted in history-1\+event-ticket-900.*… history-2 waits for history-1/,
+    /\+event-ticket-900.*uncommitted in history-1… history-2 waits for history-1/,
   );
 });
 
