@@ -1,6 +1,6 @@
-import { isSqlOperation } from '../../common/model/names.js';
 import { Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { isSqlOperation } from '../../common/model/names.js';
 import { highlight, type SyntaxSpan } from '../../output/report/challenge/highlight.js';
 import { CodeLine } from './code-line.js';
 import { useFaultMenu } from './fault-menu.js';
@@ -42,7 +42,10 @@ export function CodePanel(props: Props) {
   }, [units, member]);
   const cutMark = cut && (
     <li class="code-cut" data-past={cut.isPast}>
-      ↯ {cut.isPast ? words.crashedEarlier(shortenIds(cut.event ?? '')) : words.crashedHere}
+      ↯{' '}
+      {cut.isPast
+        ? words.crashedEarlier(cut.event === program.latest?.event ? '' : shortenIds(cut.event ?? ''))
+        : words.crashedHere}
     </li>
   );
   return (
@@ -84,14 +87,17 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
   const isCutOff = cut && !cut.isPast && index >= cut.index;
   const isCurrent = action?.at === view.scene.at;
   const result = action && lines[index + 1]?.action !== action ? describeResult(view, action) : undefined;
-  const isSkipped = !action && lines.slice(index).some((later) => later.number && later.action);
+  const isSkipped =
+    !action &&
+    /^\s+(?!end|else|if|for|--)\S/.test(text) &&
+    lines.slice(index).some((later) => later.number && later.action);
   const Tag = openFaultMenu ? 'button' : 'div';
   return (
     <li
       data-line={number}
       data-tone={result?.tone}
       data-latest={action && action === latest}
-      data-dim={isCutOff || (isSkipped && /^\s/.test(text))}
+      data-dim={isCutOff || isSkipped}
       aria-current={isCurrent ? 'step' : undefined}
     >
       <Tag
@@ -102,8 +108,12 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
       >
         <i>{number}</i>
         <CodeLine spans={spans} />
-        <small title={action?.message?.clientKnows[view.lang]}>{result?.text}</small>
+        <small title={action?.message?.clientKnows[view.lang]}>{isSkipped ? view.words.skipped : result?.text}</small>
       </Tag>
+      {/* The bound values usually explain an error. */}
+      {result && number && action === latest && action?.message?.client === 'error' && (
+        <p class="code-error">{`${shortenIds(action.message.request)} → ${action.message.clientKnows[view.lang]}`}</p>
+      )}
     </li>
   );
 }

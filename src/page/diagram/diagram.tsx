@@ -30,7 +30,7 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
       key={member.id}
       view={view}
       member={member}
-      width={layout.widthOf(member)}
+      width={layout.shareOf(member)}
       isLater={hiddenIds.includes(member.id)}
     />
   );

@@ -16,7 +16,18 @@ export interface Flow {
   readonly links: readonly { readonly from: string; readonly to: string }[];
 }
 
-const pixels = { card: 30, gap: 28, program: 430, minProgram: 350, feeder: 160, character: 8, phone: 600, smallStage: 1160, stage: 1320 };
+const pixels = {
+  card: 30,
+  gap: 28,
+  program: 430,
+  minProgram: 350,
+  feeder: 160,
+  character: 8,
+  minBroker: 260,
+  phone: 600,
+  smallStage: 1160,
+  stage: 1320,
+};
 const maxSinkLines = 19;
 
 export function traceFlow(picture: Picture): Flow {
@@ -64,8 +75,9 @@ export function arrangeStage({ sources, sinks, programs: all, links }: Flow, spa
     .filter(({ id }) => links.every(({ from, to }) => to !== id && (from !== id || to === brokerId)))
     .filter(({ role, listing = [] }) => role === 'producer' && listing.length <= 2);
   const hasFeeder = senders.length === 1 && all.length > 1 && sources.length === 1;
-  const feederWidth = pixels.feeder + pixels.character * Math.min(20, Math.max(0, ...space.logs.map((log) => log.maxTextLength)));
-  const feeders = hasFeeder && sourceWidth + feederWidth + pixels.gap <= mainWidth ? senders : [];
+  const feederWidth =
+    pixels.feeder + pixels.character * Math.min(20, Math.max(0, ...space.logs.map((log) => log.maxTextLength)));
+  const feeders = hasFeeder && pixels.minBroker + feederWidth + pixels.gap <= mainWidth ? senders : [];
   const programs = all.filter((member) => !feeders.includes(member));
   const sharesPanel = programs.length > 1 && programs.length * pixels.minProgram > width;
   const sinkLines = sinks.reduce((sum, member) => sum + (sizes.get(member)?.lines ?? 0), 0);
@@ -84,26 +96,32 @@ export function arrangeStage({ sources, sinks, programs: all, links }: Flow, spa
     maxZoom: Math.max(1, width / (programs.length > 1 ? pixels.stage : pixels.smallStage)),
     sinkWidth,
     feederWidth,
-    widthOf,
+    /** A card's share of its row. With enough width, a database shows its tables side by side. */
+    shareOf: (member: PictureNode) => Math.max(widthOf(member), sizes.get(member)?.spread ?? 0),
   };
 }
 
 /** The width at which a card shows what distinguishes its rows or records, and its height in lines. */
-function measureServer(member: PictureNode, space: ReservedSpace): { width: number; lines: number } {
+function measureServer(member: PictureNode, space: ReservedSpace): { width: number; lines: number; spread?: number } {
   if (member.id === clientId) return { width: 90, lines: 2 };
   if (member.kind === 'broker') {
     const width = topicsIn(space).reduce((sum, topic) => sum + topicWidth(space, topic) + pixels.card, 0);
-    return { width: Math.min(Math.max(width, 230 * space.logs.length), 700), lines: 0 };
+    return {
+      width: Math.min(Math.max(width, 300, 230 * space.logs.filter(({ cells }) => cells.length > 1).length), 700),
+      lines: 0,
+    };
   }
   if (member.kind !== 'database') return { width: 320, lines: 4 + space.finalScene.effects.length };
   let width = 270;
   let lines = 3;
+  let spread = 0;
   for (const { name, columns } of member.tables) {
     const index = space.finalScene.tables.findIndex((table) => table.database === member.name && table.name === name);
     const table = space.tables[index] ?? emptyTableSpace();
     const described = describeColumns(columns, [...table.rows], table.updatedColumns);
     width = Math.max(width, firstColumnWidth(table) + informativeWidth(described) + pixels.card);
+    spread += described.reduce((sum, column) => sum + column.width, 2 * pixels.card);
     lines += table.height + 2;
   }
-  return { width: Math.min(width, 460), lines };
+  return { width: Math.min(width, 460), lines, spread: Math.min(spread, 560) };
 }

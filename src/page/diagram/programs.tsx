@@ -21,7 +21,10 @@ export function Programs({ view, members, hiddenIds, sharesPanel }: Props) {
   const [choice, setChoice] = useState({ id: '', at: -1 });
   if (members.length === 0) return null;
   const actors = picture.moments.map(({ actor }) => members.find(({ id }) => id === actor)?.id);
-  const activeId = actors.slice(0, scene.at).findLast(Boolean) ?? actors.find(Boolean);
+  const activeId =
+    actors.slice(0, scene.at).findLast(Boolean) ??
+    members.find(({ id, listing }) => listing && !hiddenIds.includes(id))?.id ??
+    actors.find(Boolean);
   const shownId = choice.at === scene.at ? choice.id : activeId;
   return (
     <div class="programs" data-shared={sharesPanel} style={{ '--count': String(members.length) }}>

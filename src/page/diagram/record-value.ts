@@ -29,9 +29,11 @@ export function createValueSummarizer(values: Iterable<string | null>): (record:
     const distinctiveFields = Object.entries(fields)
       .filter(([, field]) => field !== null && ![event, key].includes(String(field)) && !timestamp.test(String(field)))
       .sort(([one], [other]) => Number(variesBetweenRecords(other)) - Number(variesBetweenRecords(one)));
-    // A word such as "paid" explains itself, but a number does not.
-    const texts = distinctiveFields.map(([name, field]) =>
-      typeof field === 'string' ? field : `${name} ${JSON.stringify(field)}`,
+    // A word such as "paid" explains itself, but a number does not, unless it is an amount after a name.
+    const texts = distinctiveFields.map(([name, field], index) =>
+      typeof field === 'string' || (name === 'amount' && typeof field === 'number' && index > 0)
+        ? field
+        : `${name} ${JSON.stringify(field)}`,
     );
     return shortenIds(texts.join(', '));
   };

@@ -28,7 +28,7 @@ export function computeRoute(from: Box, to: Box, cards: readonly Box[]): Point[]
         [nearX, laneY],
         [nearX, endY],
       ]);
-  } else if (right - left > 2 * inset) {
+  } else if (right - left > inset) {
     routes.push([
       [(left + right) / 2, startY],
       [(left + right) / 2, endY],

@@ -20,7 +20,7 @@ interface TableProps {
   readonly view: View;
 }
 
-const minWidth = 200;
+const minWidth = 190;
 const isStored = ({ session, sign }: Line) => session === null && sign !== '-';
 
 export function Table({ name, database, columns, lines, tableSpace, notes, view }: TableProps) {

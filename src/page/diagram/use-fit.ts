@@ -40,6 +40,7 @@ export function useFit(maxZoom: number, inputs: readonly unknown[]): RefObject<H
       cancelAnimationFrame(frame);
       frame = requestAnimationFrame(fit);
     });
+    frame = requestAnimationFrame(fit);
     for (const element of [stage, side]) observer.observe(element);
     return () => {
       observer.disconnect();

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { findReplication } from '../../output/picture/nodes.js';
+import { messageLegs } from './legs.js';
 import { type Box, computeRoute } from './route.js';
 import type { View } from './view.js';
 
@@ -19,6 +20,7 @@ export function Wires({ view, hiddenIds }: { view: View; hiddenIds: readonly str
     return () => observer.disconnect();
   }, [picture, lang]);
   const activeIds = [moment?.actor, moment?.message?.to ?? findReplication(picture, moment)?.from];
+  const leg = moment?.message ? messageLegs(moment.message).request : 'arrived';
   return (
     <svg class="place-wires" ref={ref} aria-hidden="true">
       {flow.links.map(({ from, to }) => {
@@ -30,7 +32,7 @@ export function Wires({ view, hiddenIds }: { view: View; hiddenIds: readonly str
         if (!previous || !tip) return null;
         const angle = (Math.atan2(tip[1] - previous[1], tip[0] - previous[0]) * 180) / Math.PI;
         return (
-          <g data-link={`${from} ${to}`} data-current={activeIds.includes(from) && activeIds.includes(to)}>
+          <g data-link={`${from} ${to}`} data-leg={activeIds.includes(from) && activeIds.includes(to) ? leg : 'none'}>
             <polyline points={route.join(' ')} />
             <path d="M-6-5l6 5-6 5" transform={`translate(${tip}) rotate(${angle})`} />
           </g>

@@ -37,6 +37,7 @@ function Content({ playback, run, side, moment }: Props) {
   if (question) return <p class="narration-note">{screen.isActing[side] ? words.asksBoth : words.asksOther}</p>;
   if (!moment || !screen.isActing[side])
     return <p class="narration-note">{at === moments.length ? words.finished : words.waiting}</p>;
+  const violations = moment.breaches?.map((violation) => <Violation playback={playback} violation={violation} />);
   const stepMoments = moments.filter(({ step }) => step === moment.step);
   return (
     <>
@@ -59,12 +60,10 @@ function Content({ playback, run, side, moment }: Props) {
             <Prose text={moment.say} />
           </p>
         )}
+        {moment.question && violations}
       </div>
       <div class="narration-aside">
-        {moment.breaches?.map((violation) => (
-          <Violation playback={playback} violation={violation} />
-        ))}
-        {moment.question && <Answer playback={playback} question={moment.question} at={at} />}
+        {moment.question ? <Answer playback={playback} question={moment.question} at={at} /> : violations}
       </div>
     </>
   );

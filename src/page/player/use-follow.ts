@@ -9,6 +9,7 @@ const CHANGES = [
   '.code [data-latest="true"]',
   '.code-cut[data-past="false"]',
   '.code [aria-current]',
+  '.code [aria-current] .code-line',
   '[data-read="true"], [data-conflict="true"]',
   '[data-new="true"]',
   `.place-table:has(${NEW_ROWS})`,

@@ -83,9 +83,40 @@ it('states a loss once, marks its lines until the code changes, and folds the in
   expect(text).toContain('Both instances ran line 2 before either reached line 7');
   expect(await page.locator('[data-wrong=true] b').allTextContents()).toEqual(['2', '7']);
   expect(await page.locator('[data-wrong=true] [data-syntax=parameter]').allTextContents()).toEqual([':event_id']);
+  expect(await page.locator('.challenge-quote').allTextContents()).toEqual([
+    '2 SELECT 1 FROM inbox WHERE event_id = :event_id',
+    '7 COMMIT',
+  ]);
+  const shownCode = await page.locator('[data-program=billing] [data-line] .code-line > span').allTextContents();
+  expect(shownCode.join('\n')).toBe(await student.editor(code).inputValue());
   await student.press(page.locator('[data-part=violations] summary'));
   expect(String(await student.result.allInnerTexts())).toContain('every-order-is-paid-once');
   expect(await axeFindings(page)).toEqual([]);
   await student.write(code, 'BEGIN\nCOMMIT');
   expect(await page.locator('[data-wrong=true]').count()).toBe(0);
+});
+
+it('wins a break challenge with a fault on a line of code', async () => {
+  const student = await studentAt('make-boris-pay-twice', 'laptop');
+  const { page } = student;
+  await page.locator('[data-program=billing] [data-line="2"] button').press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'order-2' }).click();
+  expect(await axeFindings(page)).toEqual([]);
+  await page.locator('dialog [data-fault=crash-before]').click();
+  expect(await student.end()).toBe('won');
+});
+
+it("shows the final challenge's whole pipeline before any code is written", async () => {
+  const page = await open(`${await servePlayground('build-it-all')}?embed`, readers.laptop);
+  const pipeline = [':client', 'shop', 'db:shop', 'relay', ':kafka', 'billing', 'db:billing'];
+  const links = () =>
+    page.locator('[data-link]').evaluateAll((arrows) => arrows.map(({ dataset }) => dataset.link).sort());
+  await expect.poll(links).toEqual(
+    pipeline
+      .slice(1)
+      .map((id, index) => `${pipeline[index]} ${id}`)
+      .sort(),
+  );
+  await page.locator('[data-member=billing] button').click();
+  expect(await page.locator('[data-line]:visible').allTextContents()).toEqual(['1commit offset']);
 });

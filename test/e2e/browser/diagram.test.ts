@@ -1,8 +1,15 @@
+import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { axeFindings, laptop, useBrowser } from './browser.js';
 import { writePage } from './files.js';
 
 const open = useBrowser();
+const texts = (page: Page, selector: string) => page.locator(selector).allTextContents();
+
+async function goTo(page: Page, at: number): Promise<void> {
+  await page.evaluate(`location.hash = "at=${at}"`);
+  await page.locator(`.place[data-at="${at}"]`).waitFor();
+}
 
 it('shows every record and the distinguishing columns on a laptop', async () => {
   const page = await open(`${await writePage(['two-relays-skip-locked'])}#at=end`, { viewport: laptop });
@@ -20,4 +27,38 @@ it('shows every record and the distinguishing columns on a laptop', async () => 
     'published_at',
   ]);
   expect(await axeFindings(page)).toEqual([]);
+});
+
+it('cuts the code at a crash, remembers the cut on the redelivery, and keeps the color of the event', async () => {
+  const page = await open(`${await writePage(['inbox-saves-boris'])}#at=8`, { viewport: laptop });
+  expect(await texts(page, '.code-cut, .code-cut + li')).toEqual(['↯ crashed here', '8commit offset']);
+  await goTo(page, 12);
+  expect(await texts(page, '.code-cut, .code-cut + li')).toEqual(['↯ crashed here last time', '8commit offset']);
+  expect(await texts(page, '.code [aria-current] :is(i, small)')).toEqual(['2', '', '3', 'no row']);
+  expect(await texts(page, '[data-program=billing] .program-work > *')).toEqual(['order-2', 'second delivery']);
+  expect(await texts(page, '[data-conflict=true] td')).toEqual(['already here', 'order-2']);
+  const colored = await page
+    .locator('[data-color]')
+    .evaluateAll((parts) => parts.map((part) => `${part.textContent?.match(/order-\d/)} ${part.dataset.color}`));
+  expect([...new Set(colored)].sort()).toEqual(['order-1 0', 'order-2 1']);
+  expect([await texts(page, '.place-exchange, .time, button.code-line'), await axeFindings(page)]).toEqual([[], []]);
+});
+
+it('moves an event into an outlined row, which a rollback removes', async () => {
+  const page = await open(`${await writePage(['bookmark-before-payment'])}#at=6`, { reducedMotion: 'no-preference' });
+  const travelers = await page.evaluateHandle(() => {
+    const labels: unknown[] = [];
+    new MutationObserver(([change]) => labels.push(change?.addedNodes[0]?.textContent)).observe(document.body, {
+      childList: true,
+    });
+    return labels;
+  });
+  await goTo(page, 7);
+  await expect.poll(() => travelers.jsonValue()).toContain('order-2');
+  const row = page.locator('[data-table=payments] [data-event=order-2]');
+  expect(await row.evaluate((element) => getComputedStyle(element).outlineStyle)).toBe('dashed');
+  await goTo(page, 8);
+  expect(await texts(page, '[data-session] th')).toEqual(['rolled back', 'rolled back']);
+  await goTo(page, 9);
+  expect(await row.count()).toBe(0);
 });

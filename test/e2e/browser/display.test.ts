@@ -25,7 +25,7 @@ function changedParts({ changes, message, breaches }: Moment): string[] {
 }
 
 function wantedParts(moment: Moment): string[] {
-  const currentLine = moment.message && moment.code?.line ? ['.code [aria-current][data-tone]'] : [];
+  const currentLine = moment.message && moment.code?.line ? ['.code [aria-current][data-tone] .code-line'] : [];
   return [...currentLine, ...changedParts(moment)];
 }
 

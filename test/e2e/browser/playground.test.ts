@@ -36,11 +36,11 @@ it.each([
   expect({ isShown: width > 20, covered }).toEqual({ isShown, covered: [] });
 });
 
-it('shows a fault above the panel of a phone, compares it, and returns to the lesson and back', async () => {
+it('injects a fault on a line, shows it above the panel of a phone, compares it, and returns to the lesson and back', async () => {
   const page = await open(`${await servePlayground('commit-lost-in-network')}#at=14`, { viewport: phone });
   const original = await page.locator('.narration h2').textContent();
-  await press(page, 'Break it');
-  await page.locator('[data-fault=crash-after]').click();
+  await page.locator('.code [aria-current] button').click();
+  await page.locator('dialog [data-fault=crash-after]').click();
   await page.getByText('Run with 1 change').waitFor();
   const [changed] = await sentences(page);
   const edge = (selector: string, side: 'top' | 'bottom') =>

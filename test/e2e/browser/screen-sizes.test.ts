@@ -24,7 +24,11 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
         const stage = one('.side-place');
         // The summary may cover the stage, which then scrolls.
         const mustFit = cards.length <= maxCards && !html.querySelector('[data-end]');
-        const bottom = Math.max(...all('.place-card > *, .code li, .place-exchange').filter((part) => !part.matches('li') || part.ariaCurrent).map((part) => box(part).bottom));
+        const bottom = Math.max(
+          ...all('.place-card > *, .code li, .place-exchange')
+            .filter((part) => !part.matches('li') || part.ariaCurrent)
+            .map((part) => box(part).bottom),
+        );
         const covered = Math.round(bottom + stage.scrollTop - box(stage).bottom);
         const now = cards.map(({ offsetLeft, offsetTop }) => [offsetLeft, offsetTop]).join(' ');
         const hasMoved = places !== '' && places !== now;
@@ -54,8 +58,7 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
       let isNew = true;
       for (;;) {
         // The layout takes a few frames to settle, whereas rendering is immediate.
-        if (isNew)
-          for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+        if (isNew) for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
         const { screen } = one('.player').dataset;
         const problems = inspect === 'laptop' ? onLaptop() : onPhone();
         found.push(...problems.flatMap((problem) => (problem ? `${branch} at ${screen}: ${problem}` : [])));
@@ -67,7 +70,7 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
         if (isNew) {
           branch = one('[name=branch]').getAttribute('value') ?? '';
           order = '';
- places = '';
+          places = '';
         }
       }
     },
