@@ -32,6 +32,7 @@ export function Card({
       data-member={member.id}
       data-state={stateOf(view, member)}
       data-active={isActive}
+      data-name={title}
       data-later={isLater}
     >
       <Badge view={view} member={member} />

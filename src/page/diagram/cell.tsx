@@ -46,6 +46,12 @@ function statusOf(log: ScenePartition, record: SceneRecord) {
   return log.replicas && record.offset >= log.replicas.highWatermark ? 'unreplicated' : undefined;
 }
 
+/** Whether the partition already has the same event. A retry of an aborted record is not a duplicate. */
+function isDuplicate(log: ScenePartition, { offset, event, value }: SceneRecord): boolean {
+  const isOriginal = (other: SceneRecord) => other.offset < offset && other.event === event && other.value === value;
+  return event !== null && log.records.some((other) => isOriginal(other) && log.transactionState(other) !== 'aborted');
+}
+
 const nameOf = ({ event, key }: SceneRecord) => shortenIds(event ?? key ?? '');
 
 /** Draws one log offset or a gap. Clicking a record shows its details. */
@@ -107,6 +113,7 @@ export function Cell({ view, log, offset, lastOffset, order, summarizeValue }: C
           {head}
           <span>{nameOf(record)}</span>
           <small>{summarizeValue(record)}</small>
+          {isDuplicate(log, record) && <mark>{words.duplicate}</mark>}
         </button>
       ) : (
         <div>

@@ -77,7 +77,7 @@ export function CodePanel(props: Props) {
 
 function Line(props: Props & { line: ProgramLine; index: number; spans: readonly SyntaxSpan[] }) {
   const { view, member, program, line, index, spans } = props;
-  const { action, number, text } = line;
+  const { action, number, text, isSkipped } = line;
   const { cut, lines, latest } = program;
   const executions = (view.units.get(member.id) ?? [])
     .flat()
@@ -87,10 +87,6 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
   const isCutOff = cut && !cut.isPast && index >= cut.index;
   const isCurrent = action?.at === view.scene.at;
   const result = action && lines[index + 1]?.action !== action ? describeResult(view, action) : undefined;
-  const isSkipped =
-    !action &&
-    /^\s+(?!end|else|if|for|--)\S/.test(text) &&
-    lines.slice(index).some((later) => later.number && later.action);
   const Tag = openFaultMenu ? 'button' : 'div';
   return (
     <li

@@ -16,7 +16,7 @@ export function describeResult(view: View, { message, code, at }: Action): LineR
   const result = code?.result?.[lang];
   if (message.client === 'ok') {
     if (message.differs) return { tone: 'unknown', text: `? ${result ?? words.oneWay}` };
-    if (reservedSpace.violatingMoments.has(moment)) return { tone: 'harm', text: `! ${result ?? words.executed}` };
+    if (reservedSpace.violatingMoments.has(moment)) return { tone: 'harm', text: result ?? words.executed };
     return { tone: 'done', text: result ?? '✓' };
   }
   if (message.blockedBy) return { tone: 'unknown', text: words.blockedBy(message.blockedBy.join(', ')) };

@@ -17,7 +17,7 @@ interface Props {
 
 /** A row of programs. A shared panel shows the one that acted last, or the one whose title the user clicked. */
 export function Programs({ view, members, hiddenIds, sharesPanel }: Props) {
-  const { picture, scene, moment, units } = view;
+  const { picture, scene, moment } = view;
   const [choice, setChoice] = useState({ id: '', at: -1 });
   if (members.length === 0) return null;
   const actors = picture.moments.map(({ actor }) => members.find(({ id }) => id === actor)?.id);
@@ -29,9 +29,9 @@ export function Programs({ view, members, hiddenIds, sharesPanel }: Props) {
   return (
     <div class="programs" data-shared={sharesPanel} style={{ '--count': String(members.length) }}>
       {members.map((member) => {
-        const { id, name, listing } = member;
+        const { id, name } = member;
         const state = stateOf(view, member);
-        const program = deriveProgramState(units.get(id) ?? [], listing, scene.at, state === 'crashed');
+        const program = deriveProgramState(view, member);
         const isOpen = !sharesPanel || id === shownId;
         return (
           <div
@@ -62,7 +62,7 @@ export function Programs({ view, members, hiddenIds, sharesPanel }: Props) {
                 </>
               )}
             </div>
-            <div class="program-body">
+            <div class="program-body" data-name={name}>
               {sharesPanel && <Work view={view} member={member} program={program} />}
               <Partitions view={view} member={member} />
               <CodePanel view={view} member={member} program={program} />
@@ -77,10 +77,12 @@ export function Programs({ view, members, hiddenIds, sharesPanel }: Props) {
 /** The event that a program is handling, or else its role. */
 function Work({ view, member, program }: { view: View; member: Participant; program: ProgramState }) {
   const { words, events } = view;
-  const { event, outcome } = program.latest ?? {};
+  const { event, outcome, message } = program.latest ?? {};
   const isRepeat = program.attempt > 1 && (member.role === 'consumer' || program.cut?.isPast);
   const repeat = isRepeat && words[member.role === 'consumer' ? 'delivery' : 'attempt'](program.attempt);
-  const status = [repeat, outcome && words.outcomes[outcome]].filter(Boolean).join(' · ');
+  const emptyOrBatch =
+    !event && message?.operation === 'fetch' && message.client === 'ok' && message.clientKnows[view.lang];
+  const status = [emptyOrBatch, repeat, outcome && words.outcomes[outcome]].filter(Boolean).join(' · ');
   const role = describeRole(view, member);
   const hasRole = role !== member.name && (!event || role !== words.roles[member.role]);
   return (

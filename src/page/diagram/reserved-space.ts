@@ -7,7 +7,7 @@ import { advance, type Scene, type SceneTable, sceneAt } from '../../output/pict
 import type { ScenePartition } from '../../output/picture/scene-partition.js';
 import { findViolatingMoments } from '../../output/picture/violating-moments.js';
 import { shortenIds } from './short-id.js';
-import { buildTableLines, buildTableNotes, measureHeight } from './table-lines.js';
+import { buildTableLines, buildTableNotes, countNoteLines, measureHeight } from './table-lines.js';
 
 export interface TableSpace {
   height: number;
@@ -79,7 +79,11 @@ function mayNeedSpace({ changes, breaches, message }: Moment): boolean {
 
 function growTable(scene: Scene, table: SceneTable, tableSpace = emptyTableSpace()): TableSpace {
   const lines = buildTableLines(scene, table);
-  tableSpace.height = Math.max(tableSpace.height, measureHeight(lines) + buildTableNotes(scene, table).length);
+  const noteLines = buildTableNotes(scene, table).reduce(
+    (sum, note) => sum + (note.kind === 'wait' ? 1 : countNoteLines([note.violation])),
+    0,
+  );
+  tableSpace.height = Math.max(tableSpace.height, measureHeight(lines) + noteLines);
   for (const { values, before, holder } of lines) {
     tableSpace.holderLength = Math.max(tableSpace.holderLength, holder?.length ?? 0);
     tableSpace.rows.add(values);

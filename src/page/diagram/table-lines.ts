@@ -24,6 +24,7 @@ export type TableNote =
   | { readonly kind: 'wait'; readonly waiter: string; readonly holders: readonly string[] };
 
 const maxLines = 6;
+const noteCharacters = 32;
 
 /** Lists the committed rows, including those deleted at this moment, followed by each session's uncommitted changes. */
 export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
@@ -125,4 +126,12 @@ export function measureHeight(lines: readonly Line[]): number {
   const shown = selectVisibleLines(lines);
   const sessions = new Set(shown.flatMap(({ session }) => session ?? []));
   return Math.max(1, shown.length + sessions.size + Number(shown.length < lines.length));
+}
+
+/** Estimates the text lines that the violations' notes take in a narrow card, in the longer language. */
+export function countNoteLines(violations: readonly PictureViolation[]): number {
+  return violations.reduce(
+    (sum, { text }) => sum + Math.ceil(Math.max(text.en.length, text.ru.length) / noteCharacters),
+    0,
+  );
 }

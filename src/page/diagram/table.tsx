@@ -196,7 +196,7 @@ function TableRow(props: RowProps & { readonly line: Line }) {
     view: { words, events },
   } = props;
   const { values, before, sign, holder, violation } = line;
-  const shownSign = violation ? '✗' : sign;
+  const shownSign = violation ? '✗' : !line.isRolledBack && sign;
   const isCall = database === undefined;
   const event = events.inRow(isCall ? values.slice(1, 2) : values);
   const access = isStored(line) ? findAccess(props, event) : undefined;

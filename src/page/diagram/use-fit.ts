@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 const MIN_ZOOM = 0.76;
 const ZOOM_STEP = 0.02;
 /** A small stage stretches up to this height, which keeps it close to the narration. */
-const MAX_STRETCH = 540;
+const MAX_STRETCH = 680;
 const PADDING = 20;
 
 /**
@@ -33,7 +33,7 @@ export function useFit(maxZoom: number, inputs: readonly unknown[]): RefObject<H
         zoom = Math.max(MIN_ZOOM, zoom - ZOOM_STEP);
         stage.style.zoom = String(zoom);
       }
-      if (room > 0) stage.style.minHeight = `${Math.min(MAX_STRETCH, (room - PADDING) / zoom)}px`;
+      if (room > 0) stage.style.minHeight = `${Math.min(MAX_STRETCH, room - PADDING) / zoom}px`;
     };
     // Changing a size inside the observer's callback is reported as an error.
     const observer = new ResizeObserver(() => {

@@ -1,7 +1,9 @@
 // Splits each participant's moments into units of work, and derives what its code panel shows at one moment.
 
 import type { Moment, Picture } from '../../output/picture/picture.js';
+import type { Scene } from '../../output/picture/scene.js';
 import type { EventIndex } from './events.js';
+import type { Participant } from './layout.js';
 
 /** A moment with its 1-based number and the event that its actor is handling. */
 export interface Action extends Moment {
@@ -17,6 +19,7 @@ export interface ProgramLine {
   readonly number?: number;
   /** The latest execution of this line in the unit of work. */
   readonly action: Action | undefined;
+  readonly isSkipped?: boolean;
 }
 
 export interface ProgramState {
@@ -27,6 +30,8 @@ export interface ProgramState {
   /** `index` is the number of lines above the cut. A past cut belongs to the process before its restart. */
   readonly cut: { readonly index: number; readonly isPast: boolean; readonly event: string | undefined } | undefined;
 }
+
+const nestedStatement = /^\s+(?!end|else|if|for|--)\S/;
 
 const isCrash = ({ actor, changes }: Moment) =>
   changes.some((change) => change.kind === 'participant' && change.name === actor && change.state === 'crashed');
@@ -67,14 +72,23 @@ export function coversLine({ code }: Moment, line: number): boolean {
 }
 
 export function deriveProgramState(
-  units: readonly WorkUnit[],
-  listing: readonly string[] | undefined,
-  at: number,
-  isCrashed: boolean,
+  {
+    picture,
+    scene,
+    units: unitsByActor,
+  }: { picture: Picture; scene: Scene; units: ReadonlyMap<string, readonly WorkUnit[]> },
+  { id, listing, role }: Participant,
 ): ProgramState {
-  const started = units.map((unit) => unit.filter((action) => action.at <= at)).filter((unit) => unit.length > 0);
+  const units = unitsByActor.get(id) ?? [];
+  const isCrashed = scene.states.get(id) === 'crashed';
+  const started = units.map((unit) => unit.filter(({ at }) => at <= scene.at)).filter((unit) => unit.length > 0);
+  const lastAction = started.at(-1)?.at(-1);
+  const sinceLastAction = picture.moments.slice(lastAction?.at, scene.at).filter(({ actor }) => actor === id);
+  const states = sinceLastAction.flatMap(({ changes }) =>
+    changes.flatMap((change) => (change.kind === 'participant' ? change.state : [])),
+  );
   // A restarted process has not run any line yet.
-  if (!isCrashed && started.at(-1)?.some(isCrash)) started.push([]);
+  if (!isCrashed && states.at(-1) === 'running' && states.at(-2) !== 'frozen') started.push([]);
   const unit = started.at(-1) ?? [];
   const latest = unit.at(-1);
   const event = latest?.event;
@@ -82,6 +96,13 @@ export function deriveProgramState(
   const isListed = unit.every(({ code }) => code?.isListed !== false);
   if (!listing || !isListed) {
     const lines = listStatements(unit);
+    const previous = started.at(-2);
+    // The send before a producer's crash explains why it sends again.
+    if (role === 'producer' && !isCrashed && previous?.some(isCrash)) {
+      const earlier = listStatements(previous).slice(-1);
+      const index = earlier.filter(({ action }) => action?.message?.fault !== 'crash-before').length;
+      return { lines: [...earlier, ...lines], latest, attempt: 0, cut: { index, isPast: true, event } };
+    }
     const last = lines.at(-1)?.action?.message;
     const index = lines.length - Number(last?.fault === 'crash-before');
     return { lines, latest, attempt, cut: isCrashed ? { index, isPast: false, event } : undefined };
@@ -93,20 +114,24 @@ export function deriveProgramState(
     isPast: !unit.includes(crash),
     event: crash.event,
   };
-  return { lines: annotateListing(listing, unit), latest, attempt, cut };
+  // A skipped step is a moment that sends and changes nothing. It brings the program to its next request.
+  const hasSkipped = latest && sinceLastAction.some(({ changes }) => changes.length === 0);
+  const nextLine = hasSkipped ? units[started.length - 1]?.[unit.length]?.code?.line : undefined;
+  return { lines: annotateListing(listing, unit, nextLine), latest, attempt, cut };
 }
 
-function annotateListing(listing: readonly string[], unit: WorkUnit): ProgramLine[] {
+function annotateListing(listing: readonly string[], unit: WorkUnit, nextLine = 0): ProgramLine[] {
   const requests = unit.filter(({ message }) => message);
   // In a loop, the results below the current line belong to the previous iteration.
   const { line = 0, lastLine = line } = requests.findLast(({ code }) => code?.line)?.code ?? {};
-  const lines = listing.map((text, index) => ({
-    text,
-    number: index + 1,
-    action: index < lastLine ? requests.findLast((action) => coversLine(action, index + 1)) : undefined,
-  }));
+  const lines = listing.map((text, index) => {
+    const number = index + 1;
+    const action = number <= lastLine ? requests.findLast((request) => coversLine(request, number)) : undefined;
+    const isSkipped = !action && number < Math.max(line, nextLine) && nestedStatement.test(text);
+    return { text, number, action, isSkipped };
+  });
   const last = requests.at(-1);
-  // The event in the panel's title already shows a successful fetch.
-  const isDelivery = last?.message?.operation === 'fetch' && last.message.client === 'ok' && last.event;
+  // The panel's title already shows a successful fetch.
+  const isDelivery = last?.message?.operation === 'fetch' && last.message.client === 'ok';
   return last && !last.code?.line && !isDelivery ? [...lines, ...listStatements([last])] : lines;
 }

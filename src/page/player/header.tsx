@@ -50,11 +50,13 @@ function nextLesson({ course, run, other }: Playback) {
   return index < 0 ? undefined : lessons[index + 1];
 }
 
-/** The playback buttons. They use `aria-disabled`, because a disabled button loses focus. */
-export function Controls({ playback }: { playback: Playback }) {
+/**
+ * The playback buttons. They use `aria-disabled`, because a disabled button loses focus. `focused` had the focus before
+ * the player began to render.
+ */
+export function Controls({ playback, focused }: { playback: Playback; focused: Element | null }) {
   const { lang, words, screen, screens, index, go, continuation } = playback;
   const nextButton = useRef<HTMLButtonElement>(null);
-  const focused = document.activeElement;
   // The answer buttons disappear with their question, so move the keyboard focus to Next.
   useLayoutEffect(() => {
     if (focused && !focused.isConnected) nextButton.current?.focus({ preventScroll: true });

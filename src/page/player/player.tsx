@@ -85,7 +85,7 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
               {sides.map((sideRun, side) => (
                 <Side playback={playback} run={sideRun} side={side} hasTimeline={hasTimeline} />
               ))}
-              <Controls playback={playback} />
+              <Controls playback={playback} focused={document.activeElement} />
             </div>
           </main>
         </div>
@@ -123,7 +123,11 @@ function Side({
     lang,
   });
   const firstAppearances = useMemo(() => findFirstAppearances(run.picture), [run]);
-  const hiddenIds = [...firstAppearances].flatMap(([id, from]) => (from > furthestSeen && !run.original ? id : []));
+  const laterIds = [...firstAppearances].flatMap(([id, from]) => (from > furthestSeen && !run.original ? id : []));
+  // Visible code names its tables and topics, so their servers appear with it.
+  const shownCode = view.flow.programs.filter(({ id, listing }) => listing && !laterIds.includes(id));
+  const shownLinks = view.flow.links.filter(({ from, to }) => shownCode.some(({ id }) => id === from || id === to));
+  const hiddenIds = laterIds.filter((id) => !shownLinks.some(({ from, to }) => id === from || id === to));
   const name = words.side('AB'.charAt(side));
   const onSelect = (target: number) => {
     const index = screens.findIndex((candidate) => candidate.at[side] === target);

@@ -32,6 +32,10 @@ export function useFollow({ run, other, screen, lang }: Playback, hasTimeline: b
     // The mark of a changed run must stay in view.
     const { top } = (document.querySelector('.playground-mark') ?? sides).getBoundingClientRect();
     if (matchMedia('(width < 760px)').matches && (isPinned || top < 0)) scrollBy(0, Math.floor(top));
+    if (screen.kind === 'start' || screen.kind === 'end') {
+      for (const stage of sides.querySelectorAll('.side-place')) stage.scrollTop = 0;
+      return undefined;
+    }
     const reveal = () => {
       for (const selector of ['.code-lines', '.place-servers', '.side-place'])
         for (const scroller of sides.querySelectorAll(selector)) revealChanges(scroller);

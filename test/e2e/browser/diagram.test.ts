@@ -23,6 +23,7 @@ it('shows every record and the distinguishing columns on a laptop', async () => 
     'change',
     'seq',
     'event_id',
+    'ticket_id',
     'status',
     'published_at',
   ]);
