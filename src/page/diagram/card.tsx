@@ -22,7 +22,8 @@ export function Card({
 }: CardProps & { readonly width?: number; readonly isLater?: boolean }) {
   const { moment } = view;
   const title = titleOf(view, member);
-  const isActive = moment?.actor === member.id || moment?.message?.to === member.id;
+  const isActive =
+    moment?.actor === member.id || (moment?.message?.to === member.id && moment.message.fault !== 'crash-before');
   const group = { role: 'group', 'aria-label': title } as const;
   return (
     <div

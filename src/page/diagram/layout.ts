@@ -23,7 +23,7 @@ const pixels = {
   minProgram: 350,
   feeder: 160,
   character: 8,
-  minBroker: 260,
+  minBroker: 200,
   phone: 600,
   smallStage: 1160,
   stage: 1320,

@@ -5,7 +5,7 @@ const NEW_ROWS = 'tbody:not([data-session]) [data-sign], tbody[data-new="true"]'
 /** What a moment can change, from the least to the most important. */
 const CHANGES = [
   '.place-card[data-active="true"] .place-title',
-  '.code-cut',
+  ':scope > ol > .code-cut',
   '.code [data-latest="true"]',
   '.code-cut[data-past="false"]',
   '.code [aria-current]',
@@ -28,14 +28,11 @@ export function useFollow({ run, other, screen, lang }: Playback, hasTimeline: b
   useLayoutEffect(() => {
     const sides = document.querySelector('.sides');
     if (!sides) return undefined;
-    for (const text of sides.querySelectorAll('.side-text')) text.scrollTop = 0;
+    for (const part of sides.querySelectorAll('.side-text, .side-place')) part.scrollTop = 0;
     // The mark of a changed run must stay in view.
     const { top } = (document.querySelector('.playground-mark') ?? sides).getBoundingClientRect();
     if (matchMedia('(width < 760px)').matches && (isPinned || top < 0)) scrollBy(0, Math.floor(top));
-    if (screen.kind === 'start' || screen.kind === 'end') {
-      for (const stage of sides.querySelectorAll('.side-place')) stage.scrollTop = 0;
-      return undefined;
-    }
+    if (screen.kind === 'start' || screen.kind === 'end') return undefined;
     const reveal = () => {
       for (const selector of ['.code-lines', '.place-servers', '.side-place'])
         for (const scroller of sides.querySelectorAll(selector)) revealChanges(scroller);
