@@ -22,6 +22,7 @@ export function Card({
 }: CardProps & { readonly width?: number; readonly isLater?: boolean }) {
   const { moment } = view;
   const title = titleOf(view, member);
+  const role = describeRole(view, member);
   const isActive =
     moment?.actor === member.id || (moment?.message?.to === member.id && moment.message.fault !== 'crash-before');
   const group = { role: 'group', 'aria-label': title } as const;
@@ -39,9 +40,7 @@ export function Card({
       <Badge view={view} member={member} />
       <div class="place-title">
         <div class="place-name">{title}</div>
-        <div class="place-role">
-          <Prose text={describeRole(view, member)} />
-        </div>
+        <div class="place-role">{role !== title && <Prose text={role} />}</div>
       </div>
       {member.id === clientId && <LastResponse view={view} />}
       {member.kind === 'broker' && <Broker view={view} member={member} />}

@@ -50,7 +50,7 @@ export function CodePanel(props: Props) {
   );
   return (
     <div class="code" data-short={Boolean(member.listing) && reserved.length <= maxReservedStatements}>
-      <div class="code-space">
+      <div class="code-space" data-listed={Boolean(member.listing)}>
         {reserved.map((text) => (
           <div class="code-line" style={indentOf(text)} data-reserve={text} />
         ))}

@@ -5,7 +5,14 @@ import type { Scene } from '../../output/picture/scene.js';
 import { Term } from '../popup/terms.js';
 import { emptyTableSpace, topicsIn } from './reserved-space.js';
 import { Table } from './table.js';
-import { buildTableLines, buildTableNotes, type Line, listRolledBackLines, measureHeight } from './table-lines.js';
+import {
+  buildTableLines,
+  buildTableNotes,
+  countNoteLines,
+  type Line,
+  listRolledBackLines,
+  measureHeight,
+} from './table-lines.js';
 import { Topic } from './topic.js';
 import type { View } from './view.js';
 
@@ -81,7 +88,7 @@ export function ExternalCalls({ view }: { view: View }) {
     );
   const tableSpace = {
     ...emptyTableSpace(),
-    height: measureHeight(finalLines) + notesOn(finalLines).length,
+    height: measureHeight(finalLines) + countNoteLines(notesOn(finalLines).map(({ violation }) => violation)),
     rows: new Set(finalLines.map(({ values }) => values)),
   };
   return (

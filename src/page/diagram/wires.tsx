@@ -28,11 +28,14 @@ export function Wires({ view, hiddenIds }: { view: View; hiddenIds: readonly str
         const end = boxes.get(to);
         if (!start || !end || hiddenIds.includes(from) || hiddenIds.includes(to)) return null;
         const route = computeRoute(start, end, [...boxes.values()]);
+        const isCurrent = activeIds.includes(from) && activeIds.includes(to);
+        // A program may both read and write Kafka, so the current arrow follows the record.
+        if (isCurrent && moment?.message?.operation === (moment?.actor === from ? 'fetch' : 'produce')) route.reverse();
         const [previous, tip] = route.slice(-2);
         if (!previous || !tip) return null;
         const angle = (Math.atan2(tip[1] - previous[1], tip[0] - previous[0]) * 180) / Math.PI;
         return (
-          <g data-link={`${from} ${to}`} data-leg={activeIds.includes(from) && activeIds.includes(to) ? leg : 'none'}>
+          <g data-link={`${from} ${to}`} data-leg={isCurrent ? leg : 'none'}>
             <polyline points={route.join(' ')} />
             <path d="M-6-5l6 5-6 5" transform={`translate(${tip}) rotate(${angle})`} />
           </g>
