@@ -48,8 +48,7 @@ invariants:
     message: { en: An order was never shipped., ru: Заказ так и не отгрузили. }
 
 steps:
-  - run: worker-1
-    until: { line: 5 }
+  - run: { process: worker-1, until: { line: 5 } }
     say:
       en: worker-1 leases Boris's order, and stalls in a long garbage collection pause.
       ru: worker-1 берёт заказ Бориса и зависает в долгой паузе сборщика мусора.

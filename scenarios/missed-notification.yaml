@@ -50,8 +50,7 @@ branches:
   read-first:
     title: { en: "read, then LISTEN", ru: "сначала чтение, потом LISTEN" }
     steps:
-      - run: relay
-        until: { line: 6 }
+      - run: { process: relay, until: { line: 6 } }
       - run: shop
         request: { event_id: order-2 }
       - run: relay
@@ -86,8 +85,7 @@ branches:
           end
           wait for notification
     steps:
-      - run: relay
-        until: { line: 7 }
+      - run: { process: relay, until: { line: 7 } }
       - run: shop
         request: { event_id: order-2 }
       - run: relay

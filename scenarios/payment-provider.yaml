@@ -66,7 +66,7 @@ branches:
           because:
             en: The rollback removed the inbox row, but not the charge.
             ru: Rollback отменил строку в inbox, но не списание.
-    end: &end
+    end:
       tables: { billing.inbox: [[order-2]] }
       log: { orders: { 0: [order-2] } }
       offsets: { billing: { orders: { 0: 1 } } }
@@ -100,6 +100,8 @@ branches:
             en: billing must call again, but the provider has stored the key together with the charge.
             ru: billing обязан повторить вызов, но сервис сохранил ключ вместе со списанием.
     end:
-      <<: *end
+      tables: { billing.inbox: [[order-2]] }
+      log: { orders: { 0: [order-2] } }
+      offsets: { billing: { orders: { 0: 1 } } }
       ledger: [[charge, order-2]]
       violates: []

@@ -117,7 +117,7 @@ export interface Moment {
 }
 
 /** Where a moment is in the code of its actor. Lines count from 1. */
-export interface CodePosition {
+interface CodePosition {
   /** Numbers the actor's units of work: one for each record, request or poll. */
   readonly unit: number;
   /** False if the actor has no listing, or this unit of work departs from it. The unit then has no line numbers. */

@@ -168,7 +168,7 @@ export interface ExternalHandlerPort {
 }
 
 /** What only inline code needs. */
-export interface InlineCodePort {
+interface InlineCodePort {
   /** Reports the line that runs next; null for what the program does on its own. */
   atLine(line: number | null): void;
   /** Reports a `fail` line, or else the parameter that a command lacks. */

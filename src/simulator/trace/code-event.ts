@@ -1,7 +1,7 @@
 export type CodeEvent = Notified | StillAsleep | CodeFailed;
 
 /** A session got a notification. One that nobody listens for has no event. */
-export interface Notified {
+interface Notified {
   readonly kind: 'notified';
   readonly actor: string;
   /** The session's name in the trace. */
@@ -13,13 +13,13 @@ export interface Notified {
 }
 
 /** A `run` step or the drain found a poller that still waits for a notification. */
-export interface StillAsleep {
+interface StillAsleep {
   readonly kind: 'still-asleep';
   readonly actor: string;
 }
 
 /** Inline code raised an error without a server. */
-export interface CodeFailed {
+interface CodeFailed {
   readonly kind: 'code-failed';
   readonly actor: string;
   /** The parameter that has no value; null for a `fail` line. */
