@@ -12,6 +12,8 @@ import { type LimitOptions, toEngineLimits } from './limits.js';
 export interface EngineOptions extends LimitOptions {
   /** The URL of a PostgreSQL server to use instead of PGlite. */
   readonly postgres?: string;
+  /** Whether that is a temporary server, whose database nothing else uses. */
+  readonly isTemporary?: boolean;
 }
 
 /** The PostgreSQL instance that scenarios run on: PGlite or a real server. */
@@ -34,7 +36,9 @@ const pgliteServers: PgliteServer[] = [];
  */
 export function openEngine(options: EngineOptions, worker = 0): Promise<PostgresEngine> {
   const limits = toEngineLimits(options);
-  return options.postgres === undefined ? openPglite(limits, worker) : connect(options.postgres, limits);
+  return options.postgres === undefined
+    ? openPglite(limits, worker)
+    : connect(options.postgres, limits, options.isTemporary);
 }
 
 /** Starts a new PGlite in the background, with its time and memory limits enforced. */
@@ -50,11 +54,11 @@ async function openPglite(limits: Partial<EngineLimits>, worker: number): Promis
   return { server, about: null, warning, close: async () => {} };
 }
 
-async function connect(url: string, limits: Partial<EngineLimits>): Promise<PostgresEngine> {
+async function connect(url: string, limits: Partial<EngineLimits>, isTemporary = false): Promise<PostgresEngine> {
   // Loaded on demand: the `pg` package runs only on Node.
   const { openPostgres } = await import('../servers/postgres/server/open-postgres.js');
   try {
-    const server = await openPostgres(url, { host: platform.host, limits });
+    const server = await openPostgres(url, { host: platform.host, limits, isTemporary });
     return { server, about: `PostgreSQL ${server.facts.version}`, warning: null, close: () => server.close() };
   } catch (error) {
     throw error instanceof ServerUnavailable ? new UsageError(serverErrorText(error), { cause: error }) : error;

@@ -42,13 +42,13 @@ export async function openLocalEngines(
   }));
 }
 
-/** Advisory locks and extensions belong to a database, so workers cannot share one. */
+/** Schemas, advisory locks and extensions belong to a database, so workers cannot share one. */
 async function openWorkerEngine({ url }: LocalServer, worker: number, options: EngineOptions): Promise<PostgresEngine> {
   // Without `sslmode`, PGSSLMODE would apply.
   const urlOf = (database: string) => new URL(`/${database}?sslmode=disable`, url).href;
   const database = worker === 1 ? 'postgres' : `worker_${worker}`;
   if (worker > 1) await createDatabase(urlOf('postgres'), database);
-  return openEngine({ ...options, postgres: urlOf(database) });
+  return openEngine({ ...options, postgres: urlOf(database), isTemporary: true });
 }
 
 async function createDatabase(url: string, name: string): Promise<void> {

@@ -52,9 +52,9 @@ export class EngineRefusal extends Error {
       | 'setting'
       /** Every backend of the embedded PostgreSQL belongs to a session that needs it. */
       | 'too-many'
-      /** A name is qualified with the session's own database, whose schema has a different name on a server. */
-      | 'own-schema'
-      /** A driver sent SQL that neither engine runs. The details are the SQL words and the `RefusalCode`. */
+      /** Dynamic SQL names a schema that has another name here. */
+      | 'renamed-schema'
+      /** A driver or a function ran SQL that neither engine runs. The details are the SQL words and the `RefusalCode`. */
       | 'refused-sql'
       /** A table cannot be read because a session holds an ACCESS EXCLUSIVE lock on it. */
       | 'locked-table'
@@ -62,7 +62,7 @@ export class EngineRefusal extends Error {
       | 'saved-state',
     /**
      * The rejected session, followed by a detail that depends on the reason: the changed setting,
-     * the offending SQL words or the database. For `locked-table`, the lock holders.
+     * the offending SQL words or the schema. For `locked-table`, the lock holders.
      */
     readonly sessions: readonly string[],
   ) {
@@ -179,13 +179,13 @@ export type Describer = (statement: string) => Promise<Description>;
 
 export type SessionScope = 'own-database' | 'all-databases';
 
-/** A scenario's database, implemented as a schema. Its sessions own nothing and cannot access other databases. */
+/** A scenario's database, implemented as a set of schemas. Its sessions own nothing and cannot access other databases. */
 export interface Database {
   readonly name: string;
   /** The result of {@link tables} right after the definition ran, with the column types. */
   readonly initial: readonly InitialTable[];
   readonly describe: Describer;
-  /** With the scope `all-databases`, the session can also read `database.table` in any other database. */
+  /** With the scope `all-databases`, the session can also read `database.table` in any other database, and no policy hides a row. */
   session(name: string, scope?: SessionScope): Session;
   driverSession(name: string): DriverSession;
   /** The committed rows of all tables, as a new session sees them. Tables come in creation order. */

@@ -10,6 +10,8 @@ export type DefinitionProblem =
   | { readonly kind: 'refused'; readonly refusal: Refusal }
   /** On a real server, the extension is installed in a schema that also holds the user's own objects. */
   | { readonly kind: 'extension-in-use'; readonly extension: string; readonly schema: string }
+  /** Dynamic SQL names a schema that has another name here. */
+  | { readonly kind: 'renamed-schema'; readonly schema: string }
   | { readonly kind: 'transaction-left-open' };
 
 /** The scenario's database definition is invalid. This is a user error. */
@@ -34,6 +36,8 @@ function describeProblem(problem: DefinitionProblem): string {
       return `${problem.refusal.code}: ${problem.refusal.words}`;
     case 'extension-in-use':
       return `${problem.extension} is installed in ${problem.schema}`;
+    case 'renamed-schema':
+      return `the schema ${problem.schema} has another name`;
     case 'transaction-left-open':
       return 'it leaves a transaction open';
   }
@@ -46,7 +50,7 @@ export function checkDefinition(database: string, definition: string): Definitio
   return new DefinitionFailed(database, { kind: 'refused', refusal }, statementAt(definition, refusal.start));
 }
 
-interface DefinitionOutcome {
+export interface DefinitionOutcome {
   readonly completedStatements: number;
   readonly failure: SqlFailure | null;
   readonly isTransactionOpen: boolean;

@@ -6,6 +6,7 @@ export type ScenarioProblem =
   /** The definition contains unsupported SQL, quoted in `words`. */
   | { readonly kind: 'refused'; readonly words: string }
   | { readonly kind: 'extension-in-use'; readonly extension: string; readonly schema: string }
+  | { readonly kind: 'renamed-schema'; readonly schema: string }
   | { readonly kind: 'transaction-left-open' }
   /** An invariant's query tries to write. */
   | { readonly kind: 'changes-something'; readonly message: string }

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRefusal } from '../../../src/servers/postgres/database.js';
 import { done, failed, inserted, refusedByName } from '../../support/answers.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import type { ServerOf } from './suite.js';
 
 const schema = 'CREATE TABLE outbox(event_id text PRIMARY KEY, v int)';
 
-export function describeDatabases(server: ServerOf, { alone }: EngineTraits): void {
+export function describeDatabases(server: ServerOf): void {
   async function two() {
     const history = await server().createDatabase('history', schema);
     const tickets = await server().createDatabase('tickets', schema);
@@ -64,11 +63,11 @@ export function describeDatabases(server: ServerOf, { alone }: EngineTraits): vo
       expect(await tickets.tables()).toEqual([{ table: 'outbox', columns: ['event_id', 'v'], rows: [] }]);
     });
 
-    it(alone ? 'allow a name qualified with the own' : 'refuse a name qualified with the own by name', async () => {
+    it('allow a name qualified with the own', async () => {
       const { inHistory } = await two();
-      const insert = () => inHistory.execute("INSERT INTO history.outbox VALUES ('e1', 1)");
-      if (alone) expect(await insert()).toEqual(done('INSERT 0 1', { changes: [inserted('outbox', 'e1', '1')] }));
-      else await expect(insert()).rejects.toEqual(new EngineRefusal('own-schema', ['H', 'history']));
+      expect(await inHistory.execute("INSERT INTO history.outbox VALUES ('e1', 1)")).toEqual(
+        done('INSERT 0 1', { changes: [inserted('outbox', 'e1', '1')] }),
+      );
     });
 
     // A session always belongs to one database, and its search path is fixed.

@@ -37,9 +37,9 @@ export function describeDefinitions(server: ServerOf): void {
       ],
       ['-- first\nSELECT 1/0', '22012', null, 'SELECT 1/0'],
       ["DO $$ BEGIN RAISE EXCEPTION 'no'; END $$", 'P0001', null, "DO $$ BEGIN RAISE EXCEPTION 'no'; END $$"],
-      ['CREATE TABLE public.t(a int)', '42501', 'public', 'CREATE TABLE public.t(a int)'],
+      ['SELECT 1; CREATE TABLE public.t(a itn)', '42704', 'itn', 'CREATE TABLE public.t(a itn)'],
       ['CREATE TABLE inbox_sim.t(a int)', '42501', 'inbox_sim', 'CREATE TABLE inbox_sim.t(a int)'],
-      ["SELECT 1; DO $$ BEGIN EXECUTE 'CREATE ROLE x'; END $$", '42501', null, undefined],
+      ["SELECT 1; DO $$ BEGIN EXECUTE 'CREATE RO' || 'LE x'; END $$", '42501', null, undefined],
       ['SELECT lo_create(900)', '42501', null, undefined],
     ])("reports PostgreSQL's message and the position: %s", async (definition, code, word, failing) => {
       const { problem, statement, database } = await failureOf(definition);
@@ -61,8 +61,7 @@ export function describeDefinitions(server: ServerOf): void {
     it.each([
       ['CREATE TABLE t(a int); COPY t FROM STDIN', 'copy', 'COPY t FROM STDIN'],
       ['CREATE EXTENSION postgis', 'extension', 'CREATE EXTENSION postgis'],
-      ['CREATE SCHEMA other', 'schema', 'CREATE SCHEMA other'],
-      ['DROP SCHEMA d CASCADE', 'schema', 'DROP SCHEMA d CASCADE'],
+      ['SELECT 1; DO $$ BEGIN PERFORM pg_sleep(9); END $$', 'sleep', 'DO $$ BEGIN PERFORM pg_sleep(9); END $$'],
     ])('because of a forbidden statement names it: %s', async (definition, code, failing) => {
       const { problem, statement } = await failureOf(definition);
       expect(problem).toMatchObject({ kind: 'refused', refusal: { code } });

@@ -16,6 +16,7 @@ import { describeOwnership } from './ownership.js';
 import { describeReplicas } from './replicas.js';
 import { describeReset } from './reset.js';
 import { describeSaving } from './saving.js';
+import { describeSchemas } from './schemas.js';
 import { describeSecondWaits } from './second-waits.js';
 import { describeSessionState } from './session-state.js';
 import { describeSessions } from './sessions.js';
@@ -56,6 +57,7 @@ const parts: readonly Part[] = [
   describeSessions,
   describeDatabases,
   describeDefinitions,
+  describeSchemas,
   describeOwnership,
   describeTableKinds,
   describeColumnNames,

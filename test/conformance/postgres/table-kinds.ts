@@ -192,7 +192,7 @@ export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): v
     it('a table under row security are captured, and the session sees what its policies show', async () => {
       const database = await server().createDatabase(
         'd',
-        `CREATE TABLE t(id int); ALTER TABLE t ENABLE ROW LEVEL SECURITY;
+        `CREATE TABLE t(id int); ALTER TABLE t ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
          CREATE POLICY even ON t USING (id % 2 = 0) WITH CHECK (true)`,
       );
       const session = database.session('S');

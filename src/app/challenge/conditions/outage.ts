@@ -5,7 +5,7 @@ import { limits } from '../../../common/base/limits.js';
 import { formatDuration, isoInstant, scenarioStart } from '../../../common/base/time.js';
 import { readScalar, withBlocks } from '../../../common/yaml/rewrite.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { identifier } from '../../../servers/postgres/sql/quote.js';
+import { quoteTable } from '../../../servers/postgres/table.js';
 import { isProgress } from '../../../simulator/engine/recovery.js';
 import { runBranch } from '../../../simulator/engine/run.js';
 import type { OutageTarget } from '../../../simulator/scenario/challenge.js';
@@ -111,16 +111,17 @@ function withFailingTable(
   base: BaseScenario,
   { database, table }: Extract<OutageTarget, { table: string }>,
 ): BaseScenario {
-  const trigger = `
-CREATE FUNCTION simulated_outage() RETURNS trigger LANGUAGE plpgsql AS $$
-  BEGIN RAISE EXCEPTION 'the disk is full' USING ERRCODE = '${tableError}'; END $$;
-CREATE TRIGGER simulated_outage BEFORE INSERT OR UPDATE OR DELETE ON ${identifier(table)} FOR EACH ROW
-  WHEN (now() > '${isoInstant(scenarioStart)}' AND now() < '${isoInstant(scenarioStart + outageMilliseconds)}')
-  EXECUTE FUNCTION simulated_outage();
-`;
   // A generated scenario has its schemas inline, even if the challenge includes them.
   const plainSource = writeScript(base, [{ step: present(findFirstInput(base.scenario), 'input').step }]);
   const path = ['databases', database, 'schema'];
-  const source = withBlocks(plainSource, [[path, `${readScalar(plainSource, path)}\n;${trigger}`]]);
+  const schema = readScalar(plainSource, path) ?? '';
+  const trigger = `
+CREATE FUNCTION simulated_outage() RETURNS trigger LANGUAGE plpgsql AS $$
+  BEGIN RAISE EXCEPTION 'the disk is full' USING ERRCODE = '${tableError}'; END $$;
+CREATE TRIGGER simulated_outage BEFORE INSERT OR UPDATE OR DELETE ON ${quoteTable(table, schema)} FOR EACH ROW
+  WHEN (now() > '${isoInstant(scenarioStart)}' AND now() < '${isoInstant(scenarioStart + outageMilliseconds)}')
+  EXECUTE FUNCTION simulated_outage();
+`;
+  const source = withBlocks(plainSource, [[path, `${schema}\n;${trigger}`]]);
   return { ...base, source, scenario: loadScript(source).scenario, branch: null };
 }

@@ -70,8 +70,8 @@ function rankHarm({ invariant, kind, evidence }: Harm, losses: readonly LossMess
 }
 
 function findTable({ world }: Run, name: string) {
-  const [database = '', table = ''] = name.split('.');
-  return world.databases.get(database)?.get(table);
+  const [database = '', ...table] = name.split('.');
+  return world.databases.get(database)?.get(table.join('.'));
 }
 
 /** Whether a row of the table belongs to the affected event. */

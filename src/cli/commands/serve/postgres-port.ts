@@ -11,7 +11,7 @@ import { postgresEventToJson, withJson } from '../../../output/report/serve/json
 import type { PortNarrator } from '../../../output/report/serve/port-narrator.js';
 import type { LogEntry } from '../../../output/report/serve/serve-line.js';
 import { safetyWordings } from '../../../output/wording/safety-wordings.js';
-import { identifier } from '../../../servers/postgres/sql/quote.js';
+import { toPsqlScripts } from '../../../servers/postgres/schemas/psql-scripts.js';
 import type { CommitFaults } from '../../../servers/wire/postgres-proxy/commit-rule.js';
 import type { ProxyEvent } from '../../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -87,10 +87,9 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
 async function buildSetupFiles(scenario: Scenario): Promise<SqlFile[]> {
   const { buildDefinitions } = await import('../../../simulator/engine/world/databases.js');
   const primaries = { ...scenario, databases: scenario.databases.filter(({ replica }) => replica === null) };
-  return (buildDefinitions(primaries, undefined) ?? []).map(([name, sql], index) => {
-    const schemaSetup = `CREATE SCHEMA ${identifier(name)}; SET search_path = ${identifier(name)}, public; `;
-    return { path: name, text: index === 0 ? sql : schemaSetup + sql };
-  });
+  const definitions = buildDefinitions(primaries, undefined) ?? [];
+  const scripts = toPsqlScripts(definitions);
+  return definitions.map(([name], index) => ({ path: name, text: scripts[index] ?? '' }));
 }
 
 function reportEvent(event: ProxyEvent, { narrator, feed, reportBug }: PortOptions): void {

@@ -48,6 +48,8 @@ export function problemText(problem: ScenarioProblem, { failure }: Wording): str
       return failure.transactionLeftOpen;
     case 'extension-in-use':
       return failure.extensionInUse(problem.extension, problem.schema);
+    case 'renamed-schema':
+      return failure.renamedSchema(problem.schema);
     case 'no-table':
       return failure.noTable(problem.table, problem.known.join(', '));
     case 'no-column':

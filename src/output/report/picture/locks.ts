@@ -4,7 +4,7 @@ import type { Request } from '../narration/moment.js';
 
 /** A locking SELECT of plain columns from one table. */
 const lockingSelect =
-  /^\s*SELECT\s+(?:\*|[\w.]+(?:\s*,\s*[\w.]+)*)\s+FROM\s+(\w+)\s+(?:(?:AS\s+)?\w+\s+)?(?=(?:WHERE|ORDER|LIMIT|FOR)\b)/i;
+  /^\s*SELECT\s+(?:\*|[\w.]+(?:\s*,\s*[\w.]+)*)\s+FROM\s+((?:\w+\.)?(\w+))\s+(?:(?:AS\s+)?\w+\s+)?(?=(?:WHERE|ORDER|LIMIT|FOR)\b)/i;
 const lockingClause =
   /\bFOR\s+(?:UPDATE|NO\s+KEY\s+UPDATE|SHARE|KEY\s+SHARE)(?:\s+(?:NOWAIT|SKIP\s+LOCKED))?(?:\s+LIMIT\s+\S+)?[\s;]*$/i;
 
@@ -17,8 +17,9 @@ export function inferLockedRows(
   database: string,
 ): Message['locks'] {
   if (!sql || result?.kind !== 'sql' || !lockingClause.test(sql.text)) return undefined;
-  const [, tableName = ''] = lockingSelect.exec(sql.text) ?? [];
-  const table = world.databases.get(database)?.get(tableName.toLowerCase());
+  const [, writtenName = '', bareName = ''] = lockingSelect.exec(sql.text) ?? [];
+  const tables = world.databases.get(database);
+  const table = tables?.get(writtenName.toLowerCase()) ?? tables?.get(bareName.toLowerCase());
   const columnIndexes = result.columns.map((column) => table?.info.columns.indexOf(column) ?? -1);
   if (!table || columnIndexes.includes(-1) || result.rows.length === 0) return undefined;
   const returnedRows = new Set(result.rows.map((row) => JSON.stringify(row)));

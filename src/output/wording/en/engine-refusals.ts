@@ -11,9 +11,12 @@ export const engineRefusals: Readonly<
     `${session} needs a backend, but the embedded PostgreSQL has only ${limits.backends} for sessions with a transaction, a lock or other state. End some of them first, or run it on a real server: --postgres local.`,
   'refused-sql': (session, statement, explanation) =>
     `${session} sent ${statement}, which inbox-sim does not run, even with --postgres: ${explanation}.`,
-  'own-schema': (session, database) =>
-    `${session} uses its database name ${database} as a schema, but on a server that schema has a different name. Remove the schema prefix.`,
+  'renamed-schema': (session, schema) => `${session}: ${renamedSchema(schema)}.`,
   'locked-table': (session) =>
     `${session} holds an ACCESS EXCLUSIVE lock on a table, so the simulator cannot read the rows. End its transaction first.`,
   'saved-state': () => 'saving and restoring a database is not supported on a real server.',
 };
+
+export function renamedSchema(schema: string): string {
+  return `the schema ${schema} has another name in this run, and inbox-sim cannot replace a name that SQL computes or passes as a value. Write ${schema}.NAME in the text of the statement, or omit the schema`;
+}

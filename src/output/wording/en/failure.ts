@@ -1,6 +1,6 @@
 import type { StopReason } from '../../../simulator/trace/end-event.js';
 import { errorNote } from '../../stored/words/warnings.js';
-import { engineRefusals } from './engine-refusals.js';
+import { engineRefusals, renamedSchema } from './engine-refusals.js';
 import { refusals } from './refusals.js';
 
 const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
@@ -26,6 +26,7 @@ export const failure = {
   postgresRefuses: 'PostgreSQL rejects this SQL; see stderr for its message.',
   extensionInUse: (extension: string, schema: string) =>
     `the server has the extension ${extension} in the schema ${schema}, next to objects that a scenario must not touch; give --postgres an empty database`,
+  renamedSchema,
   transactionLeftOpen: 'the schema leaves a transaction open',
   noTable: (table: string, knownNames: string) =>
     `there is no table "${table}"${knownNames === '' ? '' : `; it has ${knownNames}`}`,

@@ -55,8 +55,8 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
     instead: 'leave it out (pg_dump has --exclude-extension)',
   },
   schema: {
-    why: 'each database in a scenario is a single schema, so names cannot repeat',
-    instead: 'add another entry to "databases"',
+    why: 'schemas cannot change once the steps start',
+    instead: defineInSchema,
   },
   'server-file': {
     why: 'it reads files on the server',

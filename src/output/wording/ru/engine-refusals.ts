@@ -8,9 +8,12 @@ export const engineRefusals = {
     `${session} нужен backend, но у встроенного PostgreSQL их только ${limits.backends} для сессий с транзакцией, блокировкой или другим состоянием. Сначала завершите часть сессий или выполните сценарий на настоящем сервере: --postgres local.`,
   'refused-sql': (session, statement, explanation) =>
     `${session} отправляет ${statement}, а такой SQL inbox-sim не выполняет даже с --postgres: ${explanation}.`,
-  'own-schema': (session, database) =>
-    `${session} указывает имя базы ${database} как схему, но на сервере эта схема называется иначе. Уберите имя схемы.`,
+  'renamed-schema': (session, schema) => `${session}: ${renamedSchema(schema)}.`,
   'locked-table': (session) =>
     `${session} держит на таблице блокировку ACCESS EXCLUSIVE, и симулятор не может прочитать строки. Сначала завершите его транзакцию.`,
   'saved-state': () => 'на настоящем сервере нельзя сохранить и восстановить состояние базы.',
 } satisfies typeof en.engineRefusals;
+
+export function renamedSchema(schema: string): string {
+  return `схема ${schema} в этом запуске называется иначе, а inbox-sim не может заменить имя, которое SQL вычисляет или передаёт как значение. Напишите ${schema}.ИМЯ в тексте запроса или не указывайте схему`;
+}

@@ -1,5 +1,5 @@
 import type * as en from '../en/failure.js';
-import { engineRefusals } from './engine-refusals.js';
+import { engineRefusals, renamedSchema } from './engine-refusals.js';
 import { refusals } from './refusals.js';
 
 /** Errors that stop a run. */
@@ -12,6 +12,7 @@ export const failure = {
   postgresRefuses: 'PostgreSQL вернул ошибку; её текст выведен в stderr.',
   extensionInUse: (extension, schema) =>
     `на сервере расширение ${extension} стоит в схеме ${schema}, где есть объекты, которые сценарию трогать нельзя; укажите в --postgres пустую базу`,
+  renamedSchema,
   transactionLeftOpen: 'в SQL схемы не закрыта транзакция',
   noTable: (table, knownNames) => `таблицы "${table}" нет${knownNames === '' ? '' : `; есть ${knownNames}`}`,
   noColumn: (table, column, knownNames) => `в ${table} нет столбца "${column}"; есть ${knownNames}`,

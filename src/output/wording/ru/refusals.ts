@@ -54,8 +54,8 @@ export const refusals = {
     instead: 'уберите его (у pg_dump есть --exclude-extension)',
   },
   schema: {
-    why: 'база сценария — это одна схема, имена в ней не могут повторяться',
-    instead: 'добавьте ещё одну базу в "databases"',
+    why: 'после начала шагов схемы менять нельзя',
+    instead: 'создайте схему в "schema" базы',
   },
   'server-file': { why: 'она читает файлы на сервере', instead: 'задайте строки в "rows" базы' },
   sleep: { why: 'время в сценарии виртуальное', instead: 'добавьте шаг "advance: 5s"' },

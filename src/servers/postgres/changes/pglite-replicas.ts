@@ -7,7 +7,6 @@ import { CommitLog, firstPosition } from './commit-log.js';
 import {
   makePassiveSql,
   parseReplicaTables,
-  primaryRowsQuery,
   primarySql,
   type ReplicaTables,
   replaceRowsSql,
@@ -19,6 +18,7 @@ import {
 
 interface ReplicaState {
   readonly primary: string;
+  readonly schema: string;
   readonly tables: ReplicaTables;
   position: number;
 }
@@ -31,31 +31,35 @@ export class PgliteReplicas {
   constructor(readonly admin: Connection) {}
 
   /** Creates a replica; `define` runs the primary's definition in it. */
-  create({ name, roles }: DatabaseState, primary: string, define: () => void): void {
+  create(replica: DatabaseState, primary: DatabaseState, define: () => void): void {
+    const { name, roles, schemas } = replica;
     const { admin } = this;
-    if (!this.#log.isTracked(primary)) {
-      admin.runInternalBatch(primarySql(primary));
-      this.#log.track(primary);
+    if (!this.#log.isTracked(primary.name)) {
+      admin.runInternalBatch(primarySql(primary.schemas.home));
+      this.#log.track(primary.name);
     }
     // Restore the UUID sequence afterwards, so that adding a replica does not change the scenario's UUIDs.
     const [uuidState = []] = admin.runInternal('SELECT last_value, is_called FROM inbox_sim.uuid').rows;
     const [lastValue, isCalled] = uuidState;
     define();
     admin.runInternal(`SELECT pg_catalog.setval('inbox_sim.uuid', ${lastValue}, '${isCalled}')`);
-    admin.runInternalBatch([...makePassiveSql(name, roles.session), ...standbySql(name, primary)]);
-    const tables = parseReplicaTables(name, admin.runInternal(replicaTablesQuery(name)).rows);
-    for (const table of tables.keys()) {
-      const { rows } = admin.runInternal(primaryRowsQuery(table, tables, primary));
-      admin.runInternalBatch(replaceRowsSql(table, rows, tables));
+    admin.runInternalBatch([
+      ...makePassiveSql(schemas.all, roles.session),
+      ...standbySql(schemas.home, primary.schemas.home),
+    ]);
+    const tables = parseReplicaTables(replica.tables, admin.runInternal(replicaTablesQuery(replica.tables)).rows);
+    for (const table of primary.tables) {
+      const { rows } = admin.runInternal(`SELECT * FROM ${table.source}`);
+      admin.runInternalBatch(replaceRowsSql(table.name, rows, tables));
     }
-    this.#replicas.set(name, { primary, tables, position: firstPosition });
+    this.#replicas.set(name, { primary: primary.name, schema: schemas.home, tables, position: firstPosition });
   }
 
   /** Logs a commit and advances `pg_current_wal_lsn()`, if the database has a replica. */
-  recordCommit(database: string, captured: readonly Row[], committedAt: Instant): void {
+  recordCommit({ name: database, schemas }: DatabaseState, captured: readonly Row[], committedAt: Instant): void {
     if (!this.#log.isTracked(database)) return;
     this.#log.add(database, captured, committedAt);
-    this.admin.runInternal(setPositionSql(database, this.#log.position(database)));
+    this.admin.runInternal(setPositionSql(schemas.home, this.#log.position(database)));
   }
 
   /** Replays the next `count` commits. Returns the primary's name, and the captured rows of each commit. */
@@ -65,7 +69,7 @@ export class PgliteReplicas {
     const commits = this.#log.after(primary, replica.position, count).map(({ committedAt, rows }) => {
       this.admin.runInternal(replaySql(rows, tables));
       replica.position++;
-      this.admin.runInternal(setPositionSql(name, replica.position, committedAt));
+      this.admin.runInternal(setPositionSql(replica.schema, replica.position, committedAt));
       return rows;
     });
     return { primary, commits };

@@ -1,10 +1,11 @@
-// The SQL with which both engines simulate a replica. A replica is a second schema, created from the primary's
+// The SQL with which both engines simulate a replica. A replica is a second set of schemas, created from the primary's
 // definition, in which captured changes are replayed as DELETE and INSERT statements.
 
 import { present } from '../../../common/base/assert.js';
 import type { Row, SqlValue } from '../../../common/model/sql.js';
 import { identifier, literal } from '../sql/quote.js';
 import { walPositionFunctions } from '../sql/unrepeatable.js';
+import { schemaOidsSql, type Table } from '../table.js';
 import { firstPosition } from './commit-log.js';
 import { parseRowText, rowTextSql } from './row-text.js';
 
@@ -31,7 +32,7 @@ const positionSequence = '!inbox_sim_position';
 const replayedAtSequence = '!inbox_sim_replayed_at';
 
 /** Selects the rows that {@link parseReplicaTables} expects. */
-export function replicaTablesQuery(schema: string): string {
+export function replicaTablesQuery(tables: readonly Table[]): string {
   const columnNamesSql = (
     where: string,
   ) => `(SELECT pg_catalog.string_agg(a.attname, pg_catalog.chr(1) ORDER BY a.attnum)
@@ -42,18 +43,16 @@ export function replicaTablesQuery(schema: string): string {
       (SELECT i.indkey::int2[] FROM pg_catalog.pg_index i WHERE i.indrelid = c.oid AND i.indisprimary
         AND NOT EXISTS (SELECT FROM pg_catalog.pg_opclass o
           WHERE o.oid = ANY (i.indclass) AND o.opcnamespace <> 'pg_catalog'::regnamespace))::int2[])`);
-  return `SELECT c.relname, c.relkind, ${allColumns}, ${storedColumns}, ${keyColumns}
-    FROM pg_catalog.pg_class c WHERE c.relnamespace = ${schemaOidSql(schema)} AND c.relkind IN ('r', 'p')
-      AND NOT c.relispartition ORDER BY c.oid`;
+  const oids = tables.map(({ target }) => literal(target)).join(', ');
+  return `SELECT ${allColumns}, ${storedColumns}, ${keyColumns}
+    FROM unnest(ARRAY[${oids}]::regclass[]) WITH ORDINALITY c (oid, position) ORDER BY position`;
 }
 
-export function parseReplicaTables(schema: string, rows: readonly Row[]): ReplicaTables {
+export function parseReplicaTables(tables: readonly Table[], rows: readonly Row[]): ReplicaTables {
   const splitNames = (names: SqlValue | undefined) => (names == null ? [] : names.split('\u0001'));
   return new Map(
-    rows.map(([relation, kind, columns, stored, key]) => {
-      const name = present(relation, 'table');
-      const target = `${identifier(schema)}.${identifier(name)}`;
-      const source = kind === 'p' ? target : `ONLY ${target}`;
+    rows.map(([columns, stored, key], index) => {
+      const { name, target, source } = present(tables[index], 'table');
       return [
         name,
         { target, source, columns: splitNames(columns), storedColumns: splitNames(stored), key: splitNames(key) },
@@ -67,29 +66,24 @@ export function parseReplicaTables(schema: string, rows: readonly Row[]): Replic
  * acted on the primary. Also revokes SELECT on its sequences: on a real standby, their values depend on how far ahead the
  * primary has logged them. `sessionRole` is null if sessions run as the owner.
  */
-export function makePassiveSql(schema: string, sessionRole: string | null): string[] {
+export function makePassiveSql(schemas: readonly string[], sessionRole: string | null): string[] {
+  const oids = schemaOidsSql(schemas);
   return [
     `DO $inbox_sim$ DECLARE statement text; BEGIN
       FOR statement IN
         SELECT pg_catalog.format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
-        FROM pg_catalog.pg_constraint WHERE connamespace = ${schemaOidSql(schema)} AND conrelid <> 0 AND conparentid = 0
+        FROM pg_catalog.pg_constraint WHERE connamespace IN (${oids}) AND conrelid <> 0 AND conparentid = 0
           AND (contype = 'f' OR contype = 'c' AND coninhcount = 0)
         UNION ALL SELECT pg_catalog.format('ALTER TABLE %s DISABLE TRIGGER USER', c.oid::regclass)
-        FROM pg_catalog.pg_class c WHERE c.relnamespace = ${schemaOidSql(schema)} AND c.relkind IN ('r', 'p')
+        FROM pg_catalog.pg_class c WHERE c.relnamespace IN (${oids}) AND c.relkind IN ('r', 'p')
         UNION ALL SELECT pg_catalog.format('ALTER TABLE %s DISABLE RULE %I', c.oid::regclass, r.rulename)
         FROM pg_catalog.pg_class c JOIN pg_catalog.pg_rewrite r ON r.ev_class = c.oid
-        WHERE c.relnamespace = ${schemaOidSql(schema)} AND c.relkind IN ('r', 'p')
+        WHERE c.relnamespace IN (${oids}) AND c.relkind IN ('r', 'p')
+        UNION ALL SELECT pg_catalog.format('REVOKE SELECT ON ALL SEQUENCES IN SCHEMA %I FROM ${sessionRole ?? 'CURRENT_USER'}', nspname)
+        FROM pg_catalog.pg_namespace WHERE oid IN (${oids})
       LOOP EXECUTE statement; END LOOP;
     END $inbox_sim$`,
-    `REVOKE SELECT ON ALL SEQUENCES IN SCHEMA ${identifier(schema)} FROM ${sessionRole === null ? 'CURRENT_USER' : identifier(sessionRole)}`,
   ];
-}
-
-/** Selects the rows of `table` on the primary, in physical order. */
-export function primaryRowsQuery(table: string, tables: ReplicaTables, primary: string): string {
-  const { source, target } = present(tables.get(table), `table ${table}`);
-  const quoted = `${identifier(primary)}.${identifier(table)}`;
-  return `SELECT * FROM ${source === target ? quoted : `ONLY ${quoted}`}`;
 }
 
 export function replaceRowsSql(table: string, rows: readonly Row[], tables: ReplicaTables): string[] {
@@ -195,8 +189,4 @@ export function setPositionSql(schema: string, position: number, replayedAt?: nu
     `pg_catalog.setval(${literal(`${identifier(schema)}.${identifier(name)}`)}, ${value})`;
   const replayTimeCalls = replayedAt === undefined ? [] : [setvalSql(replayedAtSequence, replayedAt)];
   return `SELECT ${[setvalSql(positionSequence, position), ...replayTimeCalls].join(', ')}`;
-}
-
-function schemaOidSql(schema: string): string {
-  return `pg_catalog.to_regnamespace(${literal(identifier(schema))})`;
 }

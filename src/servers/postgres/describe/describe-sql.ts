@@ -7,15 +7,17 @@ import { present } from '../../../common/base/assert.js';
 import type { Row } from '../../../common/model/sql.js';
 import type { BackendReply } from '../backend-reply.js';
 import type { Description } from '../database.js';
+import type { SchemaMap } from '../schemas/schema-map.js';
+import type { SessionSql } from '../schemas/session-sql.js';
 import { identifier, literal } from '../sql/quote.js';
+import { schemaOidsSql } from '../table.js';
 
 export const lockNotAvailable = '55P03';
 
 export interface DescribeScope {
-  readonly schema: string;
+  readonly schemas: SchemaMap;
   /** An unused schema name for the table copies. */
   readonly copySchema: string;
-  readonly searchPath: string;
   /** The sessions' role. Parsing a constant can run the scenario's code, such as a domain's CHECK. */
   readonly role: string | null;
 }
@@ -25,45 +27,59 @@ export const blockingLocksQuery = `SELECT FROM pg_catalog.pg_lock_status() WHERE
   AND mode IN ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')`;
 
 /** If any table is locked, selects a CREATE TABLE for each table and view. GROUP BY and ON CONFLICT need the keys. */
-export function tableCopiesQuery({ schema, copySchema }: DescribeScope): string {
-  const relations = `pg_class c WHERE relnamespace = to_regnamespace(${literal(identifier(schema))})`;
+export function tableCopiesQuery({ schemas, copySchema }: DescribeScope): string {
+  const relations = `pg_class c WHERE relnamespace IN (${schemaOidsSql(schemas.all)})`;
   // Only a view can have a column with the name of a system column.
   const columns = `SELECT format('%I %s', attname, format_type(atttypid, atttypmod)) FROM pg_attribute
     WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attname !~ '^([xc]m(in|ax)|ctid|tableoid)$' ORDER BY attnum`;
   const keys = `SELECT format('CONSTRAINT %I %s (%s)', conname, CASE contype WHEN 'p' THEN 'PRIMARY KEY' ELSE 'UNIQUE' END,
       (SELECT string_agg(quote_ident(attname), ', ') FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (conkey)))
     FROM pg_constraint WHERE conrelid = c.oid AND contype IN ('p', 'u')`;
-  return `SELECT format('CREATE TABLE %I.%I (%s)', ${literal(copySchema)}, relname,
+  return `SELECT DISTINCT ON (relname) format('CREATE TABLE %I.%I (%s)', ${literal(copySchema)}, relname,
       array_to_string(ARRAY(${columns}) || ARRAY(${keys}), ', '))
     FROM ${relations} AND relkind IN ('r', 'p', 'v', 'm')
-    AND EXISTS (${blockingLocksQuery} AND relation IN (SELECT oid FROM ${relations}))`;
+    AND EXISTS (${blockingLocksQuery} AND relation IN (SELECT oid FROM ${relations}))
+    ORDER BY relname, relnamespace <> ${schemaOidsSql([schemas.home])}`;
 }
 
 /** `copies` are the rows of {@link tableCopiesQuery}, or none if the tables are not locked. */
-export function beginDescribeSql({ copySchema, searchPath, role }: DescribeScope, copies: readonly Row[]): string {
+export function beginDescribeSql({ copySchema, schemas, role }: DescribeScope, copies: readonly Row[]): string {
   const schema = identifier(copySchema);
   const statements = ['BEGIN'];
   if (copies.length > 0) {
     statements.push(`CREATE SCHEMA ${schema}`, `GRANT USAGE ON SCHEMA ${schema} TO PUBLIC`);
     statements.push(...copies.map(([statement]) => present(statement, 'table copy')));
   }
-  statements.push('SET TRANSACTION READ ONLY', `SET LOCAL search_path = ${schema}, ${searchPath}`);
+  statements.push('SET TRANSACTION READ ONLY', `SET LOCAL search_path = ${schema}, ${schemas.searchPath}`);
   if (role !== null) statements.push(`SET LOCAL SESSION AUTHORIZATION ${identifier(role)}`);
   return statements.join('; ');
 }
 
-/** Selects the OID and the name of each type in a reply. Names have no schema, because that differs between runs. */
+/** Selects the OID, the SQL name, the plain name and the real schema of each type in a reply. */
 export function typeNamesQuery({ results }: BackendReply): string {
   const oids = results.flatMap(({ types, parameterTypes = [] }) => [...types, ...parameterTypes]);
-  return `SELECT oid, CASE WHEN typnamespace = 'pg_catalog'::regnamespace THEN format_type(oid, -1) ELSE quote_ident(typname) END
+  return `SELECT oid, CASE WHEN typnamespace = 'pg_catalog'::regnamespace THEN format_type(oid, -1) ELSE quote_ident(typname) END,
+      typname, (SELECT nspname FROM pg_catalog.pg_namespace n WHERE n.oid = typnamespace)
     FROM pg_catalog.pg_type WHERE typtype <> 'p' AND oid = ANY ('{${oids.join(',')}}')`;
 }
 
-export function toDescription({ failure, results }: BackendReply, typeNames: readonly Row[]): Description {
-  if (failure) return failure.code === lockNotAvailable ? { kind: 'locked' } : { kind: 'error', failure };
+export function toDescription(
+  { failure, results }: BackendReply,
+  typeNames: readonly Row[],
+  statement: string,
+  sql: SessionSql,
+): Description {
+  if (failure?.code === lockNotAvailable) return { kind: 'locked' };
+  if (failure) return { kind: 'error', failure: sql.restoreFailure(statement, failure) };
+  const { own } = sql.scope;
   const { columns, types, parameterTypes = [] } = present(results[0], 'description');
-  // No value can be cast to a pseudo-type, such as `record`.
-  const findName = (type: number | undefined) => typeNames.find(([oid]) => Number(oid) === type)?.[1] ?? 'text';
+  const findName = (type: number | undefined) => {
+    const [, sqlName, name, schema] = typeNames.find(([oid]) => Number(oid) === type) ?? [];
+    // No value can be cast to a pseudo-type, such as `record`.
+    if (!sqlName || !name || !schema) return 'text';
+    const needsSchema = own.realNames.size > 1 && own.all.includes(schema) && own.schemasWith(name).size > 1;
+    return needsSchema ? `${identifier(own.writtenName(schema))}.${sqlName}` : sqlName;
+  };
   return {
     kind: 'done',
     parameterTypes: parameterTypes.map(findName),

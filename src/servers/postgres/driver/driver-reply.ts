@@ -35,9 +35,9 @@ export function recordReportedSetting(results: TypedResult[], name: string, valu
   if (last) results.push({ ...last, reportedSettings: { ...last.reportedSettings, [name]: value } });
 }
 
-/** Copies the fields that are set. To a driver, the schema of every table is `public`. */
+/** Copies the fields that are set. */
 export function copyErrorFields(error: ErrorFields, normalize = (text: string) => text): ErrorFields {
   const fields: Record<string, string> = {};
   for (const name of ERROR_FIELDS) if (error[name]) fields[name] = normalize(error[name]);
-  return error.schema ? { ...fields, schema: 'public' } : fields;
+  return fields;
 }

@@ -1,15 +1,12 @@
+import { present } from '../../../common/base/assert.js';
 import type { SqlResult } from '../../../common/model/sql.js';
 import { EngineRefusal, type SessionResult, type TableRows } from '../database.js';
+import { catalogReference, schemaColumn } from '../schemas/qualifier-edits.js';
 import type { SessionCall } from '../session-call.js';
-import { withoutPublic } from '../sql/adapted-sql.js';
 import { tokenize } from '../sql/lexer.js';
 import { literal } from '../sql/quote.js';
 import { checkDriverSql } from './driver-refusal.js';
 import { findSkippedTag, withoutSkippedSetConfig } from './skipped-statements.js';
-
-/** The catalog columns and the function that give a schema's name. */
-const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
-const catalogReference = /\b(?:pg_|information_schema|current_schema)/i;
 
 /** ORMs list the tables with this call. The simulator's own tables are on the search path too. */
 const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
@@ -22,11 +19,16 @@ const harmlessSql = 'SHOW server_encoding';
  * `public`.
  */
 export class DriverSql {
+  /** The real name of `public`. */
+  readonly schema: string;
+
   constructor(
-    /** The schema's real name. */
-    readonly schema: string,
+    /** See `SchemaMap.realNames`. */
+    readonly realNames: ReadonlyMap<string, string>,
     readonly tables: readonly TableRows[],
-  ) {}
+  ) {
+    this.schema = present(realNames.get('public'), 'schema');
+  }
 
   /** @throws EngineRefusal without sending anything, if neither engine runs the statement. */
   async run(
@@ -34,8 +36,8 @@ export class DriverSql {
     call: SessionCall,
     send: (call: SessionCall) => Promise<SessionResult>,
   ): Promise<SessionResult> {
-    const text = withoutSkippedSetConfig(withoutPublic(call.text), call.parameters);
-    const tag = findSkippedTag(text, this.tables);
+    const text = withoutSkippedSetConfig(call.text, call.parameters, this);
+    const tag = findSkippedTag(text, this);
     if (tag !== null) {
       const sessionResult = await send({ ...call, text: harmlessSql });
       return mapResult(sessionResult, (result) => ({ ...result, tag, columns: [], rows: [], typedColumns: null }));
@@ -57,14 +59,14 @@ export class DriverSql {
     return {
       ...call,
       text: this.#withOwnTablesOnly(text),
-      parameters: call.parameters.map((value) => (value === 'public' ? this.schema : value)),
+      parameters: call.parameters.map((value) => this.realNames.get(value ?? '') ?? value),
     };
   }
 
   #withOwnTablesOnly(text: string): string {
     const tokenStarts = new Set(tokenize(text).map(({ start }) => start));
     const visibleOidsSql = `SELECT c.oid FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
-      WHERE n.nspname IN (${literal(this.schema)}, 'pg_catalog')`;
+      WHERE n.nspname IN (${[...this.realNames.values()].map(literal).join(', ')}, 'pg_catalog')`;
     return text.replace(visibilityCall, (match, oid: string, offset: number) =>
       tokenStarts.has(offset) ? `(${match} AND ${oid} IN (${visibleOidsSql}))` : match,
     );
@@ -74,11 +76,12 @@ export class DriverSql {
     const { tag, columns, rows } = result;
     if (tag === 'SHOW' && columns[0] === 'search_path') return { ...result, rows: [['"$user", public']] };
     if (!readsSchemaNames(text)) return result;
+    const writtenNames = new Map([...this.realNames].map(([written, real]) => [real, written]));
     const isSchemaColumn = columns.map((name) => /schem|nspname/i.test(name));
     return {
       ...result,
       rows: rows.map((row) =>
-        row.map((value, index) => (isSchemaColumn[index] && value === this.schema ? 'public' : value)),
+        row.map((value, index) => (isSchemaColumn[index] ? (writtenNames.get(value ?? '') ?? value) : value)),
       ),
     };
   }

@@ -1,7 +1,8 @@
 import type { SqlValue } from '../../../common/model/sql.js';
 import type { TableRows } from '../database.js';
+import { nameAt } from '../sql/defined-tables.js';
 import type { Token } from '../sql/lexer.js';
-import { isOperator, isWord, splitStatements } from '../sql/split.js';
+import { isWord, splitStatements } from '../sql/split.js';
 import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.js';
 
 /** Token indexes in `CREATE object IF NOT EXISTS name [ON table]`. */
@@ -9,31 +10,42 @@ const nameIndex = 5;
 const indexedTableIndex = 7;
 /** The number of tokens in `set_config(name, value, is_local)`. */
 const setConfigTokenCount = 8;
-const listWithPublic = /(?:^|,)\s*("?)public\1\s*(?:,|$)/;
+
+interface KnownNames {
+  readonly realNames: ReadonlyMap<string, string>;
+  readonly tables: readonly TableRows[];
+}
 
 /**
  * Returns the command tag to fake for a statement that is not allowed here but would be a no-op on the handler's own
  * server. Connection pools and startup code send such statements. Returns null for any other statement.
  */
-export function findSkippedTag(text: string, tables: readonly TableRows[]): string | null {
+export function findSkippedTag(text: string, known: KnownNames): string | null {
   const [statement, secondStatement] = splitStatements(text);
   if (!statement || secondStatement) return null;
   const { tokens } = statement;
   const assignment = parseSet(tokens);
   const [command] = tokens;
-  if (assignment && !changesNothing(assignment)) return null;
+  if (assignment && !changesNothing(assignment, known)) return null;
   if (assignment) return command?.value.toUpperCase() ?? null;
   if (isWord(command, 'unlisten')) return 'UNLISTEN';
-  const isTableAt = (index: number) =>
-    tables.some(({ table }) => table === tokens[index]?.value) && !isOperator(tokens[index + 1], '.');
+  const isTableAt = (index: number) => {
+    const name = nameAt(tokens, index);
+    if (!name || !known.realNames.has(name.schema)) return false;
+    return known.tables.some(
+      ({ table }) => table === name.token.value || table === `${name.schema}.${name.token.value}`,
+    );
+  };
   if (createsIfMissing(tokens, 'table') && isTableAt(nameIndex)) return 'CREATE TABLE';
   // An index that is not unique affects only speed.
   if (createsIfMissing(tokens, 'index') && isTableAt(indexedTableIndex)) return 'CREATE INDEX';
-  return createsIfMissing(tokens, 'schema') && tokens[nameIndex]?.value === 'public' ? 'CREATE SCHEMA' : null;
+  return createsIfMissing(tokens, 'schema') && known.realNames.has(tokens[nameIndex]?.value ?? '')
+    ? 'CREATE SCHEMA'
+    : null;
 }
 
 /** Rewrites a standalone `SELECT set_config(...)` to just return its value, if the equivalent SET would be skipped. */
-export function withoutSkippedSetConfig(text: string, parameters: readonly SqlValue[]): string {
+export function withoutSkippedSetConfig(text: string, parameters: readonly SqlValue[], known: KnownNames): string {
   const [statement, secondStatement] = splitStatements(text);
   if (!statement || secondStatement) return text;
   const { tokens } = statement;
@@ -42,7 +54,7 @@ export function withoutSkippedSetConfig(text: string, parameters: readonly SqlVa
   const leadingWords = tokens.slice(0, -setConfigTokenCount).map((token) => token.value);
   const isStandalone =
     call?.value === 'set_config' && ['select', 'select pg_catalog .'].includes(leadingWords.join(' '));
-  if (!isStandalone || !assignment || !changesNothing(assignment)) return text;
+  if (!isStandalone || !assignment || !changesNothing(assignment, known)) return text;
   // Every argument stays in the text, because it may be a parameter.
   return `SELECT (ARRAY[${name?.text}, ${value?.text}, ${isLocal?.text}::bool::text])[2] AS set_config`;
 }
@@ -51,9 +63,13 @@ function createsIfMissing(tokens: readonly Token[], object: string): boolean {
   return ['create', object, 'if', 'not', 'exists'].every((word, index) => isWord(tokens[index], word));
 }
 
-function changesNothing({ name, value }: SettingAssignment): boolean {
-  // The handler has no other schemas, and PostgreSQL ignores nonexistent ones.
-  if (name === 'search_path') return value === 'default' || listWithPublic.test(value);
+function changesNothing({ name, value }: SettingAssignment, { realNames, tables }: KnownNames): boolean {
+  if (name === 'search_path') {
+    // Every schema is on the path, and PostgreSQL ignores nonexistent ones. Their order matters only for namesakes.
+    const schemas = value.split(/[\s",]+/).filter((schema) => realNames.has(schema));
+    const hasNamesakes = schemas.some((schema) => tables.some(({ table }) => table.startsWith(`${schema}.`)));
+    return value === 'default' || (schemas.length > 0 && !hasNamesakes);
+  }
   if (name === 'role' || name === 'session_authorization') return value === 'default' || value === 'none';
   // Notices are never forwarded to the handler, and on a real server the engine needs them to detect lock waits.
   return name === 'client_min_messages';

@@ -22,6 +22,7 @@ export const readerRole = 'inbox_sim_session_0';
 export const bootstrapSql = `
 ${databaseRoles.map(roleSql).join('\n')}
 CREATE ROLE ${readerRole} NOLOGIN IN ROLE ${databaseRoles.map(({ session }) => session).join(', ')};
+GRANT CREATE ON DATABASE postgres TO ${databaseRoles.map(({ owner }) => owner).join(', ')};
 REVOKE TEMPORARY ON DATABASE postgres FROM PUBLIC;
 REVOKE EXECUTE ON FUNCTION lo_create, lo_creat, lo_from_bytea FROM PUBLIC;
 

@@ -34,9 +34,9 @@ export class Connection {
   }
 
   /** Runs one or more statements that cannot wait for a lock. */
-  script(text: string, limits: ReplyLimits | null = null): BackendReply {
+  script(text: string, limits: ReplyLimits | null = null, copyData: readonly string[] = []): BackendReply {
     const mayWait = false;
-    this.send(queries.script(text, limits), mayWait);
+    this.send(queries.script(text, limits, copyData), mayWait);
     return this.takeReply();
   }
 

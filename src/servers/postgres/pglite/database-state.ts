@@ -1,8 +1,7 @@
 import { present } from '../../../common/base/assert.js';
-import { captureStatements, columnListsQuery, needsColumnLists, tablesQuery } from '../changes/capture-triggers.js';
+import type { SchemaMap } from '../schemas/schema-map.js';
+import { SessionSql } from '../schemas/session-sql.js';
 import type { DatabaseRoles } from '../setup-sql.js';
-import { extensionSchema, splitExtensions } from '../sql/extensions.js';
-import { identifier } from '../sql/quote.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import type { Table, TypedTable } from '../table.js';
 import type { Connection } from './connection.js';
@@ -20,18 +19,15 @@ export interface DatabaseState {
   readonly columnTypes: Map<string, readonly number[]>;
   /** True for a replica. */
   readonly readOnly: boolean;
-  readonly hasExtensions: boolean;
+  readonly schemas: SchemaMap;
+  readonly sql: SessionSql;
   /** Whether its definition may expose or compare transaction ids. */
   readonly usesTransactionIds: boolean;
 }
 
 /** The state before the definition runs. */
-export function newDatabaseState(
-  name: string,
-  definition: string,
-  roles: DatabaseRoles,
-  readOnly: boolean,
-): DatabaseState {
+export function newDatabaseState(schemas: SchemaMap, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
+  const { database: name, definition } = schemas;
   return {
     name,
     definition,
@@ -40,13 +36,10 @@ export function newDatabaseState(
     reusable: false,
     tables: [],
     columnTypes: new Map(),
-    hasExtensions: splitExtensions(definition).extensions.length > 0,
+    schemas,
+    sql: new SessionSql({ own: schemas, readable: [] }),
     usesTransactionIds: usesTransactionIds(definition),
   };
-}
-
-export function searchPathOf({ name, hasExtensions }: DatabaseState): string {
-  return [identifier(name), 'inbox_sim', 'pg_catalog', ...(hasExtensions ? [extensionSchema] : [])].join(', ');
 }
 
 /**
@@ -63,13 +56,4 @@ export function readTables(admin: Connection, tables: readonly Table[]): TypedTa
     const sortedByValue = failure ? admin.script(`${query} ORDER BY t`).results[0] : results[index];
     return { table, result: sortedByValue ?? admin.runInternal(`${query} ORDER BY t::text COLLATE "C"`) };
   });
-}
-
-/** Installs the triggers that capture every row change. Returns the tables in creation order. */
-export function installCapture(admin: Connection, database: string, roles: DatabaseRoles): Table[] {
-  const { rows } = admin.runInternal(tablesQuery(database));
-  const columnLists = needsColumnLists(rows) ? admin.runInternal(columnListsQuery(database)).rows : [];
-  const { tables, statements } = captureStatements(rows, columnLists, { database, shared: 'inbox_sim', roles });
-  if (statements.length > 0) admin.runInternal(statements.join('; '));
-  return tables;
 }

@@ -1,12 +1,12 @@
 import { platform } from '#platform';
 import { present } from '../../../common/base/assert.js';
 import type { Cluster } from '../backends/cluster.js';
-import { toDefinitionError } from '../definition-failed.js';
 import type { ReplyLimits } from '../reply-reader.js';
-import { extensionBundles, installExtensionSql, repeatableUuidSql, splitExtensions } from '../sql/extensions.js';
-import { identifier, literal } from '../sql/quote.js';
+import { defineSchemas, type OwnerScript, prepareDefinition } from '../schemas/define.js';
+import { extensionBundles, extensionSchema, installExtensionSql, repeatableUuidSql } from '../sql/extensions.js';
+import { readerRole } from './bootstrap.js';
 import type { Connection } from './connection.js';
-import { type DatabaseState, searchPathOf } from './database-state.js';
+import type { DatabaseState } from './database-state.js';
 import { readTar } from './tar.js';
 
 /** Runs database definitions on the admin connection. */
@@ -21,33 +21,41 @@ export class Definer {
   ) {}
 
   /**
-   * Creates a database's schema and extensions as the superuser, then runs its definition as its owner.
-   * @throws DefinitionFailed if PostgreSQL rejects the definition.
+   * Installs a database's extensions, runs its definition and records its tables.
+   * @throws DefinitionFailed if the definition is rejected.
    */
   define(database: DatabaseState): void {
     const { admin } = this;
-    const { name, roles } = database;
-    const { extensions, sql } = splitExtensions(database.definition);
-    admin.runInternal(`CREATE SCHEMA ${identifier(name)} AUTHORIZATION ${roles.owner}`);
+    const { schemas, roles, readOnly: isReplica } = database;
+    const { extensions, sql } = prepareDefinition(schemas);
     for (const extension of extensions) {
       this.#installFiles(present(extensionBundles.get(extension.name), `extension ${extension.name}`));
+      schemas.extensionPath.add(extensionSchema);
       admin.runInternal(installExtensionSql(extension.name));
-      if (extension.name === 'uuid-ossp') admin.runInternal(repeatableUuidSql(name, 'inbox_sim'));
+      if (extension.name === 'uuid-ossp') admin.runInternal(repeatableUuidSql('inbox_sim'));
     }
-    admin.runInternalBatch([
-      `SELECT pg_catalog.set_config('search_path', ${literal(searchPathOf(database))}, false)`,
-      `SET SESSION AUTHORIZATION ${roles.owner}`,
-    ]);
-    const { results, failure, status } = admin.script(sql, this.limits);
+    const seesEveryRow = `session_user = '${readerRole}'`;
+    const steps = defineSchemas(
+      { schemas, roles, isReplica, seesEveryRow, normalizeFailure: (failure) => failure },
+      sql,
+    );
+    let step = steps.next();
+    while (!step.done) {
+      const { value } = step;
+      if (typeof value !== 'string') this.#runAs(roles.owner, value);
+      step = steps.next(typeof value === 'string' ? admin.runInternal(value).rows : []);
+    }
+    database.tables = step.value;
+  }
+
+  #runAs(owner: string, { text, searchPath, copyData, report }: OwnerScript): void {
+    const { admin } = this;
+    admin.runInternalBatch([`SET search_path = ${searchPath}`, `SET SESSION AUTHORIZATION ${owner}`]);
+    const { results, failure, status } = admin.script(text, this.limits, copyData);
     if (status !== 'I') admin.runInternal('ROLLBACK');
     admin.runInternal('SET SESSION AUTHORIZATION postgres');
     admin.runInternal('DISCARD ALL');
-    const error = toDefinitionError(name, sql, {
-      completedStatements: results.length,
-      failure,
-      isTransactionOpen: status !== 'I',
-    });
-    if (error) throw error;
+    report({ completedStatements: results.length, failure, isTransactionOpen: status !== 'I' });
   }
 
   #installFiles(bundle: string): void {

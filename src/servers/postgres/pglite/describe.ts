@@ -8,24 +8,23 @@ import {
   typeNamesQuery,
 } from '../describe/describe-sql.js';
 import type { Connection } from './connection.js';
-import { type DatabaseState, searchPathOf } from './database-state.js';
+import type { DatabaseState } from './database-state.js';
 import { queries } from './exchange.js';
 
 export function describeOnAdmin(admin: Connection, database: DatabaseState, statement: string): Description {
   const scope = {
-    schema: database.name,
+    schemas: database.schemas,
     copySchema: 'inbox_sim copies',
-    searchPath: searchPathOf(database),
     role: database.roles.session,
   };
   const mayWait = admin.runInternal(blockingLocksQuery).rows.length > 0;
   const copies = mayWait ? admin.runInternal(tableCopiesQuery(scope)).rows : [];
   admin.runInternal(beginDescribeSql(scope, copies));
-  admin.send(queries.describe(statement, []), mayWait);
+  admin.send(queries.describe(database.sql.rewrite(statement).text, []), mayWait);
   // A qualified name bypasses the copies.
   while (admin.backend.isWaiting) admin.backend.resume({ code: lockNotAvailable, message: 'the table is locked' });
   const reply = admin.takeReply();
   // In PGlite, a rollback does not restore the initial session user.
   admin.runInternal('ROLLBACK; SET SESSION AUTHORIZATION postgres');
-  return toDescription(reply, admin.runInternal(typeNamesQuery(reply)).rows);
+  return toDescription(reply, admin.runInternal(typeNamesQuery(reply)).rows, statement, database.sql);
 }

@@ -7,7 +7,7 @@ import type { SessionCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import { clearSessionSql } from './backend-pool.js';
 import type { Connection } from './connection.js';
-import { type DatabaseState, searchPathOf } from './database-state.js';
+import type { DatabaseState } from './database-state.js';
 
 /** Selects whether the session has prepared statements or cursors, and then the settings that it has changed. */
 const sessionStateSql = [
@@ -57,7 +57,7 @@ export class EmbeddedSession {
 
   /** Makes `connection` the session's own, with the role and the search path that confine it to its database. */
   attach(connection: Connection): void {
-    const settings = [['search_path', searchPathOf(this.database)], ...(this.parkedSettings ?? [])];
+    const settings = [['search_path', this.database.schemas.searchPath], ...(this.parkedSettings ?? [])];
     const calls = settings.map(
       ([name, value]) => `pg_catalog.set_config(${literal(name ?? '')}, ${literal(value ?? '')}, false)`,
     );
@@ -76,7 +76,7 @@ export class EmbeddedSession {
     if (connection.status === 'E') return;
     // Unlike a SELECT, these statements take no snapshot.
     if (mayResetIdentity(text, tag))
-      connection.runInternal(`SET search_path = ${searchPathOf(this.database)}; ${this.#roleSql()}`);
+      connection.runInternal(`SET search_path = ${this.database.schemas.searchPath}; ${this.#roleSql()}`);
     const changedSetting = findChangedSetting(
       this.#expectedSettings,
       this.#readSettings(),

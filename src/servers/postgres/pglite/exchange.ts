@@ -3,6 +3,7 @@ import type { ErrorFields, Row, SqlFailure } from '../../../common/model/sql.js'
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
 import type { BackendClient, TransactionEvent } from '../backends/process.js';
 import type { CaptureLog } from '../changes/capture-log.js';
+import { copyMessages } from '../copy-messages.js';
 import { bindMessage, withHexColumns } from '../driver/binary-columns.js';
 import { copyErrorFields, describedResult, recordReportedSetting } from '../driver/driver-reply.js';
 import type { ReceivedNotification } from '../notifications.js';
@@ -26,8 +27,8 @@ export interface Query {
 
 export const queries = {
   /** One or more statements without parameters, in the simple query protocol. */
-  script(text: string, limits: ReplyLimits | null = null): Query {
-    return { messages: [serialize.query(text), ...copyFailFor(text)], limits };
+  script(text: string, limits: ReplyLimits | null = null, copyData: readonly string[] = []): Query {
+    return { messages: [serialize.query(text), ...copyData.map(copyMessages), ...copyFailFor(text)], limits };
   },
 
   /** One statement in the extended query protocol. */

@@ -16,20 +16,20 @@ import {
   type SessionScope,
   type TableRows,
 } from '../database.js';
-import { checkDefinition } from '../definition-failed.js';
 import { type Conversion, toConversionResult } from '../driver/binary-format.js';
 import type { ReplyLimits } from '../reply-reader.js';
+import { SchemaMap, SchemaRegistry } from '../schemas/schema-map.js';
+import { SessionSql } from '../schemas/session-sql.js';
 import { keepBuiltInTypes, ServerIds } from '../server-ids.js';
 import type { SessionCall } from '../session-call.js';
 import type { DatabaseRoles } from '../setup-sql.js';
 import { dropExtensionsSql } from '../sql/extensions.js';
-import { identifier } from '../sql/quote.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import { exclusiveLockersQuery } from '../table.js';
 import { BackendPool, endScenarioSql } from './backend-pool.js';
 import { databaseRoles, readerRole } from './bootstrap.js';
 import { Connection } from './connection.js';
-import { type DatabaseState, installCapture, newDatabaseState, readTables } from './database-state.js';
+import { type DatabaseState, newDatabaseState, readTables } from './database-state.js';
 import { Definer } from './define.js';
 import { describeOnAdmin } from './describe.js';
 import { EmbeddedSession } from './embedded-session.js';
@@ -42,6 +42,13 @@ import { type ResumedCall, Scheduler, type WorkerCallResult } from './scheduler.
 
 /** No checkpointer runs, so a reset removes the WAL when it has grown to this size. */
 const maxWalBytes = 4 * 1024 * 1024;
+
+const newRegistry = () => new SchemaRegistry(['inbox_sim', 'pg_catalog']);
+
+export interface CreatedSchemas {
+  readonly initial: readonly InitialTable[];
+  readonly realNames: ReadonlyMap<string, string>;
+}
 
 /** The server inside the worker thread. Each session gets a backend; the first backend serves the admin connection. */
 export class Instance {
@@ -56,6 +63,9 @@ export class Instance {
   readonly #reusableDatabases: ReusableDatabases;
   readonly #savedRows: SavedRows;
   readonly #replicas: PgliteReplicas;
+  #registry = newRegistry();
+  /** Shared by the sessions of invariants, by database. */
+  readonly #readers = new Map<string, DatabaseState>();
   #clock: Instant = scenarioStart;
   /** Whether a reset has anything to remove. */
   #hasBeenUsed = false;
@@ -83,8 +93,8 @@ export class Instance {
     });
   }
 
-  /** A database is a schema with its own roles, so PostgreSQL itself denies access to others. Returns its tables. */
-  createDatabase(name: string, definition: string): InitialTable[] {
+  /** A database has its own schemas and roles, so PostgreSQL itself denies access to others. */
+  createDatabase(name: string, definition: string): CreatedSchemas {
     assert(!this.#databases.has(name), `database ${name} already exists`);
     const roles = this.#nextRoles();
     if (this.#databases.size === 0) this.#ids.begin(() => this.cluster.nextTransactionId);
@@ -94,31 +104,28 @@ export class Instance {
     const reused = this.#reusableDatabases.take(name, definition, roles);
     if (reused) {
       this.#databases.set(name, reused);
-      return this.#readTables(reused);
+      this.#registry.claim(name);
+      this.#readers.clear();
+      return { initial: this.#readTables(reused), realNames: reused.schemas.realNames };
     }
     const database = this.#register(name, definition, roles, { readOnly: false });
     this.#restartPolicy.recordDefinition(definition);
-    const definitionError = checkDefinition(name, definition);
-    if (definitionError) throw definitionError;
     this.#definer.define(database);
-    database.tables = installCapture(this.#admin, name, roles);
     const initialTables = this.#readTables(database);
-    database.reusable = createsOnlyTables(definition) && initialTables.every(({ rows }) => rows.length === 0);
-    return initialTables;
+    const hasOnlyOwnName = database.schemas.all.join() === name;
+    database.reusable =
+      hasOnlyOwnName && createsOnlyTables(definition) && initialTables.every(({ rows }) => rows.length === 0);
+    return { initial: initialTables, realNames: database.schemas.realNames };
   }
 
   /** A replica is a copy of the primary's schema and rows that afterwards changes only through {@link replay}. */
-  createReplica(name: string, primary: string): InitialTable[] {
+  createReplica(name: string, primary: string): CreatedSchemas {
     this.#reusableDatabases.drop();
     const primaryState = this.#database(primary);
     primaryState.reusable = false;
     const replica = this.#register(name, primaryState.definition, this.#nextRoles(), { readOnly: true });
-    this.#replicas.create(replica, primary, () => this.#definer.define(replica));
-    replica.tables = primaryState.tables.map((table) => ({
-      name: table.name,
-      source: table.source.replace(`${identifier(primary)}.`, `${identifier(name)}.`),
-    }));
-    return this.#readTables(replica);
+    this.#replicas.create(replica, primaryState, () => this.#definer.define(replica));
+    return { initial: this.#readTables(replica), realNames: replica.schemas.realNames };
   }
 
   replay(name: string, count: number): RowChange[][] {
@@ -129,10 +136,7 @@ export class Instance {
 
   openSession(id: number, database: string, name: string, isDriver: boolean, scope?: SessionScope): void {
     const databaseState = this.#database(database);
-    const state =
-      scope === 'all-databases'
-        ? { ...databaseState, roles: { ...databaseState.roles, session: readerRole } }
-        : databaseState;
+    const state = scope === 'all-databases' ? this.#asReader(databaseState) : databaseState;
     this.#scheduler.sessions.set(id, new EmbeddedSession(id, name, state, isDriver));
   }
 
@@ -242,15 +246,29 @@ export class Instance {
   /** Drops or empties the schemas. That is enough, because their owners can create nothing outside them. */
   #removeDatabases(): void {
     const admin = this.#admin;
-    const hasExtensions = [...this.#databases.values()].some((database) => database.hasExtensions);
+    const hasExtensions = [...this.#databases.values()].some(({ schemas }) => schemas.extensionPath.size > 0);
     const statements = this.#reusableDatabases.recycle(this.#databases);
-    if (hasExtensions) statements.push(dropExtensionsSql);
+    if (hasExtensions) statements.push(dropExtensionsSql, 'DROP FUNCTION IF EXISTS inbox_sim.uuid_generate_v4 CASCADE');
     this.#databases.clear();
+    this.#registry = newRegistry();
     admin.runInternalBatch([...statements, endScenarioSql]);
     const { rows } = admin.runInternal(`SELECT pg_current_wal_insert_lsn() - (pg_control_checkpoint()).redo_lsn,
       pg_stat_reset(), setval('inbox_sim.uuid', 1, false)`);
     const walBytes = Number(rows[0]?.[0]);
     if (walBytes > maxWalBytes) admin.runInternal('CHECKPOINT');
+  }
+
+  #asReader(database: DatabaseState): DatabaseState {
+    const reader = this.#readers.get(database.name) ?? {
+      ...database,
+      roles: { ...database.roles, session: readerRole },
+      sql: new SessionSql({
+        own: database.schemas,
+        readable: [...this.#databases.values()].map(({ schemas }) => schemas),
+      }),
+    };
+    this.#readers.set(database.name, reader);
+    return reader;
   }
 
   #nextRoles(): DatabaseRoles {
@@ -265,7 +283,8 @@ export class Instance {
     roles: DatabaseRoles,
     { readOnly }: { readOnly: boolean },
   ): DatabaseState {
-    const database = newDatabaseState(name, definition, roles, readOnly);
+    const database = newDatabaseState(new SchemaMap(name, definition, this.#registry), roles, readOnly);
+    this.#readers.clear();
     this.#databases.set(name, database);
     this.#restartPolicy.recordDatabase();
     return database;
@@ -275,7 +294,7 @@ export class Instance {
   #checkReadable(database: string): void {
     if (!this.#scheduler.hasLockHolders()) return;
     const lockHolders = this.#scheduler.sessionNamesForPids(
-      this.#admin.runInternal(exclusiveLockersQuery(database)).rows,
+      this.#admin.runInternal(exclusiveLockersQuery(this.#database(database).schemas.all)).rows,
     );
     if (lockHolders.length > 0) throw new EngineRefusal('locked-table', lockHolders);
   }
@@ -291,7 +310,7 @@ export class Instance {
   #recordCommit(database: DatabaseState, captured: readonly Row[]): RowChange[] {
     if (captured.length === 0) return [];
     this.#savedRows.markChanged(database.name);
-    this.#replicas.recordCommit(database.name, captured, this.#clock);
+    this.#replicas.recordCommit(database, captured, this.#clock);
     return this.#toChanges(database, captured);
   }
 

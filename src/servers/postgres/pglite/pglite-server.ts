@@ -20,6 +20,7 @@ import {
 import { DescriptionCache } from '../describe/description-cache.js';
 import { DriverSql } from '../driver/driver-sql.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
+import type { CreatedSchemas } from './instance.js';
 import { PgliteSession, type SendRequest } from './pglite-session.js';
 import {
   deserializeError,
@@ -92,21 +93,21 @@ export class PgliteServer implements DatabaseServer {
   }
 
   async createDatabase(name: string, definition: string): Promise<Database> {
-    const initial = await this.#request('createDatabase', name, definition);
-    return this.#database(name, initial, { isStandby: false, definition });
+    const created = await this.#request('createDatabase', name, definition);
+    return this.#database(name, created, { isStandby: false, definition });
   }
 
   async createReplica(name: string, primary: string): Promise<Replica> {
-    const initial = await this.#request('createReplica', name, primary);
+    const created = await this.#request('createReplica', name, primary);
     return {
-      ...this.#database(name, initial, { isStandby: true }),
+      ...this.#database(name, created, { isStandby: true }),
       replay: (count) => this.#request('replay', name, count),
     };
   }
 
   #database(
     name: string,
-    initial: Database['initial'],
+    { initial, realNames }: CreatedSchemas,
     { isStandby, definition }: { isStandby: boolean; definition?: string },
   ): Database {
     return {
@@ -114,7 +115,7 @@ export class PgliteServer implements DatabaseServer {
       initial,
       describe: this.#descriptions.describerFor(name, definition),
       session: (session, scope) => this.#openSession(name, session, isStandby, null, scope),
-      driverSession: (session) => this.#openSession(name, session, isStandby, new DriverSql(name, initial)),
+      driverSession: (session) => this.#openSession(name, session, isStandby, new DriverSql(realNames, initial)),
       tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),
     };
   }

@@ -1,5 +1,6 @@
 import { identifier, literal } from '../sql/quote.js';
 import { isWord, splitStatements } from '../sql/split.js';
+import { dropSchemasSql } from '../table.js';
 import type { Connection } from './connection.js';
 import type { DatabaseState } from './database-state.js';
 
@@ -38,8 +39,8 @@ export class ReusableDatabases {
   recycle(databases: ReadonlyMap<string, DatabaseState>): string[] {
     const scenarioDatabases = [...databases.values()];
     // If the scenario ran no statement, the kept databases that it did not take still exist.
-    const namesToDrop = [...this.#databases, ...scenarioDatabases.filter(({ reusable }) => !reusable)].map(
-      ({ name }) => name,
+    const namesToDrop = [...this.#databases, ...scenarioDatabases.filter(({ reusable }) => !reusable)].flatMap(
+      ({ schemas }) => schemas.all,
     );
     this.#databases = scenarioDatabases.filter(({ reusable }) => reusable);
     return [...this.#truncateSql(), ...(namesToDrop.length === 0 ? [] : [dropSchemasSql(namesToDrop)])];
@@ -69,8 +70,4 @@ export function createsOnlyTables(definition: string): boolean {
     );
     return isWord(create, 'create') && (isWord(second, 'table') || isIndex) && !isSpecial;
   });
-}
-
-function dropSchemasSql(names: readonly string[]): string {
-  return `DROP SCHEMA IF EXISTS ${names.map(identifier).join(', ')} CASCADE`;
 }

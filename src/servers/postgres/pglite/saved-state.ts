@@ -3,10 +3,11 @@ import { rowOverhead } from '../changes/capture-log.js';
 import { rowTextSql } from '../changes/row-text.js';
 import type { SavedState } from '../database.js';
 import { identifier, literal } from '../sql/quote.js';
-import type { Table } from '../table.js';
+import { schemaOidsSql } from '../table.js';
 import type { Connection } from './connection.js';
+import type { DatabaseState } from './database-state.js';
 
-type Databases = ReadonlyMap<string, { readonly tables: readonly Table[] }>;
+type Databases = ReadonlyMap<string, Pick<DatabaseState, 'tables' | 'schemas'>>;
 
 /** PostgreSQL's page size. */
 const pageBytes = 8192;
@@ -57,7 +58,7 @@ export class SavedRows {
       tables.map(({ name, source }) => ({ database, table: name, source })),
     );
     const sequenceNames = [
-      ...[...this.databases.keys()].flatMap((database) => this.#listSequences(database)),
+      ...[...this.databases.values()].flatMap(({ schemas }) => this.#listSequences(schemas.all)),
       'inbox_sim.uuid',
     ];
     const results = this.admin.runInternalBatch([
@@ -120,10 +121,10 @@ export class SavedRows {
     }
   }
 
-  #listSequences(database: string): readonly string[] {
+  #listSequences(schemas: readonly string[]): readonly string[] {
     const { rows } = this.admin.runInternal(
       `SELECT c.oid::regclass::text FROM pg_catalog.pg_class c
-       WHERE c.relnamespace = ${literal(identifier(database))}::regnamespace AND c.relkind = 'S' ORDER BY c.oid`,
+       WHERE c.relnamespace IN (${schemaOidsSql(schemas)}) AND c.relkind = 'S' ORDER BY c.oid`,
     );
     return rows.map(([sequenceName]) => present(sequenceName, 'sequence'));
   }
@@ -142,7 +143,10 @@ export class SavedRows {
 
   #insertSql({ database, table, rows }: SavedState['tables'][number]): string[] {
     if (rows.length === 0) return [];
-    const target = `${identifier(database)}.${identifier(table)}`;
+    const { target } = present(
+      this.databases.get(database)?.tables.find(({ name }) => name === table),
+      table,
+    );
     const columns = this.#storedColumns(target);
     // A table with only generated columns has no column list.
     const columnList = columns.length > 0 ? `(${columns.map(identifier).join(', ')})` : '';
@@ -170,7 +174,7 @@ export class SavedRows {
   #updateSizeClass(database: string): void {
     const { tables } = present(this.databases.get(database), `database ${database}`);
     if (tables.length === 0) return;
-    const sizes = tables.map(({ source }) => `pg_relation_size(${literal(source.replace(/^ONLY /, ''))})`);
+    const sizes = tables.map(({ target }) => `pg_relation_size(${literal(target)})`);
     const { rows } = this.admin.runInternal(`SELECT greatest(${sizes.join(', ')})`);
     const largestBytes = Number(rows[0]?.[0]);
     if (largestBytes > pageBytes) this.#largeDatabases.add(database);

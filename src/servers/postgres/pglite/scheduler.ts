@@ -66,7 +66,8 @@ export class Scheduler {
     const canWait = this.allowsWaits && call.kind !== 'begin' && call.kind !== 'rollback' && call.kind !== 'raise';
     session.mayListen ||= mentionsListen(call.text);
     connection.backend.setClock(now);
-    connection.send(sendCall(queries, call, this.context.limits), canWait && this.hasLockHolders(session));
+    const { text } = session.database.sql.rewrite(call.text);
+    connection.send(sendCall(queries, { ...call, text }, this.context.limits), canWait && this.hasLockHolders(session));
     if (!connection.backend.isWaiting) {
       const result = this.#finish(session, call, hasErrorFields(call));
       return { ...result, resumed: this.#resumeAll() };
@@ -195,12 +196,18 @@ export class Scheduler {
     if (captured.length > 0 && status === 'I' && this.hasLockHolders(session)) connection.backend.useTransactionId();
     const lastResult = failure ? undefined : results.at(-1);
     session.checkSettings(call.text, lastResult?.tag ?? '');
+    const { sql } = session.database;
+    if (failure) sql.checkFailure(session.name, failure);
     const missesSequenceValue = failure?.code === undefinedCurrval && /currval|lastval/.test(failure.message);
     if (session.parkedSettings && missesSequenceValue) throw new EngineRefusal('too-many', [session.name]);
     const callResult = toCallResult(reply, changes, limits, {
       isDriver: session.isDriver,
       result: (result) => ids.renumberResult(result),
-      failure: (raised) => (session.isDriver && withErrorFields ? { ...raised, fields: errorFields } : raised),
+      failure: (raised) =>
+        sql.restoreFailure(
+          call.text,
+          session.isDriver && withErrorFields ? { ...raised, fields: errorFields } : raised,
+        ),
     });
     const deliveries = this.#listeners.collectAfter(session);
     return deliveries.length > 0 ? { ...callResult, deliveries } : callResult;

@@ -2,7 +2,7 @@ import { assert, present } from '../../../common/base/assert.js';
 import type { Row, RowChange } from '../../../common/model/sql.js';
 import { toCallResult, transactionStates } from '../call-result.js';
 import { captureColumns, toRowChanges } from '../changes/row-changes.js';
-import { type ConversionResult, EngineRefusal, type ResumedStatement, type SessionResult } from '../database.js';
+import type { ConversionResult, ResumedStatement, SessionResult } from '../database.js';
 import { type Conversion, toConversionResult } from '../driver/binary-format.js';
 import { copyErrorFields } from '../driver/driver-reply.js';
 import type { DriverSql } from '../driver/driver-sql.js';
@@ -20,7 +20,6 @@ import type { ServerReplicas } from './replicas.js';
 import { type RunContext, trackTransactionIds } from './run-context.js';
 import { captureTable } from './run-schema.js';
 import { translateSchemaError } from './schema-errors.js';
-import { withSchemaNames } from './schema-names.js';
 import { endsTransaction, type SentCall, type ServerDatabase, ServerSession } from './server-session.js';
 import { checkSettings, initSession, refreshSession, setLocalClock, settingsFor } from './session-setup.js';
 import { withVirtualClock } from './virtual-clock.js';
@@ -86,8 +85,7 @@ export class CallExecutor {
     const connectedSession = await this.#connect(session);
     const { connection } = connectedSession;
     const statusBefore = connection.status;
-    if (statusBefore === 'I')
-      await aborter.guard(refreshSession(session, connection, this.run.names.shared, this.run.now()));
+    if (statusBefore === 'I') await aborter.guard(refreshSession(session, connection, this.run.now()));
     if (statusBefore === 'T') await aborter.guard(setLocalClock(session, connection, statementClock, this.run.now()));
     if (!endsTransaction(call))
       await this.#waitDetector.awaitDeadlockChecks(connectedSession, this.#connectedSessions());
@@ -168,9 +166,9 @@ export class CallExecutor {
   }
 
   /** The names of the sessions that hold or await an ACCESS EXCLUSIVE lock on a table of the database. */
-  async findExclusiveLockers({ schema }: ServerDatabase): Promise<string[]> {
+  async findExclusiveLockers({ schemas }: ServerDatabase): Promise<string[]> {
     const { admin, aborter } = this.run;
-    const { rows } = await aborter.guard(admin.runInternal(exclusiveLockersQuery(schema)));
+    const { rows } = await aborter.guard(admin.runInternal(exclusiveLockersQuery(schemas.all)));
     const pids = rows.map(([pid]) => Number(pid));
     return this.#connectedSessions()
       .filter(({ connection }) => pids.includes(connection.process.pid))
@@ -185,7 +183,7 @@ export class CallExecutor {
     if (session.connection) return session as ConnectedSession;
     const { address, names, facts, aborter, admin } = this.run;
     const now = this.run.now();
-    const settings = settingsFor(session.database, names.shared, facts, now);
+    const settings = settingsFor(session.database, facts, now);
     const connection = await this.run.connect(
       ServerConnection.open(address, `${names.shared} ${session.name}`, settings),
     );
@@ -193,7 +191,7 @@ export class CallExecutor {
     this.#databasesByPid.set(connection.process.pid, session.database.name);
     const table = captureTable(names.shared, connection.process.pid);
     await aborter.guard(admin.runInternal(`CREATE TABLE ${table} (LIKE ${names.shared}.capture)`));
-    await aborter.guard(initSession(session, connection, names.shared, now));
+    await aborter.guard(initSession(session, connection, now));
     return session as ConnectedSession;
   }
 
@@ -211,12 +209,12 @@ export class CallExecutor {
     session.sent = sent;
     session.mayListen ||= mentionsListen(call.text);
     session.waitsFor = [];
-    const withSchemas = withSchemaNames(call.text, session.database.readableDatabases ?? []);
+    const withSchemas = session.database.sql.rewrite(call.text);
     const withClock = withVirtualClock(withSchemas.text, this.run.names.shared);
     sendCall(connection, { ...call, text: withClock.text }, this.run.limits)
       .then(
         (reply) => {
-          const failure = reply.failure && withSchemas.restorePosition(withClock.restorePosition(reply.failure));
+          const failure = reply.failure && withClock.restorePosition(reply.failure);
           sent.reply = { ...reply, failure };
         },
         (error: Error) => {
@@ -273,7 +271,7 @@ export class CallExecutor {
     await this.replicas.recordCommit(session.database, captured);
     const lastResult = failure ? undefined : results.at(-1);
     const tag = lastResult?.tag ?? '';
-    await aborter.guard(checkSettings(session, session.connection, names.shared, { text, tag }));
+    await aborter.guard(checkSettings(session, session.connection, { text, tag }));
     const hasChainedTransaction =
       status === 'T' && !failure && call.kind === 'execute' && describeStatement(text).chain;
     if (hasChainedTransaction)
@@ -282,14 +280,15 @@ export class CallExecutor {
       isDriver: session.driver !== null,
       result: (result) => normalizer.result(result),
       failure: (raised) => {
-        const { name: ownName, readableDatabases } = session.database;
-        if (readableDatabases) return normalizer.failure(raised);
-        const others = [...names.databases.filter((name) => name !== ownName), 'inbox_sim'];
-        const translated = translateSchemaError(text, raised, { own: ownName, others });
-        if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, ownName]);
-        const normalized = normalizer.failure(translated.failure);
+        const { sql, schemas } = session.database;
+        sql.checkFailure(session.name, raised);
+        const { fields = {}, ...restored } = sql.restoreFailure(text, { ...raised, fields: errorFields });
+        const isReader = sql.scope.readable.length > 0;
+        const normalized = normalizer.failure(
+          isReader ? restored : translateSchemaError(text, restored, names.foreignTo(schemas)),
+        );
         if (!session.driver || !hasErrorFields(call)) return normalized;
-        return { ...normalized, fields: copyErrorFields(errorFields, (field) => names.normalize(field)) };
+        return { ...normalized, fields: copyErrorFields(fields, (field) => names.normalize(field)) };
       },
     });
   }
@@ -308,7 +307,7 @@ export class CallExecutor {
   }
 
   #toRowChanges({ database }: ServerSession, captured: readonly Row[]): RowChange[] {
-    return toRowChanges(captured, database.schema, database.columnTypes, (row, types) =>
+    return toRowChanges(captured, database.name, database.columnTypes, (row, types) =>
       this.run.normalizer.row(row, types),
     );
   }

@@ -136,8 +136,8 @@ export class ServerConnection {
   }
 
   /** Runs one or more statements without parameters, using the simple query protocol. */
-  script(text: string, limits: ReplyLimits | null = null): Promise<BackendReply> {
-    return this.#send({ kind: 'script', text }, limits);
+  script(text: string, limits: ReplyLimits | null = null, copyData: readonly string[] = []): Promise<BackendReply> {
+    return this.#send({ kind: 'script', text, copyData }, limits);
   }
 
   /** Runs one statement using the extended query protocol, with values as text. Without `limits`, all rows are kept. */

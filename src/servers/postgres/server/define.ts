@@ -1,8 +1,7 @@
 import type { SqlFailure } from '../../../common/model/sql.js';
-import { checkDefinition, toDefinitionError } from '../definition-failed.js';
+import { defineSchemas, type OwnerScript, prepareDefinition } from '../schemas/define.js';
+import { mayUseSchemas } from '../schemas/schema-map.js';
 import { roleSql } from '../setup-sql.js';
-import { splitExtensions } from '../sql/extensions.js';
-import { identifier } from '../sql/quote.js';
 import type { TypedTable } from '../table.js';
 import { waitForExit } from './clean-up.js';
 import { ServerConnection } from './connection.js';
@@ -11,33 +10,35 @@ import type { RunContext } from './run-context.js';
 import { translateSchemaError } from './schema-errors.js';
 import type { ServerDatabase } from './server-session.js';
 import { setRoleSql, settingsFor } from './session-setup.js';
-import { captureTables, readTables } from './tables.js';
+import { isReaderSql } from './settings.js';
+import { readTables, withRowOrder } from './tables.js';
 import { withVirtualClock } from './virtual-clock.js';
 
 /**
- * Creates the schema of `database`, runs the definition and installs the capture triggers. Returns the initial rows.
+ * Creates the roles and the extensions of `database`, runs its definition and records its tables.
  * @throws DefinitionFailed if the definition is rejected.
  */
-export async function defineDatabase(
-  run: RunContext,
-  database: ServerDatabase,
-  definition: string,
-): Promise<TypedTable[]> {
-  const { admin, names, aborter } = run;
-  const { schema, roles, name } = database;
-  await createSchema(run, database);
-  const definitionError = checkDefinition(name, definition);
-  if (definitionError) throw definitionError;
-  await runDefinition(run, database, definition);
-  const { rows } = await aborter.guard(admin.runInternal('SELECT current_user'));
-  const user = rows[0]?.[0] ?? '';
-  const owners = roles ?? { owner: user, session: user };
-  database.tables = await aborter.guard(captureTables(admin, names.shared, schema, owners));
-  return readInitialRows(run, database);
-}
-
-export async function createSchema({ admin, names, aborter }: RunContext, database: ServerDatabase): Promise<void> {
-  await aborter.guard(admin.runInternal(schemaSql(names.shared, database)));
+export async function defineDatabase(run: RunContext, database: ServerDatabase): Promise<void> {
+  const { admin, names, aborter, normalizer } = run;
+  const { schemas, roles, readOnly: isReplica } = database;
+  const query = async (text: string) => (await aborter.guard(admin.runInternal(text))).rows;
+  const { extensions, sql } = prepareDefinition(schemas);
+  if (roles) await query(`${roleSql(roles)} GRANT USAGE ON SCHEMA ${names.shared} TO ${roles.owner}, ${roles.session}`);
+  if (roles && !schemas.registry.addPrefix && mayUseSchemas(sql))
+    await query(
+      `DO $$ BEGIN EXECUTE format('GRANT CREATE ON DATABASE %I TO ${roles.owner}', current_database()); END $$`,
+    );
+  for (const extension of extensions) await useExtension(run, database, extension);
+  const normalizeFailure = (failure: SqlFailure) =>
+    normalizer.failure(translateSchemaError(sql, failure, names.foreignTo(schemas)));
+  const steps = defineSchemas({ schemas, roles, isReplica, seesEveryRow: isReaderSql, normalizeFailure }, sql);
+  let step = steps.next();
+  while (!step.done) {
+    const { value } = step;
+    if (typeof value !== 'string') await runAsOwner(run, database, value);
+    step = steps.next(typeof value === 'string' ? await query(value) : []);
+  }
+  database.tables = await aborter.guard(withRowOrder(admin, step.value));
 }
 
 /** Reads the rows of a new database and records its column types in `database`. */
@@ -47,42 +48,22 @@ export async function readInitialRows({ admin, aborter }: RunContext, database: 
   return initialTables;
 }
 
-function schemaSql(sharedSchema: string, { schema, roles }: ServerDatabase): string {
-  if (!roles) return `CREATE SCHEMA ${identifier(schema)}`;
-  return `${roleSql(roles)}
-    GRANT USAGE ON SCHEMA ${sharedSchema} TO ${roles.owner}, ${roles.session};
-    CREATE SCHEMA ${identifier(schema)} AUTHORIZATION ${roles.owner}`;
-}
-
-/** Runs `definition` on a separate connection, as the owner of `database`. */
-export async function runDefinition(run: RunContext, database: ServerDatabase, definition: string): Promise<void> {
+async function runAsOwner(run: RunContext, database: ServerDatabase, script: OwnerScript): Promise<void> {
   const { address, names, facts, aborter, admin, limits, pause } = run;
-  const { extensions, sql } = splitExtensions(definition);
-  for (const extension of extensions) await useExtension(run, database, extension);
-  const settings = settingsFor({ ...database, readOnly: false }, names.shared, facts, run.now());
+  const settings = {
+    ...settingsFor({ ...database, readOnly: false }, facts, run.now()),
+    search_path: script.searchPath,
+  };
   const connection = await run.connect(ServerConnection.open(address, `${names.shared} definition`, settings));
   await aborter.guard(connection.runInternal(setRoleSql(database.roles?.owner ?? null)));
-  const rewritten = withVirtualClock(sql, names.shared, run.now());
-  const { results, failure, status } = await aborter.guard(connection.script(rewritten.text, limits));
+  const rewritten = withVirtualClock(script.text, names.shared, run.now());
+  const { results, failure, status } = await aborter.guard(connection.script(rewritten.text, limits, script.copyData));
   connection.close();
   await aborter.guard(connection.ended);
   await aborter.guard(waitForExit(admin, [connection.process], pause));
-  const error = toDefinitionError(database.name, sql, {
+  script.report({
     completedStatements: results.length,
-    failure: failure && translateFailure(run, database, sql, rewritten.restorePosition(failure)),
+    failure: failure && rewritten.restorePosition(failure),
     isTransactionOpen: status !== 'I',
   });
-  if (error) throw error;
-}
-
-function translateFailure(
-  run: RunContext,
-  { name }: ServerDatabase,
-  definition: string,
-  failure: SqlFailure,
-): SqlFailure {
-  const others = [...run.names.databases.filter((other) => other !== name), 'inbox_sim'];
-  const translated = translateSchemaError(definition, failure, { own: name, others });
-  if (translated.kind === 'error') return run.normalizer.failure(translated.failure);
-  return { ...failure, message: `on a server the database ${name} has another name: leave out "${name}."` };
 }

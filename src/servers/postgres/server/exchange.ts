@@ -1,6 +1,7 @@
 import pg from 'pg';
 import type { ErrorFields, Row, SqlFailure } from '../../../common/model/sql.js';
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
+import { copyMessages } from '../copy-messages.js';
 import { bindMessage } from '../driver/binary-columns.js';
 import { copyErrorFields, describedResult, recordReportedSetting } from '../driver/driver-reply.js';
 import type { TypedResult } from '../server-ids.js';
@@ -29,6 +30,8 @@ type ExchangeReply = Omit<BackendReply, 'overflow'>;
 export interface Query {
   readonly kind: 'script' | 'statement' | 'describe';
   readonly text: string;
+  /** The data for each COPY ... FROM STDIN of a script. */
+  readonly copyData?: readonly string[];
   readonly values?: readonly BoundValue[];
   readonly types?: readonly number[];
   readonly binaryColumns?: readonly boolean[];
@@ -45,6 +48,7 @@ export class Exchange {
   #columns: readonly string[] | null = null;
   #errorFields: ErrorFields = {};
   #types: readonly number[] = [];
+  #copyCount = 0;
   #rows: Row[] = [];
   #failure: SqlFailure | null = null;
   #resolve: (answer: ExchangeReply) => void = () => {};
@@ -137,9 +141,14 @@ export class Exchange {
     };
   }
 
-  /** Fails COPY ... FROM STDIN, as there is no data. The server ignores Sync during COPY, so it is sent again. */
+  /** Without data, COPY ... FROM STDIN fails. The server ignores Sync during COPY, so it is sent again. */
   handleCopyInResponse(connection: unknown): void {
     const wire = connection as PgConnection;
+    const data = this.query.copyData?.[this.#copyCount++];
+    if (data !== undefined) {
+      wire.stream.write(copyMessages(data));
+      return;
+    }
     wire.sendCopyFail('no data');
     if (this.query.kind === 'statement') wire.sync();
   }

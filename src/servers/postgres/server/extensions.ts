@@ -17,7 +17,7 @@ export async function useExtension(run: RunContext, database: ServerDatabase, ex
   const { admin, aborter, names } = run;
   const { name, start, end } = extension;
   const query = (sql: string) => aborter.guard(admin.runInternal(sql));
-  database.extensionSchemas ??= new Set();
+  database.usesExtensions = true;
   await query(`SELECT pg_advisory_lock_shared(${inUseKey})`);
   if ((await query(locationQuery(name))).rows.length === 0) {
     const install = `SELECT pg_advisory_xact_lock(${installKey}); ${installExtensionSql(name)}`;
@@ -37,8 +37,8 @@ export async function useExtension(run: RunContext, database: ServerDatabase, ex
   if (hasOtherObjects === 't') {
     throw new DefinitionFailed(database.name, { kind: 'extension-in-use', extension: name, schema }, { start, end });
   }
-  database.extensionSchemas.add(schema);
-  if (name === 'uuid-ossp') await query(repeatableUuidSql(database.schema, names.shared));
+  database.schemas.extensionPath.add(schema);
+  if (name === 'uuid-ossp') await query(repeatableUuidSql(names.shared));
 }
 
 /** Selects the extension's quoted schema, and whether that has objects that belong to no extension. */
@@ -52,7 +52,7 @@ function locationQuery(name: string): string {
 
 /** Call this after dropping the run's schemas. Extensions installed by another user's run are left in place. */
 export async function releaseExtensions(admin: ServerConnection, databases: Iterable<ServerDatabase>): Promise<void> {
-  if (![...databases].some(({ extensionSchemas }) => extensionSchemas)) return;
+  if (![...databases].some(({ usesExtensions }) => usesExtensions)) return;
   await admin.runInternal(`SELECT pg_advisory_unlock_all();
     DO $$ BEGIN
       IF pg_try_advisory_xact_lock(${inUseKey}) THEN ${dropExtensionsSql}; END IF;

@@ -5,7 +5,7 @@ import { ServerConnection } from './connection.js';
 import { type OpenedServer, PostgresServer, type ServerOptions } from './postgres-server.js';
 import { sharedSchema } from './run-names.js';
 import { readFacts } from './server-facts.js';
-import { commonSettings } from './settings.js';
+import { commonSettings, readerSettings } from './settings.js';
 
 /**
  * Connects to `url` (`postgres://user:password@host:port/database`), checks that the server is usable, and drops the
@@ -20,7 +20,7 @@ export async function openPostgres(url: string, options: ServerOptions): Promise
 }
 
 async function openServer(address: ServerAddress): Promise<OpenedServer> {
-  const admin = await ServerConnection.open(address, 'inbox_sim', commonSettings);
+  const admin = await ServerConnection.open(address, 'inbox_sim', { ...commonSettings, ...readerSettings });
   try {
     const facts = await readFacts(admin, address.place);
     const { rows } = await admin.runInternal('SELECT left(pg_catalog.gen_random_uuid()::text, 8)');

@@ -13,16 +13,18 @@ import {
 } from '../database.js';
 import { DescriptionCache } from '../describe/description-cache.js';
 import { DriverSql } from '../driver/driver-sql.js';
+import { SchemaMap, SchemaRegistry } from '../schemas/schema-map.js';
+import { SessionSql } from '../schemas/session-sql.js';
 import { keepBuiltInTypes } from '../server-ids.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
-import type { TypedTable } from '../table.js';
+import { dropSchemasSql, type TypedTable } from '../table.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
 import { Aborter } from './aborter.js';
 import type { ServerAddress } from './address.js';
 import { CallExecutor } from './call-executor.js';
 import { dropRun, terminateBackends, waitForExit } from './clean-up.js';
 import type { ServerConnection } from './connection.js';
-import { defineDatabase } from './define.js';
+import { defineDatabase, readInitialRows } from './define.js';
 import { describeOnAdmin } from './describe.js';
 import { releaseExtensions } from './extensions.js';
 import { ServerReplicas } from './replicas.js';
@@ -38,6 +40,8 @@ import { ServerUnavailable } from './unavailable.js';
 export interface ServerOptions {
   /** Provides the timers for time limits and polling. */
   readonly host: Host;
+  /** Whether nothing else uses the URL's database, so that schemas need no prefix. */
+  readonly isTemporary?: boolean | undefined;
   /** Overrides for `limits.engine`. */
   readonly limits?: Partial<EngineLimits> | undefined;
 }
@@ -77,6 +81,8 @@ export class PostgresServer implements DatabaseServer {
   #queue: Promise<unknown> = Promise.resolve();
   /** Whether the run has created objects that a reset must drop. */
   #hasObjects = false;
+  /** Whether the role of invariants exists, and can read every database. */
+  #hasReaderRole = false;
   #closing: Promise<void> | null = null;
 
   /** Use `openPostgres` to create one. */
@@ -106,7 +112,8 @@ export class PostgresServer implements DatabaseServer {
         // Record the scenario's first transaction id.
         await trackTransactionIds(run);
       }
-      const initial = await defineDatabase(run, database, definition);
+      await defineDatabase(run, database);
+      const initial = await readInitialRows(run, database);
       if (database.usesTransactionIds) await trackTransactionIds(run, definition);
       return this.#toDatabase(database, initial);
     });
@@ -126,11 +133,13 @@ export class PostgresServer implements DatabaseServer {
   #register(name: string, definition: string, { readOnly }: { readOnly: boolean }): ServerDatabase {
     assert(!this.#databases.has(name), `database ${name} already exists`);
     assert(this.#databases.size < defaultLimits.databases, `more than ${defaultLimits.databases} databases`);
-    const { names, facts } = this.#executor.run;
+    const { names, facts, registry } = this.#executor.run;
     const roles = facts.hasSeparateRoles ? names.roles(this.#databases.size + 1) : null;
-    const schema = names.schemaOf(name);
+    const schemas = new SchemaMap(name, definition, registry);
+    const sql = new SessionSql({ own: schemas, readable: [] });
+    this.#hasReaderRole = false;
     const state = { tables: [], columnTypes: new Map(), usesTransactionIds: usesTransactionIds(definition) };
-    const database = { name, schema, definition, readOnly, roles, ...state };
+    const database = { name, schemas, sql, definition, readOnly, roles, ...state };
     this.#databases.set(name, database);
     return database;
   }
@@ -144,7 +153,7 @@ export class PostgresServer implements DatabaseServer {
       describe: this.#descriptions.describerFor(state.name, state.definition),
       session: (session, scope) =>
         this.#newSession(session, scope === 'all-databases' ? this.#asReader(state) : state, null),
-      driverSession: (session) => this.#newSession(session, state, new DriverSql(state.schema, initial)),
+      driverSession: (session) => this.#newSession(session, state, new DriverSql(state.schemas.realNames, initial)),
       tables: () => this.#request(() => this.#readTables(state)),
     };
   }
@@ -225,6 +234,10 @@ export class PostgresServer implements DatabaseServer {
       address: this.address,
       facts,
       names,
+      registry: new SchemaRegistry(
+        [names.shared, 'pg_catalog'],
+        this.options.isTemporary ? null : (name) => names.schemaOf(name),
+      ),
       normalizer: new ReplyNormalizer(names),
       admin,
       host: this.options.host,
@@ -245,10 +258,12 @@ export class PostgresServer implements DatabaseServer {
     const sessionRoles = databases.flatMap(({ roles }) => roles?.session ?? []);
     const createRole = `DROP ROLE IF EXISTS ${reader}; CREATE ROLE ${reader} NOLOGIN IN ROLE ${sessionRoles.join(', ')}`;
     // Requests run in order, and a failure shows when the session takes the role.
-    if (database.roles) this.#request(() => this.#aborter.guard(run.admin.runInternal(createRole))).catch(() => {});
+    if (database.roles && !this.#hasReaderRole)
+      this.#request(() => this.#aborter.guard(run.admin.runInternal(createRole))).catch(() => {});
+    this.#hasReaderRole = true;
     return {
       ...database,
-      readableDatabases: databases,
+      sql: new SessionSql({ own: database.schemas, readable: databases.map(({ schemas }) => schemas) }),
       roles: database.roles && { ...database.roles, session: reader },
     };
   }
@@ -319,6 +334,8 @@ export class PostgresServer implements DatabaseServer {
     if (!this.#hasObjects) return;
     const { admin, facts } = this.#openedServer;
     await admin.runInternal('ROLLBACK');
+    if (this.options.isTemporary)
+      await admin.runInternal(dropSchemasSql([...this.#databases.values()].flatMap(({ schemas }) => schemas.all)));
     await dropRun(admin, runId, facts.hasSeparateRoles);
     await releaseExtensions(admin, this.#databases.values());
   }

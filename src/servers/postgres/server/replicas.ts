@@ -4,7 +4,6 @@ import { CommitLog, firstPosition } from '../changes/commit-log.js';
 import {
   makePassiveSql,
   parseReplicaTables,
-  primaryRowsQuery,
   primarySql,
   type ReplicaTables,
   replaceRowsSql,
@@ -14,9 +13,8 @@ import {
   standbySql,
 } from '../changes/replica-sql.js';
 import { toRowChanges } from '../changes/row-changes.js';
-import { identifier } from '../sql/quote.js';
 import type { TypedTable } from '../table.js';
-import { createSchema, readInitialRows, runDefinition } from './define.js';
+import { defineDatabase, readInitialRows } from './define.js';
 import type { RunContext } from './run-context.js';
 import type { ServerDatabase } from './server-session.js';
 
@@ -37,42 +35,36 @@ export class ServerReplicas {
   /** Creates `replica` as a copy of `primary` and returns its initial rows. */
   async create(replica: ServerDatabase, primary: ServerDatabase): Promise<TypedTable[]> {
     const { run } = this;
-    const { name, schema, roles } = replica;
+    const { name, schemas, roles } = replica;
+    const schema = schemas.home;
     if (!this.#log.isTracked(primary.name)) {
-      await this.#queryAll(primarySql(primary.schema));
+      await this.#queryAll(primarySql(primary.schemas.home));
       this.#log.track(primary.name);
     }
-    await createSchema(run, replica);
     // Restore the UUID sequence afterwards, so that adding a replica does not change the scenario's UUIDs.
     const uuid = `${run.names.shared}.uuid`;
     const uuidState = await this.#query(`SELECT last_value, is_called FROM ${uuid}`);
     const [lastValue, isCalled] = uuidState.rows[0] ?? [];
-    await runDefinition(run, replica, primary.definition);
+    await defineDatabase(run, replica);
     await this.#queryAll([
       `SELECT pg_catalog.setval('${uuid}', ${lastValue}, '${isCalled}')`,
-      ...makePassiveSql(schema, roles?.session ?? null),
-      ...standbySql(schema, primary.schema),
+      ...makePassiveSql(schemas.all, roles?.session ?? null),
+      ...standbySql(schema, primary.schemas.home),
     ]);
-    const tables = parseReplicaTables(schema, (await this.#query(replicaTablesQuery(schema))).rows);
-    for (const table of tables.keys()) {
-      const { rows } = await this.#query(primaryRowsQuery(table, tables, primary.schema));
-      await this.#queryAll(replaceRowsSql(table, rows, tables));
+    const tables = parseReplicaTables(replica.tables, (await this.#query(replicaTablesQuery(replica.tables))).rows);
+    for (const table of primary.tables) {
+      const { rows } = await this.#query(`SELECT * FROM ${table.source}`);
+      await this.#queryAll(replaceRowsSql(table.name, rows, tables));
     }
-    const replicaSchema = identifier(schema);
-    const primarySchema = identifier(primary.schema);
-    replica.tables = primary.tables.map((table) => ({
-      ...table,
-      source: table.source.replace(`${primarySchema}.`, `${replicaSchema}.`),
-    }));
     this.#replicas.set(name, { primary, schema, tables, position: firstPosition });
     return readInitialRows(run, replica);
   }
 
   /** Logs a commit and advances `pg_current_wal_lsn()`, if the database has a replica. */
-  async recordCommit({ name, schema }: ServerDatabase, captured: readonly Row[]): Promise<void> {
+  async recordCommit({ name, schemas }: ServerDatabase, captured: readonly Row[]): Promise<void> {
     if (!this.#log.isTracked(name) || captured.length === 0) return;
     this.#log.add(name, captured, this.run.now());
-    await this.#query(setPositionSql(schema, this.#log.position(name)));
+    await this.#query(setPositionSql(schemas.home, this.#log.position(name)));
   }
 
   async replay(name: string, count: number): Promise<RowChange[][]> {
@@ -88,8 +80,8 @@ export class ServerReplicas {
     return changes;
   }
 
-  #toRowChanges({ schema, columnTypes }: ServerDatabase, captured: readonly Row[]): RowChange[] {
-    return toRowChanges(captured, schema, columnTypes, (row, types) => this.run.normalizer.row(row, types));
+  #toRowChanges({ name, columnTypes }: ServerDatabase, captured: readonly Row[]): RowChange[] {
+    return toRowChanges(captured, name, columnTypes, (row, types) => this.run.normalizer.row(row, types));
   }
 
   async #queryAll(statements: readonly string[]): Promise<void> {

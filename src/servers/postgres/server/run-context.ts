@@ -1,5 +1,6 @@
 import type { Host } from '../../../common/base/host.js';
 import type { Instant } from '../../../common/base/time.js';
+import type { SchemaRegistry } from '../schemas/schema-map.js';
 import type { EngineLimits } from '../watchdog.js';
 import type { Aborter } from './aborter.js';
 import type { ServerAddress } from './address.js';
@@ -25,6 +26,7 @@ export interface RunContext {
   readonly address: ServerAddress;
   readonly facts: ServerFacts;
   readonly names: RunNames;
+  readonly registry: SchemaRegistry;
   readonly normalizer: ReplyNormalizer;
   /** The engine's own connection, which reads system views and tables, and cleans up. */
   readonly admin: ServerConnection;

@@ -1,3 +1,4 @@
+import type { SchemaMap } from '../schemas/schema-map.js';
 import type { DatabaseRoles } from '../setup-sql.js';
 
 /** PostgreSQL truncates longer identifiers. */
@@ -34,7 +35,7 @@ export class RunNames {
   }
 
   /**
-   * Returns a database's schema name, assigning it on first use. A name that is too long is truncated and numbered to
+   * Returns a schema's name on a user's server, assigning it on first use. A name that is too long is truncated and numbered to
    * keep it unique.
    */
   schemaOf(database: string): string {
@@ -42,9 +43,9 @@ export class RunNames {
     if (assignedSchema !== undefined) return assignedSchema;
     const fullName = `${this.shared}_${database}`;
     const schema =
-      fullName.length <= maxNameBytes
+      new TextEncoder().encode(fullName).length <= maxNameBytes
         ? fullName
-        : `${fullName.slice(0, maxNameBytes - suffixBytes)}_${this.#schemas.size + 1}`;
+        : `${fullName.replace(/\W/g, '_').slice(0, maxNameBytes - suffixBytes)}_${this.#schemas.size + 1}`;
     this.#schemas.set(database, schema);
     return schema;
   }
@@ -57,9 +58,9 @@ export class RunNames {
     };
   }
 
-  /** The databases that have been assigned a schema. */
-  get databases(): readonly string[] {
-    return [...this.#schemas.keys()];
+  /** The schemas that a database must not use, by their names in PGlite. */
+  foreignTo({ database, realNames }: SchemaMap): string[] {
+    return [...this.#schemas.keys(), 'inbox_sim'].filter((name) => name !== database && !realNames.has(name));
   }
 
   /** Replaces the run's schema and role names in `text` with the scenario's. */

@@ -1,4 +1,5 @@
 import { captureSql } from '../changes/capture.js';
+import { createSchemaProcedureSql } from '../schemas/definition-edits.js';
 import { uuidSql } from '../setup-sql.js';
 import { literal } from '../sql/quote.js';
 import { clockFunctionsSql } from './clock-functions.js';
@@ -32,6 +33,7 @@ CREATE SCHEMA ${schema};
 COMMENT ON SCHEMA ${schema} IS ${literal(schemaComment)};
 ${clockFunctionsSql(schema)}
 ${uuidSql(schema)}
+${createSchemaProcedureSql(schema)}
 CREATE TABLE ${schema}.capture (
   seq bigint NOT NULL, database text NOT NULL, relation text NOT NULL, kind text NOT NULL, before text, after text
 );

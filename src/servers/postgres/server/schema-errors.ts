@@ -1,43 +1,21 @@
 import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
+import { undefinedNameCodes } from '../schemas/session-sql.js';
 import { type Token, tokenize } from '../sql/lexer.js';
 import { isOperator } from '../sql/split.js';
 
-/** The SQLSTATEs for an undefined table, schema, function and type. */
-const undefinedNameCodes = ['42P01', '3F000', '42883', '42704'];
-
 /** Captures the `shop` of `shop.orders` or `"shop".orders`. */
 const leadingQualifier = /^"?([a-z][a-z0-9_]*)"?\./;
-
-/** Schema names as the scenario writes them. */
-export interface KnownSchemas {
-  readonly own: string;
-  readonly others: readonly string[];
-}
-
-export type TranslatedError =
-  | { readonly kind: 'error'; readonly failure: SqlFailure }
-  /**
-   * The statement qualifies a name with its own database. That works in PGlite, but the schema has another name here.
-   */
-  | { readonly kind: 'own-name' };
 
 /**
  * Translates the error for a schema-qualified name into PGlite's. On a server, a run's schemas have prefixed names, so
  * `other_database.table` is undefined there, whereas PGlite reports "permission denied" (42501).
  */
-export function translateSchemaError(
-  text: string,
-  failure: SqlFailure,
-  { own, others }: KnownSchemas,
-): TranslatedError {
-  if (!undefinedNameCodes.includes(failure.code)) return { kind: 'error', failure };
-  const qualifiers = qualifiersIn(text, failure);
-  const other = qualifiers.find((name) => others.includes(name));
-  if (other !== undefined) {
-    const message = `permission denied for schema ${other}`;
-    return { kind: 'error', failure: { ...failure, code: '42501', message } };
-  }
-  return qualifiers.includes(own) ? { kind: 'own-name' } : { kind: 'error', failure };
+export function translateSchemaError(text: string, failure: SqlFailure, foreignSchemas: readonly string[]): SqlFailure {
+  if (!undefinedNameCodes.includes(failure.code)) return failure;
+  const schema = qualifiersIn(text, failure).find((name) => foreignSchemas.includes(name));
+  return schema === undefined
+    ? failure
+    : { ...failure, code: '42501', message: `permission denied for schema ${schema}` };
 }
 
 /** The qualifiers in `text`. If the error points at a token, only that token is considered. */

@@ -6,6 +6,8 @@ import type { ConversionResult, DriverSession, ResumedStatement, SessionResult }
 import type { Conversion } from '../driver/binary-format.js';
 import type { DriverSql } from '../driver/driver-sql.js';
 import { mentionsListen } from '../notifications.js';
+import type { SchemaMap } from '../schemas/schema-map.js';
+import type { SessionSql } from '../schemas/session-sql.js';
 import type { SessionCall } from '../session-call.js';
 import type { DatabaseRoles } from '../setup-sql.js';
 import { isWord, splitStatements } from '../sql/split.js';
@@ -15,11 +17,11 @@ import type { SentStatement, Waiter } from './wait-detector.js';
 
 /** A scenario's database on a server. */
 export interface ServerDatabase {
-  /** The quoted schemas of its extensions; missing if its definition asks for none. */
-  extensionSchemas?: Set<string>;
   readonly name: string;
-  /** The schema's name on the server, unquoted. */
-  readonly schema: string;
+  readonly schemas: SchemaMap;
+  readonly sql: SessionSql;
+  /** Whether the run has taken the lock that protects extensions. */
+  usesExtensions?: true;
   readonly definition: string;
   /** Whether its definition may expose or compare transaction ids. */
   readonly usesTransactionIds: boolean;
@@ -27,8 +29,6 @@ export interface ServerDatabase {
   readonly readOnly: boolean;
   /** Null if the URL's user is not a superuser. Sessions then run as that user, who also owns the tables. */
   readonly roles: DatabaseRoles | null;
-  /** Set for a session that reads all databases by their names in the scenario. */
-  readonly readableDatabases?: readonly ServerDatabase[];
   tables: readonly ServerTable[];
   /** The OIDs of each table's column types, in `SELECT *` order. */
   readonly columnTypes: Map<string, readonly number[]>;

@@ -10,29 +10,22 @@ import {
   clientCheckSettings,
   commonSettings,
   lockNoticeSettings,
+  readerSettings,
   sessionSettings,
   version17Settings,
 } from './settings.js';
 
 const clockIndex = checkedSettings.indexOf('inbox_sim.now');
 
-export function searchPath(sharedSchema: string, { schema, extensionSchemas }: ServerDatabase): string {
-  return [identifier(schema), sharedSchema, 'pg_catalog', ...(extensionSchemas ?? [])].join(', ');
-}
-
 /** The startup settings for a connection to `database`. */
-export function settingsFor(
-  database: ServerDatabase,
-  sharedSchema: string,
-  facts: ServerFacts,
-  now: Instant,
-): Settings {
+export function settingsFor(database: ServerDatabase, facts: ServerFacts, now: Instant): Settings {
   return {
     ...commonSettings,
     ...(facts.majorVersion >= 17 ? version17Settings : {}),
     ...(facts.detectsLostClient ? clientCheckSettings : {}),
     ...(facts.hasLockNotices ? lockNoticeSettings : {}),
-    ...sessionSettings(searchPath(sharedSchema, database), now),
+    ...sessionSettings(database.schemas.searchPath, now),
+    ...(database.sql.scope.readable.length > 0 ? readerSettings : {}),
     ...(database.readOnly ? { default_transaction_read_only: 'on' } : {}),
   };
 }
@@ -43,13 +36,8 @@ export function setRoleSql(role: string | null): string {
 }
 
 /** Sets a new session's role and search path, and records its settings for later comparison. */
-export async function initSession(
-  session: ServerSession,
-  connection: ServerConnection,
-  sharedSchema: string,
-  now: Instant,
-): Promise<void> {
-  await connection.runInternal(identitySql(session, sharedSchema));
+export async function initSession(session: ServerSession, connection: ServerConnection, now: Instant): Promise<void> {
+  await connection.runInternal(identitySql(session));
   session.settings = (await readSettings(connection)) ?? [];
   session.identityIsSet = true;
   session.clock = now;
@@ -59,10 +47,9 @@ export async function initSession(
 export async function refreshSession(
   session: ServerSession,
   connection: ServerConnection,
-  sharedSchema: string,
   now: Instant,
 ): Promise<void> {
-  const statements = session.identityIsSet ? [] : [identitySql(session, sharedSchema)];
+  const statements = session.identityIsSet ? [] : [identitySql(session)];
   if (!session.identityIsSet || session.clock !== now) {
     statements.push(`SET inbox_sim.now = ${literal(isoInstant(now))}`);
     session.settings = session.settings.with(clockIndex, isoInstant(now));
@@ -90,17 +77,16 @@ export async function setLocalClock(
 export async function checkSettings(
   session: ServerSession,
   connection: ServerConnection,
-  sharedSchema: string,
   { text, tag }: { readonly text: string; readonly tag: string },
 ): Promise<void> {
   const { status } = connection;
   if (mayResetIdentity(text, tag)) {
     session.identityIsSet = false;
-    if (status === 'T') await connection.runInternal(identitySql(session, sharedSchema));
+    if (status === 'T') await connection.runInternal(identitySql(session));
   }
   if (session.driver && (tag === 'RESET' || tag === 'DISCARD ALL')) {
     const clock = literal(session.settings[clockIndex] ?? '');
-    await connection.runInternal(`${identitySql(session, sharedSchema)}; SET inbox_sim.now = ${clock}`);
+    await connection.runInternal(`${identitySql(session)}; SET inbox_sim.now = ${clock}`);
   }
   const currentSettings = await readSettings(connection);
   if (currentSettings === null) return;
@@ -110,8 +96,8 @@ export async function checkSettings(
   throw new EngineRefusal('setting', [session.name, changedSetting]);
 }
 
-function identitySql({ database }: ServerSession, sharedSchema: string): string {
-  return `SET search_path = ${searchPath(sharedSchema, database)}; ${setRoleSql(database.roles?.session ?? null)}`;
+function identitySql({ database }: ServerSession): string {
+  return `SET search_path = ${database.schemas.searchPath}; ${setRoleSql(database.roles?.session ?? null)}`;
 }
 
 /**

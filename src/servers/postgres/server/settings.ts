@@ -50,3 +50,7 @@ export const lockNoticeSettings: Settings = {
 export function sessionSettings(searchPath: string, now: Instant): Settings {
   return { search_path: searchPath, 'inbox_sim.now': isoInstant(now) };
 }
+
+/** Marks the connections that row-level security does not restrict. */
+export const readerSettings: Settings = { 'inbox_sim.reader': 'on' };
+export const isReaderSql = "pg_catalog.current_setting('inbox_sim.reader', true) = 'on'";

@@ -1,7 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import { captureStatements, columnListsQuery, needsColumnLists, tablesQuery } from '../changes/capture-triggers.js';
 import type { TypedResult } from '../server-ids.js';
-import type { DatabaseRoles } from '../setup-sql.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { Table, TypedTable } from '../table.js';
 import type { ServerConnection } from './connection.js';
@@ -24,38 +22,22 @@ export class TableLocked extends Error {
  */
 const orderByText = 'ORDER BY t::text COLLATE "C"';
 
-/** Returns the tables of `schema` in creation order, after attaching the capture triggers of the schema `shared`. */
-export async function captureTables(
-  admin: ServerConnection,
-  shared: string,
-  schema: string,
-  roles: DatabaseRoles,
-): Promise<ServerTable[]> {
-  const { rows } = await admin.runInternal(tablesQuery(schema));
-  const columnLists = needsColumnLists(rows) ? (await admin.runInternal(columnListsQuery(schema))).rows : [];
-  const { tables, statements } = captureStatements(rows, columnLists, { database: schema, shared, roles });
-  if (statements.length > 0) await admin.runInternal(statements.join('; '));
-  const columns = await admin.runInternal(columnsQuery(schema));
+export async function withRowOrder(admin: ServerConnection, tables: readonly Table[]): Promise<ServerTable[]> {
   const ordered: ServerTable[] = [];
   for (const table of tables) {
-    const sorted = { ...table, order: buildOrderBy(columns.rows.filter(([tableName]) => tableName === table.name)) };
+    const columns = await admin.runInternal(`SELECT attname, attcollation <> 0 FROM pg_catalog.pg_attribute
+      WHERE attrelid = ${literal(table.target)}::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum`);
+    const sorted = { ...table, order: buildOrderBy(columns.rows) };
     const { failure } = await admin.script(`${buildSelect(sorted)} LIMIT 0`);
     ordered.push(failure ? { ...table, order: orderByText } : sorted);
   }
   return ordered;
 }
 
-/** Selects the columns of all tables in `schema`, and whether each has a collation. */
-function columnsQuery(schema: string): string {
-  return `SELECT c.relname, a.attname, a.attcollation <> 0 FROM pg_catalog.pg_class c
-    JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
-    WHERE c.relnamespace = to_regnamespace(${literal(identifier(schema))}) AND c.relkind IN ('r', 'p') ORDER BY a.attnum`;
-}
-
 /** Sorts text by bytes, as PGlite does, regardless of the server's locale. */
 function buildOrderBy(columns: readonly TypedResult['rows'][number][]): string {
   const keys = columns.map(
-    ([, name, isText]) => `t.${identifier(present(name, 'column'))}${isText === 't' ? ' COLLATE "C"' : ''}`,
+    ([name, isText]) => `t.${identifier(present(name, 'column'))}${isText === 't' ? ' COLLATE "C"' : ''}`,
   );
   return keys.length === 0 ? '' : `ORDER BY ${keys.join(', ')}`;
 }

@@ -1,8 +1,9 @@
 import { blankOut } from './blank-out.js';
+import { listCommands, readCommand } from './commands.js';
 import { isName, skipModifiers } from './defined-tables.js';
 import type { Span, Token } from './lexer.js';
 import { identifier } from './quote.js';
-import { isWord, splitStatements } from './split.js';
+import { isWord } from './split.js';
 
 /**
  * An extension is installed once per real database, so all of a scenario's databases share this schema for extensions.
@@ -66,9 +67,12 @@ export function parseCreateExtension(tokens: readonly Token[]): Token | null {
 /** Separates the extensions, which the engine installs first, from the SQL that the database's owner may run. */
 export function splitExtensions(definition: string): { extensions: Extension[]; sql: string } {
   if (!/extension/i.test(definition)) return { extensions: [], sql: definition };
-  const extensions = splitStatements(definition).flatMap(({ tokens, start, end }) => {
-    const name = parseCreateExtension(tokens)?.value;
-    if (name === undefined) return [];
+  const extensions = listCommands(definition).flatMap((command) => {
+    const name = parseCreateExtension(readCommand(command))?.value;
+    const runsNow =
+      command.kind === 'statement' || (command.kind === 'body' && isWord(command.statement.tokens[0], 'do'));
+    if (name === undefined || !runsNow || !extensionBundles.has(name)) return [];
+    const { start, end } = command.toEdit(command, '');
     const withDependencies = name === 'earthdistance' ? ['cube', name] : [name];
     return withDependencies.map((extension) => ({ name: extension, start, end }));
   });
@@ -82,8 +86,8 @@ export function installExtensionSql(name: string): string {
 
 export const dropExtensionsSql = `DROP SCHEMA IF EXISTS ${extensionSchema} CASCADE`;
 
-/** Shadows the random UUIDs of `uuid-ossp` in `schema` with the repeatable ones of the schema `shared`. */
-export function repeatableUuidSql(schema: string, shared: string): string {
-  return `CREATE OR REPLACE FUNCTION ${identifier(schema)}.uuid_generate_v4() RETURNS uuid LANGUAGE sql VOLATILE
+/** Shadows the random UUIDs of `uuid-ossp` with repeatable ones in the schema `shared`. */
+export function repeatableUuidSql(shared: string): string {
+  return `CREATE OR REPLACE FUNCTION ${shared}.uuid_generate_v4() RETURNS uuid LANGUAGE sql VOLATILE
     RETURN ${shared}.gen_random_uuid()`;
 }

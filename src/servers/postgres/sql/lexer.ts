@@ -18,6 +18,7 @@ type TokenKind =
   | 'parameter'
   /** `${name.path}` outside quotes. This is not SQL: the scenario language turns it into a parameter. */
   | 'expression'
+  /** Also the data after `COPY ... FROM STDIN;` in a script; see {@link isCopyData}. */
   | 'comment'
   | 'operator'
   /** A character that starts no SQL token. */
@@ -46,6 +47,9 @@ const parameterPattern = /\$\d+/y;
 const expressionPattern = /\$\{[^}\n]*\}/y;
 const dollarTag = /\$(?:[A-Za-z_\u0080-\uffff][A-Za-z0-9_\u0080-\uffff]*)?\$/y;
 const quotePrefix = /(?:[eE]|[bBxXnN]|[uU]&)?'|(?:[uU]&)?"/y;
+const restOfLinePattern = /[ \t\r]*(?:--[^\n]*)?(?=\n)/y;
+const copyEndMarker = '\n\\.';
+const copyEndPattern = /\n\\\.(?=\r?\n|$)/g;
 const operatorCharacters = '+-*/<>=~!@#%^&|`?';
 
 /** Keywords that determine a statement's structure. After a dot they are names, as in `e.offset`. */
@@ -81,6 +85,8 @@ const reservedWords: ReadonlySet<string> = new Set([
 export function tokenize(text: string): Token[] {
   const tokens: Token[] = [];
   let offset = 0;
+  let statementIndex = 0;
+  const lastCopyEnd = text.lastIndexOf(copyEndMarker);
   while (offset < text.length) {
     offset = matchAt(spacePattern, text, offset)?.end ?? offset;
     if (offset >= text.length) break;
@@ -96,8 +102,32 @@ export function tokenize(text: string): Token[] {
       end,
     });
     offset = end;
+    if (offset > lastCopyEnd || kind !== 'operator' || value !== ';') continue;
+    const data = copiesFromStdin(tokens.slice(statementIndex)) ? scanCopyData(text, offset) : null;
+    if (data) tokens.push(data);
+    offset = data?.end ?? offset;
+    statementIndex = tokens.length;
   }
   return tokens;
+}
+
+function copiesFromStdin(statement: readonly Token[]): boolean {
+  const words = statement.filter(({ kind }) => kind === 'word').map(({ value }) => value);
+  return words[0] === 'copy' && words[words.indexOf('from') + 1] === 'stdin';
+}
+
+/** The token's value is then the data, without its end marker. */
+export function isCopyData({ kind, text }: Token): boolean {
+  return kind === 'comment' && text.startsWith('\n');
+}
+
+/** As in psql, the data starts on the next line, and ends at a line with only the marker. */
+function scanCopyData(text: string, offset: number): Token | null {
+  const start = matchAt(restOfLinePattern, text, offset)?.end;
+  if (start === undefined) return null;
+  const end = matchAt(copyEndPattern, text, start)?.end ?? text.length;
+  const data = text.slice(start, end);
+  return { kind: 'comment', text: data, value: data.slice(1).replace(/\\\.$/, ''), closed: true, start, end };
 }
 
 function scan(text: string, offset: number): ScanResult {

@@ -5,6 +5,7 @@ import { type RefusalCode, SESSION_STATE_CODES } from '../../../common/model/ref
 import { functionNameAt } from './code.js';
 import { extensionBundles, parseCreateExtension } from './extensions.js';
 import type { Span, Token } from './lexer.js';
+import { findPathSetting } from './path-setting.js';
 import { isOperator, isWord, type StatementTokens } from './split.js';
 import { losesIdType } from './transaction-ids.js';
 
@@ -34,7 +35,7 @@ const codeByFirstWord = new Map<string, RefusalCode>([
 
 const schemaWords = ['create', 'alter', 'drop', 'comment', 'grant', 'revoke', 'refresh', 'security', 'import'];
 
-/** Kinds of object that cannot be created, altered or dropped, even in a definition. */
+/** Kinds of object that cannot be created, altered or dropped, except for schemas in a definition. */
 const codeByObject = new Map<string, RefusalCode>([
   ...['role', 'user', 'group', 'default', 'owned'].map(pairWith('role')),
   ...['database', 'tablespace', 'system', 'server', 'subscription'].map(pairWith('server')),
@@ -72,7 +73,7 @@ const transactionIdFunctions = [
 /** These return an id type, which can be renumbered. They are rejected only if the result is cast to another type. */
 const typedIdFunctions = ['pg_current_xact_id', 'pg_current_xact_id_if_assigned', 'pg_current_snapshot'];
 
-/** Functions that are rejected everywhere, including DO blocks and function bodies. */
+/** A definition may mention these functions, but nothing may call them. */
 const codeByFunction = new Map<string, RefusalCode>([
   ...[...lockFunctions, 'pg_try_advisory_lock', 'pg_try_advisory_lock_shared'].map(pairWith('session-lock')),
   ...fileFunctions.map(pairWith('server-file')),
@@ -100,13 +101,23 @@ export function findRefusal(statement: StatementTokens, context: SqlContext): Re
 /** Finds the first call of a rejected function, or the words SESSION AUTHORIZATION, which may be inside a DO block. */
 export function refusedCallIn(tokens: readonly Token[], allowed: readonly RefusalCode[] = []): Refusal | null {
   for (const [index, token] of tokens.entries()) {
-    const next = tokens[index + 1];
-    if (isWord(token, 'session') && isWord(next, 'authorization'))
+    if (isWord(token, 'session') && isWord(tokens[index + 1], 'authorization'))
       return refuse('role', tokens.slice(index, index + 2));
-    const code = checkCall(functionNameAt(tokens, index), tokens, index);
-    if (code && !allowed.includes(code)) return { code, words: token.value, start: token.start, end: token.end };
+    const refusal = refusedCallAt(tokens, index, allowed);
+    if (refusal) return refusal;
   }
   return null;
+}
+
+export function refusedCallAt(
+  tokens: readonly Token[],
+  index: number,
+  allowed: readonly RefusalCode[],
+): Refusal | null {
+  const token = tokens[index];
+  const code = checkCall(functionNameAt(tokens, index), tokens, index);
+  if (!token || !code || allowed.includes(code)) return null;
+  return { code, words: token.value, start: token.start, end: token.end };
 }
 
 /** Why the call of the function at `index` is rejected, if it is. */
@@ -157,6 +168,7 @@ function checkSchemaChange(tokens: readonly Token[], context: SqlContext): Refus
     if (first && target?.kind === 'word') {
       if (isWord(target, 'temp', 'temporary')) return refuse('temporary-table', [first, target]);
       const code = codeByObject.get(target.value);
+      if (code === 'schema' && context === 'definition') return null;
       if (code) return refuse(code, [first, target]);
       words = [first, target];
     }
@@ -176,6 +188,7 @@ function checkSet(tokens: readonly Token[], context: SqlContext): Refusal | null
   if (isWord(target, 'role')) return refuse('role', firstTokens(targetIndex + 1));
   if (isWord(target, 'session') && isWord(tokens[targetIndex + 1], 'authorization'))
     return refuse('role', firstTokens(targetIndex + 2));
+  if (context === 'definition' && findPathSetting(tokens)) return null;
   if (target?.value === 'search_path' || (isWord(target, 'schema') && isWord(first, 'set')))
     return refuse('search-path', firstTokens(targetIndex + 1));
   if (target?.value === 'inbox_sim') return refuse('session-setting', firstTokens(targetIndex + 1));
@@ -188,7 +201,7 @@ const maxArgumentTokens = 1000;
 
 /**
  * Checks `set_config(name, value, is_local)`. `rest` starts after the opening parenthesis. `is_local` is not checked if
- * the arguments contain parentheses, because release 229c51d ran such calls.
+ * the arguments contain parentheses, because existing scenarios have such calls.
  */
 function checkSetConfig(rest: readonly Token[]): RefusalCode | undefined {
   const name = rest[0]?.kind === 'string' ? rest[0].value.toLowerCase() : '';

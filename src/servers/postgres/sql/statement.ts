@@ -1,5 +1,7 @@
+import { REFUSAL_CODES } from '../../../common/model/refusal.js';
 import { blockTokens } from './code.js';
-import type { Span, Token } from './lexer.js';
+import { isCopyData, type Span, type Token, tokenize } from './lexer.js';
+import { findPathSetting } from './path-setting.js';
 import { codesAllowedIn, findRefusal, type Refusal, refusedCallIn, type SqlContext } from './refusal.js';
 import { isOperator, isWord, splitStatements } from './split.js';
 import { findUnrepeatable } from './unrepeatable.js';
@@ -78,7 +80,13 @@ function describe(text: string, context: SqlContext): StatementDescription {
   const tokensWithBodies = statements.map((statement) => [...statement.tokens, ...blockTokens(statement)]);
   const refusals = statements.flatMap((statement, index) => {
     const tokens = tokensWithBodies[index] ?? [];
-    const refusal = findRefusal(statement, context) ?? refusedCallIn(tokens, codesAllowedIn(context));
+    const isDefinition = context === 'definition';
+    const toNextStatement = text.slice(statement.start, statements[index + 1]?.start);
+    if (isDefinition && isWord(tokens[0], 'copy') && tokenize(toNextStatement).some(isCopyData)) return [];
+    // The engine rejects the calls in stored or conditional code when they happen.
+    const defersCalls = isDefinition && (isWord(tokens[0], 'create', 'alter', 'do') || findPathSetting(tokens));
+    const allowed = defersCalls ? REFUSAL_CODES : codesAllowedIn(context);
+    const refusal = findRefusal(statement, context) ?? refusedCallIn(tokens, allowed);
     return refusal ? [refusal] : [];
   });
   return {

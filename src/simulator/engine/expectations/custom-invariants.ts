@@ -22,7 +22,7 @@ export async function queryInvariant(
   invariant: CustomInvariantSpec,
   database: Database,
 ): Promise<QueryAnswered | null> {
-  const session = database.session(invariantSessionName(invariant), invariant.scope);
+  const session = database.session(invariantSessionName(invariant), 'all-databases');
   await session.execute('BEGIN READ ONLY');
   const { answer, transaction } = await session.execute(invariant.sql);
   await session.close();

@@ -21,10 +21,10 @@ function refusalHint({ reason, sessions }: EngineRefusal): LocalText {
       return anyServerHint({ en: `does not support ${detail}`, ru: `не поддерживает ${detail}` });
     case 'setting':
       return anyServerHint({ en: `does not let a program change ${detail}`, ru: `не позволяет менять ${detail}` });
-    case 'own-schema':
+    case 'renamed-schema':
       return anyServerHint({
-        en: `does not support the schema prefix ${detail}`,
-        ru: `не поддерживает префикс схемы ${detail}`,
+        en: `does not support the schema ${detail} in dynamic SQL`,
+        ru: `не поддерживает схему ${detail} в динамическом SQL`,
       });
     default:
       return {

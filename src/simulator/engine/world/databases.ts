@@ -8,8 +8,9 @@ import {
   type TableRows,
 } from '../../../servers/postgres/database.js';
 import { DefinitionFailed } from '../../../servers/postgres/definition-failed.js';
-import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
+import { everySchema, mayUseSchemas } from '../../../servers/postgres/schemas/schema-map.js';
 import { identifier, literal } from '../../../servers/postgres/sql/quote.js';
+import { quoteTable } from '../../../servers/postgres/table.js';
 import { programOf } from '../../programs/registry.js';
 import { builtInSchemas, type SchemaDefinition } from '../../programs/schemas.js';
 import { locateInFiles } from '../../scenario/link/schema-source.js';
@@ -107,7 +108,7 @@ export function resolveSchema(
     return Object.values(programOf(spec).startSql?.(programOptions) ?? {});
   });
   const withAdditions = (base: string) => [base, ...additions.map((addition) => addition.sql), ...startSql].join('\n');
-  if (schema.kind === 'custom') return { sql: withAdditions(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
+  if (schema.kind === 'custom') return { sql: withAdditions(schema.sql), bindings: bindings ?? [] };
   // An external handler is written for the correct schema, even if a buggy variant shares its database.
   const hasExternalHandler = databaseUsers.some(({ externalHandler }) => externalHandler);
   const variantSchema = hasExternalHandler ? undefined : variants.find((candidate) => candidate.schema)?.schema;
@@ -117,14 +118,20 @@ export function resolveSchema(
   return { sql: withAdditions(definition.sql), bindings: bindings ?? defaultBindings };
 }
 
-function insertStatement({ table, columns, row }: SeedRow): string {
+function insertStatement({ table, columns, row }: SeedRow, schema: string): string {
   const names = columns === null ? '' : ` (${columns.map(identifier).join(', ')})`;
   const values = row.map((value) => (value === null ? 'NULL' : literal(value))).join(', ');
-  return `;INSERT INTO ${identifier(table)}${names} OVERRIDING SYSTEM VALUE VALUES (${values})`;
+  return `;INSERT INTO ${quoteTable(table, schema)}${names} OVERRIDING SYSTEM VALUE VALUES (${values})`;
 }
 
 function withSeedRows({ rows }: DatabaseSpec, schema: string): string {
-  return [schema, ...rows.map(insertStatement)].join('\n');
+  if (rows.length === 0) return schema;
+  return [withSessionPath(schema), ...rows.map((row) => insertStatement(row, schema))].join('\n');
+}
+
+/** Lets the SQL after the schema find a table by its bare name. */
+function withSessionPath(schema: string): string {
+  return mayUseSchemas(schema) ? `${schema}\n;SET search_path = ${everySchema}` : schema;
 }
 
 async function runDefinition(spec: DatabaseSpec, schema: string, server: DatabaseServer): Promise<Database> {
@@ -159,10 +166,9 @@ function toScenarioFailed(
   const { message, position } = problem.failure;
   // The INSERT for a seed row is generated, so showing it would not help the author.
   if (statement === null || row) return new ScenarioFailed(subject, line, { kind: 'postgres', message }, null);
-  // Show the statement as written in the file. Adapting the SQL preserves all offsets.
   const file = spec.schema.kind === 'custom' && spec.schema.from !== null ? spec.schema.sql : '';
   const isFromFile = statement.end <= file.length;
-  const text = (isFromFile ? file : definition).slice(statement.start, statement.end);
+  const text = definition.slice(statement.start, statement.end);
   // PostgreSQL's position counts from the start of the whole definition.
   const charactersBefore = [...definition.slice(0, statement.start)].length;
   const failedStatement = {
@@ -189,10 +195,10 @@ function fileLocation(
 
 /** The seed row whose INSERT starts at `offset` in the definition. */
 function rowAt(rows: readonly SeedRow[], schema: string, offset: number): SeedRow | undefined {
-  let end = schema.length;
+  let end = withSessionPath(schema).length;
   if (offset <= end) return undefined;
   for (const row of rows) {
-    end += `\n${insertStatement(row)}`.length;
+    end += `\n${insertStatement(row, schema)}`.length;
     if (offset <= end) return row;
   }
   return undefined;

@@ -2,6 +2,7 @@ import { assert } from '../../../common/base/assert.js';
 import type { RoleBinding, SqlValue } from '../../../common/model/sql.js';
 import type { Database } from '../../../servers/postgres/database.js';
 import { identifier, literal } from '../../../servers/postgres/sql/quote.js';
+import { quoteTable } from '../../../servers/postgres/table.js';
 import type { DatabaseSpec } from '../../scenario/setup.js';
 import { ScenarioFailed } from '../scenario-failed.js';
 
@@ -11,7 +12,7 @@ import { ScenarioFailed } from '../scenario-failed.js';
  */
 export async function withTypedPendingValues(
   binding: RoleBinding,
-  { name, line }: DatabaseSpec,
+  { name, line, schema }: DatabaseSpec,
   database: Database,
 ): Promise<RoleBinding> {
   const { table, pendingColumns = [], pendingValues } = binding;
@@ -22,7 +23,10 @@ export async function withTypedPendingValues(
     for (const [index, column] of pendingColumns.entries()) {
       const values = (pendingValues[index] ?? []).map((value) => (value === null ? 'NULL' : literal(value)));
       // The empty first SELECT gives the union the column's type.
-      const selects = [`SELECT ${identifier(column)} FROM ${identifier(table)} WHERE false`, ...values];
+      const selects = [
+        `SELECT ${identifier(column)} FROM ${quoteTable(table, schema.kind === 'custom' ? schema.sql : '')} WHERE false`,
+        ...values,
+      ];
       const { answer } = await session.execute(selects.join(' UNION ALL SELECT '));
       if (answer.kind === 'error') {
         const problem = { kind: 'postgres', message: answer.failure.message } as const;

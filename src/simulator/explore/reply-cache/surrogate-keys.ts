@@ -34,6 +34,8 @@ export function findUnusedSurrogateKeys({ databases, processes, branches }: Scen
   const [database] = databases;
   if (database?.schema.kind !== 'custom' || databases.length > 1 || hasActorSql || database.rows.length > 0) return [];
   if (processes.some(({ program }) => program !== 'handler')) return [];
+  // Keys are matched by the bare name of their table.
+  if (/create\s+schema/i.test(database.schema.sql)) return [];
   const { keys, rest } = splitSchema(database.schema.sql);
   // A `send` in a loop passes on every column of the row.
   if (processes.some(({ sendsTo }) => sendsTo.length > 0)) return [];

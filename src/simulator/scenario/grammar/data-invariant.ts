@@ -10,7 +10,7 @@ export const invariantName = textMatching(/^[a-z][a-z0-9-]{0,63}$/, 'invariant-n
 const name = optional(
   described('The name in reports and in "violates". Needed to use the invariant twice.', invariantName),
 );
-const table = textMatching(/^[^.]+\.[^.]+$/, 'database-table');
+const table = textMatching(/^[^.]+(?:\.[^.]+){1,2}$/, 'database-table');
 const nameList = oneOrMore(text);
 const nameMapping = entries(text, text);
 
@@ -70,7 +70,10 @@ const fact = mapping({
 
 const counter = mapping({
   counter: required(
-    described('The counter, as database.table.column.', textMatching(/^[^.]+\.[^.]+\.[^.]+$/, 'database-table-column')),
+    described(
+      'The counter, as database.table.column.',
+      textMatching(/^[^.]+(?:\.[^.]+){2,3}$/, 'database-table-column'),
+    ),
   ),
   topic: required(described('The topic whose events are counted.', topicName)),
   add: optional(described('The field that an event adds. Without "add" and "subtract", each event adds 1.', text)),

@@ -121,7 +121,7 @@ export const violates: Rule<{
 };
 
 const stateFields = {
-  tables: optional(entries(textMatching(/^[^.]+\.[^.]+$/, 'database-table'), list(expectedRow))),
+  tables: optional(entries(textMatching(/^[^.]+(?:\.[^.]+){1,2}$/, 'database-table'), list(expectedRow))),
   offsets: optional(numbersByPartition),
   lag: optional(numbersByPartition),
   log: optional(

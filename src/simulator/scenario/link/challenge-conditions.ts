@@ -47,7 +47,8 @@ function linkOutage(
   );
   const [database = '', ...rest] = value.split('.');
   const table = rest.join('.');
-  if (tokenize(schemas.get(database) ?? '').some((token) => token.value === table)) return { database, table };
+  if (tokenize(schemas.get(database) ?? '').some((token) => token.value === table || token.value === rest.at(-1)))
+    return { database, table };
   const knownNames = [...topics, ...[...schemas.keys()].map((name) => `${name}.TABLE`)];
   return reader.report('wrong-challenge', span, { why: problemTexts.noTarget(value, knownNames.join(', ')) });
 }

@@ -2,7 +2,7 @@ import type { Span } from '../../../common/model/diagnostic.js';
 import { isInstanceOf } from '../../../common/model/instance-name.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import type { Located } from '../../../common/yaml/reader.js';
-import type { DataInvariantKind, DataInvariantSpec, TableRef } from '../../invariants/data/spec.js';
+import type { DataInvariantKind, DataInvariantSpec } from '../../invariants/data/spec.js';
 import type { ParsedDataInvariant } from '../grammar/data-invariant.js';
 import type { SymbolTable } from './symbol-table.js';
 
@@ -30,12 +30,12 @@ function linkCopy(parsed: Declared<'copy-matches-source'>, symbols: SymbolTable)
   const { source, topic, key, span } = parsed;
   if (source && topic) return symbols.reader.wrongValue(topic.span, 'source-or-topic');
   if (topic) symbols.topic(topic);
-  const linkedSource = source ? linkTable(source, symbols) : topic && { topic: topic.value };
+  const linkedSource = source ? symbols.linkTable(source) : topic && { topic: topic.value };
   if (!linkedSource) return reportMissing(span, ['source', 'topic'], symbols);
   if (key.length === 0) return reportMissing(span, ['key'], symbols);
   return {
     ...declaration('copy-matches-source', parsed, symbols),
-    copy: linkTable(parsed.copy, symbols),
+    copy: symbols.linkTable(parsed.copy),
     source: linkedSource,
     key,
     columns: parsed.columns ?? null,
@@ -51,7 +51,7 @@ function linkFact(parsed: Declared<'once-per-fact'>, symbols: SymbolTable): Data
   if (extraTarget) return symbols.reader.wrongValue(extraTarget.span, 'table-or-effect');
   if (output) symbols.topic(output);
   const otherTarget = effect ? { effect: effect.value } : output && { output: output.value };
-  const target = table ? linkTable(table, symbols) : otherTarget;
+  const target = table ? symbols.linkTable(table) : otherTarget;
   if (!target) return reportMissing(span, ['table', 'effect', 'output'], symbols);
   if (fact.length === 0) return reportMissing(span, ['fact'], symbols);
   if (topic) symbols.topic(topic);
@@ -79,7 +79,7 @@ function linkCounter(parsed: Declared<'counter-matches-events'>, symbols: Symbol
   return {
     ...declaration('counter-matches-events', parsed, symbols),
     counter: {
-      ...linkTable({ value: value.slice(0, lastDotIndex), span }, symbols),
+      ...symbols.linkTable({ value: value.slice(0, lastDotIndex), span }),
       column: value.slice(lastDotIndex + 1),
     },
     topic: parsed.topic.value,
@@ -91,12 +91,6 @@ function linkCounter(parsed: Declared<'counter-matches-events'>, symbols: Symbol
 
 function declaration<Kind extends DataInvariantKind>(kind: Kind, parsed: Declared<Kind>, { reader }: SymbolTable) {
   return { kind, name: parsed.name?.value ?? kind, line: reader.lineOf(parsed) };
-}
-
-function linkTable(name: Located<string>, symbols: SymbolTable): TableRef {
-  const [database = '', table = ''] = name.value.split('.');
-  symbols.checkTable(name, database, table);
-  return { database, table };
 }
 
 /** Reports missing keys, unless the mapping already has an error such as a misspelled key or an invalid value. */

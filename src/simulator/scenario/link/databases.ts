@@ -3,9 +3,7 @@ import { type RoleBinding, type SqlValue, TABLE_ROLES } from '../../../common/mo
 import type { Entry } from '../../../common/yaml/collections.js';
 import type { ReadFile } from '../../../common/yaml/read-file.js';
 import type { Reader } from '../../../common/yaml/reader.js';
-import { adaptDefinition, unqualifierFor, withoutPsqlCommands } from '../../../servers/postgres/sql/adapted-sql.js';
-import { MergedSchemas } from '../../../servers/postgres/sql/merged-schemas.js';
-import { splitStatements } from '../../../servers/postgres/sql/split.js';
+import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { ParsedScenario } from '../grammar/scenario.js';
 import type { DatabaseSpec, SchemaSource } from '../setup.js';
@@ -13,6 +11,7 @@ import { linkRows } from './rows.js';
 import { linkSchema, locateInFiles, type WrittenSchema } from './schema-source.js';
 import { linkSchemaTables } from './statement.js';
 import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
+import { type TableNames, tableNamerFor } from './table-names.js';
 
 export type { ReadFile };
 
@@ -42,7 +41,7 @@ export function linkDatabases(
   }
   // Primaries must be created before their replicas.
   const linkedDatabases = [...primaries, ...replicas];
-  symbols.databases = linkedDatabases.map(({ spec, tables }): DatabaseSymbol => {
+  symbols.databases = linkedDatabases.map(({ spec, tables, shownName }): DatabaseSymbol => {
     const { name, replica } = spec;
     const hasReplica = replicas.some((database) => database.spec.replica?.of === name);
     return {
@@ -50,15 +49,14 @@ export function linkDatabases(
       tables,
       isReplica: replica !== null,
       hasWalPosition: replica !== null || hasReplica,
-      unqualify: unqualifierFor(spec.schema.kind === 'custom' ? spec.schema.sql : ''),
+      shownName,
     };
   });
   return { databases: linkedDatabases.map(({ spec }) => spec), files };
 }
 
-interface LinkedDatabase {
+interface LinkedDatabase extends TableNames {
   readonly spec: DatabaseSpec;
-  readonly tables: readonly string[] | null;
 }
 
 /** Links a primary database. If its schema comes from a file, appends the file contents to `files`. */
@@ -77,15 +75,17 @@ function linkPrimary(
   const schema = value.schema && linkSchema(value.schema, readFile, reader);
   if (schema?.kind === 'custom' && schema.from !== null) files.push(schema.sql);
   const tables = value.schema ? linkTables(schema, value.schema, reader) : null;
+  const definition = schema?.kind === 'custom' ? adaptDefinition(schema.sql) : null;
+  const names = { tables, shownName: tableNamerFor(definition ?? '') };
   return {
-    tables,
+    ...names,
     spec: {
       name: name.value,
       line: reader.lineOf(name),
       schema: schema ?? { kind: 'custom', sql: '', from: null, files: [] },
       replica: null,
-      bindings: value.roles ? linkRoles(value.roles, tables, parsed, reader) : null,
-      rows: linkRows(value.rows ?? [], tables, schema?.kind === 'custom' ? adaptDefinition(schema.sql) : null, reader),
+      bindings: value.roles ? linkRoles(value.roles, names, parsed, reader) : null,
+      rows: linkRows(value.rows ?? [], names, definition, reader),
     },
   };
 }
@@ -116,7 +116,7 @@ function linkReplica(
   }
   const lagMilliseconds = lag && lag.value !== 'manual' ? lag.value : null;
   return {
-    tables: primary.tables,
+    ...primary,
     spec: {
       ...primary.spec,
       name: name.value,
@@ -139,24 +139,12 @@ function linkTables(
   if (!schema) return null;
   if (schema.kind === 'built-in') return builtInSchemas[schema.name]?.tables ?? [];
   const locate = (offset: number) => locateInFiles(schema, offset);
-  const { clash } = new MergedSchemas(splitStatements(withoutPsqlCommands(schema.sql)));
-  if (clash) {
-    const file = locate(clash.start);
-    const words = `CREATE SCHEMA (${clash.first}, ${clash.second})`;
-    reader.report('refused-statement', writtenSchema.span, {
-      why: 'schema',
-      words,
-      place: 'definition',
-      ...(file ? { file } : {}),
-    });
-    return null;
-  }
   return linkSchemaTables({ value: adaptDefinition(schema.sql), span: writtenSchema.span }, locate, reader);
 }
 
 function linkRoles(
   roles: NonNullable<ParsedDatabase['value']['roles']>,
-  tables: readonly string[] | null,
+  { tables, shownName }: TableNames,
   parsed: ParsedScenario,
   reader: Reader,
 ): RoleBinding[] {
@@ -164,14 +152,14 @@ function linkRoles(
   return TABLE_ROLES.flatMap((role) =>
     (roles[role] ?? []).map((binding): RoleBinding => {
       const { table, event, pending, group } = binding;
-      if (tables && !tables.includes(table.value)) reader.unknownName('table', table, tables);
+      if (tables && !tables.includes(shownName(table.value))) reader.unknownName('table', table, tables);
       if (group && !groups.includes(group.value)) reader.unknownName('group', group, groups);
       // These two stored codes name the rule that was broken: no group in a source, and `pending` only in a source.
       if (group && role === 'source') reader.wrongValue(group.span, 'group-not-in-source');
       const [misplacedPending] = role === 'source' ? [] : (pending ?? []);
       if (misplacedPending) reader.wrongValue(misplacedPending.name.span, 'pending-in-source');
       return {
-        table: table.value,
+        table: shownName(table.value),
         role,
         eventColumn: event?.value ?? 'event_id',
         ...(pending ? linkPending(pending) : {}),

@@ -24,8 +24,7 @@ export function linkState(parsed: Omit<ParsedState, 'span'>, symbols: SymbolTabl
   const { reader } = symbols;
   return {
     tables: (parsed.tables ?? []).map(({ name, value }) => {
-      const [database = '', table = ''] = name.value.split('.');
-      symbols.checkTable(name, database, table);
+      const { database, table } = symbols.linkTable(name);
       return { line: reader.lineOf(name), database, table, rows: value.map(toExpectedRow) };
     }),
     offsets: linkPartitionValues(parsed.offsets ?? [], symbols),

@@ -6,13 +6,14 @@ import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js'
 import type { ParsedScenario } from '../grammar/scenario.js';
 import type { SeedRow } from '../setup.js';
 import { splitColumnList } from './column-rules.js';
+import type { TableNames } from './table-names.js';
 
 type ParsedRows = NonNullable<NonNullable<ParsedScenario['databases']>[number]['value']['rows']>;
 
 /** Links the seed rows of a database. `definition` is the schema's SQL; null for a built-in schema. */
 export function linkRows(
   rows: ParsedRows,
-  tables: readonly string[] | null,
+  { tables, shownName }: TableNames,
   definition: string | null,
   reader: Reader,
 ): SeedRow[] {
@@ -21,8 +22,8 @@ export function linkRows(
   const allValuesRead = reader.diagnostics.every(({ code }) => code !== 'wrong-type');
   const columnsByTable = definition === null ? new Map<string, Column[]>() : parseColumns(definition);
   return rows.flatMap(({ name, value }) => {
-    if (tables && !tables.includes(name.value)) reader.unknownName('table', name, tables);
-    const table = name.value;
+    const table = shownName(name.value);
+    if (tables && !tables.includes(table)) reader.unknownName('table', name, tables);
     const columns = columnsByTable.get(table) ?? [];
     return value.map((row): SeedRow => {
       // Cells have names only if the row was written as a mapping.
@@ -87,7 +88,7 @@ function parseColumns(definition: string): Map<string, Column[]> {
   );
   for (const { name, start, columns } of findDefinedTables(definition).tables) {
     const statement = statements.find((candidate) => candidate.start <= start && start < candidate.end);
-    if (!columns || !statement || wordsInAlters.has(name)) continue;
+    if (!columns || !statement || name.split('.').some((part) => wordsInAlters.has(part))) continue;
     const parts = splitColumnList(statement.tokens);
     columnsByTable.set(
       name,

@@ -5,7 +5,7 @@ import type { Headers } from '../../../common/model/record.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
 import { unsignedInteger } from '../../../common/yaml/rules.js';
-import { findDatabaseQualifiers } from '../../../servers/postgres/sql/qualifiers.js';
+import { findNamedDatabase } from '../../../servers/postgres/sql/qualifiers.js';
 import { isQuery } from '../../../servers/postgres/sql/statement.js';
 import { DATA_INVARIANTS, type DataInvariantSpec } from '../../invariants/data/spec.js';
 import { programOf } from '../../programs/registry.js';
@@ -265,11 +265,11 @@ export class Linker {
       return reader.report('reserved-name', name.span, { name: name.value });
     }
     const { databases } = symbols;
-    const [qualifier] = findDatabaseQualifiers(
+    const qualifier = findNamedDatabase(
       sql.value,
       databases.map((candidate) => candidate.name),
     );
-    const impliedDatabase = databases.length <= 1 ? databases[0] : findByName(databases, qualifier?.token.value ?? '');
+    const impliedDatabase = databases.length <= 1 ? databases[0] : findByName(databases, qualifier ?? '');
     const targetDatabase = database ? symbols.database(database) : impliedDatabase;
     if (!targetDatabase) {
       return database ? undefined : reader.report('missing-key', firstCharacterOf(item.span), { keys: ['database'] });
@@ -285,7 +285,7 @@ export class Linker {
       line: reader.lineOf(name),
       database: targetDatabase.name,
       ...(qualifier && { scope: 'all-databases' }),
-      sql: targetDatabase.unqualify(sql.value),
+      sql: sql.value,
       message: toLocalText(message),
       ...(when && { when: when.value }),
     };

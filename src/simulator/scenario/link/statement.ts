@@ -69,11 +69,6 @@ export function linkStatement(
   };
 }
 
-/** Removes qualifiers such as `public.`: at run time the tables are in another schema. */
-export function adaptStatement(statement: Statement, unqualify?: (sql: string) => string): Statement {
-  return unqualify ? { ...statement, text: unqualify(statement.text) } : statement;
-}
-
 /** Reports each `$n` that is not in `params`. It could otherwise silently get the value of a `${...}` expression. */
 function checkParameters(
   source: Located<string>,

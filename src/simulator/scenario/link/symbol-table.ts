@@ -4,19 +4,16 @@ import type { Entry } from '../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { programs } from '../../programs/registry.js';
 import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicSpec } from '../setup.js';
+import type { TableNames } from './table-names.js';
 
 const maxListedPartitions = 8;
 
 /** The facts about a database that are known without running PostgreSQL. */
-export interface DatabaseSymbol {
+export interface DatabaseSymbol extends TableNames {
   readonly name: string;
-  /** The table names; null if they cannot be determined without running the schema. */
-  readonly tables: readonly string[] | null;
   readonly isReplica: boolean;
   /** True for a replica and for its primary. Only these track a WAL position. */
   readonly hasWalPosition: boolean;
-  /** Removes the schema names of its definition, such as `public.`, from a statement. */
-  readonly unqualify: (sql: string) => string;
 }
 
 /**
@@ -169,13 +166,18 @@ export class SymbolTable {
     return this.checkPartition({ value: Number(name.value), span: name.span }, topic);
   }
 
-  checkTable(name: Located<string>, database: string, table: string): void {
-    const knownTables = findByName(this.databases, database)?.tables;
+  /** Resolves `database.table` or `database.schema.table`. */
+  linkTable(name: Located<string>): { database: string; table: string } {
+    const [database = '', ...rest] = name.value.split('.');
+    const symbol = findByName(this.databases, database);
+    const table = symbol?.shownName(rest.join('.')) ?? '';
+    const knownTables = symbol?.tables;
     // Null means that the tables are unknown until the schema runs, so any name is accepted.
-    if (knownTables === null || knownTables?.includes(table)) return;
+    if (knownTables === null || knownTables?.includes(table)) return { database, table };
     const databases = this.reader.isAtLimit('unknown-name') ? [] : this.databases;
     const known = databases.flatMap(({ name, tables }) => (tables ?? []).map((table) => `${name}.${table}`));
     this.reader.unknownName('table', name, known);
+    return { database, table };
   }
 
   checkVariant(name: Located<string>): void {

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { SchemaMap, SchemaRegistry } from '../../../../src/servers/postgres/schemas/schema-map.js';
+import { SessionSql } from '../../../../src/servers/postgres/schemas/session-sql.js';
 import { type EndedCall, sortByEndOrder } from '../../../../src/servers/postgres/server/end-order.js';
 import { ServerSession } from '../../../../src/servers/postgres/server/server-session.js';
 
@@ -6,7 +8,9 @@ import { ServerSession } from '../../../../src/servers/postgres/server/server-se
 function ended(name: string, blockOrder: number, ...written: readonly string[]): EndedCall {
   const unused = () => Promise.reject(new Error('not used'));
   const nothing = { definition: '', readOnly: false, roles: null, tables: [], columnTypes: new Map() };
-  const database = { name: 'd', schema: 'd', usesTransactionIds: false, ...nothing };
+  const schemas = new SchemaMap('d', '', new SchemaRegistry(['shared']));
+  const sql = new SessionSql({ own: schemas, readable: [] });
+  const database = { name: 'd', schemas, sql, usesTransactionIds: false, ...nothing };
   const session = new ServerSession(name, database, {
     call: unused,
     cancel: unused,

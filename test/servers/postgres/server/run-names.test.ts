@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { SchemaMap, SchemaRegistry } from '../../../../src/servers/postgres/schemas/schema-map.js';
 import { ReplyNormalizer } from '../../../../src/servers/postgres/server/reply-normalizer.js';
 import { RunNames } from '../../../../src/servers/postgres/server/run-names.js';
 
@@ -12,7 +13,8 @@ test("names of schemas and roles include the run id, and fit PostgreSQL's length
   const schemas = ['b', 'c'].map((end) => names.schemaOf(long.slice(1) + end));
   expect(schemas.map(({ length }) => length)).toEqual([62, 62]);
   expect(new Set(schemas).size).toBe(2);
-  expect(names.databases).toEqual(['shop', `${long.slice(1)}b`, `${long.slice(1)}c`]);
+  const shop = new SchemaMap('shop', '', new SchemaRegistry(['shared']));
+  expect(names.foreignTo(shop)).toEqual([`${long.slice(1)}b`, `${long.slice(1)}c`, 'inbox_sim']);
 });
 
 test('names are shown without the run id, as on the embedded PostgreSQL', () => {

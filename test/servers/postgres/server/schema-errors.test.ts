@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { translateSchemaError } from '../../../../src/servers/postgres/server/schema-errors.js';
 
-const schemas = { own: 'shop', others: ['stock', 'inbox_sim'] };
+const schemas = ['stock', 'inbox_sim'];
 
 function met(text: string, code: string, word: string | null = null): string {
   const position = word === null ? null : [...text.slice(0, text.indexOf(word))].length + 1;
   const found = translateSchemaError(text, { code, constraint: null, message: 'as it was', position }, schemas);
-  return found.kind === 'error' ? `${found.failure.code} ${found.failure.message}` : found.kind;
+  return `${found.code} ${found.message}`;
 }
 
 test.each([
@@ -21,14 +21,6 @@ test.each([
   ["SELECT 'ё🎫' FROM stock.t", '42P01', 'stock', '42501 permission denied for schema stock'],
 ])('a name qualified with another database may not be used: %s', (text, code, word, expected) => {
   expect(met(text, code, word)).toBe(expected);
-});
-
-test.each([
-  ['SELECT * FROM shop.t', '42P01', 'shop'],
-  ['TRUNCATE shop.t', '42P01', null],
-  ['SELECT shop.f()', '42883', 'shop'],
-])('a name qualified with its own database is recognized: %s', (text, code, word) => {
-  expect(met(text, code, word)).toBe('own-name');
 });
 
 test.each([

@@ -216,14 +216,13 @@ describe('describeDefinition', () => {
   it.each([
     ['CREATE TABLE a(b int); CREATE EXTENSION x', 'extension'],
     ['CREATE ROLE x', 'role'],
-    ['CREATE SCHEMA x', 'schema'],
     ['CREATE DATABASE x', 'server'],
     ['ALTER SYSTEM SET a = 1', 'server'],
     ['SET ROLE x', 'role'],
     ['COPY t FROM STDIN', 'copy'],
     ['CREATE TEMP TABLE t(a int)', 'temporary-table'],
     ['ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO PUBLIC', 'role'],
-    ["CREATE FUNCTION f() RETURNS void LANGUAGE sql AS 'SELECT pg_sleep(1)'", 'sleep'],
+    ['SELECT pg_sleep(1)', 'sleep'],
   ])('rejects %s', (text, code) => {
     expect(describeDefinition(text).refusal?.code).toEqual(code);
   });

@@ -7,7 +7,7 @@ import { type Rule, text } from '../../../../common/yaml/rules.js';
 import { walPositionFunctions } from '../../../../servers/postgres/sql/unrepeatable.js';
 import { reportMistypedStep } from '../../link/mistyped-step.js';
 import { reportCutByComment, reportOperationAsSql } from '../../link/not-sql.js';
-import { adaptStatement, linkStatement } from '../../link/statement.js';
+import { linkStatement } from '../../link/statement.js';
 import { findByName } from '../../link/symbol-table.js';
 import { summarizeSql } from '../../sql-summary.js';
 import { defineActorStep, REQUEST_KEYS, RESTRICTED_MODIFIERS } from '../step-type.js';
@@ -42,7 +42,7 @@ export const sql = defineActorStep({
       database?.hasWalPosition ? walPositionFunctions : [],
     );
     if (!linked) return undefined;
-    const statement = adaptStatement(linked.statement, database?.unqualify);
+    const { statement } = linked;
     for (const template of statement.parameters) context.checkReferences(template, source.span);
     return { actor, session, statement, operation: linked.operation };
   },

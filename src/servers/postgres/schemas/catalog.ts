@@ -1,0 +1,90 @@
+// Reads what a definition has created, and prepares it for sessions.
+
+import { present } from '../../../common/base/assert.js';
+import type { Row } from '../../../common/model/sql.js';
+import { identifier, literal } from '../sql/quote.js';
+import { schemaOidsSql } from '../table.js';
+import type { SchemaMap } from './schema-map.js';
+
+/** Yields SQL for the admin connection, and gets the rows of its last statement. */
+export type AdminSteps<Result = void> = Generator<string, Result, readonly Row[]>;
+
+/** The catalogs of the objects that SQL can qualify, with the prefixes of their columns. */
+const objectCatalogs = Object.entries({
+  pg_class: 'rel',
+  pg_proc: 'pro',
+  pg_type: 'typ',
+  pg_operator: 'opr',
+  pg_opclass: 'opc',
+  pg_ts_dict: 'dict',
+  pg_ts_template: 'tmpl',
+});
+
+/** `oids` is a list for IN. */
+function* listObjects(oids: string): AdminSteps<(readonly [schema: string, name: string])[]> {
+  const selects = objectCatalogs.map(
+    ([catalog, prefix]) =>
+      `SELECT nspname, ${prefix}name FROM ${catalog} JOIN pg_namespace n ON n.oid = ${prefix}namespace WHERE n.oid IN (${oids})`,
+  );
+  const rows = yield selects.join(' UNION ALL ');
+  return rows.map(([schema, name]) => [present(schema, 'schema'), present(name, 'name')]);
+}
+
+export function* learnExtensions(schemas: SchemaMap): AdminSteps {
+  const [shared] = schemas.registry.systemPath;
+  if (schemas.extensionPath.size > 0) {
+    const oids = [...schemas.extensionPath].map((schema) => `to_regnamespace(${literal(schema)})`);
+    for (const [schema, name] of yield* listObjects(oids.join(', '))) schemas.extensionObjects.set(name, schema);
+  }
+  for (const name of ['gen_random_uuid', 'uuid_generate_v4']) schemas.extensionObjects.set(name, shared);
+}
+
+/** Adds the schemas whose names dynamic SQL has computed. */
+export function* learnSchemas(schemas: SchemaMap, owner: string): AdminSteps {
+  const rows = yield `SELECT nspname FROM pg_namespace WHERE nspowner = ${literal(owner)}::regrole ORDER BY oid`;
+  const known = new Set(schemas.all);
+  for (const [name] of rows) {
+    if (name && !known.has(name)) schemas.realNames.set(name, schemas.registry.claim(name));
+  }
+}
+
+export function* learnObjects(schemas: SchemaMap): AdminSteps {
+  const objects = yield* listObjects(schemaOidsSql([...schemas.realNames.values()]));
+  schemas.setObjects(objects.map(([schema, name]) => [schemas.writtenName(schema), name]));
+}
+
+/** A bare name must not silently pick one of two tables. A type of that name, earlier on the path, makes it an error. */
+export function* blockAmbiguousNames(schemas: SchemaMap): AdminSteps {
+  const rows = yield `SELECT relname FROM pg_class WHERE relnamespace IN (${schemaOidsSql(schemas.all)})
+    AND relkind IN ('r', 'p', 'v', 'm', 'S') GROUP BY relname
+    HAVING count(*) > 1 AND bool_and(relnamespace <> ${schemaOidsSql([schemas.home])})`;
+  schemas.ambiguousNames = rows.map(([name]) => present(name, 'table'));
+  if (rows.length === 0) return;
+  const helper = identifier(yield* createHelperSchema(schemas));
+  yield schemas.ambiguousNames.map((name) => `CREATE TYPE ${helper}.${identifier(name)} AS ()`).join('; ');
+}
+
+export function* createHelperSchema(schemas: SchemaMap): AdminSteps<string> {
+  const name = schemas.claimHelperSchema();
+  yield `CREATE SCHEMA IF NOT EXISTS ${identifier(name)}; GRANT USAGE ON SCHEMA ${identifier(name)} TO PUBLIC`;
+  return name;
+}
+
+/**
+ * Makes a session see rows as their owner does, without the owner's right to change the schema: policies stay only on
+ * tables with FORCE. They let every row through if the SQL condition `seesEveryRow` holds. Unlike BYPASSRLS, that needs
+ * no superuser, and works through a view.
+ */
+export function* applyOwnerRowSecurity(schemas: SchemaMap, seesEveryRow: string): AdminSteps {
+  const secured = `relrowsecurity AND relnamespace IN (${schemaOidsSql(schemas.all)})`;
+  const condition = literal(seesEveryRow);
+  const clause = (keywords: string, column: string) =>
+    `'${keywords} (CASE WHEN ' || ${condition} || ' THEN true ELSE ' || pg_get_expr(${column}, polrelid) || ' END)'`;
+  const rows = yield `SELECT format(CASE WHEN relforcerowsecurity THEN 'CREATE POLICY "!inbox_sim" ON %s USING (%s)'
+        ELSE 'ALTER TABLE %s DISABLE ROW LEVEL SECURITY' END, oid::regclass, ${condition})
+      FROM pg_class WHERE ${secured}
+    UNION ALL SELECT format('ALTER POLICY %I ON %s %s %s', polname, polrelid::regclass,
+        ${clause('USING', 'polqual')}, ${clause('WITH CHECK', 'polwithcheck')})
+      FROM pg_policy JOIN pg_class c ON c.oid = polrelid WHERE relforcerowsecurity AND ${secured}`;
+  if (rows.length > 0) yield rows.join('; ');
+}

@@ -1,0 +1,68 @@
+// What the text of a definition says about its schemas and objects. Once it has run, the catalog replaces the objects.
+
+import { listItemsAt, type SqlCommand } from '../sql/commands.js';
+import { isName, nameAt, skipModifiers } from '../sql/defined-tables.js';
+import type { Token } from '../sql/lexer.js';
+import { findPathSetting } from '../sql/path-setting.js';
+import { isOperator, isWord } from '../sql/split.js';
+
+const objectKinds = [
+  ...['table', 'view', 'sequence', 'index', 'statistics', 'type', 'domain'],
+  ...['function', 'procedure', 'aggregate', 'collation', 'configuration', 'dictionary'],
+];
+
+/** The names that follow the keyword SCHEMA in a command. */
+export function findSchemaNames(tokens: readonly Token[]): Token[] {
+  if (!isWord(tokens[0], 'create', 'alter', 'drop', 'comment', 'grant', 'revoke')) return [];
+  const keywordIndex = tokens.findIndex((token, index) => {
+    if (!isWord(token, 'schema')) return false;
+    return index === 1 || (isWord(tokens[0], 'alter') ? isWord(tokens[index - 1], 'set') : followsOn(tokens, index));
+  });
+  if (keywordIndex < 0) return [];
+  const nameIndex = skipModifiers(tokens, keywordIndex + 1);
+  const names = listItemsAt(tokens, isWord(tokens[nameIndex], 'authorization') ? nameIndex + 1 : nameIndex);
+  const newName = isWord(tokens[nameIndex + 1], 'rename') ? tokens.slice(-1) : [];
+  return [...names, ...newName].filter(isName);
+}
+
+function followsOn(tokens: readonly Token[], index: number): boolean {
+  return !isWord(tokens[0], 'create', 'drop') && isWord(tokens[index - 1], 'on', 'in');
+}
+
+/** Every schema that the commands create, change or put on the search path, except `public`. */
+export function listDeclaredSchemas(commands: readonly SqlCommand[]): string[] {
+  const names = commands.flatMap((command) => [
+    ...(hasComputedName(command) ? [] : findSchemaNames(command.tokens).map(({ value }) => value)),
+    ...(findPathSetting(command.tokens)?.schemas ?? []),
+  ]);
+  return [...new Set(names)].filter((name) => !/^(?:public$|information_schema$|pg_)/.test(name));
+}
+
+/** Whether dynamic SQL completes a schema's name, as in `CREATE SCHEMA tenant_%s`. */
+export function hasComputedName({ kind, tokens }: SqlCommand): boolean {
+  return kind === 'dynamic' && tokens.some((token) => isOperator(token, '%') || token.value.endsWith('_'));
+}
+
+/** The schemas in which the commands expect the objects of extensions. */
+export function listExtensionHosts(commands: readonly SqlCommand[]): Set<string> {
+  const hosts = new Set(['public']);
+  let currentSchema = 'public';
+  for (const { kind, tokens } of commands) {
+    if (kind === 'statement' && isWord(tokens[0], 'set'))
+      currentSchema = findPathSetting(tokens)?.schemas[0] ?? currentSchema;
+    if (!isWord(tokens[0], 'create', 'alter') || !isWord(tokens[1], 'extension')) continue;
+    hosts.add(tokens.find((_, index) => isWord(tokens[index - 1], 'schema'))?.value ?? currentSchema);
+  }
+  return hosts;
+}
+
+export function listDeclaredObjects(commands: readonly SqlCommand[]): (readonly [schema: string, name: string])[] {
+  return commands.flatMap(({ tokens }) => {
+    if (!isWord(tokens[0], 'create', 'alter')) return [];
+    const kindIndex = tokens.slice(0, 5).findIndex((token) => isWord(token, ...objectKinds));
+    const name = kindIndex < 0 ? null : nameAt(tokens, skipModifiers(tokens, kindIndex + 1));
+    if (!name) return [];
+    const newNames = isWord(tokens.at(-3), 'rename') ? tokens.slice(-1) : [];
+    return [name.token, ...newNames].map(({ value }) => [name.schema, value] as const);
+  });
+}

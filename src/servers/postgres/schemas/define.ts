@@ -1,0 +1,146 @@
+// Runs a database's definition. It is a generator, because one engine is synchronous and the other is not.
+
+import { present } from '../../../common/base/assert.js';
+import type { Row, SqlFailure } from '../../../common/model/sql.js';
+import { listTables } from '../changes/capture-triggers.js';
+import {
+  checkDefinition,
+  DefinitionFailed,
+  type DefinitionOutcome,
+  type DefinitionProblem,
+  toDefinitionError,
+} from '../definition-failed.js';
+import type { DatabaseRoles } from '../setup-sql.js';
+import { adaptDefinition } from '../sql/adapted-sql.js';
+import { listCommands } from '../sql/commands.js';
+import { splitExtensions } from '../sql/extensions.js';
+import { isCopyData, tokenize } from '../sql/lexer.js';
+import { identifier } from '../sql/quote.js';
+import { dropSchemasSql, type Table } from '../table.js';
+import {
+  applyOwnerRowSecurity,
+  blockAmbiguousNames,
+  createHelperSchema,
+  learnExtensions,
+  learnObjects,
+  learnSchemas,
+} from './catalog.js';
+import { editDefinition } from './definition-edits.js';
+import { readRefusedCall, redirectRefusedCalls, stubsQuery } from './refused-calls.js';
+import { mayUseSchemas, type SchemaMap } from './schema-map.js';
+import { applyNameEdits, findMissedSchema, undefinedNameCodes } from './session-sql.js';
+
+/** A script for the database's owner. The engine discards its settings, and rolls back a transaction that it leaves open. */
+export interface OwnerScript {
+  readonly text: string;
+  readonly searchPath: string;
+  /** The data for each COPY ... FROM STDIN, in order. */
+  readonly copyData: readonly string[];
+  /** The engine calls this before it continues the generator. */
+  report(outcome: DefinitionOutcome): void;
+}
+
+/** A string is SQL for the admin connection; see {@link AdminSteps}. */
+export type DefinitionSteps<Result> = Generator<string | OwnerScript, Result, readonly Row[]>;
+
+export interface DefinitionTarget {
+  readonly schemas: SchemaMap;
+  /** Null if everything runs as the user of the server's URL. */
+  readonly roles: DatabaseRoles | null;
+  readonly isReplica: boolean;
+  /** An SQL condition that holds for invariants and for the admin connection. */
+  readonly seesEveryRow: string;
+  normalizeFailure(failure: SqlFailure): SqlFailure;
+}
+
+/**
+ * Separates the extensions, which the engine installs first, from the SQL for {@link defineSchemas}.
+ * @throws DefinitionFailed if the definition has unsupported SQL.
+ */
+export function prepareDefinition({ database, definition }: SchemaMap): ReturnType<typeof splitExtensions> {
+  const adapted = adaptDefinition(definition);
+  const error = checkDefinition(database, adapted);
+  if (error) throw error;
+  return splitExtensions(adapted);
+}
+
+/**
+ * Creates the database's schemas, and returns its tables in creation order.
+ * @throws DefinitionFailed if PostgreSQL rejects the definition.
+ */
+export function* defineSchemas(target: DefinitionTarget, sql: string): DefinitionSteps<Table[]> {
+  const { schemas, roles } = target;
+  const hasRowSecurity = /row\s+level/i.test(sql);
+  yield* learnExtensions(schemas);
+  // As in a restore by a superuser, no policy rejects the initial rows.
+  if (roles && hasRowSecurity) yield `ALTER ROLE ${roles.owner} BYPASSRLS`;
+  const outcome = yield* runWithFallback(target, sql);
+  if (roles && hasRowSecurity) yield `ALTER ROLE ${roles.owner} NOBYPASSRLS`;
+  if (outcome.error) throw outcome.error;
+  if (hasRowSecurity) yield* applyOwnerRowSecurity(schemas, target.seesEveryRow);
+  if (schemas.realNames.size > 1 || /\bexecute\b(?!\s+(?:function|procedure))/i.test(sql)) yield* learnObjects(schemas);
+  if (schemas.realNames.size > 2) yield* blockAmbiguousNames(schemas);
+  return yield* listTables(schemas, target.isReplica ? null : { roles });
+}
+
+/**
+ * The definition first gets a server's search path, so `DROP TABLE IF EXISTS jobs` leaves `mq.jobs` alone. If it then
+ * misses a name, it starts over with every schema on the path, as a session has.
+ */
+function* runWithFallback(target: DefinitionTarget, sql: string): DefinitionSteps<Attempt> {
+  const { schemas } = target;
+  if (!mayUseSchemas(sql)) return yield* runOnce(target, sql, false);
+  const uuids = `${schemas.registry.systemPath[0]}.uuid`;
+  const [[lastValue, isCalled] = []] = yield `SELECT last_value, is_called FROM ${uuids}`;
+  const first = yield* runOnce(target, sql, false);
+  if (!first.missesName || schemas.realNames.size === 1) return first;
+  yield `${dropSchemasSql(schemas.all)}; SELECT setval('${uuids}', ${lastValue}, '${isCalled}')`;
+  return yield* runOnce(target, sql, true);
+}
+
+interface Attempt {
+  readonly error: DefinitionFailed | null;
+  readonly missesName: boolean;
+}
+
+function* runOnce(target: DefinitionTarget, sql: string, searchesEverySchema: boolean): DefinitionSteps<Attempt> {
+  const { schemas, roles } = target;
+  const commands = listCommands(sql);
+  const { edits, refusals } = redirectRefusedCalls(commands, schemas);
+  yield `CREATE SCHEMA ${identifier(schemas.home)} AUTHORIZATION ${roles?.owner ?? 'CURRENT_USER'}`;
+  for (const refusal of refusals) {
+    const stubs = yield stubsQuery(refusal, yield* createHelperSchema(schemas));
+    yield stubs.join('; ');
+  }
+  const data = /stdin/i.test(sql) ? tokenize(sql).filter(isCopyData) : [];
+  const mapped = applyNameEdits(sql, [
+    ...data.map(({ start, end }) => ({ start, end, text: '\n' })),
+    ...edits,
+    ...editDefinition(commands, schemas, searchesEverySchema),
+  ]);
+  const outcomes: DefinitionOutcome[] = [];
+  yield {
+    text: mapped.text,
+    searchPath: searchesEverySchema ? schemas.searchPath : schemas.pathOf([]),
+    copyData: data.map(({ value }) => value),
+    report: (outcome) => outcomes.push(outcome),
+  };
+  if (roles && !schemas.registry.addPrefix && mayUseSchemas(sql)) yield* learnSchemas(schemas, roles.owner);
+  const outcome = present(outcomes[0], 'outcome of the definition');
+  const { failure } = outcome;
+  const restored = failure && target.normalizeFailure(mapped.restore(failure));
+  const error = toDefinitionError(schemas.database, sql, { ...outcome, failure: restored });
+  const limit = failure && findLimit(failure, schemas);
+  return {
+    error: error && limit ? new DefinitionFailed(error.database, limit, error.statement) : error,
+    missesName: failure !== null && undefinedNameCodes.includes(failure.code),
+  };
+}
+
+/** The simulator's limit that caused a failure, if one did. */
+function findLimit(failure: SqlFailure, schemas: SchemaMap): DefinitionProblem | null {
+  const refusal = readRefusedCall(failure);
+  if (refusal) return { kind: 'refused', refusal };
+  const schema = findMissedSchema(failure, schemas);
+  return schema === null ? null : { kind: 'renamed-schema', schema };
+}

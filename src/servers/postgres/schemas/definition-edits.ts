@@ -1,0 +1,78 @@
+// The edits that only a definition needs: for its schema commands and its search paths. Each statement stays one statement.
+
+import { findBodies } from '../sql/code.js';
+import { findExecuted, readCommand, type SqlCommand, spanOfTokens } from '../sql/commands.js';
+import { findPathSetting } from '../sql/path-setting.js';
+import { replacePolicyRoles } from '../sql/policies.js';
+import { identifier, literal } from '../sql/quote.js';
+import type { Edit } from '../sql/rewritten-sql.js';
+import { isWord } from '../sql/split.js';
+import { findSchemaNames, hasComputedName } from './declarations.js';
+import { type QualifierEdit, replaceQualifiers } from './qualifier-edits.js';
+import type { SchemaMap } from './schema-map.js';
+
+/** `searchesEverySchema` appends a session's path to each path that the definition sets. */
+export function editDefinition(
+  commands: readonly SqlCommand[],
+  schemas: SchemaMap,
+  searchesEverySchema: boolean,
+): QualifierEdit[] {
+  return [
+    ...commands.flatMap((command) => editSchemaCommand(command, schemas)),
+    ...commands.flatMap((command) => editSearchPath(command, schemas, searchesEverySchema)),
+    ...(/policy/i.test(schemas.definition) ? replacePolicyRoles(schemas.commands) : []),
+    ...replaceQualifiers(commands, { own: schemas, readable: [] }),
+  ];
+}
+
+/** On a user's server, only this procedure creates a scenario's schemas, so that none can lack the run's prefix. */
+export function createSchemaProcedureSql(shared: string): string {
+  return `CREATE PROCEDURE ${shared}.create_schema(name text, may_exist boolean) LANGUAGE plpgsql SECURITY DEFINER
+SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+  IF NOT starts_with(name, '${shared}_') OR starts_with(session_user, 'inbox_sim_session_') THEN
+    RAISE insufficient_privilege USING MESSAGE =
+      'permission denied to create a schema whose name is computed; use --postgres local';
+  END IF;
+  EXECUTE format('CREATE SCHEMA %s %I AUTHORIZATION SESSION_USER', CASE WHEN may_exist THEN 'IF NOT EXISTS' END, name);
+END $$;`;
+}
+
+function editSchemaCommand(command: SqlCommand, schemas: SchemaMap): Edit[] {
+  const { tokens, toEdit } = command;
+  const { addPrefix, systemPath } = schemas.registry;
+  const call = (name: string, mayExist: boolean) =>
+    toEdit(spanOfTokens(tokens), `CALL ${systemPath[0]}.create_schema(${literal(name)}, ${mayExist})`);
+  const [verb, object] = readCommand(command);
+  const createsSchema = isWord(verb, 'create') && isWord(object, 'schema');
+  if (createsSchema && addPrefix && findExecuted(tokens).length > 1) return [call('', false)];
+  const names = hasComputedName(command) ? [] : findSchemaNames(tokens);
+  const [name] = names;
+  if (!createsSchema || !name) {
+    const renamed = names.filter(({ value }) => schemas.realName(value) !== value);
+    return renamed.map((token) => toEdit(token, identifier(schemas.realName(token.value))));
+  }
+  const realName = schemas.realName(name.value);
+  // Some dumps create `public`.
+  const mayExist = isWord(tokens[2], 'if') || name.value === 'public';
+  const afterName = tokens.indexOf(name) + 1;
+  const headerLength = isWord(tokens[afterName], 'authorization') ? afterName + 2 : afterName;
+  if (addPrefix && headerLength === tokens.length) return [call(realName, mayExist)];
+  const spelledName = realName === name.value ? name.text : identifier(realName);
+  const header = `CREATE SCHEMA ${mayExist ? 'IF NOT EXISTS ' : ''}${spelledName}`;
+  return [toEdit(spanOfTokens(tokens.slice(0, headerLength)), header)];
+}
+
+function editSearchPath(command: SqlCommand, schemas: SchemaMap, searchesEverySchema: boolean): Edit[] {
+  const setting = hasComputedName(command) ? null : findPathSetting(command.tokens);
+  if (!setting) return [];
+  // A function that uses only built-in names needs no other path, except for repeatable UUIDs.
+  const isCatalogOnly =
+    setting.schemas.length === 0 &&
+    command.tokens.some(({ start, value }) => start === setting.start && value === 'pg_catalog');
+  if (isCatalogOnly && findBodies(command.tokens).some(({ value }) => !/uuid|seeded_/i.test(value))) return [];
+  const listed = schemas.pathOf(setting.schemas);
+  const path = searchesEverySchema ? `${listed}, ${schemas.searchPath}` : listed;
+  const texts = { list: path, string: literal(path), reset: `SET search_path = ${path}` };
+  return [command.toEdit(setting, texts[setting.form])];
+}

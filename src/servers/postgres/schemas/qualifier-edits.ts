@@ -1,0 +1,127 @@
+// The one place that replaces schema names in queries, for definitions, steps, inline code, invariants and drivers.
+
+import { isString } from '../sql/code.js';
+import { findNameType, type SqlCommand, spanOfTokens } from '../sql/commands.js';
+import { isName } from '../sql/defined-tables.js';
+import type { Token } from '../sql/lexer.js';
+import { identifier, literal } from '../sql/quote.js';
+import type { Edit } from '../sql/rewritten-sql.js';
+import { isOperator, isWord, type StatementTokens } from '../sql/split.js';
+import type { SchemaMap } from './schema-map.js';
+
+/** The catalog columns and the function that give a schema's name. */
+export const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
+export const catalogReference = /\b(?:pg_|information_schema|current_schema)/i;
+
+const expressionClauses = ['select', 'perform', 'where', 'having', 'group', 'order', 'returning', 'values', 'check'];
+const relationClauses = ['from', 'join', 'into', 'update', 'table'];
+
+export interface NameScope {
+  readonly own: SchemaMap;
+  /** The databases that an invariant can name; empty for other SQL. */
+  readonly readable: readonly SchemaMap[];
+}
+
+export interface QualifierEdit extends Edit {
+  /** The qualified name as PostgreSQL's messages have it, and as the SQL has it. */
+  readonly names?: readonly [real: string, written: string];
+}
+
+export function replaceQualifiers(commands: readonly SqlCommand[], scope: NameScope): QualifierEdit[] {
+  const bareNames = listBareNames(commands);
+  return commands.flatMap((command) => {
+    const { tokens, kind, statement, toEdit } = command;
+    const inExpression = markExpressions(tokens);
+    const edits = tokens.flatMap((token, index): QualifierEdit[] => {
+      if (!isName(token) || !isOperator(tokens[index + 1], '.') || isOperator(tokens[index - 1], '.')) return [];
+      const target = resolveAt(tokens, index, scope);
+      if (!target) return [];
+      const { schema, qualifier, name, isKnown } = target;
+      const written = qualifier.map(({ value }) => value).join('');
+      if (schema === written) return [];
+      // In `outbox.id`, the qualifier may be a table, an alias or a variable instead of the schema `outbox`.
+      const hasNamesake = bareNames.get(statement)?.has(written) || scope.own.schemasWith(written).size > 0;
+      const mayBeColumn = hasNamesake && kind !== 'name' && !needsSchema(tokens, index);
+      if (mayBeColumn && (inExpression[index] || !(isKnown || startsRelation(tokens, index)))) return [];
+      const edit = toEdit(spanOfTokens(qualifier), identifier(schema));
+      return [{ ...edit, names: [`${schema}.${name}`, `${written}.${name}`] }];
+    });
+    return [...edits, ...replaceCatalogValues(command, scope.own)];
+  });
+}
+
+/** In an invariant, `database.table` wins over `schema.table`. */
+function resolveAt(tokens: readonly Token[], index: number, { own, readable }: NameScope) {
+  const [first = '', _dot, second = '', secondDot, third = ''] = tokens
+    .slice(index, index + 5)
+    .map(({ value }) => value);
+  const named = [own, ...readable].find(({ database }) => database === first);
+  if (named && secondDot === '.' && named.schemasWith(third).has(second))
+    return { schema: named.realName(second), qualifier: tokens.slice(index, index + 3), name: third, isKnown: true };
+  const isInNamed = named !== undefined && named.schemasWith(second).size > 0;
+  const meansDatabase = named && readable.length > 0 && (isInNamed || !own.realNames.has(first));
+  const schema = meansDatabase ? named.locate(second) : own.resolve(first, second);
+  if (schema === null) return null;
+  const isKnown =
+    isInNamed || first === 'public' || own.schemasWith(second).size > 0 || own.extensionObjects.has(second);
+  return { schema, qualifier: tokens.slice(index, index + 1), name: second, isKnown };
+}
+
+/** Whether the name at `index` is a function, a type, an operator or the table of a column. */
+function needsSchema(tokens: readonly Token[], index: number): boolean {
+  const previous = tokens[index - 1];
+  const afterName = tokens[index + 3];
+  if (isOperator(afterName, '(') || isOperator(afterName, '.') || isString(afterName)) return true;
+  return isOperator(previous, '::') || isWord(previous, 'as', 'collate') || isWord(tokens[index - 2], 'operator');
+}
+
+function startsRelation(tokens: readonly Token[], index: number): boolean {
+  const isComputed = !isName(tokens[index + 2]) && !isOperator(tokens[index + 2], '*');
+  return isComputed || isWord(tokens[index - 1], ...relationClauses, 'exists', 'only', 'name');
+}
+
+/** For each statement, the names that it uses on their own. */
+function listBareNames(commands: readonly SqlCommand[]): Map<StatementTokens, Set<string>> {
+  const namesByStatement = new Map<StatementTokens, Set<string>>();
+  for (const { statement, tokens } of commands) {
+    const names = namesByStatement.get(statement) ?? new Set();
+    namesByStatement.set(statement, names);
+    for (const [index, token] of tokens.entries()) {
+      if (isName(token) && !isOperator(tokens[index + 1], '.')) names.add(token.value);
+    }
+  }
+  return namesByStatement;
+}
+
+/** For each token, whether it is in a clause of expressions, where `a.b` is a column. */
+function markExpressions(tokens: readonly Token[]): boolean[] {
+  const outerClauses: string[] = [];
+  let clause = '';
+  return tokens.map((token, index) => {
+    const isFromOfExpression = isWord(tokens[index - 1], 'distinct') || clause === 'arguments';
+    if (isOperator(token, '(')) {
+      outerClauses.push(clause);
+      if (expressionClauses.includes(clause) || clause === 'on') clause = 'arguments';
+    } else if (isOperator(token, ')')) clause = outerClauses.pop() ?? '';
+    else if (isWord(token, 'from') && isFromOfExpression) return true;
+    else if (isWord(token, ...expressionClauses, ...relationClauses)) clause = token.value;
+    else if (isWord(token, 'set') && clause === 'update') clause = 'values';
+    else if (isWord(token, 'on') && clause === 'join') clause = 'on';
+    else if (isOperator(token, ',') && clause === 'on') clause = 'from';
+    return clause !== '' && !relationClauses.includes(clause);
+  });
+}
+
+/** Replaces the names in `'public'::regnamespace`, and in a catalog query's `table_schema = 'public'`. */
+function replaceCatalogValues({ tokens, toEdit }: SqlCommand, schemas: SchemaMap): Edit[] {
+  const readsCatalog = tokens.some((token) => isName(token) && catalogReference.test(token.value));
+  let isCompared = false;
+  return tokens.flatMap((token, index) => {
+    if (isName(token) && !isWord(token, 'in', 'not')) isCompared = readsCatalog && schemaColumn.test(token.value);
+    if (isOperator(token, ',') && !isString(tokens[index - 1])) isCompared = false;
+    const realName = schemas.realName(token.value);
+    if (!isString(token) || realName === token.value) return [];
+    if (findNameType(tokens, index)?.endsWith('regnamespace')) return toEdit(token, literal(identifier(realName)));
+    return isCompared ? toEdit(token, literal(realName)) : [];
+  });
+}

@@ -1,0 +1,149 @@
+// All databases of a scenario live in one real database. A schema keeps its name there unless that is taken, and
+// `public` gets the name of its database.
+
+import { withoutPsqlCommands } from '../sql/adapted-sql.js';
+import { listCommands, type SqlCommand } from '../sql/commands.js';
+import { extensionSchema } from '../sql/extensions.js';
+import { identifier } from '../sql/quote.js';
+import { listDeclaredObjects, listDeclaredSchemas, listExtensionHosts } from './declarations.js';
+
+/** Shorter than PostgreSQL's 63 bytes, to leave room for a number. */
+const maxStemLength = 56;
+
+/** A name for the search path in a definition, which stands for the path of a session. */
+export const everySchema = 'pg_every_schema';
+
+/** Assigns the real schema names of one scenario. They depend only on its databases and their order. */
+export class SchemaRegistry {
+  readonly #taken = new Set(['public', 'inbox_sim', extensionSchema]);
+
+  constructor(
+    /** The schemas that every search path needs. The first has the simulator's versions of built-in functions. */
+    readonly systemPath: readonly [shared: string, ...others: string[]],
+    /** Set on a user's server, where every name needs the run's prefix. */
+    readonly addPrefix: ((name: string) => string) | null = null,
+  ) {}
+
+  /** Returns the real name. */
+  claim(preferred: string, fallback: string = preferred): string {
+    const stem = fallback.replace(/\W/g, '_').slice(0, maxStemLength);
+    let name = this.#taken.has(preferred) ? stem : preferred;
+    for (let number = 2; this.#taken.has(name); number++) name = `${stem}_${number}`;
+    this.#taken.add(name);
+    return this.addPrefix?.(name) ?? name;
+  }
+}
+
+/** The schemas of one database, by the names that its SQL uses. */
+export class SchemaMap {
+  /** The real name of each schema, starting with `public`. */
+  readonly realNames: Map<string, string>;
+  /** The real schema of each object of an extension. */
+  readonly extensionObjects = new Map<string, string>();
+  /** The quoted schemas of its extensions. */
+  readonly extensionPath = new Set<string>();
+  /** The tables and views that need a qualifier, because several schemas have them and `public` does not. */
+  ambiguousNames: readonly string[] = [];
+  #extensionHosts: ReadonlySet<string> | null = null;
+  #schemasByObject: Map<string, Set<string>> | null = null;
+  #commands: readonly SqlCommand[] | null = null;
+  #helperSchema: string | null = null;
+  #isFromCatalog = false;
+
+  constructor(
+    readonly database: string,
+    readonly definition: string,
+    readonly registry: SchemaRegistry,
+  ) {
+    const declared = mayUseSchemas(definition) ? listDeclaredSchemas(this.commands) : [];
+    const others = declared.map((name) => [name, registry.claim(name, `${database}_${name}`)] as const);
+    this.realNames = new Map([['public', registry.claim(database, `${database}_public`)], ...others]);
+  }
+
+  /** The commands of the definition as it was written. */
+  get commands(): readonly SqlCommand[] {
+    this.#commands ??= listCommands(withoutPsqlCommands(this.definition));
+    return this.#commands;
+  }
+
+  /** The real name of `public`. */
+  get home(): string {
+    return this.realName('public');
+  }
+
+  /** The real names of all schemas. Some may not exist. */
+  get all(): string[] {
+    const [home = '', ...others] = this.realNames.values();
+    return [home, ...(this.#helperSchema === null ? [] : [this.#helperSchema]), ...others];
+  }
+
+  /** The path of a session. The other schemas come last, so they only add names that a server would not find. */
+  get searchPath(): string {
+    return [this.pathOf(['public']), ...this.all.slice(1).map(identifier)].join(', ');
+  }
+
+  /** The real value for `SET search_path = schemas`. */
+  pathOf(schemas: readonly string[]): string {
+    if (schemas.includes(everySchema)) return this.searchPath;
+    const listed = schemas.length > 0 ? schemas.map((name) => this.realName(name)) : [this.home];
+    return [...listed.map(identifier), ...this.registry.systemPath, ...this.extensionPath].join(', ');
+  }
+
+  realName(schema: string): string {
+    return this.realNames.get(schema) ?? schema;
+  }
+
+  writtenName(realSchema: string): string {
+    return [...this.realNames].find(([, name]) => name === realSchema)?.[0] ?? realSchema;
+  }
+
+  /** Returns the real name of a schema for the simulator's own objects. The caller creates it. */
+  claimHelperSchema(): string {
+    this.#helperSchema ??= this.registry.claim('inbox_sim', `inbox_sim_${this.database}`);
+    return this.#helperSchema;
+  }
+
+  /** The schemas that have a table, a function or a type of this name. */
+  schemasWith(name: string): ReadonlySet<string> {
+    this.#schemasByObject ??= groupByName(listDeclaredObjects(this.commands));
+    return this.#schemasByObject.get(name) ?? new Set();
+  }
+
+  /** Replaces the objects that the text of the definition showed with those in the catalog. */
+  setObjects(objects: readonly (readonly [schema: string, name: string])[]): void {
+    this.#schemasByObject = groupByName(objects);
+    this.#isFromCatalog = true;
+  }
+
+  /** The real schema for `qualifier.name`; null if the qualifier is neither a schema nor the database's name. */
+  resolve(qualifier: string, name: string): string | null {
+    const isDatabase = qualifier === this.database;
+    if (!this.realNames.has(qualifier) && isDatabase) return this.locate(name);
+    const schemas = this.schemasWith(name);
+    if (!schemas.has(qualifier)) {
+      this.#extensionHosts ??= listExtensionHosts(this.commands);
+      const extension = this.extensionObjects.get(name);
+      if (extension && this.#extensionHosts.has(qualifier)) return extension;
+      if (isDatabase && this.#isFromCatalog && schemas.size > 0) return this.locate(name);
+    }
+    return this.realNames.get(qualifier) ?? null;
+  }
+
+  /** The real schema for `database.name`: the only one with that name, or else `public`. */
+  locate(name: string): string {
+    const [only, second] = this.schemasWith(name);
+    if (only === undefined) return this.extensionObjects.get(name) ?? this.home;
+    return second === undefined ? this.realName(only) : this.home;
+  }
+}
+
+/** False if the definition certainly has only the schema `public`, and the default search path. */
+export function mayUseSchemas(definition: string): boolean {
+  return /schema|search_path/i.test(definition);
+}
+
+function groupByName(objects: readonly (readonly [schema: string, name: string])[]): Map<string, Set<string>> {
+  const schemas = new Map<string, Set<string>>();
+  for (const [schema, name] of objects) schemas.set(name, (schemas.get(name) ?? new Set<string>()).add(schema));
+  return schemas;
+}

@@ -1,0 +1,42 @@
+import { codeTokens, functionNameAt, isString } from './code.js';
+import { listItemsAt, spanOfTokens } from './commands.js';
+import { isName } from './defined-tables.js';
+import type { Span, Token } from './lexer.js';
+import { settingAt } from './setting-changes.js';
+import { isWord } from './split.js';
+
+/** The span is the text to replace: the list after SET, the string in `set_config`, or a whole RESET. */
+export interface PathSetting extends Span {
+  readonly form: 'list' | 'string' | 'reset';
+  /** Without the schemas that a scenario cannot create objects in. Empty for the default. */
+  readonly schemas: readonly string[];
+}
+
+const systemSchemas = ['', 'pg_catalog', 'pg_temp', '$user'];
+
+/** Finds where a command, or a clause of a function, sets `search_path` to a constant. */
+export function findPathSetting(tokens: readonly Token[]): PathSetting | null {
+  for (const index of tokens.keys()) {
+    const nameIndex = settingAt(tokens, index);
+    if (nameIndex >= 0 && tokens[nameIndex]?.value === 'search_path') return readSet(tokens, nameIndex);
+  }
+  if (!isWord(tokens[0], 'select', 'perform')) return null;
+  const callIndex = isWord(tokens[1], 'pg_catalog') ? 3 : 1;
+  if (functionNameAt(tokens, callIndex) !== 'set_config') return null;
+  const [_call, _opening, name, _comma, value, ...rest] = tokens.slice(callIndex);
+  // The rest is a comma, `is_local` and the closing parenthesis.
+  if (name?.value !== 'search_path' || !value || !isString(value) || rest.length !== 3) return null;
+  return { ...spanOfTokens([value]), form: 'string', schemas: toSchemas(codeTokens(value.value).filter(isName)) };
+}
+
+function readSet(tokens: readonly Token[], nameIndex: number): PathSetting | null {
+  if (isWord(tokens[0], 'reset')) return { ...spanOfTokens(tokens), form: 'reset', schemas: [] };
+  const items = listItemsAt(tokens, nameIndex + 2);
+  const isConstant = items.length > 0 && items.every((item) => isName(item) || isString(item));
+  if (!isConstant || isWord(tokens[nameIndex + 1], 'from') || isWord(tokens[nameIndex - 1], 'reset')) return null;
+  return { ...spanOfTokens(items), form: 'list', schemas: toSchemas(items) };
+}
+
+function toSchemas(items: readonly Token[]): string[] {
+  return items.flatMap((item) => (isWord(item, 'default') || systemSchemas.includes(item.value) ? [] : item.value));
+}

@@ -1,0 +1,54 @@
+import { changesOwner } from './adapted-sql.js';
+import { listItemsAt, type SqlCommand, spanOfTokens } from './commands.js';
+import { isName, nameAt, skipModifiers } from './defined-tables.js';
+import type { Token } from './lexer.js';
+import type { Edit } from './rewritten-sql.js';
+import { isWord } from './split.js';
+
+/** A predefined role that no session is a member of. */
+const otherRole = 'pg_read_server_files';
+const ownRoles = ['public', 'current_user', 'current_role', 'session_user'];
+
+/**
+ * Replaces the roles of each policy, which do not exist here. A session stands for the table's owner, so a policy applies
+ * to everyone if it names that role or one of its groups, and otherwise to nobody.
+ */
+export function replacePolicyRoles(commands: readonly SqlCommand[]): Edit[] {
+  const owners = new Map<string, string>();
+  const groups = new Map<string, string[]>();
+  for (const { tokens } of commands) {
+    if (changesOwner(tokens)) owners.set(tableAt(tokens, skipModifiers(tokens, 2)), tokens.at(-1)?.value ?? '');
+    for (const [member, group] of listMemberships(tokens)) groups.set(member, [...(groups.get(member) ?? []), group]);
+  }
+  return commands.flatMap(({ tokens, toEdit }) => {
+    const roles = findPolicyRoles(tokens);
+    if (roles.length === 0) return [];
+    const table = tableAt(tokens, tokens.findIndex((token) => isWord(token, 'on')) + 1);
+    const ownerRoles = new Set([...ownRoles, owners.get(table) ?? '']);
+    for (const role of ownerRoles) for (const group of groups.get(role) ?? []) ownerRoles.add(group);
+    return toEdit(spanOfTokens(roles), roles.some(({ value }) => ownerRoles.has(value)) ? 'PUBLIC' : otherRole);
+  });
+}
+
+function tableAt(tokens: readonly Token[], index: number): string {
+  const name = nameAt(tokens, index);
+  return `${name?.schema}.${name?.token.value}`;
+}
+
+function findPolicyRoles(tokens: readonly Token[]): Token[] {
+  if (!isWord(tokens[0], 'create', 'alter') || !isWord(tokens[1], 'policy')) return [];
+  const index = tokens.findIndex((token) => isWord(token, 'to', 'using', 'with', 'rename'));
+  const roles = isWord(tokens[index], 'to') ? listItemsAt(tokens, index + 1) : [];
+  return roles.every(isName) ? roles : [];
+}
+
+/** Reads `GRANT group TO member` and `CREATE ROLE member IN ROLE group`. */
+function listMemberships(tokens: readonly Token[]): (readonly [member: string, group: string])[] {
+  const pair = (members: readonly Token[], groups: readonly Token[]) =>
+    members.flatMap((member) => groups.map((group) => [member.value, group.value] as const));
+  const index = tokens.findIndex((token) => isWord(token, 'on', 'to', 'in'));
+  if (isWord(tokens[0], 'grant') && isWord(tokens[index], 'to'))
+    return pair(listItemsAt(tokens, index + 1), listItemsAt(tokens, 1));
+  const joinsGroups = isWord(tokens[0], 'create') && isWord(tokens[1], 'role', 'user') && isWord(tokens[index], 'in');
+  return joinsGroups ? pair(tokens.slice(2, 3), listItemsAt(tokens, index + 2)) : [];
+}
