@@ -5,10 +5,10 @@ title:
   ru: Как ломается обмен сообщениями
 about:
   en: >-
-    A reply is lost, a consumer crashes, an event arrives twice. The learning path takes one evening, about 110 minutes:
+    A reply is lost, a consumer crashes, an event arrives twice. The learning path takes one evening, about 115 minutes:
     watch each failure on real PostgreSQL and a simulated Kafka, then cause it or fix it yourself.
   ru: >-
-    Теряется ответ, падает консьюмер, событие приходит дважды. Маршрут рассчитан на один вечер, около 110 минут: вы увидите
+    Теряется ответ, падает консьюмер, событие приходит дважды. Маршрут рассчитан на один вечер, около 115 минут: вы увидите
     каждый сбой на настоящем PostgreSQL и симуляторе Kafka, а потом сами устроите его или исправите код.
 
 path:
@@ -59,8 +59,8 @@ path:
     minutes: 8
     challenge: mend-the-relay
   - lesson: two-billings-race
-    minutes: 10
-    challenge: two-billings
+    minutes: 15
+    challenge: [be-the-scheduler, two-billings]
   - lesson: poison-record
     minutes: 8
     challenge: get-past-the-bad-order

@@ -43,7 +43,7 @@ export function moveToEdit({ step, actor, operation, occurrence, fault }: Challe
   return { kind: 'fault', at: { step, actor, operation, nth: occurrence }, fault };
 }
 
-export function violatesGoal({ invariants }: Run, { invariant }: BreakChallenge): boolean {
+export function violatesGoal({ invariants }: Run, { invariant }: Pick<BreakChallenge, 'invariant'>): boolean {
   return invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
 

@@ -87,9 +87,11 @@ function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): S
   return toInvalidSolution(reader.diagnostics);
 }
 
-function explainShape(source: LineIndex, { kind, parts, faults }: Challenge, lang: Language): InvalidSolution {
+function explainShape(source: LineIndex, challenge: Challenge, lang: Language): InvalidSolution {
+  const { kind, parts, faults } = challenge;
   const starter: Record<string, object> =
     kind === 'break' ? { moves: [{ step: 1, operation: 'commit', fault: faults[0] }] } : {};
+  if (kind === 'schedule') starter.schedule = challenge.interleaved;
   for (const part of parts.filter(({ solution }) => solution !== null))
     starter[part.kind] = { ...starter[part.kind], [part.of]: `${part.start}\n` };
   const message = solutionMessages.wrongShape(Object.keys(starter).join(', '))[lang];
@@ -112,7 +114,7 @@ function locateSolution(solution: Solution, parsed: ParsedSolution, source: Line
       const firstLine = source.at(value.span.start).line + (isBlock ? 1 : 0);
       if (lines === 'same') texts[id] = '\n'.repeat(firstLine - 1) + texts[id];
     }
-  const moveLines = (parsed.moves?.value ?? []).map(({ span }) => source.at(span.start).line);
+  const moveLines = (parsed.moves?.value ?? parsed.schedule ?? []).map(({ span }) => source.at(span.start).line);
   return { ...solution, texts, unpaddedTexts: solution.texts, source, locations, moveLines };
 }
 

@@ -36,6 +36,11 @@ export function formatBreakSolution(challengeId: string, moves: readonly Pick<Fa
   return `${lines.join('\n')}\n`;
 }
 
+export function formatScheduleSolution(challengeId: string, schedule: readonly string[]): string {
+  const turns = schedule.map((process) => `  - ${process}\n`).join('');
+  return `${challengeMark}${challengeId}\nschedule:${turns ? '' : ' []'}\n${turns}`;
+}
+
 function formatBlock(text: string): string {
   // An empty value would mean the starter code.
   if (text.trim() === '') return '" "';

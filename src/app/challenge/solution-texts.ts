@@ -3,6 +3,7 @@
 const resultPhrases = {
   won: { en: 'wins', ru: 'проходит проверку' },
   lost: { en: 'loses', ru: 'не проходит проверку' },
+  open: { en: 'ends while a process can still run', ru: 'заканчивается раньше, чем код процессов' },
   mistake: { en: 'cannot run', ru: 'не запускается' },
   undecided: { en: 'gets no verdict', ru: 'осталось без вердикта' },
 };

@@ -4,12 +4,13 @@
 import { present } from '../../common/base/assert.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Challenge, Solution } from '../../simulator/scenario/challenge.js';
+import type { Challenge, ScheduleChallenge, Solution } from '../../simulator/scenario/challenge.js';
 import type { LoadedScenario } from '../load.js';
 import { type AttackResult, attack } from './attack.js';
 import type { PartTexts } from './edited-challenge.js';
 import { gradeMoves, type MovesResult } from './grade-moves.js';
 import { type BreakChallenge, runWithoutMoves, violatesGoal, winningMoves } from './moves.js';
+import { gradeSchedule, type ScheduleGrade } from './schedule.js';
 import { solutionMessages } from './solution-texts.js';
 import { challengeTexts } from './texts.js';
 
@@ -21,6 +22,7 @@ export function solutionTexts({ parts }: Challenge): PartTexts {
 export async function validateChallenge(loaded: LoadedScenario, server: DatabaseServer): Promise<LocalText[]> {
   const challenge = present(loaded.scenario.challenge, 'challenge');
   if (challenge.kind === 'break') return validateBreakChallenge(loaded, challenge, server);
+  if (challenge.kind === 'schedule') return validateScheduleChallenge(loaded, challenge, server);
   const starterResult = await attack(loaded, {}, server);
   const solutionResult = await attack(loaded, solutionTexts(challenge), server);
   const startProblem = starterResult.kind === 'won' ? challengeTexts.startWins : challengeTexts.startCannotRun;
@@ -34,7 +36,7 @@ export async function validateChallenge(loaded: LoadedScenario, server: Database
 /** A solution that cannot run, or gets no verdict, neither wins nor loses. */
 async function checkTestSolutions(
   { testSolutions }: Challenge,
-  grade: (solution: Solution) => Promise<AttackResult | MovesResult>,
+  grade: (solution: Solution) => Promise<AttackResult | MovesResult | ScheduleGrade>,
 ): Promise<LocalText[]> {
   const problems: LocalText[] = [];
   for (const solution of testSolutions) {
@@ -47,7 +49,7 @@ async function checkTestSolutions(
   return problems;
 }
 
-function withReason(text: LocalText, result: AttackResult | MovesResult): LocalText {
+function withReason(text: LocalText, result: AttackResult | MovesResult | ScheduleGrade): LocalText {
   if (!('why' in result)) return text;
   if ('what' in result)
     return {
@@ -73,4 +75,12 @@ async function validateBreakChallenge(loaded: LoadedScenario, challenge: BreakCh
     ...(shorterMoveTexts ? [challengeTexts.shorter(shorterMoveTexts.join(', '))] : []),
     ...(await checkTestSolutions(challenge, ({ moves }) => gradeMoves(start, moves, challenge, server))),
   ];
+}
+
+async function validateScheduleChallenge(loaded: LoadedScenario, challenge: ScheduleChallenge, server: DatabaseServer) {
+  const start = await runWithoutMoves(loaded, server);
+  if (violatesGoal(start.run, challenge)) return [challengeTexts.startWins];
+  const solutionResult = await gradeSchedule(loaded, challenge, challenge.solution, server);
+  if (solutionResult.kind !== 'won') return [withReason(challengeTexts.solutionLoses, solutionResult)];
+  return checkTestSolutions(challenge, ({ schedule }) => gradeSchedule(loaded, challenge, schedule, server));
 }

@@ -5,6 +5,10 @@ export const challengeTexts = {
     en: 'The simulator cannot run one of your statements here. The solution may be correct on a real server. Try another approach.',
     ru: 'Симулятор не может выполнить здесь один из ваших запросов. На настоящем сервере решение вполне может быть верным. Попробуйте другой способ.',
   },
+  orderRefused: {
+    en: 'The simulator cannot run the statements in this order, so there is no verdict. Try another order.',
+    ru: 'Симулятор не может выполнить запросы в таком порядке, поэтому вердикта нет. Попробуйте другой порядок.',
+  },
   endless: {
     en: 'A statement or a loop does not terminate, or produces too much data, so there is no verdict.',
     ru: 'Какой-то запрос или цикл не заканчивается или создаёт слишком много данных, поэтому вердикта нет.',

@@ -12,6 +12,7 @@ import { describeVocabulary } from '../challenge/fields.js';
 import { type BreakChallenge, findMoveTargets, moveToEdit } from '../challenge/moves.js';
 import type { LoadedScenario } from '../load.js';
 import { indexMoments } from './choices.js';
+import { buildStartBoard } from './schedule.js';
 
 /**
  * Builds the challenge data for the page, or returns undefined for an ordinary scenario. `picture` shows the report's
@@ -36,6 +37,10 @@ export function toPageChallenge(
   // `mend` is the stored name of a fix challenge.
   if (challenge.kind === 'mend')
     return { ...commonFields, kind: 'mend', concurrencyLesson: findConcurrencyLesson(currentCourse(), file.target) };
+  if (challenge.kind === 'schedule') {
+    const board = buildStartBoard(scenario, challenge, picture);
+    return { ...commonFields, kind: 'schedule', board, solution: challenge.solution };
+  }
   const start = uneditedRun({ source: file.text, scenario, branch: run.branch.name, variant: null, processes: 1 }, run);
   const solution = challenge.solution.map(toPageMove);
   return { ...commonFields, kind: 'break', operations: listFaultableOperations(start, challenge, picture), solution };

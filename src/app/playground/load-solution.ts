@@ -13,11 +13,13 @@ import { toPageMove } from './challenge-page.js';
 import type { PlaygroundContext } from './context.js';
 import { executeSpec, withExplainedErrors } from './execute-spec.js';
 import type { Source } from './run-spec.js';
+import { playSchedule } from './schedule.js';
 import { loadSource } from './source.js';
 
 export interface PageSolution {
   readonly texts: PartTexts;
   readonly moves: readonly PageMove[];
+  readonly schedule: readonly string[];
 }
 
 /**
@@ -43,5 +45,11 @@ export async function loadSolution(
     const result = await withExplainedErrors(gradeMoves(edited, file.moves, challenge, server), loaded);
     if (result.kind === 'mistake') return describeErrors(locateMoveError(result, file, lang));
   }
-  return { texts: file.unpaddedTexts, moves: file.moves.map(toPageMove) };
+  const { schedule } = file;
+  if (challenge?.kind === 'schedule') {
+    const grade = await playSchedule({ source, schedule }, context);
+    if (grade.kind === 'mistake') return describeErrors(locateMoveError(grade, file, lang));
+    if (grade.kind === 'undecided') return { errors: [grade.why[lang]] };
+  }
+  return { texts: file.unpaddedTexts, moves: file.moves.map(toPageMove), schedule };
 }

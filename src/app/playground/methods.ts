@@ -8,6 +8,7 @@ import { loadSolution } from './load-solution.js';
 import { play } from './play.js';
 import { query } from './query.js';
 import { report } from './report.js';
+import { playSchedule } from './schedule.js';
 import { search } from './search.js';
 import { sourceText } from './source.js';
 
@@ -20,6 +21,7 @@ export const playgroundMethods = {
   loadSolution,
   play,
   playMoves,
+  playSchedule,
   query,
   keep,
   report,

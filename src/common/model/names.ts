@@ -7,6 +7,9 @@ const SQL_OPERATIONS = ['begin', 'commit', 'rollback', 'sql'] as const;
  */
 export const IMPLICIT_COMMIT = 'implicit-commit';
 
+/** In `until`, stands for the first operation of whichever line of inline code runs next. */
+export const NEXT_LINE = 'next-line';
+
 export function isCommit(operation: Operation): boolean {
   return operation === 'commit' || operation === IMPLICIT_COMMIT;
 }

@@ -2,6 +2,7 @@
 
 import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
+import type { ScheduleBoard } from '../picture/schedule-board.js';
 
 export interface PagePart {
   readonly id: string;
@@ -53,6 +54,7 @@ export type PageChallenge = {
   readonly parts: readonly PagePart[];
 } & (
   | { readonly kind: 'break'; readonly operations: readonly PageOperation[]; readonly solution: readonly PageMove[] }
+  | { readonly kind: 'schedule'; readonly board: ScheduleBoard; readonly solution: readonly string[] }
   /** The student fixes the code. `concurrencyLesson` is the number of a later lesson that adds a second instance. */
   | { readonly kind: 'mend'; readonly concurrencyLesson: number | null }
 );

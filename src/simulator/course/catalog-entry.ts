@@ -16,7 +16,7 @@ export function toCatalogEntry({ id, title, teaches, processes, actors, branches
     teaches: teaches ?? title,
     variants: [...new Set([...defaults, ...programVariants.map(({ name }) => name)])],
     questions: courseQuestions(id, collectAuthoredQuestions(branches), (text) => withFormerNames(text, { actors })),
-    ...(challenge && { challenge: challenge.kind }),
+    ...(challenge && { challenge: challenge.kind === 'mend' ? 'mend' : 'break' }),
     // Scenario files call a fix challenge `mend`.
     ...(challenge?.kind === 'mend' && { testedPrograms: listTestedPrograms({ processes, challenge }) }),
   };

@@ -22,11 +22,13 @@ export interface ChallengeMove {
   readonly fault: FaultKind;
 }
 
-/** An attempt at a challenge: texts for a fix challenge, or moves for a break challenge. */
+/** An attempt at a challenge: texts for a fix challenge, and moves or a schedule for a break challenge. */
 export interface Solution {
   /** By part id. A missing part keeps its starter code. */
   readonly texts: Readonly<Record<string, string>>;
   readonly moves: readonly ChallengeMove[];
+  /** The process that runs a line, for each turn. */
+  readonly schedule: readonly string[];
 }
 
 /** An entry of `must-win` or `must-lose`. */
@@ -72,6 +74,14 @@ export type Challenge = {
 } & (
   | { readonly kind: 'break'; readonly invariant: string; readonly solution: readonly ChallengeMove[] }
   | {
+      /** A break challenge without faults, in which the student chooses whose line runs next. */
+      readonly kind: 'schedule';
+      readonly invariant: string;
+      /** The processes that the student runs. The first branch ends with a `run` step for each, in this order. */
+      readonly interleaved: readonly string[];
+      readonly solution: Solution['schedule'];
+    }
+  | {
       /** The stored name of a fix challenge. */
       readonly kind: 'mend';
       readonly maxFaults: number;
@@ -89,3 +99,4 @@ export type Challenge = {
 );
 
 export type FixChallenge = Challenge & { readonly kind: 'mend' };
+export type ScheduleChallenge = Challenge & { readonly kind: 'schedule' };

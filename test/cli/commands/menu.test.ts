@@ -38,14 +38,14 @@ describe('inbox-sim without a command', () => {
   test('opens the next lesson, and saves it along with the position in the course', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal([], { cwd });
-      await terminal.shown(/\(0 of 11 lessons done, ~110 min left\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
+      await terminal.shown(/\(0 of 11 lessons done, ~115 min left\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
       terminal.choose(entries.next);
       await terminal.shown(/Kafka from zero.*\. How do you want to take it\?[\s\S]*↑ ↓/);
       // Move up from the quiz entry to watch the lesson instead.
       terminal.press('\u001b[A\r');
       await terminal.shown(/\$ inbox-sim run kafka-from-zero[\s\S]*q quit/);
       terminal.press('a');
-      await terminal.shown(/\(1 of 11 lessons done, ~106 min left\)[\s\S]*next challenge: [\s\S]*↑ ↓/);
+      await terminal.shown(/\(1 of 11 lessons done, ~111 min left\)[\s\S]*next challenge: [\s\S]*↑ ↓/);
       const progress = readFileSync(join(cwd, 'inbox-sim/progress.json'), 'utf8');
       expect(JSON.parse(progress)).toEqual({ version: 1, done: ['kafka-from-zero'], last: 'kafka-from-zero' });
       terminal.choose(entries.path);
@@ -210,7 +210,7 @@ describe('inbox-sim without a command', () => {
       writeFileSync(join(cwd, 'inbox-sim'), '');
       const terminal = new OnTerminal(['--plain'], { cwd });
       await terminal.shown(
-        /\(0 of 11 lessons done, ~110 min left\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 10 \[1\]: /,
+        /\(0 of 11 lessons done, ~115 min left\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 10 \[1\]: /,
       );
       terminal.press('\r');
       await terminal.shown(
@@ -222,7 +222,7 @@ describe('inbox-sim without a command', () => {
         terminal.press('2\r');
       }
       await terminal.shown(
-        /Correct answers: 1 of 2\.[\s\S]*\(1 of 11 lessons done, ~106 min left\)[\s\S]*A number from 1 to 10 \[1\]: /,
+        /Correct answers: 1 of 2\.[\s\S]*\(1 of 11 lessons done, ~111 min left\)[\s\S]*A number from 1 to 10 \[1\]: /,
       );
       terminal.press('10\r');
       expect(await terminal.ended).toBe(0);

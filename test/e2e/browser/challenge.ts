@@ -54,6 +54,17 @@ export class Student {
     return this.end();
   }
 
+  /** Runs one line of each process in turn, without waiting in between. */
+  async runLines(schedule: readonly string[]): Promise<void> {
+    const before = Number(await this.page.locator('[data-turns]').getAttribute('data-turns'));
+    for (const process of schedule) await this.press(this.page.locator(`[data-turn=${process}]`));
+    await this.waitForTurns(before + schedule.length);
+  }
+
+  waitForTurns(count: number): Promise<void> {
+    return this.page.locator(`[data-turns="${count}"]`).waitFor({ timeout });
+  }
+
   end(): Promise<string | null> {
     return this.result.getAttribute('data-result', { timeout });
   }

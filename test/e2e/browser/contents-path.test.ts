@@ -11,7 +11,7 @@ it('navigates from the contents through a lesson to its challenge, and shows lea
   const { address } = await startOpen(['--port', '0']);
   const page = await open(address, { viewport: phone });
   const player = new Player(page);
-  await page.getByText('11 lessons, about 110 minutes').waitFor();
+  await page.getByText('11 lessons, about 115 minutes').waitFor();
   const firstScreen = await Promise.all(['.duplicate', '.start'].map((part) => page.locator(part).boundingBox()));
   for (const box of firstScreen) expect((box?.y ?? Number.NaN) + (box?.height ?? 0)).toBeLessThan(phone.height);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
@@ -23,7 +23,7 @@ it('navigates from the contents through a lesson to its challenge, and shows lea
 
   await page.goto(address);
   expect(await page.locator('.start').getAttribute('href')).toBe(`${address}make-boris-pay-twice.html#lang=en`);
-  expect(await page.locator('.intro .totals').textContent()).toBe('Learning path: ~106 min left');
+  expect(await page.locator('.intro .totals').textContent()).toBe('Learning path: ~111 min left');
   expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
 
   const path = { ...bundledCourse(), chapters: [] };
@@ -31,7 +31,7 @@ it('navigates from the contents through a lesson to its challenge, and shows lea
   const progress = { done, wins: wins?.slice(1), solutions: wins?.slice(0, 1) };
   await page.evaluate(`localStorage.setItem('inbox-sim:progress:inbox-sim', '${JSON.stringify(progress)}')`);
   await page.reload();
-  expect(await page.locator('[data-won]').count()).toBe(11);
+  expect(await page.locator('[data-won]').count()).toBe(12);
   expect(await page.locator('.intro .totals').textContent()).toBe(
     'You finished the learning path. The rest is optional.',
   );

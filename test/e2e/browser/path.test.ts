@@ -82,6 +82,12 @@ async function play(student: Student, id: string, lang: Language): Promise<void>
   const challenge = present(scenario.challenge, 'challenge');
   const teaches = present(scenario.teaches, 'conclusion')[lang];
   expect(await page.locator('.challenge-goal p').textContent()).toBe(challenge.goal[lang]);
+  if (challenge.kind === 'schedule') {
+    await student.waitForPostgres();
+    await student.runLines(challenge.solution);
+    expect(await student.result.textContent()).toContain(teaches);
+    return;
+  }
   const code = await page.locator('.editor-text, [open] .challenge-listing').first().boundingBox();
   expect.soft((code?.y ?? Number.NaN) + (code?.height ?? 0), id).toBeLessThan(page.viewportSize()?.height ?? 0);
   await student.waitForPostgres();

@@ -51,10 +51,10 @@ twins: [[two, deep]]
 homework: [{ title: Late, text: X }]
 `);
 
-test('the bundled path takes 110 minutes, as the course says, and has every bundled challenge', () => {
+test('the bundled path takes 115 minutes, as the course says, and has every bundled challenge', () => {
   const bundled = bundledCourse();
-  expect(totalMinutes(pathStops(bundled))).toBe(110);
-  for (const text of Object.values(bundled.about ?? { en: '' })) expect(text).toContain(' 110 ');
+  expect(totalMinutes(pathStops(bundled))).toBe(115);
+  for (const text of Object.values(bundled.about ?? { en: '' })) expect(text).toContain(' 115 ');
   expect(idsOf(courseChallenges(bundled)).toSorted()).toEqual(bundledChallengeIds());
   expect(bundled.chapters.filter(({ audience }) => !audience)).toEqual([]);
 });

@@ -19,6 +19,7 @@ import { BreakGame } from './break-game.js';
 import { draftPath } from './draft.js';
 import { FixGame } from './fix-game.js';
 import { type Game, type GameContext, runToEnd } from './game.js';
+import { ScheduleGame } from './schedule-game.js';
 import { Screen } from './screen.js';
 
 type Command = ScenarioCommand<RunFlags>;
@@ -40,7 +41,7 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
     const savesDraft = isTerminal && flags.progress !== false;
     const game = newGame({ loaded, screen, server }, savesDraft);
     try {
-      game.showStart();
+      await game.showStart();
       if (!isTerminal) await screen.flush();
       const hasInput = isTerminal || (await pipedInput?.hasLine());
       if (hasInput) {
@@ -64,6 +65,7 @@ function newGame(context: GameContext, savesDraft: boolean): Game {
   const { scenario } = context.loaded;
   const challenge = present(scenario.challenge, 'challenge');
   if (challenge.kind === 'break') return new BreakGame(context, challenge);
+  if (challenge.kind === 'schedule') return new ScheduleGame(context, challenge);
   return new FixGame(context, challenge, savesDraft ? draftPath(scenario.id, challenge.parts) : null);
 }
 

@@ -17,7 +17,7 @@ export interface Game {
   readonly isOwnWork: boolean;
   /** Offers to save the solution to a file. @throws PromptCancelled */
   offerToSave(): Promise<void>;
-  showStart(): void;
+  showStart(): Promise<void> | void;
   /** Shows the main menu. @throws PromptCancelled */
   chooseAction(): Promise<Action>;
   /** Called if the student quits without winning. */

@@ -12,7 +12,7 @@ import { highlight, type SyntaxSpan } from './highlight.js';
 
 export function goalLines({ title }: Scenario, { kind, goal }: Challenge, format: Formatter): string[] {
   const { language, paint } = format;
-  const heading = `${title[language]} · ${challengeWordings[language].kinds[kind]}`;
+  const heading = `${title[language]} · ${challengeWordings[language].kinds[kind === 'mend' ? kind : 'break']}`;
   return [...format.prose(heading, 0).map(paint.heading), ...format.prose(goal[language], 0)];
 }
 

@@ -2,7 +2,7 @@ import { faultButtons } from '../../../output/wording/fault-names.js';
 
 const en = {
   /** `mend` is the stored name of a fix challenge. */
-  kinds: { break: 'Break it', mend: 'Fix it' },
+  kinds: { break: 'Break it', schedule: 'Break it', mend: 'Fix it' },
   task: 'The task',
   isWon: 'won',
   part: { code: (name: string) => `${name} code`, schema: (name: string) => `${name} tables` },
@@ -89,7 +89,7 @@ const en = {
 };
 
 const ru: typeof en = {
-  kinds: { break: 'Сломайте', mend: 'Исправьте' },
+  kinds: { break: 'Сломайте', schedule: 'Сломайте', mend: 'Исправьте' },
   task: 'Задача',
   isWon: 'решена',
   part: { code: (name) => `Код ${name}`, schema: (name) => `Таблицы ${name}` },

@@ -69,7 +69,7 @@ function useViewChange(view: Game['view']): void {
   }, [view]);
 }
 
-function Home({ game: { course, isEmbedded, lang } }: { game: Game }) {
+export function Home({ game: { course, isEmbedded, lang } }: { game: Game }) {
   if (isEmbedded)
     return (
       <a class="link" href={`${location.pathname}#lang=${lang}`} target="_blank" rel="noopener">

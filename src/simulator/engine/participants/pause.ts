@@ -1,4 +1,4 @@
-import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js';
+import { IMPLICIT_COMMIT, NEXT_LINE, type Operation } from '../../../common/model/names.js';
 import { matchesSite } from '../../../common/model/operation-site.js';
 import type { StopCondition } from '../../scenario/steps/world/run.js';
 
@@ -17,9 +17,10 @@ export class PauseCounter {
   }
 
   /** Counts an operation and returns whether to pause before it. */
-  reaches(operation: Operation, codeLine?: number): boolean {
+  reaches(operation: Operation, codeLine?: number, startsLine = false): boolean {
     const { until } = this;
     if (typeof until !== 'object') return true;
+    if (until.operation === NEXT_LINE) return startsLine;
     if (!matchesSite(until, { operation, codeLine })) return false;
     this.#occurrences++;
     return this.#occurrences === until.occurrence;

@@ -36,6 +36,8 @@ interface ProcessIncarnation extends Clients {
   waiting: boolean;
   pause: PauseCounter | null;
   codeLine: number | null;
+  /** Whether that line has sent nothing yet. A BEGIN with an isolation level sends two statements. */
+  startsLine: boolean;
   readonly wait: NotificationWait;
   /** See `whenResumed`. */
   onResumed: ((end: UnitRunResult) => Promise<void>) | null;
@@ -89,6 +91,7 @@ export class Process extends Participant<ProcessIncarnation> {
       waiting: false,
       pause: null,
       codeLine: null,
+      startsLine: false,
       wait: new NotificationWait(world, connections),
       onResumed: null,
     };
@@ -210,7 +213,8 @@ export class Process extends Participant<ProcessIncarnation> {
       incarnation.pausedCall = null;
       const mayPause = !wasPaused && !driverCall?.isPassive;
       const codeLine = incarnation.codeLine ?? undefined;
-      const reachesPause = mayPause && pause?.reaches(signal.call.name, codeLine);
+      const reachesPause = mayPause && pause?.reaches(signal.call.name, codeLine, incarnation.startsLine);
+      incarnation.startsLine = false;
       if (reachesPause || incarnation.wait.isAsleep) {
         incarnation.pausedCall = signal;
         return reachesPause ? 'paused' : 'handled';
@@ -276,6 +280,7 @@ export class Process extends Participant<ProcessIncarnation> {
       inline: {
         atLine: (line) => {
           incarnation.codeLine = line;
+          incarnation.startsLine = line !== null;
         },
         reportFailure: (missingName) => world.recorder.emit({ kind: 'code-failed', actor: name, missingName }),
         identifyRecord: (record) => world.recorder.eventIdOf(record) ?? recordName(record),

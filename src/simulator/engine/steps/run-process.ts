@@ -1,5 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
-import { isApplied } from '../../../common/model/names.js';
+import { isApplied, NEXT_LINE } from '../../../common/model/names.js';
 import { siteText } from '../../../common/model/operation-site.js';
 import { recordName } from '../../../common/model/record.js';
 import type { StopCondition } from '../../scenario/steps/world/run.js';
@@ -17,7 +17,7 @@ export async function runOneUnit(
   const onEnd = (result: UnitRunResult) => {
     if (result === 'waiting') process.whenResumed(async (laterResult) => onEnd(laterResult));
     // Record a skip if the unit ended without reaching `until`. A crash does not count: the step's fault caused it.
-    else if (until && result !== 'paused' && result !== 'dead') {
+    else if (until && until.operation !== NEXT_LINE && result !== 'paused' && result !== 'dead') {
       const { occurrence } = until;
       const subject = siteText(until);
       const handlerFlag = process.spec.externalHandler && ({ byExternalHandler: true } as const);

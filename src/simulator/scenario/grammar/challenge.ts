@@ -35,6 +35,7 @@ export const solution = mapping({
     'The faults that violate the invariant in "break". Their count is shown as the minimum needed.',
     withSpan(list(move)),
   ),
+  schedule: optionalKey('With "interleave": the process that runs its next line, for each turn.', list(text)),
   schema: optionalKey(
     'The fixed SQL, by database. The student may edit the listed schemas. An empty value means that the starter SQL is already correct.',
     entries(text, orNothing(text)),
@@ -71,6 +72,10 @@ export const challenge = mapping({
   break: optionalKey(
     'The invariant that the student must violate. Without it, the student fixes the code until all invariants hold.',
     text,
+  ),
+  interleave: optionalKey(
+    'With "break": the processes that the student runs line by line, in any order, instead of injecting faults.',
+    oneOrMore(text),
   ),
   faults: optionalKey(
     "The faults that the student may inject, or that the student's code is tested with. The default is all faults except delays.",

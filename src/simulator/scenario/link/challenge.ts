@@ -10,7 +10,8 @@ import type { ParsedChallenge } from '../grammar/challenge.js';
 import { listInvariants, type Scenario } from '../scenario.js';
 import { linkConditions } from './challenge-conditions.js';
 import { readCode } from './code.js';
-import { linkMoves, linkTestSolutions } from './solution.js';
+import { linkInterleaved } from './interleave.js';
+import { linkMoves, linkSchedule, linkTestSolutions } from './solution.js';
 
 /** Kept small because `test` tries every shorter list of moves. */
 const maxMoves = 3;
@@ -52,17 +53,19 @@ const problemTexts = {
 
 export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reader: Reader): Challenge {
   const { solution } = parsed;
-  // `mend` is the stored name of a fix challenge.
-  const kind = parsed.break ? 'break' : 'mend';
+  const kind = detectKind(parsed);
   const reportProblem = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
   const faults = parsed.faults?.map(({ value }) => value) ?? defaultFaults;
   const parts = linkParts(parsed, scenario, reader);
+  const interleaved = linkInterleaved(parsed, scenario, reader);
+  const rules = { kind, faults, parts, interleaved };
+  const schedule = linkSchedule(solution, rules, reader);
   const common = {
     goal: toLocalText(parsed.goal),
     hints: (parsed.hints ?? []).map(toLocalText),
     faults,
     parts,
-    testSolutions: linkTestSolutions(parsed, { kind, faults, parts }, scenario, reader),
+    testSolutions: linkTestSolutions(parsed, rules, scenario, reader),
   };
   const steps = scenario.branches.flatMap((branch) => branch.steps);
   const isActor = (name: string) => scenario.actors.some((actor) => actor.name === name);
@@ -73,7 +76,8 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
   const moves = solution.moves?.value ?? [];
   const hasTexts = Boolean(solution.schema?.length || solution.code?.length);
   if (!parsed.break) {
-    if (!hasTexts || solution.moves) reportProblem(firstCharacterOf(solution.span), problemTexts.needsCode);
+    if (kind === 'mend' && (!hasTexts || solution.moves))
+      reportProblem(firstCharacterOf(solution.span), problemTexts.needsCode);
     return {
       ...common,
       kind: 'mend',
@@ -86,13 +90,20 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       losses: linkLosses(parsed, scenario, reader),
     };
   }
-  if (hasTexts || moves.length === 0 || moves.length > maxMoves)
+  if (kind === 'break' && (hasTexts || moves.length === 0 || moves.length > maxMoves))
     reportProblem(firstCharacterOf(solution.span), problemTexts.needsMoves);
   if (parsed.scripted || parsed.losses || parsed.outage || parsed.backlog)
     reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyForFix);
   const names = scenario.branches.slice(0, 1).flatMap(listInvariants);
   if (!names.includes(parsed.break.value)) reader.unknownName('invariant', parsed.break, names);
+  if (kind === 'schedule') return { ...common, kind, invariant: parsed.break.value, interleaved, solution: schedule };
   return { ...common, kind: 'break', invariant: parsed.break.value, solution: linkMoves(solution, scenario, reader) };
+}
+
+function detectKind(parsed: ParsedChallenge): Challenge['kind'] {
+  if (parsed.interleave) return 'schedule';
+  // `mend` is the stored name of a fix challenge.
+  return parsed.break ? 'break' : 'mend';
 }
 
 function linkScripted({ scripted }: ParsedChallenge, { branches }: Scenario, reader: Reader): string[] {

@@ -8,7 +8,7 @@ import { firstCharacterOf } from '../first-character.js';
 import type { ParsedChallenge, ParsedSolution } from '../grammar/challenge.js';
 import type { Scenario } from '../scenario.js';
 
-type ChallengeRules = Pick<Challenge, 'kind' | 'faults' | 'parts'>;
+type ChallengeRules = Pick<Challenge, 'kind' | 'faults' | 'parts'> & { readonly interleaved?: readonly string[] };
 
 const problemTexts = {
   needsMoves: {
@@ -18,6 +18,14 @@ const problemTexts = {
   needsCode: {
     en: 'this challenge is solved by editing code, so the solution needs "schema" or "code", and no "moves"',
     ru: 'в этой задаче нужно исправить код, поэтому в решении должен быть "schema" или "code" и не должно быть "moves"',
+  },
+  needsSchedule: {
+    en: 'this challenge is solved by choosing whose line runs next, so the solution needs only "schedule"',
+    ru: 'в этой задаче нужно выбирать, чья строка выполнится следующей, поэтому в решении нужен только "schedule"',
+  },
+  needsInterleave: {
+    en: '"schedule" solves only a challenge with "interleave"',
+    ru: '"schedule" подходит только для задачи с "interleave"',
   },
   notEditable: (path: string, editable: string) => ({
     en: `${path} is not editable in this challenge; you can edit ${editable}`,
@@ -47,6 +55,21 @@ export function linkMoves({ moves }: ParsedSolution, { branches }: Scenario, rea
   });
 }
 
+export function linkSchedule(
+  parsed: ParsedSolution,
+  { kind, interleaved = [] }: ChallengeRules,
+  reader: Reader,
+): string[] {
+  const { schedule, moves, schema, code, span } = parsed;
+  const report = (why: LocalText) => reader.report('wrong-challenge', firstCharacterOf(span), { why });
+  if (kind !== 'schedule' && schedule) report(problemTexts.needsInterleave);
+  if (kind === 'schedule' && (!schedule || moves || schema || code)) report(problemTexts.needsSchedule);
+  // An invalid "interleave" was already reported.
+  if (!schedule || interleaved.length === 0) return [];
+  for (const name of schedule) if (!interleaved.includes(name.value)) reader.unknownName('process', name, interleaved);
+  return schedule.map(({ value }) => value);
+}
+
 /** Checks that a solution changes only what a student may change. Its code is checked when it is graded. */
 export function linkSolution(
   parsed: ParsedSolution,
@@ -57,12 +80,14 @@ export function linkSolution(
   const report = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
   const solutionStart = firstCharacterOf(parsed.span);
   const hasTexts = Boolean(parsed.schema?.length || parsed.code?.length);
+  const schedule = linkSchedule(parsed, rules, reader);
+  if (rules.kind === 'schedule') return { texts: {}, moves: [], schedule };
   if (rules.kind === 'break') {
     if (hasTexts || !parsed.moves) report(solutionStart, problemTexts.needsMoves);
     for (const { fault } of parsed.moves?.value ?? [])
       if (!rules.faults.includes(fault.value))
         report(fault.span, problemTexts.faultNotAllowed(fault.value, rules.faults.join(', ')));
-    return { texts: {}, moves: linkMoves(parsed, scenario, reader) };
+    return { texts: {}, moves: linkMoves(parsed, scenario, reader), schedule };
   }
   if (!hasTexts || parsed.moves) report(solutionStart, problemTexts.needsCode);
   const editable = rules.parts.filter(({ solution }) => solution !== null);
@@ -74,7 +99,7 @@ export function linkSolution(
       if (!part) report(name.span, problemTexts.notEditable(`${kind}.${name.value}`, editablePaths || '-'));
       else if (value) texts[part.id] = value.value.trimEnd();
     }
-  return { texts, moves: [] };
+  return { texts, moves: [], schedule };
 }
 
 export function linkTestSolutions(

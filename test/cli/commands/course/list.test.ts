@@ -67,7 +67,7 @@ test('the learning path and the chapters can be listed separately, and JSON list
   expect(await themesIn()).toEqual([...(await themesIn('path')), ...(await themesIn('deeper'))]);
   expect(await themesIn()).toHaveLength(courseIds().length);
   expect((await cli(['list', 'path'])).out).toMatch(
-    /^Learning path: 11 lessons, about 110 minutes\n.*\n +☆ make-boris-pay-twice · [\s\S]*The rest is optional\.\n$/,
+    /^Learning path: 11 lessons, about 115 minutes\n.*\n +☆ make-boris-pay-twice · [\s\S]*The rest is optional\.\n$/,
   );
   expect((await cli(['list', 'deeper'])).out.match(/^ {3}Read this if/gm)).toHaveLength(course.chapters.length);
 });

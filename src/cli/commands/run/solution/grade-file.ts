@@ -13,6 +13,7 @@ import type { RunFlags } from '../run-flags.js';
 import type { GradeOrErrors } from './grade.js';
 import { gradeBreakSolution } from './grade-break.js';
 import { type AttackRunner, gradeFixSolution } from './grade-fix.js';
+import { gradeScheduleSolution } from './grade-schedule.js';
 
 /** The context of a game that never prompts or pauses. */
 export function createGradingContext(
@@ -30,6 +31,7 @@ export async function gradeFile(path: string, context: GameContext, runAttack: A
   const challenge = present(context.loaded.scenario.challenge, 'challenge');
   const file = readSolutionFile(path, context.loaded, limits.scenarioBytes);
   if ('errors' in file) return file;
+  if (challenge.kind === 'schedule') return gradeScheduleSolution(file, challenge, context);
   return challenge.kind === 'break'
     ? gradeBreakSolution(file, challenge, context)
     : gradeFixSolution(file, challenge, context, runAttack);

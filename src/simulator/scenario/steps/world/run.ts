@@ -1,7 +1,7 @@
 import { isScalar } from 'yaml';
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
-import { IMPLICIT_COMMIT, type Operation } from '../../../../common/model/names.js';
+import { IMPLICIT_COMMIT, NEXT_LINE, type Operation } from '../../../../common/model/names.js';
 import { type OperationSite, siteText } from '../../../../common/model/operation-site.js';
 import type { LocalText } from '../../../../common/model/text.js';
 import { type Entry, entries, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
@@ -85,7 +85,7 @@ export const run = defineWorldStep({
     const isPauseMissed = eventsOf(step.events, 'step-skipped').some(({ why, of }) => why === 'never-came' && !of);
     const place = codeLine ? { en: `line ${codeLine}`, ru: `строкой ${codeLine}` } : { en: until, ru: until };
     const withPause = ({ en, ru }: LocalText) =>
-      until === undefined || isPauseMissed
+      until === undefined || until === NEXT_LINE || isPauseMissed
         ? { en, ru }
         : { en: `${en}, pauses before ${place.en}`, ru: `${ru}, пауза перед ${place.ru}` };
     if (request !== undefined)
@@ -159,6 +159,8 @@ function linkUntil(
   }
   if (operation.value === 'idle')
     return occurrence ? reader.wrongValue(occurrence.span, 'occurrence-of-operation') : 'idle';
+  if (operation.value === NEXT_LINE && !occurrence && process.programOptions.code !== undefined)
+    return { operation: NEXT_LINE, occurrence: 1 };
   const stopPoints = ['idle', ...targetableOperations(process, symbols), IMPLICIT_COMMIT];
   if (!stopPoints.includes(operation.value)) return reader.unknownName('end-of-run', operation, stopPoints);
   return { operation: operation.value, occurrence: occurrence?.value ?? 1 };

@@ -1,0 +1,140 @@
+import './schedule-page.css';
+import { useLayoutEffect } from 'preact/hooks';
+import { formatScheduleSolution } from '../../../app/challenge/solution-format.js';
+import { LANGUAGES } from '../../../common/model/text.js';
+import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
+import { scheduleWordings } from '../../../output/wording/schedule-wordings.js';
+import { languageNames } from '../../player/labels.js';
+import { PopupHost } from '../../popup/popup.js';
+import { Prose, TermsProvider } from '../../popup/terms.js';
+import { EngineStatus } from '../client/status.js';
+import type { PlaygroundData } from '../state/run-set.js';
+import { FileButtons } from './file-buttons.js';
+import { FoldedPart, Hints } from './help.js';
+import { Home } from './page.js';
+import { describeProcess, ProcessCode, TableRows, TurnButton } from './schedule-board.js';
+import { useTurns } from './schedule-turns.js';
+import { type Game, useChallenge } from './use-challenge.js';
+import { AfterWin, Verdict } from './verdict.js';
+
+type ScheduleChallenge = PageChallenge & { readonly kind: 'schedule' };
+
+/** A schedule challenge has no player, because the student drives the run. */
+export function SchedulePage({ data, challenge }: { data: PlaygroundData; challenge: ScheduleChallenge }) {
+  const game = useChallenge(data, challenge);
+  const { lang, start, playback } = game;
+  useLayoutEffect(() => {
+    document.documentElement.lang = lang;
+    document.title = start.title[lang];
+  }, [lang]);
+  return (
+    <PopupHost closeLabel={playback.words.close}>
+      <TermsProvider terms={start.terms ?? []} lang={lang}>
+        <div class="schedule">
+          <header>
+            <Home game={game} />
+            <h1>{start.title[lang]}</h1>
+            {LANGUAGES.filter((language) => language !== lang).map((language) => (
+              <button type="button" class="link" lang={language} onClick={() => playback.setLanguage(language)}>
+                {languageNames[language]}
+              </button>
+            ))}
+          </header>
+          <ScheduleTask game={game} challenge={challenge} />
+        </div>
+      </TermsProvider>
+    </PopupHost>
+  );
+}
+
+function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChallenge }) {
+  const { lang, words, client, winStatus } = game;
+  const { attempt, error, runLine, undo, replace } = useTurns(game, challenge.board);
+  const { kind, schedule, board } = attempt;
+  const texts = scheduleWordings[lang];
+  const isAtStart = schedule.length === 0;
+  const otherParts = challenge.parts.filter(({ start }) => board.processes.every(({ code }) => code.trim() !== start));
+  return (
+    <main data-turns={schedule.length}>
+      <div class="challenge-goal">
+        <h2>
+          {words.kinds.schedule} {winStatus.isWon && <small>✓ {words.isWon}</small>}
+        </h2>
+        <p>
+          <Prose text={challenge.goal} />
+        </p>
+      </div>
+      <div class="schedule-processes">
+        {board.processes.map((process) => (
+          <ProcessCode key={process.name} process={process} lang={lang} />
+        ))}
+      </div>
+      <fieldset class="schedule-turns" aria-label={texts.question}>
+        {board.processes.map((process) => (
+          <TurnButton
+            key={process.name}
+            process={process}
+            lang={lang}
+            isOpen={kind === 'open'}
+            onClick={() => runLine(process.name)}
+          />
+        ))}
+      </fieldset>
+      <section class="schedule-tables" aria-label="PostgreSQL">
+        <h2>PostgreSQL</h2>
+        {board.tables.map((table) => (
+          <TableRows key={table.name} table={table} lang={lang} />
+        ))}
+      </section>
+      <div class="playground-stack">
+        <div class="playground-row">
+          <button type="button" class="playground-button" data-action="undo" aria-disabled={isAtStart} onClick={undo}>
+            {words.undo}
+          </button>
+          <button
+            type="button"
+            class="playground-button"
+            data-action="restart"
+            aria-disabled={isAtStart}
+            onClick={() => replace([])}
+          >
+            {words.restart}
+          </button>
+          <EngineStatus client={client} lang={lang} />
+        </div>
+        <div role="status">
+          <p class="schedule-spoken">{board.processes.map((process) => describeProcess(process, lang)).join(' ')}</p>
+          {error && <Verdict end="undecided" title={error[lang]} result={error} />}
+          {kind === 'lost' && <Verdict end="missed" title={texts.lost} result={attempt} />}
+          {kind === 'won' && (
+            <Verdict end="won" title={texts.won} result={attempt}>
+              <AfterWin game={game} />
+            </Verdict>
+          )}
+        </div>
+        <Hints game={game}>
+          <p>{`${texts.solution} ${challenge.solution.join(', ')}.`}</p>
+          <button
+            type="button"
+            class="playground-button"
+            data-action="use-solution"
+            onClick={() => replace(challenge.solution)}
+          >
+            {words.playSolution}
+          </button>
+        </Hints>
+      </div>
+      <div class="playground-stack">
+        <FileButtons
+          game={game}
+          text={formatScheduleSolution(game.id, schedule)}
+          discardsWork={() => !isAtStart}
+          onLoad={(solution) => replace(solution.schedule)}
+        />
+        {otherParts.map((part) => (
+          <FoldedPart key={part.id} game={game} part={part} />
+        ))}
+      </div>
+    </main>
+  );
+}

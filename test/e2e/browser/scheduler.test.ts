@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { turns } from '../../support/schedule.js';
+import { axeFindings, sidewaysScroll, useBrowser } from './browser.js';
+import { readers, Student } from './challenge.js';
+import { servePlayground } from './files.js';
+
+const open = useBrowser();
+const id = 'be-the-scheduler';
+
+it('shows a lock wait, undoes a turn, continues from a file and stores the win', async () => {
+  const page = await open(await servePlayground(id), readers.laptop);
+  const student = new Student(page, 'laptop');
+  const readBoard = () => page.locator('[data-turn], [data-table] tbody tr').allInnerTexts();
+  // The first clicks arrive before PostgreSQL is ready.
+  await student.runLines(turns('11112222'));
+  const blocked = await readBoard();
+  expect(blocked).toMatchInlineSnapshot(`
+    [
+      "billing-1: run line 8",
+      "billing-2: waits for billing-1",
+      "order-2	300",
+      "uncommitted INSERT by billing-1",
+      "order-2	300",
+      "uncommitted INSERT by billing-2",
+      "Boris	1000",
+      "Boris	700",
+      "uncommitted UPDATE by billing-1",
+    ]
+  `);
+  expect(await axeFindings(page)).toEqual([]);
+  await student.runLines(turns('1'));
+  await student.press(student.action('undo'));
+  await student.waitForTurns(8);
+  expect(await readBoard()).toEqual(blocked);
+
+  const download = page.waitForEvent('download');
+  await student.press(student.action('save-file'));
+  await student.press(student.action('restart'));
+  await student.waitForTurns(0);
+  await page.locator('[type=file]').setInputFiles(await (await download).path());
+  await student.waitForTurns(8);
+  expect([await readBoard(), await student.storedWins()]).toEqual([blocked, []]);
+  await student.runLines(turns('12'));
+  expect([await student.end(), await student.storedWins()]).toEqual(['won', [id]]);
+  expect(await student.action('onward').getAttribute('href')).toMatch(/^two-billings\.html/);
+});
+
+it('stores neither a loss nor the opened solution, on a phone in ru', async () => {
+  const page = await open(`${await servePlayground(id)}#lang=ru`, readers.phone);
+  const student = new Student(page, 'phone');
+  await student.runLines(turns('1111112222'));
+  expect(await student.end()).toBe('missed');
+  for (const action of ['hint', 'hint', 'solution', 'use-solution']) await student.action(action).click();
+  await page.locator('[data-result=won]').waitFor();
+  expect([await student.storedWins(), await sidewaysScroll(page)]).toEqual([[], 0]);
+});
