@@ -27,6 +27,7 @@ const wordings = {
     sharedOptions: 'Shared options',
     sharedOptionsAnchor: 'shared-options',
     sharedExitCodes: 'Shared exit codes',
+    seeGuide: 'See the [guide]',
     signals: 'The code is 143 after SIGTERM, and 129 after SIGHUP.',
     sameExitCodes: 'The exit codes are the same as for',
   },
@@ -38,12 +39,21 @@ const wordings = {
     sharedOptions: 'Общие флаги',
     sharedOptionsAnchor: 'общие-флаги',
     sharedExitCodes: 'Общие коды выхода',
+    seeGuide: 'См. [руководство]',
     signals: 'После SIGTERM код выхода — 143, после SIGHUP — 129.',
     sameExitCodes: 'Коды выхода — как у',
   },
 };
 
 type Wording = (typeof wordings)[Language];
+
+/** A link to the chapter replaces the introduction in the command's help, which repeats it. */
+const guideChapters: Readonly<Record<string, string>> = {
+  explore: '03-explore',
+  check: '04-check',
+  verify: '05-verify',
+  results: '08-courses',
+};
 
 const sharedExitCodes = [code('70'), code('130')];
 
@@ -118,8 +128,10 @@ function describeCommand(command: CommandHelp, sharedOptions: readonly Row[], wo
   const isShared = (option: Row) => sharedOptions.some((shared) => isSame(shared, option));
   const ownRows = [...command.operands, ...command.options.filter((option) => !isShared(option))];
   const sharedFlags = command.options.filter(isShared).map((option) => code(flagOf(option)));
-  const [summary = '', ...details] = command.description.split('\n\n').map(formatText);
-  const blocks = [`## ${code(command.name)}`, `${code(command.usage)}: ${summary}.`, ...details];
+  const [summary = ''] = command.description.split('\n\n').map(formatText);
+  const blocks = [`## ${code(command.name)}`, `${code(command.usage)}: ${summary}.`];
+  const chapter = guideChapters[command.name];
+  if (chapter) blocks.push(`${wording.seeGuide}(../guide/${chapter}.md).`);
   if (ownRows.length > 0) blocks.push(markdownTable([wording.optionsHead, ...ownRows]));
   if (sharedFlags.length > 0)
     blocks.push(`[${wording.sharedOptions}](#${wording.sharedOptionsAnchor}): ${sharedFlags.join(', ')}.`);

@@ -35,8 +35,26 @@ interface Table {
 const commentAndTable = /^(<!-- (keys|knobs|settings) of (.+?)(?:: (.+))? -->)\n\n(?:\|.*\n)*/gm;
 const topLevel = 'the file';
 const words = {
-  en: { head: ['Key', 'Meaning'], required: 'Required.', see: 'See', asIn: 'As in' },
-  ru: { head: ['Ключ', 'Что задаёт'], required: 'Обязательный.', see: 'См.', asIn: 'Как в разделе' },
+  en: {
+    head: ['Key', 'Meaning'],
+    optionsHead: ['Option', 'Default', 'Meaning'],
+    settingsHead: ['Setting', 'Default in Kafka', 'Meaning'],
+    required: 'Required.',
+    see: 'See',
+    asIn: 'As in',
+    usedBy: 'For',
+    simulatedValues: 'Simulated values:',
+  },
+  ru: {
+    head: ['Ключ', 'Что задаёт'],
+    optionsHead: ['Опция', 'По умолчанию', 'Что задаёт'],
+    settingsHead: ['Настройка', 'По умолчанию в Kafka', 'Что задаёт'],
+    required: 'Обязательный.',
+    see: 'См.',
+    asIn: 'Как в разделе',
+    usedBy: 'Для',
+    simulatedValues: 'Симулируются значения:',
+  },
 };
 const serviceKeys = grammarKeys(serviceFileGrammar.schema).map(
   (key): GrammarKey => ({ ...key, parents: key.parents.map((path) => ['service', ...path]) }),
@@ -125,9 +143,10 @@ function entriesOf(table: Table): Entry[] {
     const childrenAt = (path: string) =>
       keysUnder(path).filter(({ name }) => !LANGUAGES.some((language) => language === name));
     const children = [pathOf(key), `${pathOf(key)}.<name>`].flatMap(childrenAt);
-    const inner = ofKind('keys', languageOf(table)).find(({ subject }) =>
+    const candidates = ofKind('keys', languageOf(table)).filter(({ subject }) =>
       keysUnder(subject).some((child) => children.includes(child)),
     );
+    const inner = candidates.find(({ page }) => posix.basename(page, '.md') === key.name) ?? candidates[0];
     const following = inner ? [] : childrenAt(pathOf(key));
     return [{ label, key, inner }, ...following.flatMap((child) => withInner(child, `${label}.${child.name}`))];
   };
@@ -154,7 +173,7 @@ function keyRows(table: Table): Row[] {
   const rows = newEntries.map(({ label, key, inner }) => {
     const text = textOf(key, language);
     const sentences = [
-      key.isRequired && !text.includes('required') && required,
+      key.isRequired && !textOf(key, 'en').includes('required') && required,
       withCode(text, key.values),
       inner && inner.heading !== table.heading && `${see} ${linkTo(inner, table.page)}.`,
     ];
@@ -164,7 +183,16 @@ function keyRows(table: Table): Row[] {
     labels.map(code).join(', '),
     `${asIn} ${linkTo({ ...earlier, names: null }, table.page)}.`,
   ]);
-  return [head, ...rows, ...repeatedRows];
+  return [head, ...mergeEqualRows(rows), ...repeatedRows];
+}
+
+/** Keys with the same text share the row of the last one, so that each follows its parent. */
+function mergeEqualRows(rows: readonly Row[]): Row[] {
+  return rows.flatMap((row) => {
+    const [, text = ''] = row;
+    const equal = rows.filter(([, other]) => other === text);
+    return equal.at(-1) === row ? [[equal.map(([label]) => label).join(', '), text]] : [];
+  });
 }
 
 /** Groups the keys that an earlier section of the page describes. One or two keys keep their text instead of a link. */
@@ -198,26 +226,31 @@ function knobsOf({ subject }: Table) {
 }
 
 function knobRows(table: Table): Row[] {
+  const language = languageOf(table);
+  const { optionsHead, usedBy } = words[language];
   const rows = knobsOf(table).flatMap((option): Row[] => {
     const { name, summary, defaultValue, range } = option;
     const users = programs
       .filter(({ programOptions }) => programOptions.includes(option))
       .map((program) => code(program.name));
-    const owner = table.subject.includes(' ') ? ` For ${users.join(', ')}.` : '';
+    const owner = table.subject.includes(' ') ? ` ${usedBy} ${users.join(', ')}.` : '';
     const values = Object.entries(range.kind === 'words' ? range.words : {});
     return [
       [
         code(name),
         defaultValue === null ? '' : code(formatOptionValue(option, defaultValue)),
-        `${sentence(summary.en)}${owner}`,
+        `${sentence(summary[language])}${owner}`,
       ],
-      ...values.map(([value, meaning]) => [code(`${name}: ${value}`), '', sentence(meaning.en)]),
+      ...values.map(([value, meaning]) => [code(`${name}: ${value}`), '', sentence(meaning[language])]),
     ];
   });
-  return [['Option', 'Default', 'Meaning'], ...rows];
+  return [optionsHead, ...rows];
 }
 
-function settingRows({ subject }: Table): Row[] {
+function settingRows(table: Table): Row[] {
+  const { subject } = table;
+  const language = languageOf(table);
+  const { settingsHead, simulatedValues } = words[language];
   const { simulated } = present(
     allSettings.find(({ component }) => component === subject),
     `the settings of ${subject}`,
@@ -225,11 +258,11 @@ function settingRows({ subject }: Table): Row[] {
   const rows = Object.entries(simulated).map(([name, setting]) => {
     const initial = setting.type === 'duration-ms' ? formatDuration(setting.default) : setting.default;
     const values = setting.type === 'enum' ? setting.values : [];
-    const text = withCode(present(explainWordings.en.settings[name], `the text of ${name}`), []);
-    const list = values.length > 0 ? ` Simulated values: ${values.map(code).join(', ')}.` : '';
+    const text = withCode(present(explainWordings[language].settings[name], `the text of ${name}`), []);
+    const list = values.length > 0 ? ` ${simulatedValues} ${values.map(code).join(', ')}.` : '';
     return [code(name), initial === null ? '' : code(String(initial)), text + list];
   });
-  return [['Setting', 'Default in Kafka', 'Meaning'], ...rows];
+  return [settingsHead, ...rows];
 }
 
 /** A table with only some of the keys stands for its whole page. */
@@ -256,7 +289,7 @@ const hyphenatedValues = [...new Set(keys.flatMap(({ values }) => values))].filt
 
 function withCode(text: string, values: readonly string[]): string {
   // In a list of values, but not as an ordinary word of the sentence.
-  const listed = values.map((value) => `(?<=[:,)] |\\bor )${value}(?=[.,]| or | \\()`);
+  const listed = values.map((value) => `(?<=[:,)] |\\bor | или )${value}(?=[.,]| or | или | \\()`);
   const pattern = new RegExp([...codeInText, ...listed, ...hyphenatedValues].join('|'), 'gu');
   // A word loses its quotes; a number or "-" needs them in YAML.
   return text.replaceAll(pattern, (found) => code(found.replace(/^"([a-z][^"]*)"$/, '$1')));

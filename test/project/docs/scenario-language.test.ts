@@ -55,7 +55,7 @@ test.each(examples)('%s runs as expected', async (_, part) => {
 });
 
 test('the reference has examples', () => {
-  expect(examples).toHaveLength(42);
+  expect(examples).toHaveLength(37);
 });
 
 test('the example of the guide runs as written, without a warning', async () => {
