@@ -56,7 +56,9 @@ test.each(translations)('$ru links to Russian pages where they exist', ({ en, ru
 
 test('Russian messages name Russian pages', () => {
   const folder = 'src/output/wording/ru';
-  const files = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
+  const files = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.ts'),
+  );
   const pages = files.flatMap((name) => readText(`${folder}/${name}`).match(/docs\/[\w/-]+\.md/g) ?? []);
   expect(pages).not.toEqual([]);
   expect(pages.filter((page) => !russianPages.includes(page))).toEqual([]);
