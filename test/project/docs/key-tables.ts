@@ -273,7 +273,7 @@ function linkTo({ page, names, ...table }: Table, from: string): string {
 }
 
 function sentence(text: string): string {
-  return withCode(`${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`, []);
+  return withCode(`${text}.`, []).replace(/^\p{L}/u, (first) => first.toUpperCase());
 }
 
 /** The parts of terminal text to format as code in Markdown. */

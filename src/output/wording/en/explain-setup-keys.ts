@@ -11,7 +11,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
   broker: 'Broker settings, under their Kafka names.',
   events: 'Named records that steps can send, as in "produce: e1".',
   groups: 'The consumer groups of the scenario, by name.',
-  processes: 'Participants that run a built-in program when a "run" step tells them to.',
+  processes: 'Participants that run inline code or a built-in program when a "run" step tells them to.',
   actors: 'Participants without a program: each of their operations is a step.',
   invariants: 'The invariants to check: names of built-in ones, or your own SQL queries.',
   steps: 'The actions to run, in order, one per step.',
