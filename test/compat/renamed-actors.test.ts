@@ -4,9 +4,11 @@ import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { readScenario } from '../../src/app/scenario-files.js';
 import { readStep } from '../../src/cli/commands/play/typed-step.js';
+import { withItem } from '../../src/common/yaml/rewrite.js';
 import { packRun } from '../../src/page/playground/state/link.js';
 import { toCatalogEntry } from '../../src/simulator/course/catalog-entry.js';
 import { applyReplayToken } from '../../src/simulator/explore/replay.js';
+import { computeReplayHash } from '../../src/simulator/explore/replay-hash.js';
 import { rewordedLessons } from '../../src/simulator/explore/reworded-lessons.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import { bundledScenario, bundledScenarios, bundledText } from '../support/bundled.js';
@@ -27,9 +29,12 @@ test('every stored answer still belongs to a question', () => {
 });
 
 test('reworded-lessons.ts has the current hash of each lesson', async () => {
-  const hashOf = async (id: string) => loadValidScenario((await readScenario(id)).text).hash.slice(0, 12);
+  const hashOf = async (id: string) => {
+    const { text } = await readScenario(id);
+    return computeReplayHash(text, loadValidScenario(text));
+  };
   expect(rewordedLessons).toEqual(
-    await Promise.all(rewordedLessons.map(async ([id, former]) => [id, former, await hashOf(id)])),
+    await Promise.all(rewordedLessons.map(async ([id, , ...former]) => [id, await hashOf(id), ...former])),
   );
 });
 
@@ -37,7 +42,7 @@ test.each(Object.entries(stored.tokens))('a stored token replays %s, but not an 
   const applied = applyReplayToken(bundledText(id), bundledScenario(id), token);
   // A token lists the violations that its run must end with.
   expect('text' in applied ? (await play(server, applied.text)).verdict : applied).toBe('as-announced');
-  const copy = `${bundledText(id)}# edited\n`;
+  const copy = withItem(bundledText(id), ['steps'], { say: 'one more step' });
   expect(applyReplayToken(copy, loadValidScenario(copy), token)).toEqual({ problem: 'other-scenario' });
 });
 

@@ -5,11 +5,11 @@ import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { Schedule } from '../scenario/generate/schedule.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type Counterexample, scheduleToYaml } from './counterexample/counterexample.js';
+import { computeReplayHash, hashChars } from './replay-hash.js';
 import { rewordedLessons } from './reworded-lessons.js';
 
 /** Increment this when the meaning of a token changes. */
 const version = '1';
-const hashChars = 12;
 
 /** The keys are stored in tokens. `asWritten` marks a schedule from a manual run or from `check`, not from a search. */
 interface TokenPayload
@@ -22,9 +22,9 @@ interface TokenPayload
   readonly byCode?: true;
 }
 
-/** Encodes a schedule for `run --replay`. The token is valid only while the scenario file is unchanged. */
+/** Encodes a schedule for `run --replay`. The token is valid only while the scenario's setup and steps are unchanged. */
 export function encodeReplayToken(
-  { scenario, branch, variant, processes, asWritten, recovery }: BaseScenario,
+  { source, scenario, branch, variant, processes, asWritten, recovery }: BaseScenario,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
   needsProgram = false,
 ): string {
@@ -40,7 +40,7 @@ export function encodeReplayToken(
     ...(hasInlineCode && processes > 1 && { byCode: true }),
   };
   const packed = platform.deflate(JSON.stringify(payload));
-  return [version, scenario.hash.slice(0, hashChars), packed].join('.');
+  return [version, computeReplayHash(source, scenario), packed].join('.');
 }
 
 /** Why a replay token cannot be used. `no-token` means that it is malformed. */
@@ -56,9 +56,11 @@ export function applyReplayToken(
   const [tokenVersion, hash, packed] = token.split('.');
   if (!tokenVersion || !hash || !packed) return { problem: 'no-token' };
   if (tokenVersion !== version) return { problem: 'other-version' };
-  const currentHash = scenario.hash.slice(0, hashChars);
-  const isReworded = rewordedLessons.some(([, former, current]) => former === hash && current === currentHash);
-  if (hash !== currentHash && !isReworded) return { problem: 'other-scenario' };
+  const currentHash = computeReplayHash(source, scenario);
+  const isReworded = rewordedLessons.some(([, current, ...former]) => current === currentHash && former.includes(hash));
+  // Up to release 0.6.0, a token had the hash of the whole text.
+  const isSameText = hash === scenario.hash.slice(0, hashChars);
+  if (hash !== currentHash && !isSameText && !isReworded) return { problem: 'other-scenario' };
   const payload = unpack(packed);
   // A lesson that has gained branches keeps its original steps in the first one.
   const firstBranch = scenario.branches[0]?.name ?? null;

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { withItem } from '../../../../src/common/yaml/rewrite.js';
 import type { DatabaseServer, SessionResult } from '../../../../src/servers/postgres/database.js';
 import { applyReplayToken, encodeReplayToken } from '../../../../src/simulator/explore/replay.js';
 import type { FaultBound } from '../../../../src/simulator/explore/search/bound.js';
@@ -120,7 +121,7 @@ describe('a token', () => {
   });
 
   test('is rejected if the scenario has been edited since', () => {
-    const edited = `${source}\n# one more line\n`;
+    const edited = withItem(source, ['steps'], { say: 'one more step' });
     expect(applyReplayToken(edited, loadValidScenario(edited), token)).toEqual({ problem: 'other-scenario' });
   });
 });
