@@ -28,8 +28,8 @@ export function newItemVersions(): ItemVersions {
 }
 
 /** Removes operation ids from a fingerprint, because they depend on the path to a state. */
-export function withoutOperationIds(state: { readonly versions: ItemVersions }): unknown {
-  return { ...state, versions: { ...state.versions, versionByOperation: null } };
+export function withoutOperationIds(state: { readonly versions: ItemVersions }): typeof state {
+  return { ...state, versions: { ...state.versions, versionByOperation: {} } };
 }
 
 /** Updates `versions`. Returns the version that the event's operation wrote, now or earlier; otherwise null. */

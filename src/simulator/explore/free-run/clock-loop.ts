@@ -2,8 +2,9 @@ import { present } from '../../../common/base/assert.js';
 import type { Instant } from '../../../common/base/time.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { World } from '../../engine/world/world.js';
-import type { RunNote, TraceEvent } from '../../trace/event.js';
+import type { TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
+import { hasTrait } from './event-traits.js';
 import type { LocalState } from './run-state.js';
 import type { ClockAdvance } from './script.js';
 import type { TimeDependence } from './time-use.js';
@@ -99,6 +100,7 @@ export class ClockLoop {
  * clients.
  */
 function kafkaActivity(event: TraceEvent, name: string): string | null {
+  if (!hasTrait(event, 'sets-timers')) return null;
   switch (event.kind) {
     case 'operation':
       if (event.actor !== name || isSqlOperation(event.name)) return null;
@@ -112,32 +114,5 @@ function kafkaActivity(event: TraceEvent, name: string): string | null {
     case 'membership-lost':
     case 'offset-committed':
       return event.process === name ? event.kind : null;
-    case 'world-began':
-    case 'step-began':
-    case 'session-ended':
-    case 'clock-advanced':
-    case 'rows-committed':
-    case 'record-appended':
-    case 'log-start-moved':
-    case 'log-truncated':
-    case 'partitions-added':
-    case 'offset-expired':
-    case 'effect-done':
-    case 'broker-changed':
-    case 'position-moved':
-    case 'group-changed':
-    case 'member-removed':
-    case 'commit-refused':
-    case 'log-compacted':
-    case 'replicas-changed':
-    case 'transaction-began':
-    case 'transaction-changed':
-    case 'marker-appended':
-    case 'offset-pending':
-    case 'pause-changed':
-      return null;
-    default:
-      event satisfies RunNote;
-      return null;
   }
 }

@@ -18,6 +18,7 @@ import { ActorLoop } from './actor-loop.js';
 import type { ActorPlan } from './actor-plan.js';
 import { ClockLoop } from './clock-loop.js';
 import { ErrorTracker } from './error-tracker.js';
+import { hasTrait } from './event-traits.js';
 import type { KafkaLosses } from './kafka-losses.js';
 import { clockName, type Move } from './move.js';
 import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.js';
@@ -27,7 +28,6 @@ import {
   canUnblockMembers,
   computeBrokerScope,
   type LocalState,
-  mayCreateWork,
   nextActionOf,
   type ParticipantSessions,
   readsChanges,
@@ -321,7 +321,7 @@ export class FreeRun {
 
   /** Whether an idle process may find work after this event. */
   #wakesIdle(event: TraceEvent): boolean {
-    if (event.kind !== 'operation') return mayCreateWork(event);
+    if (event.kind !== 'operation') return hasTrait(event, 'creates-work');
     if (event.name !== 'rollback' && event.name !== 'commit') return false;
     const actor = this.#actorLoops.get(event.actor);
     // Otherwise, idle relays that poll with an UPDATE would wake each other forever.

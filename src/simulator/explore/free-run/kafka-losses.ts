@@ -3,9 +3,10 @@ import { partitionKey } from '../../../common/model/record.js';
 import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
 import { groupLogs } from '../../invariants/read-offsets.js';
 import { duplicateCodes, type EvidenceCode, type NamedVerdict } from '../../invariants/registry.js';
-import type { GroupInfo, RunNote, TraceEvent } from '../../trace/event.js';
+import type { GroupInfo, TraceEvent } from '../../trace/event.js';
 import { restartPosition } from '../../trace/restart-position.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { hasTrait } from './event-traits.js';
 
 /** Evidence that has nothing to do with the records that a group reads. */
 const nonKafkaCodes: readonly EvidenceCode[] = [
@@ -36,6 +37,7 @@ export class KafkaLosses {
   }
 
   observe(event: TraceEvent, world: WorldState): void {
+    if (!hasTrait(event, 'affects-losses')) return;
     switch (event.kind) {
       case 'offset-committed':
         this.#expired.delete(groupPartitionKey(event));
@@ -59,34 +61,8 @@ export class KafkaLosses {
         if (event.cause === 'reset' && this.#isAffected(event))
           this.#hasSkipped ||= this.#skipsTo(event.offset, event, world);
         break;
-      case 'world-began':
-      case 'step-began':
-      case 'operation':
-      case 'process':
-      case 'concluded':
-      case 'session-ended':
-      case 'rows-committed':
-      case 'record-queued':
-      case 'record-appended':
-      case 'log-truncated':
-      case 'partitions-added':
-      case 'effect-done':
-      case 'broker-changed':
-      case 'assignment-changed':
-      case 'group-changed':
-      case 'member-removed':
-      case 'membership-lost':
-      case 'commit-refused':
-      case 'log-compacted':
-      case 'replicas-changed':
-      case 'transaction-began':
-      case 'transaction-changed':
-      case 'marker-appended':
-      case 'offset-pending':
-      case 'pause-changed':
-        break;
       default:
-        event satisfies RunNote;
+        event satisfies never;
     }
   }
 

@@ -3,7 +3,7 @@ import { isSqlOperation } from '../../../common/model/names.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
 import type { Process } from '../../engine/participants/process.js';
-import type { OperationDone, RunNote, TraceEvent } from '../../trace/event.js';
+import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { UninjectedError } from './error-tracker.js';
 import type { MoveAction, OptionalAction, StepFaultPoint } from './move.js';
@@ -93,46 +93,6 @@ export function isDatabaseOnly(events: readonly TraceEvent[]): boolean {
     if (event.kind === 'process') return event.state === 'crashed';
     return event.kind === 'rows-committed' || event.kind === 'session-ended' || event.kind === 'concluded';
   });
-}
-
-/** Whether an idle participant may find work after the event. A consumer waits at its fetch, and is not idle. */
-export function mayCreateWork(event: Exclude<TraceEvent, OperationDone>): boolean {
-  switch (event.kind) {
-    case 'rows-committed':
-    case 'process':
-    case 'session-ended':
-    case 'clock-advanced':
-      return true;
-    case 'world-began':
-    case 'step-began':
-    case 'concluded':
-    case 'record-queued':
-    case 'record-appended':
-    case 'log-start-moved':
-    case 'log-truncated':
-    case 'partitions-added':
-    case 'offset-committed':
-    case 'offset-expired':
-    case 'effect-done':
-    case 'broker-changed':
-    case 'position-moved':
-    case 'assignment-changed':
-    case 'group-changed':
-    case 'member-removed':
-    case 'membership-lost':
-    case 'commit-refused':
-    case 'log-compacted':
-    case 'replicas-changed':
-    case 'transaction-began':
-    case 'transaction-changed':
-    case 'marker-appended':
-    case 'offset-pending':
-    case 'pause-changed':
-      return false;
-    default:
-      event satisfies RunNote;
-      return false;
-  }
 }
 
 /**

@@ -1,5 +1,6 @@
 import { canonicalJson } from '../../../common/base/canonical.js';
 import { scenarioStart } from '../../../common/base/time.js';
+import type { ProcessSpec } from '../../scenario/setup.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import type { LocalState, SharedState } from '../free-run/run-state.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
@@ -82,7 +83,8 @@ export class StateInterner {
     const existing = this.#symmetryClassIds.get(actor);
     if (existing !== undefined) return existing;
     const spec = world.processes.get(actor)?.spec;
-    const classKey = spec ? { ...spec, name: null, codeLines: null } : { actor };
+    const ignored = { name: null, codeLines: null } satisfies Partial<Record<keyof ProcessSpec, null>>;
+    const classKey = spec ? { ...spec, ...ignored } : { actor };
     const { id } = this.#symmetryClasses.intern(canonicalJson(classKey), null);
     this.#symmetryClassIds.set(actor, id);
     return id;

@@ -2,7 +2,8 @@
 // the same state and the same verdicts. A move that this file does not understand depends on every other move.
 
 import { isSqlOperation } from '../../../common/model/names.js';
-import type { RunNote, TraceEvent } from '../../trace/event.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { hasTrait } from '../free-run/event-traits.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import { clockName, isOptional, type Move } from '../free-run/move.js';
 import { hasNothingToFetch, type Position } from '../free-run/positions.js';
@@ -104,6 +105,8 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
 }
 
 function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
+  if (event.kind === 'program-log') return readFootprint();
+  if (!hasTrait(event, 'has-footprint')) return 'everything';
   const { world } = run;
   // A database is one resource: triggers, foreign keys and functions hide which rows and locks a statement uses.
   const databasesOf = (name: string) =>
@@ -140,33 +143,5 @@ function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
       return writeFootprint(`participant ${event.name}`, ...(event.state === 'started' ? [] : databasesOf(event.name)));
     case 'position-moved':
       return writeFootprint(`participant ${event.process}`);
-    case 'program-log':
-      return readFootprint();
-    case 'world-began':
-    case 'step-began':
-    case 'session-ended':
-    case 'clock-advanced':
-    case 'log-start-moved':
-    case 'log-truncated':
-    case 'partitions-added':
-    case 'offset-expired':
-    case 'effect-done':
-    case 'broker-changed':
-    case 'assignment-changed':
-    case 'group-changed':
-    case 'member-removed':
-    case 'membership-lost':
-    case 'commit-refused':
-    case 'log-compacted':
-    case 'replicas-changed':
-    case 'transaction-began':
-    case 'transaction-changed':
-    case 'marker-appended':
-    case 'offset-pending':
-    case 'pause-changed':
-      return 'everything';
-    default:
-      event satisfies RunNote;
-      return 'everything';
   }
 }
