@@ -122,6 +122,14 @@ await probe('a checkpoint covers all shared memory in use, even if that grows', 
   deepStrictEqual(select(sessionB, "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'"), '5000');
 });
 
+await probe('the catalog caches can be emptied', () => {
+  const sizeSql = "SELECT used_bytes FROM pg_backend_memory_contexts WHERE name = 'CacheMemoryContext'";
+  firstConnection.runInternal("SELECT count(to_regclass('missing' || n)) FROM generate_series(1, 5000) n");
+  const bytesBefore = Number(select(firstConnection, sizeSql));
+  firstConnection.backend.discardCaches();
+  deepStrictEqual({ hasShrunk: Number(select(firstConnection, sizeSql)) < bytesBefore / 2 }, { hasShrunk: true });
+});
+
 await probe('the memory below the C globals never changes', () => {
   deepStrictEqual({ isUnchanged: Buffer.compare(cluster.copyConstants(), constants) === 0 }, { isUnchanged: true });
 });

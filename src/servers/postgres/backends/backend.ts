@@ -4,7 +4,7 @@ import type { Instant } from '../../../common/base/time.js';
 import { EngineBroken } from '../database.js';
 import { type BackendFacts, idleFacts, readFacts } from './backend-facts.js';
 import type { Kernel } from './kernel.js';
-import { offsets } from './pglite-build.js';
+import { offsets, pgliteBuild } from './pglite-build.js';
 import type { BackendClient, Process, Request, WaitError } from './process.js';
 import { Recording } from './recording.js';
 import { deliverSignal, signals } from './signals.js';
@@ -112,6 +112,14 @@ export class Backend {
       memory.call('StartTransactionCommand');
       memory.call('GetTopFullTransactionId');
       memory.call('CommitTransactionCommand');
+    });
+  }
+
+  /** Empties its catalog caches. The backend must not be in a transaction. */
+  discardCaches(): void {
+    this.#runWhileIdle(({ memory }) => {
+      this.#process.isDirty = true;
+      memory.callPointer(pgliteBuild.invalidateCachesPointer);
     });
   }
 

@@ -74,7 +74,7 @@ export class Memory {
     return result;
   }
 
-  callPointer(pointer: number, value: number): void {
+  callPointer(pointer: number, value = 0): void {
     const table = this.exports.__indirect_function_table as { get(index: number): (value: number) => void };
     table.get(pointer)(value);
   }

@@ -8,6 +8,8 @@ export const pgliteBuild = {
   wasmBytes: 9_118_807,
   /** The function index of `kill()`. */
   killFunction: 13_505,
+  /** The C function pointer to `InvalidateSystemCaches()`. */
+  invalidateCachesPointer: 1545,
   /** All memory below this address is constant. The C globals follow it, and then the stack. */
   globalsStart: 2_580_000,
   stackBytes: 8 * 1024 * 1024,

@@ -7,6 +7,12 @@ const maxIdleBackends = 8;
 /** A backend with a larger private memory is not reused, because every switch to it would be slow. */
 const maxImageBytes = 8 * 1024 * 1024;
 
+/**
+ * A backend keeps cache entries and trigger plans for dropped tables, and every context switch copies them. They are
+ * discarded after this many new databases.
+ */
+const databasesPerCleanup = 16;
+
 const queryCanceled = '57014';
 
 /** Removes the state of a backend's previous session. Unlike DISCARD ALL, it keeps the cached plans. */
@@ -22,6 +28,7 @@ export class BackendPool {
   #idle: Connection[] = [];
   /** The idle backends that the current scenario has used. */
   readonly #usedInScenario = new Set<Connection>();
+  #databasesSinceCleanup = 0;
 
   constructor(readonly cluster: Cluster) {}
 
@@ -65,11 +72,19 @@ export class BackendPool {
     this.#idle = [...this.#idle, connection].sort((one, other) => one.backend.pid - other.backend.pid);
   }
 
+  recordDatabase(): void {
+    this.#databasesSinceCleanup++;
+  }
+
   /** Call this when all sessions of a scenario have been released. */
   endScenario(): void {
-    for (const { backend } of this.#idle.splice(maxIdleBackends)) backend.terminate();
+    const needsCleanup = this.#databasesSinceCleanup >= databasesPerCleanup;
+    for (const { backend } of this.#idle.splice(needsCleanup ? 0 : maxIdleBackends)) backend.terminate();
     for (const connection of this.#idle)
       if (this.#usedInScenario.has(connection)) connection.runInternal(endScenarioSql);
     this.#usedInScenario.clear();
+    if (!needsCleanup) return;
+    this.cluster.first.discardCaches();
+    this.#databasesSinceCleanup = 0;
   }
 }

@@ -268,6 +268,7 @@ export class Instance {
     const database = newDatabaseState(name, definition, roles, readOnly);
     this.#databases.set(name, database);
     this.#restartPolicy.recordDatabase();
+    this.#pool.recordDatabase();
     return database;
   }
 
