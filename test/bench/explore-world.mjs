@@ -6,7 +6,7 @@ import { prepareSetup } from '../../out/simulator/explore/free-run/setup.js';
 import { CachingServer } from '../../out/simulator/explore/reply-cache/caching-server.js';
 import { Explorer } from '../../out/simulator/explore/search/explorer.js';
 import { countSchedules } from '../../out/simulator/explore/search/state-graph.js';
-import { loadScenario } from '../../out/simulator/scenario/load.js';
+import { loadValidScenario } from './load.mjs';
 
 const [consumers, events, crashes] = process.argv.slice(2, 5).map(Number);
 const numbers = Array.from({ length: events }, (_, index) => index + 1);
@@ -23,11 +23,11 @@ invariants: [one-row-per-event, marker-with-row, no-lost-event, honest-outcome]
 steps:
 ${numbers.map((n) => `  - publisher: {produce: e${n}}`).join('\n')}`;
 
-const { scenario } = loadScenario(source);
+const scenario = loadValidScenario(source);
 const setup = prepareSetup({ source, scenario, branch: null, variant: null, processes: consumers });
 const plain = new PgliteServer({ limits: { scenarioMilliseconds: 3_600_000 } });
 const server = process.argv[5] === 'naive' ? withoutCaches(plain) : new CachingServer(plain);
-const bound = { faults: ['crash-before', 'crash-after'], maxFaults: crashes, crashes };
+const bound = { faults: /** @type {const} */ (['crash-before', 'crash-after']), maxFaults: crashes, crashes };
 // PostgreSQL starts before anything is measured.
 const explorer = await Explorer.open(setup, server, bound);
 const begun = performance.now();
@@ -46,6 +46,7 @@ process.exit(0);
 /** A server that reports a new state every time, so that the explorer can neither cache nor merge. */
 function withoutCaches(real) {
   let state = 0;
+  /** @type {import('../../out/simulator/explore/reply-cache/server-state.js').StateTracker} */
   const overrides = {
     get state() {
       return ++state;
@@ -53,6 +54,7 @@ function withoutCaches(real) {
     openSessions: [],
     setSqlTraits() {},
     stopClock: () => {},
+    separateDatabases: () => {},
     takeQueries: () => null,
     cachedReply: () => null,
     loadReplies: async () => {},

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { runBranch } from '../../out/simulator/engine/run.js';
-import { loadScenario } from '../../out/simulator/scenario/load.js';
+import { loadValidScenario } from './load.mjs';
 
 const folder = new URL('../../scenarios/', import.meta.url);
 
 /** Every lesson, loaded. */
 export const lessons = readdirSync(folder)
   .filter((file) => file.endsWith('.yaml'))
-  .map((file) => loadScenario(readFileSync(new URL(file, folder), 'utf8')).scenario);
+  .map((file) => loadValidScenario(readFileSync(new URL(file, folder), 'utf8')));
 
 /** Plays every branch of `scenario` on `server`. */
 export async function playScenario(scenario, server, options) {

@@ -9,12 +9,12 @@ import { startRun } from '../../out/simulator/explore/free-run/setup.js';
 import { setupWithPrograms } from '../../out/simulator/explore/stateless/program-setup.js';
 import { StatelessSearch } from '../../out/simulator/explore/stateless/stateless-search.js';
 import { builtInSchemas } from '../../out/simulator/programs/schemas.js';
-import { loadScenario } from '../../out/simulator/scenario/load.js';
+import { loadValidScenario } from './load.mjs';
 import { median, pathOf, timed } from './process.mjs';
 import { goCommand, nodeCommand } from './programs.mjs';
 
 const source = readFileSync(pathOf('../../scenarios/duplicate-900.yaml'), 'utf8');
-const base = { source, scenario: loadScenario(source).scenario, branch: null, variant: null, processes: 1 };
+const base = { source, scenario: loadValidScenario(source), branch: null, variant: null, processes: 1 };
 const bound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
 const server = new PgliteServer({});
 

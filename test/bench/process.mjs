@@ -19,7 +19,7 @@ export function measure(args, { allowExit = [0] } = {}) {
   child.stderr.setEncoding('utf8').on('data', (text) => {
     errors += text;
   });
-  child.stdio[3].setEncoding('utf8').on('data', (text) => {
+  child.stdio[3].on('data', (text) => {
     usage += text;
   });
   return new Promise((resolve, reject) => {

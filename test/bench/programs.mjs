@@ -13,7 +13,7 @@ export function goCommand() {
   const binary = join(temporaryFolder(), 'history');
   const cwd = pathOf('../../examples/go');
   const { error, status, stderr } = spawnSync('go', ['build', '-o', binary, '.'], { cwd, encoding: 'utf8' });
-  if (error?.code === 'ENOENT') return null;
+  if (Object(error).code === 'ENOENT') return null;
   if (status !== 0) throw error ?? new Error(stderr);
   return quoted(binary);
 }

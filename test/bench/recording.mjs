@@ -57,7 +57,7 @@ class Recording {
   }
 
   #recorded(database) {
-    return { ...database, session: (name) => this.#session(database.session(name)) };
+    return { ...database, session: (name, scope) => this.#session(database.session(name, scope)) };
   }
 
   #session(session) {
@@ -69,13 +69,16 @@ class Recording {
       this.isAlone &&= this.#open.size < 2 && executed.answer.kind !== 'blocked';
       return { ...executed, resumed: this.#known(executed.resumed) };
     };
+    /** @type {import('../../out/servers/postgres/database.js').Session} */
     const own = {
       name: session.name,
+      notifications: session.notifications,
       begin: () => ask('BEGIN', [], session.begin()),
       execute: (text, parameters = []) => ask(text, parameters, session.execute(text, parameters)),
       commit: () => ask('COMMIT', [], session.commit()),
       rollback: () => ask('ROLLBACK', [], session.rollback()),
       raise: (code) => ask(`DO $$ BEGIN RAISE EXCEPTION USING ERRCODE = '${code}'; END $$`, [], session.raise(code)),
+      cancel: async (code, message) => this.#known(await session.cancel(code, message)),
       uncommitted: () => session.uncommitted(),
       close: async () => {
         if (this.#open.delete(session)) this.asked.push({ kind: 'statement', text: 'ROLLBACK', parameters: [] });

@@ -103,4 +103,4 @@ setInterval(() => {
 process.on('disconnect', () => process.exit());
 
 const server = createServer({ noDelay: true }, serve);
-server.listen(0, '127.0.0.1', () => process.send(server.address().port));
+server.listen(0, '127.0.0.1', () => process.send(Object(server.address()).port));

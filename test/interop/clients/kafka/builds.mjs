@@ -15,7 +15,7 @@ export class MissingTool extends Error {}
 function run(cwd, command, ...args) {
   const env = { ...process.env, INIT_CWD: undefined, npm_config_local_prefix: undefined };
   const { error, status, stdout, stderr } = spawnSync(command, args, { cwd, env, encoding: 'utf8' });
-  if (error?.code === 'ENOENT') throw new MissingTool(`"${command}" is not installed`);
+  if (Object(error).code === 'ENOENT') throw new MissingTool(`"${command}" is not installed`);
   if (status !== 0)
     throw error ?? new Error(`"${command} ${args.join(' ')}" exited with ${status}:\n${stdout}${stderr}`);
 }

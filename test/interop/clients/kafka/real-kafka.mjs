@@ -13,7 +13,7 @@ const metadataRequest = Buffer.from('0000000f 0003 0004 00000001 ffff 00000000 0
 export async function freePorts(count) {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => server.address().port);
+  const ports = servers.map((server) => Object(server.address()).port);
   await Promise.all(servers.map((server) => once(server.close(), 'close')));
   return ports;
 }

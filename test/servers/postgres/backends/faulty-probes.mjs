@@ -3,9 +3,9 @@ import { Backend } from '../../../../out/servers/postgres/backends/backend.js';
 import { offsets, pgliteBuild } from '../../../../out/servers/postgres/backends/pglite-build.js';
 
 const faults = {
-  binary: () => pgliteBuild.wasmBytes++,
+  binary: () => Object.assign(pgliteBuild, { wasmBytes: pgliteBuild.wasmBytes + 1 }),
   offset: () => {
-    offsets.PgBackendStatus.st_procpid += 16;
+    Object.assign(offsets.PgBackendStatus, { st_procpid: offsets.PgBackendStatus.st_procpid + 16 });
   },
   hang: () => {
     Backend.prototype.resume = () => {

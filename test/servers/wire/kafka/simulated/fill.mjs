@@ -44,7 +44,8 @@ function transactionStep(number, step) {
   const transactionalId = `id-${number}`;
   const producerId = number + 1;
   if (step === 0) return ['InitProducerId', 4, { transactionalId, transactionTimeoutMs: 600_000 }];
-  if (step === 1) return ['TxnOffsetCommit', 5, { transactionalId, producerId, ...commit(`group-${number}`, 20)[2] }];
+  if (step === 1)
+    return ['TxnOffsetCommit', 5, { transactionalId, producerId, ...Object(commit(`group-${number}`, 20)[2]) }];
   const v3AndBelowTopics = [{ name: 't', partitions: [0] }];
   return [
     'AddPartitionsToTxn',
@@ -88,7 +89,8 @@ async function shareTakenBy(requestOf) {
   const report = ({ kind }) => {
     isFull ||= kind === 'refused';
   };
-  cluster.attach({ address: { host: '127.0.0.1', port: 1 }, limits: { ...portLimits, storedBytes }, report });
+  const address = { host: '127.0.0.1', port: 1 };
+  cluster.attach({ address, listenerFor: async () => address, limits: { ...portLimits, storedBytes }, report });
   const connection = cluster.connect(null, () => {});
   const before = await used();
   for (let n = 0; !isFull; n++) {

@@ -1,0 +1,23 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { globSync } from 'tinyglobby';
+import { expect, test } from 'vitest';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const options = '--ignoreConfig --noEmit --checkJs --strict false --skipLibCheck --module nodenext --types node';
+
+// CI runs few of these scripts. `npm run types` cannot check them, because they need a fresh build.
+test('the scripts that import the build output match its types', { tags: 'slow' }, () => {
+  const scripts = globSync('{test,scripts}/**/*.mjs', { cwd: root, ignore: '**/node_modules/**' }).filter((file) =>
+    readFileSync(root + file, 'utf8').includes('../out/'),
+  );
+  expect(scripts).toContain('test/bench/lessons.mjs');
+  const { status, stdout } = spawnSync(`npx tsc ${options} ${scripts.join(' ')}`, {
+    cwd: root,
+    shell: true,
+    encoding: 'utf8',
+    timeout: 120_000,
+  });
+  expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+});
