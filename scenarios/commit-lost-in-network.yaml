@@ -41,11 +41,11 @@ steps:
   - publisher: { produce: event-ticket-900 }
     say:
       en: >-
-        Back to the shop's support desk: Boris's ticket 42 is resolved. The history service records each ticket change, and
-        has an inbox, as billing does.
+        A shop's support desk resolves Boris's ticket 42. The history service records each ticket change, and keeps the
+        ids of processed events in an inbox.
       ru: >-
-        Вернёмся в поддержку магазина: тикет Бориса (ticket-42) решён. Сервис history записывает изменения тикетов, и у
-        него, как у billing, есть inbox.
+        Поддержка магазина решила тикет Бориса (ticket-42). Сервис history записывает изменения тикетов, а id
+        обработанных событий хранит в inbox.
   - run: history
     fault: { commit: lost-reply }
     expect: { outcome: unknown }

@@ -18,7 +18,7 @@ export interface EngineOptions extends LimitOptions {
 export interface PostgresEngine {
   readonly server: DatabaseServer;
   /** A server's name and version, such as `PostgreSQL 18.4`; null for PGlite. */
-  readonly about: string | null;
+  readonly description: string | null;
   /** A message for the user about how PostgreSQL started. */
   readonly warning: string | null;
   /** Removes everything that the runs created on a server. */
@@ -47,7 +47,7 @@ async function openPglite(limits: Partial<EngineLimits>, worker: number): Promis
   const server = pgliteServers[worker];
   server.setLimits(limits);
   const warning = (await server.startedFromArchive()) ? null : cliMessages().noArchive;
-  return { server, about: null, warning, close: async () => {} };
+  return { server, description: null, warning, close: async () => {} };
 }
 
 async function connect(url: string, limits: Partial<EngineLimits>): Promise<PostgresEngine> {
@@ -55,7 +55,7 @@ async function connect(url: string, limits: Partial<EngineLimits>): Promise<Post
   const { openPostgres } = await import('../servers/postgres/server/open-postgres.js');
   try {
     const server = await openPostgres(url, { host: platform.host, limits });
-    return { server, about: `PostgreSQL ${server.facts.version}`, warning: null, close: () => server.close() };
+    return { server, description: `PostgreSQL ${server.facts.version}`, warning: null, close: () => server.close() };
   } catch (error) {
     throw error instanceof ServerUnavailable ? new UsageError(serverErrorText(error), { cause: error }) : error;
   }

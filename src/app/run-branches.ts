@@ -38,7 +38,7 @@ export async function runSupportedBranches(
   options: BranchRunOptions = {},
 ): Promise<BranchResults> {
   try {
-    return { runs: await runLoadedScenario(loaded, server, { withViolationSteps: true, ...options }), refusal: null };
+    return { runs: await runLoadedScenario(loaded, server, { forReport: true, ...options }), refusal: null };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const runs = error.cause instanceof BranchesRefused ? error.cause.runs : [];

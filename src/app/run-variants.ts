@@ -16,14 +16,14 @@ export function declaredVariants(scenario: Scenario): (string | null)[] {
  */
 export async function runVariants(
   loaded: LoadedScenario,
-  { server, about }: PostgresEngine,
+  { server, description }: PostgresEngine,
   variants: readonly (string | null)[],
 ): Promise<(Report & BranchResults)[]> {
   const { scenario, file, lang } = loaded;
   const reports: (Report & BranchResults)[] = [];
   for (const variant of new Set(variants)) {
     const executed = await runSupportedBranches(loaded, server, { variant: variant ?? undefined, withPicture: true });
-    reports.push({ scenario, ...executed, options: { target: file.target, variant, lang, server: about } });
+    reports.push({ scenario, ...executed, options: { target: file.target, variant, lang, server: description } });
   }
   return reports;
 }

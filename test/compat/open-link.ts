@@ -11,7 +11,7 @@ export async function openLink(lesson: string, fragment: string, server: Databas
   const context: PlaygroundContext = {
     lang: 'en',
     signal: new AbortController().signal,
-    engine: async () => ({ server, about: null, warning: null, close: async () => {} }),
+    engine: async () => ({ server, description: null, warning: null, close: async () => {} }),
     onProgress() {},
   };
   const tab: Tab = {

@@ -44,8 +44,9 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
   const blocks = parts.map((part) => {
     const text = normalizeTypography(texts[part.id] ?? part.start);
     validatePart(part, text, scenario);
-    // This suffix keeps a text from being empty, or from being read as a path or the name of a built-in schema.
-    return [yamlPathOf(part), `${withSeededFunctions(text)}\n;\n--\n`] as const;
+    // A text must not be empty, and a schema must not be read as a path or the name of a built-in schema.
+    const suffix = part.kind === 'code' ? '\n' : '\n;\n--\n';
+    return [yamlPathOf(part), withSeededFunctions(text) + suffix] as const;
   });
   const source = withBlocks(file.text, blocks);
   const loaded = parseFile({ ...file, text: source });

@@ -68,7 +68,7 @@ export function scoreMoves(
   };
 }
 
-/** Searches for at most `count` additional moves that win. Returns null if there are none. */
+/** Searches for at most `maxMoves` additional moves that win. Returns null if there are none. */
 export async function winningMoves(
   start: EditedRun,
   challenge: BreakChallenge,

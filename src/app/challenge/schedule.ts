@@ -3,6 +3,7 @@
 import { present } from '../../common/base/assert.js';
 import { NEXT_LINE } from '../../common/model/names.js';
 import type { LocalText } from '../../common/model/text.js';
+import type { Picture } from '../../output/picture/picture.js';
 import { buildBoard, canRun, type ProcessPosition, type ScheduleBoard } from '../../output/picture/schedule-board.js';
 import { buildPicture } from '../../output/report/picture/picture.js';
 import { scheduleWordings } from '../../output/wording/schedule-wordings.js';
@@ -22,6 +23,7 @@ export interface ScheduleAttempt {
   readonly kind: 'won' | 'lost' | 'open';
   readonly schedule: readonly string[];
   readonly board: ScheduleBoard;
+  readonly picture: Picture;
 }
 
 export type ScheduleGrade =
@@ -90,10 +92,10 @@ export async function gradeSchedule(
     lastTurn: steps.length,
     tables: isOver ? Infinity : steps.length,
   });
-  if (isAlreadyViolated) return { kind: 'won', schedule, board };
+  if (isAlreadyViolated) return { kind: 'won', schedule, board, picture };
   // The final verdict does not count yet: it describes unfinished work, or lines that the drain ran for the student.
-  if (!isOver) return { kind: 'open', schedule, board };
-  return { kind: violatesGoal(run, challenge) ? 'won' : 'lost', schedule, board };
+  if (!isOver) return { kind: 'open', schedule, board, picture };
+  return { kind: violatesGoal(run, challenge) ? 'won' : 'lost', schedule, board, picture };
 }
 
 function toMistake(index: number, describe: (words: typeof scheduleWordings.en) => string): ScheduleGrade {

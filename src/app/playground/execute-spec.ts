@@ -47,7 +47,7 @@ export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Pr
   // Without edits the result has every branch anyway.
   if (branchIndex < 0 && edits.length > 0)
     throw new UsageError(words.noBranch(escapeControlChars(String(spec.branch))));
-  const { server, about } = await context.engine();
+  const { server, description } = await context.engine();
   const key = JSON.stringify([scenario.hash, variant]);
   const matchingCache = cache?.key === key ? cache : null;
   const runs =
@@ -70,7 +70,7 @@ export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Pr
   // Do not cache a run that hit a time or memory limit, because it may succeed next time.
   const allRuns = [...runs, ...runsAfterEdits.map(({ run }) => run)];
   if (!isPrefixCached && !allRuns.some(isStopped)) cache = { key, runs, runsAfterEdits };
-  const report = { scenario, runs, options: { target: file.target, variant, lang, server: about } };
+  const report = { scenario, runs, options: { target: file.target, variant, lang, server: description } };
   return { loaded, report, original, edited, server };
 }
 

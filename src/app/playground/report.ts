@@ -18,10 +18,10 @@ export async function report(
   const loaded = loadSource(source, context.lang);
   const { scenario, file, lang } = loaded;
   checkVariant(scenario, variant ?? undefined);
-  const { server, about } = await context.engine();
-  const runs = await runLoadedScenario(loaded, server, { variant: variant ?? undefined, withViolationSteps: true });
+  const { server, description } = await context.engine();
+  const runs = await runLoadedScenario(loaded, server, { variant: variant ?? undefined, forReport: true });
   return renderText(
-    { scenario, runs, options: { target: file.target, variant, lang, server: about } },
+    { scenario, runs, options: { target: file.target, variant, lang, server: description } },
     {
       columns: 80,
       color: 0,

@@ -31,8 +31,8 @@ export interface SearchProgress extends Progress {
 
 export interface SearchResult {
   /**
-   * `open` means that nothing was violated, but the search was incomplete, skipped something or missed a deliberate
-   * bug.
+   * `open` means that nothing was violated, but the search was incomplete, skipped something, had no invariant to
+   * check or missed a deliberate bug.
    */
   readonly verdict: 'holds' | 'breaks' | 'open';
   /** What interrupted the search or the shrinking of its counterexample. */
@@ -105,9 +105,10 @@ function withoutAuthorHints(exploration: Exploration): Exploration {
 
 function searchVerdict(exploration: Exploration): SearchResult['verdict'] {
   if (violatedInvariants(exploration).length > 0) return 'breaks';
-  const { complete, ends, expected } = exploration;
+  const { complete, ends, expected, coverage } = exploration;
   const isExhaustive = complete && ends.length > 0 && !hasCoverageGaps(exploration);
-  return isExhaustive && !exercisedNothing(exploration.coverage) && expected !== 'breaks' ? 'holds' : 'open';
+  const hasChecked = coverage.invariants.some(({ isDeclared }) => isDeclared) && !exercisedNothing(coverage);
+  return isExhaustive && hasChecked && expected !== 'breaks' ? 'holds' : 'open';
 }
 
 /**

@@ -5,7 +5,7 @@ import { platform } from '#platform';
 /** Do not reword this: later releases use it to recognize files from earlier ones. */
 const mark = '# Saved by "inbox-sim explore". --save may replace this file until you edit it.';
 
-/** Matches the start of a scenario saved by releases 229c51d and 077754c, which wrote no mark. */
+/** Matches the start of a scenario saved by releases 0.1.0 and 0.2.0, which wrote no mark. */
 const unmarkedStart =
   /^id: .*\ntitle:\n {2}en: "?How .* breaks.*\n {2}ru: .*\nteaches:\n {2}en: "?(?:Based on|This schedule violates) /;
 

@@ -3,6 +3,7 @@
 import type { InvariantVerdict, Outcome } from '../../common/model/names.js';
 import type { Row, RowChange, TableRole } from '../../common/model/sql.js';
 import type { Language, LocalText } from '../../common/model/text.js';
+import type { CodePosition } from '../../simulator/trace/code-position.js';
 import type { ClientView, ServerView } from '../../simulator/trace/event.js';
 import type { ReplicasChanged } from '../../simulator/trace/log-event.js';
 import type { TransactionOutcome } from '../../simulator/trace/transaction-event.js';
@@ -107,7 +108,7 @@ export interface Moment {
   readonly question?: PictureQuestion;
   readonly message?: Message;
   /** Present for a participant's operations and crashes. Absent from pictures written by earlier releases. */
-  readonly code?: CodePosition;
+  readonly code?: MomentCode;
   readonly outcome?: Outcome;
   /** Whether the run stopped here. A request that was in flight gets no moment. */
   readonly stopped?: boolean;
@@ -116,17 +117,7 @@ export interface Moment {
   readonly changes: readonly PictureChange[];
 }
 
-/** Where a moment is in the code of its actor. Lines count from 1. */
-interface CodePosition {
-  /** Numbers the actor's units of work: one for each record, request or poll. */
-  readonly unit: number;
-  /** False if the actor has no listing, or this unit of work departs from it. The unit then has no line numbers. */
-  readonly isListed: boolean;
-  /** The first and the last line of the statement. Absent for a fetch, and for the rollback after an error. */
-  readonly line?: number;
-  readonly lastLine?: number;
-  /** For a crash: the first line that did not run. It is one past the listing if all did. */
-  readonly crashedBefore?: number;
+interface MomentCode extends CodePosition {
   /** The operation's result in a word or two, such as `no row`. Absent for a plain success. */
   readonly result?: LocalText;
 }

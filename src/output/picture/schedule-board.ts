@@ -33,6 +33,8 @@ export interface BoardTable {
 export interface ScheduleBoard {
   readonly processes: readonly BoardProcess[];
   readonly tables: readonly BoardTable[];
+  /** The moments of the run's picture that the board shows. */
+  readonly at: { readonly processes: number; readonly tables: number };
 }
 
 /** The numbers of the last setup step, of the last turn's step, and of the step whose tables are shown. */
@@ -57,8 +59,9 @@ export function buildBoard(picture: Picture, positions: readonly ProcessPosition
         results[code.line] = code.result ?? success;
     return { ...position, results };
   });
-  const scene = sceneAt(picture, picture.moments.findLastIndex(({ step }) => step <= steps.tables) + 1);
-  return { processes, tables: listTables(picture, scene) };
+  const endOf = (lastStep: number) => picture.moments.findLastIndex(({ step }) => step <= lastStep) + 1;
+  const at = { processes: endOf(steps.lastTurn), tables: endOf(steps.tables) };
+  return { processes, tables: listTables(picture, sceneAt(picture, at.tables)), at };
 }
 
 function listTables({ cast }: Picture, scene: Scene): BoardTable[] {

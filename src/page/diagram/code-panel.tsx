@@ -15,6 +15,7 @@ interface Props {
   readonly view: View;
   readonly member: Participant;
   readonly program: ProgramState;
+  readonly nextLine: number | null | undefined;
 }
 
 const maxReservedStatements = 8;
@@ -76,7 +77,7 @@ export function CodePanel(props: Props) {
 }
 
 function Line(props: Props & { line: ProgramLine; index: number; spans: readonly SyntaxSpan[] }) {
-  const { view, member, program, line, index, spans } = props;
+  const { view, member, program, line, index, spans, nextLine } = props;
   const { action, number, text, isSkipped } = line;
   const { cut, lines, latest } = program;
   const executions = (view.units.get(member.id) ?? [])
@@ -85,8 +86,9 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
     .filter((other) => (number ? coversLine(other, number) : other.message?.id === action?.message?.id));
   const openFaultMenu = useFaultMenu(view, line, executions);
   const isCutOff = cut && !cut.isPast && index >= cut.index;
-  const isCurrent = action?.at === view.scene.at;
+  const isCurrent = nextLine === undefined ? action?.at === view.scene.at : number === nextLine;
   const result = action && lines[index + 1]?.action !== action ? describeResult(view, action) : undefined;
+  const note = isCurrent && !action ? view.words.runsNext : result?.text;
   const Tag = openFaultMenu ? 'button' : 'div';
   return (
     <li
@@ -104,7 +106,7 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
       >
         <i>{number}</i>
         <CodeLine spans={spans} />
-        <small title={action?.message?.clientKnows[view.lang]}>{isSkipped ? view.words.skipped : result?.text}</small>
+        <small title={action?.message?.clientKnows[view.lang]}>{isSkipped ? view.words.skipped : note}</small>
       </Tag>
       {/* The bound values usually explain an error. */}
       {result && number && action === latest && action?.message?.client === 'error' && (

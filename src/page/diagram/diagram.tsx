@@ -34,6 +34,11 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
       isLater={hiddenIds.includes(member.id)}
     />
   );
+  const difference = picture.moments.some(({ message }) => message?.differs) && (
+    <div class="place-difference">
+      <Exchange view={view} />
+    </div>
+  );
   return (
     <div
       class="place"
@@ -54,14 +59,13 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
             <Programs view={view} members={layout.feeders} hiddenIds={hiddenIds} sharesPanel={false} />
             {flow.sources.map(cardOf)}
           </div>
-          <div class="place-sinks">{flow.sinks.map(cardOf)}</div>
+          <div class="place-sinks">
+            {flow.sinks.map(cardOf)}
+            {layout.hasRoomBelowSinks && difference}
+          </div>
         </div>
         <Programs view={view} members={layout.programs} hiddenIds={hiddenIds} sharesPanel={layout.sharesPanel} />
-        {picture.moments.some(({ message }) => message?.differs) && (
-          <div class="place-difference">
-            <Exchange view={view} />
-          </div>
-        )}
+        {!layout.hasRoomBelowSinks && difference}
         <IdleDatabases view={view} />
         {!layout.isNarrow && <Wires key={width} view={view} hiddenIds={hiddenIds} />}
       </div>

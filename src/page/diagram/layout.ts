@@ -29,6 +29,8 @@ const pixels = {
   stage: 1320,
 };
 const maxSinkLines = 19;
+/** The height of the comparison of client and server, as a column. */
+const differenceLines = 7;
 
 export function traceFlow(picture: Picture): Flow {
   const { cast, moments } = picture;
@@ -83,6 +85,8 @@ export function arrangeStage({ sources, sinks, programs: all, links }: Flow, spa
   const sinkLines = sinks.reduce((sum, member) => sum + (sizes.get(member)?.lines ?? 0), 0);
   const codeWidth = (sharesPanel ? 1 : programs.length) * pixels.program;
   const isSinkShort = sinks.length === 1 || sinkLines <= maxSinkLines;
+  const hasSinkColumn =
+    sinks.length > 0 && programs.length > 0 && isSinkShort && Math.max(codeWidth, sourceWidth) <= mainWidth;
   return {
     /** A producer that only sends records. It stands before Kafka, and leaves the width to the other programs. */
     feeders,
@@ -90,8 +94,9 @@ export function arrangeStage({ sources, sinks, programs: all, links }: Flow, spa
     /** Whether the programs shrink to their titles, above one code panel. */
     sharesPanel,
     /** Whether the servers after Kafka get the stage's full height. */
-    hasSinkColumn:
-      sinks.length > 0 && programs.length > 0 && isSinkShort && Math.max(codeWidth, sourceWidth) <= mainWidth,
+    hasSinkColumn,
+    /** Whether that column has room for the comparison of client and server. */
+    hasRoomBelowSinks: hasSinkColumn && sinkLines + differenceLines <= maxSinkLines,
     isNarrow: width < pixels.phone,
     maxZoom: Math.max(1, width / (programs.length > 1 ? pixels.stage : pixels.smallStage)),
     sinkWidth,

@@ -13,10 +13,12 @@ interface Props {
   readonly members: readonly Participant[];
   readonly hiddenIds: readonly string[];
   readonly sharesPanel: boolean;
+  /** For a user who drives the run: the line to mark in each program, instead of the one that just ran. */
+  readonly nextLines?: ReadonlyMap<string, number | null>;
 }
 
 /** A row of programs. A shared panel shows the one that acted last, or the one whose title the user clicked. */
-export function Programs({ view, members, hiddenIds, sharesPanel }: Props) {
+export function Programs({ view, members, hiddenIds, sharesPanel, nextLines }: Props) {
   const { picture, scene, moment } = view;
   const [choice, setChoice] = useState({ id: '', at: -1 });
   if (members.length === 0) return null;
@@ -64,8 +66,8 @@ export function Programs({ view, members, hiddenIds, sharesPanel }: Props) {
             </div>
             <div class="program-body" data-name={name}>
               {sharesPanel && <Work view={view} member={member} program={program} />}
-              <Partitions view={view} member={member} />
-              <CodePanel view={view} member={member} program={program} />
+              {!nextLines && <Partitions view={view} member={member} />}
+              <CodePanel nextLine={nextLines?.get(id)} view={view} member={member} program={program} />
             </div>
           </div>
         );

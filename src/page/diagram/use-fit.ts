@@ -6,6 +6,7 @@ const MIN_ZOOM = 0.76;
 const ZOOM_STEP = 0.02;
 /** A small stage stretches up to this height, which keeps it close to the narration. */
 const MAX_STRETCH = 680;
+const MIN_SUMMARY_SCALE = 0.75;
 const PADDING = 20;
 
 /**
@@ -17,7 +18,8 @@ export function useFit(maxZoom: number, inputs: readonly unknown[]): RefObject<H
   useLayoutEffect(() => {
     const stage = ref.current;
     const side = stage?.closest('.side');
-    if (!stage || !side) return undefined;
+    const viewport = stage?.closest('.side-place');
+    if (!stage || !side || !viewport) return undefined;
     let zoom = 1;
     let lastRoom = 0;
     let frame = 0;
@@ -25,7 +27,7 @@ export function useFit(maxZoom: number, inputs: readonly unknown[]): RefObject<H
       const room = side.clientHeight - Number.parseFloat(getComputedStyle(side).getPropertyValue('--text-room'));
       if (room !== lastRoom) zoom = maxZoom;
       lastRoom = room;
-      Object.assign(stage.style, { zoom: String(zoom), minHeight: '' });
+      Object.assign(stage.style, { zoom: String(zoom), minHeight: '', scale: '', marginBottom: '' });
       // A table that the user expanded is allowed to overflow.
       if (stage.querySelector('[aria-expanded="true"]')) return;
       // Zoom out in small steps, because a zoomed-out stage has more inner width and wraps less.
@@ -34,6 +36,7 @@ export function useFit(maxZoom: number, inputs: readonly unknown[]): RefObject<H
         stage.style.zoom = String(zoom);
       }
       if (room > 0) stage.style.minHeight = `${Math.min(MAX_STRETCH, room - PADDING) / zoom}px`;
+      if (room > 0 && side.querySelector('[data-end]')) shrinkAboveSummary(stage, viewport);
     };
     // Changing a size inside the observer's callback is reported as an error.
     const observer = new ResizeObserver(() => {
@@ -41,11 +44,22 @@ export function useFit(maxZoom: number, inputs: readonly unknown[]): RefObject<H
       frame = requestAnimationFrame(fit);
     });
     frame = requestAnimationFrame(fit);
-    for (const element of [stage, side]) observer.observe(element);
+    for (const element of [stage, side, viewport]) observer.observe(element);
     return () => {
       observer.disconnect();
       cancelAnimationFrame(frame);
     };
   }, inputs);
   return ref;
+}
+
+/** The summary is longer than other texts. Unlike a zoom, a scale keeps the layout. */
+function shrinkAboveSummary(stage: HTMLElement, viewport: Element): void {
+  const ratio = (viewport.clientHeight - PADDING) / stage.getBoundingClientRect().height;
+  if (ratio >= 1) return;
+  const scale = Math.max(MIN_SUMMARY_SCALE, ratio);
+  Object.assign(stage.style, {
+    scale: String(scale),
+    marginBottom: `${Math.floor((scale - 1) * stage.offsetHeight)}px`,
+  });
 }

@@ -101,7 +101,9 @@ function Routine({ playback: { lang, words, expand }, run, routine }: Props & { 
 function Violation({ playback: { lang, words }, violation }: { playback: Playback; violation: PictureViolation }) {
   const text = violation.text[lang];
   // A message that names the invariant already says that it is violated.
-  const title = text.includes(violation.invariant) ? text : `${words.violation} ${text}`;
+  const fullTitle = text.includes(violation.invariant) ? text : `${words.violation} ${text}`;
+  // The stage has the message under the rows or records that it is about.
+  const title = violation.subjects.length > 0 && violation.evidence.length > 0 ? words.violation : fullTitle;
   return (
     <div class="narration-breach" title={violation.invariant}>
       <b>

@@ -4,6 +4,7 @@ import type { Playback } from './use-playback.js';
 const NEW_ROWS = 'tbody:not([data-session]) [data-sign], tbody[data-new="true"]';
 /** What a moment can change, from the least to the most important. */
 const CHANGES = [
+  '.place-card[data-active="true"]',
   '.place-card[data-active="true"] .place-title',
   ':scope > ol > .code-cut',
   '.code [data-latest="true"]',

@@ -57,10 +57,10 @@ export interface Run {
   /** The history of open transactions. Recorded only with `withPicture`. */
   readonly sessions?: SessionHistory;
   /**
-   * The invariant query results per step. Recorded only with `withViolationSteps`, if a custom invariant is violated.
+   * The invariant query results per step. Recorded only with `forReport`, if a custom invariant is violated.
    */
   readonly stepAnswers?: readonly StepAnswer[];
-  /** Recorded only with `withViolationSteps`. */
+  /** Recorded only with `forReport`. */
   readonly code?: CodeTrace;
 }
 
@@ -76,10 +76,10 @@ export interface RunOptions {
   /** Also records the data for the diagram, so that the run's JSON trace includes it. */
   readonly withPicture?: boolean;
   /**
-   * For a report: finds the line of code behind each operation, and reruns the branch to find the exact step at which a
+   * Finds the line of code behind each operation, and reruns the branch to find the exact step at which a
    * custom invariant was violated. Defaults to `withPicture`.
    */
-  readonly withViolationSteps?: boolean;
+  readonly forReport?: boolean;
   readonly onStatement?: (statement: Statement) => void;
   /** Called for each event, with the state after it. */
   readonly onEvent?: (event: TraceEvent, world: WorldState) => void;
@@ -103,7 +103,7 @@ export async function runBranch(
     onEvent,
     onStatement,
     withPicture = false,
-    withViolationSteps = withPicture,
+    forReport = withPicture,
   }: RunOptions = {},
 ): Promise<Run> {
   const branch = branchInVariant(declaredBranch, variant);
@@ -157,7 +157,7 @@ export async function runBranch(
       !when && invariants.some((invariant) => invariant.name === name && invariant.verdict === 'violated'),
   );
   const needsRerun =
-    withViolationSteps &&
+    forReport &&
     violatedCustomInvariants.length > 0 &&
     !scenario.processes.some(({ externalHandler }) => externalHandler);
   return {
@@ -169,7 +169,7 @@ export async function runBranch(
     verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
     ...(sessions && { sessions: sessions.history }),
-    ...(withViolationSteps && {
+    ...(forReport && {
       code: await traceCode(findListings(scenario, branch, variant), recorder.events, recorder.monitor.world),
     }),
     ...(needsRerun && {

@@ -250,7 +250,7 @@ export async function runManually(
       onEvent,
       onStatement,
       withPicture,
-      withViolationSteps: true,
+      forReport: true,
     });
     return { scenario, run: withoutExpectations(run), statements, messages };
   } catch (error) {

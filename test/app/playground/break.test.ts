@@ -15,7 +15,7 @@ afterAll(() => server.close());
 const context: PlaygroundContext = {
   lang: 'en',
   signal: new AbortController().signal,
-  engine: async () => ({ server, about: null, warning: null, close: async () => {} }),
+  engine: async () => ({ server, description: null, warning: null, close: async () => {} }),
   onProgress() {},
 };
 

@@ -8,7 +8,7 @@ import { openServer } from '../../support/server.js';
 
 const server = openServer();
 afterAll(() => server.close());
-const engine = async () => ({ server, about: null, warning: null, close: async () => {} });
+const engine = async () => ({ server, description: null, warning: null, close: async () => {} });
 const context = { lang: 'en', engine, signal: new AbortController().signal, onProgress() {} } as const;
 
 const fromWindows = (text: string) => `\ufeff# Привет 😀\nid: a\n${text}`.replaceAll('\n', '\r\n');

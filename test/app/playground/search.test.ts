@@ -53,6 +53,11 @@ test('suggests a buggy variant if the program passes, and never reports a buggy 
   expect(JSON.stringify(missed.report)).not.toContain('--');
 });
 
+test('does not pass a scenario that declares no invariant', async () => {
+  const text = historyWorld([0]).replace(/invariants: .*/, '');
+  expect(await searched({ faults: [], source: { text } })).toMatchObject({ verdict: 'open', buggyVariant: null });
+});
+
 test('offers a variant that breaks only under a fault in the first lesson', async () => {
   const { buggyVariant } = await searched({ faults: [], source: { lesson: 'duplicate-900' } });
   expect(buggyVariant?.name).toBe('split-inbox-first');

@@ -22,8 +22,7 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
       const onLaptop = () => {
         const cards = all('[data-member]');
         const stage = one('.side-place');
-        // The summary may cover the stage, which then scrolls.
-        const mustFit = cards.length <= maxCards && !html.querySelector('[data-end]');
+        const mustFit = cards.length <= maxCards;
         const bottom = Math.max(
           ...all('.place-card > *, .code li, .place-exchange')
             .filter((part) => !part.matches('li') || part.ariaCurrent)
@@ -57,9 +56,9 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
       let branch = '';
       let isNew = true;
       for (;;) {
-        // The layout takes a few frames to settle, whereas rendering is immediate.
-        if (isNew) for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
         const { screen } = one('.player').dataset;
+        // The layout takes a few frames to settle, whereas rendering is immediate.
+        if (isNew || screen === 'end') for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
         const problems = inspect === 'laptop' ? onLaptop() : onPhone();
         found.push(...problems.flatMap((problem) => (problem ? `${branch} at ${screen}: ${problem}` : [])));
         const button = all('[data-answer]')[0] ?? one('[data-action=next]');

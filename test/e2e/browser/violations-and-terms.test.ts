@@ -10,7 +10,11 @@ const open = useBrowser();
 it.each([laptop, phone])('shows a duplicate in red on its rows at once, at $width', async (viewport) => {
   const page = await open(await writePage(['kafka-from-zero']), { viewport });
   await new Player(page).walkTo('breach');
-  expect(await page.locator('.narration-breach').textContent()).toMatch(/An event is stored more than once.*order-2/);
+  expect(await page.locator('.narration-breach > *, .place-alarm').allTextContents()).toEqual([
+    '✗ Invariant violated.',
+    'order-2 has 2 rows in billing.payments.',
+    '✗ An event is stored more than once.',
+  ]);
   expect(await page.locator('tr[data-breach] td:nth-child(2)').allTextContents()).toEqual(['order-2', 'order-2']);
   expect(await page.locator('.code [aria-current]').getAttribute('data-tone')).toBe('harm');
   expect(await axeFindings(page)).toEqual([]);

@@ -19,7 +19,7 @@ async function show(steps: string, { rest = 'end: {log: {t: {0: [e1]}}}', target
   const scenario = loadValidScenario(
     actorWorld(`  [{w: {produce: e1}, say: Hello}, ${steps}]`, { actors: '  B: {database: db}', rest }),
   );
-  const runs = await runAllBranches(scenario, server, { withPicture: true, withViolationSteps: true });
+  const runs = await runAllBranches(scenario, server, { withPicture: true, forReport: true });
   const report = { scenario, runs, options: { target, variant: null, lang: 'en' } } as const;
   const picture = present(traceDocument(report).picture, 'a picture');
   const text = (sql = false) => renderText(report, { columns: 80, color: 0, tables: 'changed', sql });

@@ -30,7 +30,7 @@ async function reported(
   { programs = new Map<string, ExternalHandler>(), withPicture = false } = {},
 ) {
   const scenario = withExternalHandlers(loadValidScenario(text), programs);
-  const runs = await runAllBranches(scenario, server, { withPicture, withViolationSteps: true });
+  const runs = await runAllBranches(scenario, server, { withPicture, forReport: true });
   return { scenario, runs, options: { target: scenario.id, variant: null, lang } };
 }
 

@@ -14,7 +14,7 @@ topics: { in: { partitions: 1, records: [{ value: { n: 1 } }, { value: { n: 2 } 
 groups: { g: { topic: in, reset: earliest } }
 actors: { A: { database: d, ${steps.includes('fetch') ? 'group: g,' : ''} listing: "${listing.replaceAll('|', '\\n')}" } }
 steps: [${steps}]`;
-  const { trace, code } = await play(server, source, { withViolationSteps: true });
+  const { trace, code } = await play(server, source, { forReport: true });
   return trace
     .flatMap((event) => findPlace(code, event) ?? [])
     .map(({ isListed, line = '-', crashedBefore }) =>

@@ -30,7 +30,7 @@ actors: { C: { group: g, database: shop }, W: { database: shop } }
 invariants: [${invariants}]
 steps:
 ${steps.map((step) => `  - ${step}`).join('\n')}`,
-    { withViolationSteps: withBreaches },
+    { forReport: withBreaches },
   );
   return locateViolations(run).map(({ step, at, rows, records, calls }) => {
     const subjects = [...rows.map(({ table, values }) => `${table}(${values})`), ...records.map(recordName), ...calls];

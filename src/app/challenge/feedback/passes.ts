@@ -1,11 +1,9 @@
-// Maps the operations of a trace to lines of code. A trace has no line numbers, and two lines may have the same text, so
-// the interpreter runs the code again on the recorded replies.
+// Groups the operations of a trace into passes through inline code.
 
 import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
-import { recordName } from '../../../common/model/record.js';
-import { parseRowCount, type RowChange, type SqlResult } from '../../../common/model/sql.js';
-import { SqlError } from '../../../simulator/programs/ports.js';
+import { parseRowCount, type RowChange } from '../../../common/model/sql.js';
+import { listReachedBlocks } from '../../../simulator/engine/listings/replay-listing.js';
 import {
   type Code,
   type CodeRole,
@@ -14,8 +12,6 @@ import {
   parseCode,
   setsRows,
 } from '../../../simulator/programs/written/code.js';
-import { CodeExecution, type CodePorts } from '../../../simulator/programs/written/pass.js';
-import { fromJson } from '../../../simulator/programs/written/values.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
@@ -24,6 +20,7 @@ import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 interface TracedOperation {
   /** The last event, which has the final result. */
   operation: OperationDone;
+  readonly codeLine: number | null | undefined;
   readonly sentAt: number;
   /** For an autocommit write, the position of its commit. */
   endedAt: number;
@@ -88,8 +85,10 @@ export async function tracePasses(trace: readonly TraceEvent[], processes: reado
       operation.client === 'ok' ? fetchedRecords(operation) : [],
     );
     if (!process || (process.role === 'handler' && !record)) continue;
-    const replayed = await replay(process.code, operations, findRestart(trace, operations.at(-1) ?? first));
-    passes.push({ process, actor, record, startedAt: first.sentAt, clock: first.clock, ...replayed });
+    const restart = findRestart(trace, operations.at(-1) ?? first);
+    const lines = toLines(process.code, restart ? [...operations, restart] : operations);
+    const decisions = await findDecisions(process.code, lines);
+    passes.push({ process, actor, record, startedAt: first.sentAt, clock: first.clock, lines, decisions });
   }
   return passes;
 }
@@ -116,98 +115,63 @@ function groupByUnit(trace: readonly TraceEvent[]): TracedOperation[][] {
       else if (event.client !== 'ok') earlierEntry.operation = { ...event, name, result };
       earlierEntry.endedAt = position;
       earlierEntry.changes.push(...changes);
-    } else unit.push({ operation: event, sentAt: position, endedAt: position, clock, changes });
+    } else
+      unit.push({ operation: event, codeLine: event.codeLine, sentAt: position, endedAt: position, clock, changes });
     changes = [];
   }
   return [...units.values()];
 }
 
-/** Describes the process's next restart as a crash. Shrinking can replace a crash with the restart of a paused process. */
+/** Describes a restart in the middle of a pass as a crash. Shrinking can replace a crash with such a restart. */
 function findRestart(
   trace: readonly TraceEvent[],
   { operation, endedAt, clock }: TracedOperation,
 ): TracedOperation | null {
-  const restartPosition = trace.findIndex(
-    (event, index) => index > endedAt && event.kind === 'process' && event.name === operation.actor,
+  const { actor, client } = operation;
+  const position = trace.findIndex(
+    (event, index) =>
+      index > endedAt &&
+      (event.kind === 'process'
+        ? event.name === actor
+        : event.kind === 'operation' && event.actor === actor && event.unit > operation.unit),
   );
-  const crash = {
-    fault: { kind: 'crash-before' },
-    client: 'crashed',
-    server: 'nothing',
-    result: null,
-    error: null,
-  } as const;
-  return restartPosition < 0
-    ? null
-    : { operation: { ...operation, ...crash }, sentAt: restartPosition, endedAt: restartPosition, clock, changes: [] };
+  const restart = trace[position];
+  if (restart?.kind !== 'process' || client === 'crashed' || client === 'waiting') return null;
+  return {
+    operation: {
+      ...operation,
+      fault: { kind: 'crash-before' },
+      client: 'crashed',
+      server: 'nothing',
+      result: null,
+      error: null,
+    },
+    codeLine: restart.codeLine,
+    sentAt: position,
+    endedAt: position,
+    clock,
+    changes: [],
+  };
 }
 
-class EndOfRecording extends Error {}
+/** Leaves out the operations that no line sent, such as a fetch or the rollback after an error. */
+function toLines(code: Code, operations: readonly TracedOperation[]): ExecutedLine[] {
+  const instructions = listInstructions(code);
+  return operations.flatMap((traced) => {
+    const instruction = instructions.find(({ line }) => line === traced.codeLine);
+    return instruction ? { ...traced, instruction } : [];
+  });
+}
 
-async function replay(
-  code: Code,
-  operations: readonly TracedOperation[],
-  restart: TracedOperation | null,
-): Promise<Pick<Pass, 'lines' | 'decisions'>> {
-  const lines: ExecutedLine[] = [];
-  const decisions: Decision[] = [];
-  let instruction: Instruction | undefined;
-  let unreadFrom = 0;
-  /** Takes the next recorded operation with this name. If none is left, returns the restart, if there was one. */
-  const takeOperation = (name: OperationDone['name']) => {
-    const index = operations.findIndex(({ operation }, position) => position >= unreadFrom && operation.name === name);
-    unreadFrom = index < 0 ? operations.length : index + 1;
-    return operations[index] ?? restart;
-  };
-  const replayQuery = (name: OperationDone['name']) => async (): Promise<SqlResult> => {
-    const traced = takeOperation(name);
-    if (!traced || !instruction) throw new EndOfRecording();
-    // The interpreter also rolls back on its own, which is not a line of the code.
-    if (name !== 'rollback' || instruction.kind === 'rollback') lines.push({ ...traced, instruction });
-    const { client, error, result } = traced.operation;
-    if (client === 'crashed' || client === 'waiting') throw new EndOfRecording();
-    if (client !== 'ok' && name !== 'commit-offset' && name !== 'respond')
-      throw new SqlError(error?.code ?? '', null, '');
-    return result?.kind === 'sql' ? result : { tag: '', columns: [], rows: [] };
-  };
-  const replayCommand = (name: OperationDone['name']) => async () => {
-    await replayQuery(name)();
-  };
-  const ports: CodePorts = {
-    effects: { perform: replayCommand('effect') },
-    inline: {
-      atLine: () => {},
-      reportFailure: () => {},
-      identifyRecord: recordName,
-      wait: () => replayQuery('wait')().then(() => false),
-    },
-    sql: {
-      begin: replayCommand('begin'),
-      query: replayQuery('sql'),
-      commit: replayCommand('commit'),
-      rollback: replayCommand('rollback'),
-    },
-    producerTo: () => ({
-      topic: '',
-      send: replayCommand('produce'),
-      enqueue: () => ({ deliver: replayCommand('produce') }),
-    }),
-  };
-  // The input is not recorded, and an external call fails without its key.
-  const keyNames = listInstructions(code).flatMap((line) => (line.kind === 'effect' && line.key) || []);
-  const execution = new CodeExecution(ports, {
-    fields: Object.fromEntries(keyNames.map((name) => [name, fromJson(null)])),
-    commitOffset: replayCommand('commit-offset'),
-    respond: replayCommand('respond'),
+async function findDecisions(code: Code, lines: readonly ExecutedLine[]): Promise<Decision[]> {
+  const blocks = await listReachedBlocks(
+    code,
+    lines.map(({ operation }) => operation),
+  );
+  return blocks.flatMap(({ block, operationsBefore }) => {
+    const tested = lines
+      .slice(0, operationsBefore)
+      .findLast(({ instruction, operation }) => setsRows(instruction) && operation.client === 'ok');
+    return tested ? { block, tested } : [];
   });
-  execution.onInstruction = (block) => {
-    instruction = block;
-    if (block.kind !== 'if' && block.kind !== 'each') return;
-    const tested = lines.findLast((line) => setsRows(line.instruction) && line.operation.client === 'ok');
-    if (tested) decisions.push({ block, tested });
-  };
-  await execution.run(code).catch((error: unknown) => {
-    if (!(error instanceof EndOfRecording)) throw error;
-  });
-  return { lines, decisions };
 }

@@ -67,7 +67,13 @@ export async function compareVariants(
     if (refusal && !hasCommonBranch) throw refusal;
     await engine.close();
     const text = await withoutSignalHandlers(() => {
-      const comparison = compare(loaded.scenario, { left: left.info, right: right.info }, runs, lang, engine.about);
+      const comparison = compare(
+        loaded.scenario,
+        { left: left.info, right: right.info },
+        runs,
+        lang,
+        engine.description,
+      );
       return flags.format === 'json'
         ? renderComparisonJson(comparison)
         : renderComparison(comparison, detectDisplay(process.stdout, process.env, flags.out !== undefined));

@@ -36,7 +36,7 @@ export async function play(target: string | undefined, flags: PlayFlags): Promis
 
 async function runSandbox(
   { file, scenario, lang }: LoadedScenario,
-  { server, about }: PostgresEngine,
+  { server, description }: PostgresEngine,
   flags: PlayFlags,
 ): Promise<number> {
   const { Sandbox } = await import('./sandbox.js');
@@ -52,7 +52,7 @@ async function runSandbox(
     guest: guestDatabase,
     guestGroup: scenario.branches[0]?.groups[0]?.name,
   };
-  const options = { target: file.target, variant: base.variant, lang, server: about };
+  const options = { target: file.target, variant: base.variant, lang, server: description };
   const textOptions = { ...detectDisplay(process.stdout, process.env, false), tables: 'changed' as const };
   const sandbox = new Sandbox(base, server, options, textOptions, output);
   await sandbox.welcome();

@@ -69,8 +69,8 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
   const textOptions = { ...toTextOptions(scenario, flags, lang), offersTerms: file.target === scenario.id };
   return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
     const engine = await command.engine;
-    const { server, about } = engine;
-    const options = { target: file.target, variant: flags.variant ?? null, lang, server: about };
+    const { server, description } = engine;
+    const options = { target: file.target, variant: flags.variant ?? null, lang, server: description };
     const context = { loaded, server, flags, options, textOptions, output };
     if (flags.step) return stepThrough(context);
     if (flags.predict) return runQuiz(context);

@@ -23,7 +23,7 @@ import type { LineFeed } from './line-feed.js';
 export interface PostgresPort {
   readonly url: string;
   /** A description for the startup banner. */
-  readonly about: string;
+  readonly description: string;
   readonly faults: CommitFaults;
   /** Prints a warning and returns false if the database could not be removed from the user's server. */
   close(): Promise<boolean>;
@@ -67,7 +67,7 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
   const schemas = files.map(({ path }, index) => words.postgres.inSchema(path, index === 0 ? 'public' : path));
   return {
     ...database,
-    about:
+    description:
       schemas.length === 0
         ? database.description
         : `${database.description} ${words.postgres.tables(schemas.join(', '))}`,

@@ -75,7 +75,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   const paragraphs = [
     joinSentences([backend.description, hint]),
     joinSentences([...sentences, backend.settingsNote]),
-    postgres?.about ?? '',
+    postgres?.description ?? '',
   ];
   const code = await untilStopped(signal, (stop) => {
     process.stdout.write(formatAddresses(port.address, postgres?.url ?? null, flags));

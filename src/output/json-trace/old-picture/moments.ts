@@ -1,4 +1,4 @@
-// Derives a picture from a trace that has none, such as a trace written by release 229c51d.
+// Derives a picture from a trace that has none, such as a trace written by release 0.1.0.
 
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { Moment, ParticipantState, Picture, PictureChange, PictureEnd } from '../../picture/picture.js';

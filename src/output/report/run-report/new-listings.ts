@@ -2,7 +2,7 @@ import { type CodeTrace, findPlace } from '../../../simulator/engine/listings/tr
 import { isEmptyPoll } from '../../../simulator/trace/step-facts.js';
 import { eventsOf, type StepEvents } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
-import { listingLines } from '../listing/code-lines.js';
+import { groupListings, listingLines } from '../listing/code-lines.js';
 
 /** Prints each listing once in a report, before the first step that follows it. */
 export class NewListings {
@@ -10,18 +10,15 @@ export class NewListings {
 
   linesBefore({ events }: StepEvents, code: CodeTrace | undefined, format: Formatter): string[][] {
     if (!code) return [];
-    return eventsOf(events, 'operation').flatMap((operation) => {
-      const listing = code.listings.get(operation.actor);
-      if (
-        !listing ||
-        this.#shownTexts.has(listing.text) ||
-        !findPlace(code, operation)?.isListed ||
-        isEmptyPoll(operation)
-      )
-        return [];
-      this.#shownTexts.add(listing.text);
-      const names = [...code.listings].flatMap(([name, { text }]) => (text === listing.text ? name : []));
-      return [listingLines(names, listing, format)];
+    const activeNames = eventsOf(events, 'operation')
+      .filter((operation) => findPlace(code, operation)?.isListed && !isEmptyPoll(operation))
+      .map(({ actor }) => actor);
+    const groups = groupListings(code.listings);
+    return activeNames.flatMap((name) => {
+      const group = groups.find(({ names }) => names.includes(name));
+      if (!group || this.#shownTexts.has(group.listing.text)) return [];
+      this.#shownTexts.add(group.listing.text);
+      return [listingLines(group.names, group.listing, format)];
     });
   }
 }

@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import type { EngineRefusal } from '../../../servers/postgres/database.js';
 
-/** Why a database engine rejects a request. `why` explains rejected SQL, and is otherwise empty. */
+/** Why a database engine rejects a request. `explanation` is empty unless it rejects the SQL. */
 export const engineRefusals: Readonly<
   Record<EngineRefusal['reason'], (session: string, other: string, explanation: string) => string>
 > = {

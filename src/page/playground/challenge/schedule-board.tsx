@@ -1,39 +1,51 @@
-import type { Row } from '../../../common/model/sql.js';
+import type { ScheduleAttempt } from '../../../app/challenge/schedule.js';
 import type { Language } from '../../../common/model/text.js';
-import { type BoardProcess, type BoardTable, canRun } from '../../../output/picture/schedule-board.js';
-import { highlight } from '../../../output/report/challenge/highlight.js';
+import { type BoardProcess, canRun } from '../../../output/picture/schedule-board.js';
 import { describeNextTurn, scheduleWordings } from '../../../output/wording/schedule-wordings.js';
-import { CodeLine } from '../../diagram/code-line.js';
+import { Card } from '../../diagram/card.js';
+import { Programs } from '../../diagram/programs.js';
+import { useWidth } from '../../diagram/use-width.js';
+import { useView } from '../../diagram/view.js';
 
 interface ProcessProps {
   readonly process: BoardProcess;
   readonly lang: Language;
 }
 
-export function ProcessCode({ process, lang }: ProcessProps) {
-  const { name, code, line, results, waitsFor } = process;
-  const currentNote = waitsFor.length > 0 ? scheduleWordings[lang].blocked : '';
+const minProgramWidth = 350;
+
+interface BoardProps {
+  readonly attempt: ScheduleAttempt;
+  readonly lang: Language;
+}
+
+export function BoardPrograms({ attempt: { picture, board }, lang }: BoardProps) {
+  const view = useView({ picture, at: board.at.processes, lang });
+  const [ref, width] = useWidth();
+  const nextLines = new Map(board.processes.map(({ name, line }) => [name, line]));
+  const members = board.processes.flatMap(({ name }) => view.flow.programs.filter(({ id }) => id === name));
   return (
-    <section class="schedule-code" aria-label={name} data-process={name} data-blocked={waitsFor.length > 0}>
-      <h2>{name}</h2>
-      <ol>
-        {highlight(code).map((spans, index) => {
-          const isCurrent = index + 1 === line;
-          return (
-            <li aria-current={isCurrent ? 'step' : undefined}>
-              <span aria-hidden="true">
-                {isCurrent && '▸'}
-                {index + 1}
-              </span>
-              <code>
-                <CodeLine spans={spans} />
-              </code>
-              <b>{isCurrent ? currentNote : results[index + 1]?.[lang]}</b>
-            </li>
-          );
-        })}
-      </ol>
-    </section>
+    <div class="place" ref={ref}>
+      <Programs
+        view={view}
+        members={members}
+        hiddenIds={[]}
+        sharesPanel={members.length * minProgramWidth > width}
+        nextLines={nextLines}
+      />
+    </div>
+  );
+}
+
+export function BoardDatabases({ attempt: { picture, board }, lang }: BoardProps) {
+  const view = useView({ picture, at: board.at.tables, lang });
+  const databases = picture.cast.filter(({ kind }) => kind === 'database');
+  return (
+    <div class="place schedule-tables" data-moving="true">
+      {databases.map((member) => (
+        <Card key={member.id} view={{ ...view, cast: picture.cast }} member={member} />
+      ))}
+    </div>
   );
 }
 
@@ -49,47 +61,6 @@ export function TurnButton({ process, lang, isOpen, onClick }: ProcessProps & { 
     >
       <b>{process.name}:</b> {describeNextTurn(process, scheduleWordings[lang])}
     </button>
-  );
-}
-
-export function TableRows({
-  table: { name, columns, rows, uncommitted },
-  lang,
-}: {
-  table: BoardTable;
-  lang: Language;
-}) {
-  const words = scheduleWordings[lang];
-  const renderRow = (row: Row) => (
-    <tr>
-      {row.map((value) => (
-        <td>{value ?? 'NULL'}</td>
-      ))}
-    </tr>
-  );
-  const renderNote = (text: string) => (
-    <tr class="schedule-note">
-      <td colSpan={columns.length}>{text}</td>
-    </tr>
-  );
-  return (
-    <table data-table={name}>
-      <caption>{name}</caption>
-      <thead>
-        <tr>
-          {columns.map((column) => (
-            <th>{column}</th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>{rows.length + uncommitted.length > 0 ? rows.map(renderRow) : renderNote(words.noRows)}</tbody>
-      {uncommitted.map(({ row, change, owner }) => (
-        <tbody data-uncommitted>
-          {renderRow(row)}
-          {renderNote(words.uncommitted(change, owner))}
-        </tbody>
-      ))}
-    </table>
   );
 }
 

@@ -12,7 +12,7 @@ import type { PlaygroundData } from '../state/run-set.js';
 import { FileButtons } from './file-buttons.js';
 import { FoldedPart, Hints } from './help.js';
 import { Home } from './page.js';
-import { describeProcess, ProcessCode, TableRows, TurnButton } from './schedule-board.js';
+import { BoardDatabases, BoardPrograms, describeProcess, TurnButton } from './schedule-board.js';
 import { useTurns } from './schedule-turns.js';
 import { type Game, useChallenge } from './use-challenge.js';
 import { AfterWin, Verdict } from './verdict.js';
@@ -64,11 +64,7 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
           <Prose text={challenge.goal} />
         </p>
       </div>
-      <div class="schedule-processes">
-        {board.processes.map((process) => (
-          <ProcessCode key={process.name} process={process} lang={lang} />
-        ))}
-      </div>
+      <BoardPrograms attempt={attempt} lang={lang} />
       <fieldset class="schedule-turns" aria-label={texts.question}>
         {board.processes.map((process) => (
           <TurnButton
@@ -80,12 +76,7 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
           />
         ))}
       </fieldset>
-      <section class="schedule-tables" aria-label="PostgreSQL">
-        <h2>PostgreSQL</h2>
-        {board.tables.map((table) => (
-          <TableRows key={table.name} table={table} lang={lang} />
-        ))}
-      </section>
+      <BoardDatabases attempt={attempt} lang={lang} />
       <div class="playground-stack">
         <div class="playground-row">
           <button type="button" class="playground-button" data-action="undo" aria-disabled={isAtStart} onClick={undo}>

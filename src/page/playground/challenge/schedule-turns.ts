@@ -5,8 +5,13 @@ import { canRun, type ScheduleBoard } from '../../../output/picture/schedule-boa
 import type { Game } from './use-challenge.js';
 
 /** Queues the student's actions, so that no click is lost while the simulator starts or runs. */
-export function useTurns({ client, source, lang, win }: Game, startBoard: ScheduleBoard) {
-  const [attempt, setAttempt] = useState<ScheduleAttempt>({ kind: 'open', schedule: [], board: startBoard });
+export function useTurns({ client, source, lang, win, start }: Game, startBoard: ScheduleBoard) {
+  const [attempt, setAttempt] = useState<ScheduleAttempt>({
+    kind: 'open',
+    schedule: [],
+    board: startBoard,
+    picture: start,
+  });
   const [error, setError] = useState<LocalText | null>(null);
   const queue = useRef(Promise.resolve(attempt));
   const play = async (schedule: readonly string[]) => {

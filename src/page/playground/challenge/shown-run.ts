@@ -1,6 +1,6 @@
 import type { LossFeedback } from '../../../app/challenge/feedback/loss.js';
 import type { LocalText } from '../../../common/model/text.js';
-import type { Picture, PictureNode } from '../../../output/picture/picture.js';
+import type { Picture } from '../../../output/picture/picture.js';
 import type { Run } from '../../player/runs.js';
 import { type ChallengeLabels, labels } from './labels.js';
 
@@ -22,21 +22,9 @@ export function shownRun(picture: Picture, caption: Caption, start = picture): R
     lesson: '',
     variant: '',
     branch: '',
-    picture: { ...picture, cast: picture.cast.map(withoutPadding), variantSummary: null, end, terms },
+    picture: { ...picture, variantSummary: null, end, terms },
     // As in any edited run, show all participants from the start.
     original: { id: '' },
-  };
-}
-
-/** Removes the lines that `applyPartTexts` appends to a student's code. */
-function withoutPadding(member: PictureNode): PictureNode {
-  if (member.kind !== 'participant' || !member.listing) return member;
-  return {
-    ...member,
-    listing: member.listing
-      .join('\n')
-      .replace(/\n*;\n--$/, '')
-      .split('\n'),
   };
 }
 

@@ -55,7 +55,7 @@ export class SharedPostgres {
       const server = await this.#ensureStarted();
       server.setLimits({ ...timeLimits, ...limits });
       this.onState('ready');
-      return { server, about: null, warning: null, close: async () => {} };
+      return { server, description: null, warning: null, close: async () => {} };
     });
     this.#queue = Promise.allSettled([this.#queue, turn, finished]).then(() => {});
     return turn;

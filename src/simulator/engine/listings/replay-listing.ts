@@ -5,10 +5,10 @@ import { parseOrNull } from '../../../common/model/json.js';
 import type { Operation } from '../../../common/model/names.js';
 import { type NewRecord, recordName } from '../../../common/model/record.js';
 import { type ConsumedRecord, SqlError } from '../../programs/ports.js';
-import type { Code, Instruction } from '../../programs/written/code.js';
+import { type Code, type Instruction, listInstructions } from '../../programs/written/code.js';
 import { CodeExecution, type CodePorts } from '../../programs/written/pass.js';
 import { recordFields } from '../../programs/written/programs.js';
-import { fromJson } from '../../programs/written/values.js';
+import { fromJson, type Values } from '../../programs/written/values.js';
 import type { OperationDone } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { StatementMatcher } from './same-statement.js';
@@ -18,6 +18,12 @@ export interface ReplayedPass {
   readonly instructions: readonly (Instruction | null)[];
   /** The instruction that would have run after the last operation; null if there is none. */
   readonly next: Instruction | null;
+}
+
+interface ReachedBlock {
+  /** An `if` or a loop. */
+  readonly block: Instruction;
+  readonly operationsBefore: number;
 }
 
 class EndOfRecording extends Error {}
@@ -32,16 +38,20 @@ export async function replayListing(
   world: WorldState,
 ): Promise<ReplayedPass | null> {
   const replay = new ListingReplay(record, operations, start, world);
-  try {
-    await replay.run(code);
-  } catch (error) {
-    if (!(error instanceof EndOfRecording || error instanceof Departure)) throw error;
-  }
+  await replay.run(code);
   return replay.hasDeparted ? null : replay;
+}
+
+/** Finds the path that inline code took. A trace has the lines that sent operations, but no `if` and no loop. */
+export async function listReachedBlocks(code: Code, operations: readonly OperationDone[]): Promise<ReachedBlock[]> {
+  const replay = new ListingReplay(undefined, operations, 0, null);
+  await replay.run(code);
+  return replay.blocks;
 }
 
 class ListingReplay implements ReplayedPass {
   readonly instructions: (Instruction | null)[] = [];
+  readonly blocks: ReachedBlock[] = [];
   next: Instruction | null = null;
   hasDeparted = false;
   readonly #statements: StatementMatcher;
@@ -52,22 +62,29 @@ class ListingReplay implements ReplayedPass {
     readonly record: ConsumedRecord | undefined,
     readonly operations: readonly OperationDone[],
     readonly start: number,
-    readonly world: WorldState,
+    /** Null for inline code, which really sent the operations, so they need no comparison. */
+    readonly world: WorldState | null,
   ) {
     this.#statements = new StatementMatcher(record === undefined);
   }
 
   async run(code: Code): Promise<void> {
     const { record } = this;
+    const fieldsWithoutRecord = this.world ? {} : createEmptyKeys(code);
     const execution = new CodeExecution(this.#createPorts(), {
-      fields: record ? recordFields(record) : {},
+      fields: record ? recordFields(record) : fieldsWithoutRecord,
       ...(record && { record }),
       commitOffset: async () => this.#commitOffset(),
+      respond: async () => void this.#take(({ name }) => name === 'respond'),
     });
     execution.onInstruction = (instruction) => {
       this.#current = instruction;
+      if (instruction.kind === 'if' || instruction.kind === 'each')
+        this.blocks.push({ block: instruction, operationsBefore: this.instructions.length });
     };
-    await execution.run(code);
+    await execution.run(code).catch((error: unknown) => {
+      if (!(error instanceof EndOfRecording || error instanceof Departure)) throw error;
+    });
   }
 
   #createPorts(): CodePorts {
@@ -118,11 +135,11 @@ class ListingReplay implements ReplayedPass {
       this.next = this.#current;
       throw new EndOfRecording();
     }
-    this.hasDeparted ||= !matches(sent);
+    this.hasDeparted ||= this.world !== null && !matches(sent);
     if (this.hasDeparted) throw new Departure();
     this.instructions.push(this.#current);
     if (sent.client === 'crashed' || sent.client === 'waiting') throw new EndOfRecording();
-    if (sent.client === 'ok' || sent.name === 'commit-offset') return sent;
+    if (sent.client === 'ok' || sent.name === 'commit-offset' || sent.name === 'respond') return sent;
     this.#hasFailed = true;
     // After a failed COMMIT, the interpreter sends no rollback, but other programs do.
     if (sent.name === 'commit') this.#skipRollback();
@@ -130,18 +147,19 @@ class ListingReplay implements ReplayedPass {
   }
 
   #commitOffset(): void {
-    const { partition, offset } = present(this.record, 'record');
-    this.#take(
-      ({ name, result }) =>
+    this.#take(({ name, result }) => {
+      const { partition, offset } = present(this.record, 'record');
+      return (
         name === 'commit-offset' &&
-        (result?.kind !== 'offset' || (result.partition === partition && result.offset === offset + 1)),
-    );
+        (result?.kind !== 'offset' || (result.partition === partition && result.offset === offset + 1))
+      );
+    });
   }
 
   /** A script may leave out a column of its row, such as `sent`, so only the fields that both records have are compared. */
   #isSameRecord(listed: NewRecord, { name, subject, result }: OperationDone): boolean {
     if (name !== 'produce') return false;
-    const stored = result?.kind === 'record' && result.record ? this.world.stored(result.record)?.record : undefined;
+    const stored = result?.kind === 'record' && result.record ? this.world?.stored(result.record)?.record : undefined;
     if (stored && listed.topic !== '' && listed.topic !== stored.topic) return false;
     if (stored && listed.key !== null && listed.key !== stored.key) return false;
     const sentFields = stored ? readFields(stored.value) : new Map([['event_id', subject]]);
@@ -149,6 +167,12 @@ class ListingReplay implements ReplayedPass {
       ([field, value]) => !sentFields.has(field) || sentFields.get(field) === value,
     );
   }
+}
+
+/** A request is not recorded, and an external call fails without its key. */
+function createEmptyKeys(code: Code): Values {
+  const names = listInstructions(code).flatMap((line) => (line.kind === 'effect' && line.key) || []);
+  return Object.fromEntries(names.map((name) => [name, fromJson(null)]));
 }
 
 function readFields(json: string | null): Map<string, string | null> {

@@ -4,28 +4,20 @@ import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
 import { type Code, type Instruction, lastLineOf, listInstructions, parseCode } from '../../programs/written/code.js';
+import type { CodePosition } from '../../trace/code-position.js';
 import type { OperationDone, ProcessChanged, RecordRef, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Listing } from './find-listings.js';
 import { type ReplayedPass, replayListing } from './replay-listing.js';
 import { listCountedOperations, listReceivedRecords, type Segment, splitIntoSegments } from './segments.js';
 
-/** See `CodePosition` of a picture. */
-export interface CodePlace {
-  readonly unit: number;
-  readonly isListed: boolean;
-  readonly line?: number;
-  readonly lastLine?: number;
-  readonly crashedBefore?: number;
-}
-
 export interface CodeTrace {
   readonly listings: ReadonlyMap<string, Listing>;
   /** By the id of an operation, or by the event of a crash between operations. */
-  readonly places: ReadonlyMap<number | ProcessChanged, CodePlace>;
+  readonly places: ReadonlyMap<number | ProcessChanged, CodePosition>;
 }
 
-export function findPlace(code: CodeTrace | undefined, event: TraceEvent): CodePlace | undefined {
+export function findPlace(code: CodeTrace | undefined, event: TraceEvent): CodePosition | undefined {
   if (event.kind === 'operation') return code?.places.get(event.id);
   return event.kind === 'process' ? code?.places.get(event) : undefined;
 }
@@ -35,7 +27,7 @@ export async function traceCode(
   trace: readonly TraceEvent[],
   world: WorldState,
 ): Promise<CodeTrace> {
-  const places = new Map<number | ProcessChanged, CodePlace>();
+  const places = new Map<number | ProcessChanged, CodePosition>();
   const tracers = new Map<string, ParticipantTracer>();
   for (const segment of splitIntoSegments(trace)) {
     const tracer = tracers.get(segment.actor) ?? new ParticipantTracer(listings.get(segment.actor), places, world);
@@ -53,7 +45,7 @@ class ParticipantTracer {
 
   constructor(
     readonly listing: Listing | undefined,
-    readonly places: Map<number | ProcessChanged, CodePlace>,
+    readonly places: Map<number | ProcessChanged, CodePosition>,
     readonly world: WorldState,
   ) {
     this.#code = listing ? parseCode(listing.text, listing.role) : null;
@@ -68,7 +60,7 @@ class ParticipantTracer {
     );
     const lineByOperation = new Map(counted.map((operation, index) => [operation, lines[index]]));
     const isListed = passes !== null;
-    let place: CodePlace = { unit: firstUnit, isListed };
+    let place: CodePosition = { unit: firstUnit, isListed };
     for (const operation of segment.operations) {
       const { instruction = null, unit = place.unit } = lineByOperation.get(operation) ?? {};
       if (operation.name !== IMPLICIT_COMMIT)
@@ -131,7 +123,7 @@ class ParticipantTracer {
   }
 }
 
-function locate(instruction: Instruction, { fault }: OperationDone): Omit<CodePlace, 'unit' | 'isListed'> {
+function locate(instruction: Instruction, { fault }: OperationDone): Omit<CodePosition, 'unit' | 'isListed'> {
   const lines = { line: instruction.line, lastLine: lastLineOf(instruction) };
   if (!isCrash(fault?.kind)) return lines;
   return { ...lines, crashedBefore: effectOnRequest(fault.kind) === 'unsent' ? lines.line : lines.lastLine + 1 };

@@ -218,7 +218,7 @@ export function operationOf({ kind }: Instruction): Operation | null {
   return kind === 'send' ? 'produce' : kind;
 }
 
-/** Finds the statement that was sent to PostgreSQL as `sent`. */
+/** Finds the statement that was sent to PostgreSQL as `sentText`. */
 export function findStatement(code: Code, sentText: string): SqlInstruction | undefined {
   const withoutParameters = (text: string) => text.replace(placeholderPattern, '?');
   return listInstructions(code)

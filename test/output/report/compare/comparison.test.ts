@@ -29,8 +29,8 @@ async function compared(text: string, names: readonly [string, string], lang: La
   const left = variant(names[0]);
   const right = variant(names[1]);
   const runs = {
-    left: await runAllBranches(scenario, server, { variant: left.name, withViolationSteps: true }),
-    right: await runAllBranches(scenario, server, { variant: right.name, withViolationSteps: true }),
+    left: await runAllBranches(scenario, server, { variant: left.name, forReport: true }),
+    right: await runAllBranches(scenario, server, { variant: right.name, forReport: true }),
   };
   return compare(scenario, { left, right }, runs, lang, null);
 }
