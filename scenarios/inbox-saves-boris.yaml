@@ -77,10 +77,10 @@ steps:
     say:
       en: >-
         billing inserts the marker first. event_id is the primary key of inbox, so the table accepts each id only once.
-        RETURNING returns the inserted row, so this order is new. billing saves the result as new_marker.
+        RETURNING returns the inserted row, so this order is new. Line 4 tests for that row.
       ru: >-
         Сначала маркер. event_id — первичный ключ inbox, поэтому каждый id попадёт в таблицу только один раз.
-        RETURNING возвращает вставленную строку: значит, заказ новый. Этот ответ billing запомнит как new_marker.
+        RETURNING возвращает вставленную строку: значит, заказ новый. Это и проверяет if row.
   - billing: { do: charge }
     say:
       en: The marker is new, so billing charges Boris.
@@ -121,8 +121,8 @@ steps:
         ru: Вторую строку не пускает первичный ключ, а DO NOTHING заменяет ошибку пустым ответом.
   - billing: { do: charge }
     say:
-      en: No row was returned, so new_marker is empty and the order is a duplicate. billing skips the payment.
-      ru: Строка не вернулась, и в new_marker пусто. Значит, это дубль. Платёж billing пропускает.
+      en: No row was returned, so the order is a duplicate. billing skips the payment.
+      ru: Строка не вернулась. Значит, это дубль. Платёж billing пропускает.
   - billing: COMMIT
   - billing: { do: bookmark }
     say:

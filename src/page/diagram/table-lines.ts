@@ -103,8 +103,8 @@ export function buildTableNotes(scene: Scene, { database, name, rows, breaches }
       return isAboutThisTable && holders.length > 0 ? [{ kind: 'wait', waiter: actor, holders }] : [];
     },
   );
-  const violations = new Set(rows.flatMap(({ id }) => breaches.get(id) ?? []));
-  return [...waits, ...[...violations].map((violation) => ({ kind: 'violation', violation }) as const)];
+  const violations = withoutRepeats(rows.flatMap(({ id }) => breaches.get(id) ?? []));
+  return [...waits, ...violations.map((violation) => ({ kind: 'violation', violation }) as const)];
 }
 
 /** Picks the visible lines: the most recently changed ones and their nearest neighbors. */
@@ -134,4 +134,9 @@ export function countNoteLines(violations: readonly PictureViolation[]): number 
     (sum, { text }) => sum + Math.ceil(Math.max(text.en.length, text.ru.length) / noteCharacters),
     0,
   );
+}
+
+/** Keeps the last violation with each message. */
+export function withoutRepeats(violations: readonly PictureViolation[]): PictureViolation[] {
+  return [...new Map(violations.map((violation) => [violation.text.en, violation])).values()];
 }

@@ -6,7 +6,7 @@ import { ShowAll, scrollableProps, ViolationNote } from './parts.js';
 import { createValueSummarizer } from './record-value.js';
 import { Replicas } from './replicas.js';
 import { cellIndex, type LogSpace, logWidth, topicWidth, windowStart } from './reserved-space.js';
-import { countNoteLines } from './table-lines.js';
+import { countNoteLines, withoutRepeats } from './table-lines.js';
 import { useWidth } from './use-width.js';
 import type { View } from './view.js';
 import './topic.css';
@@ -78,7 +78,9 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
             '--cells': String(size),
             '--positions': String(consumers.length + Number(logSpace.hasLastStable)),
             '--groups': String(visibleGroups.length + logSpace.pendingGroups.size),
-            '--notes': String(countNoteLines(violationsIn(view.reservedSpace.finalScene, logSpace)) + replicaLines),
+            '--notes': String(
+              countNoteLines(withoutRepeats(violationsIn(view.reservedSpace.finalScene, logSpace))) + replicaLines,
+            ),
             '--group-lines': visibleGroups.length > 1 ? '2' : '1',
           };
           return (
@@ -204,7 +206,7 @@ function Log({
       {log.replicas && (
         <Replicas view={view} state={log.replicas} minInSync={settingsOf(view, log.topic)?.minInSync ?? 1} />
       )}
-      {violationsIn(scene, log).map((violation) => (
+      {withoutRepeats(violationsIn(scene, log)).map((violation) => (
         <ViolationNote view={view} violation={violation} />
       ))}
     </>

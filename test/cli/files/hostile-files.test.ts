@@ -15,7 +15,8 @@ let inside: string;
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'inbox-sim-'));
   inside = join(folder, 'inside');
-  for (const name of ['inside/sub', 'inside/folder.sql', 'outside']) mkdirSync(join(folder, name), { recursive: true });
+  for (const name of ['inside/.git', 'inside/sub', 'inside/folder.sql', 'outside/.git'])
+    mkdirSync(join(folder, name), { recursive: true });
   for (const name of ['inside/x.sql', 'inside/X2.SQL', 'inside/x y.sql', 'inside/sub/in.sql', 'outside/x.sql'])
     writeFileSync(join(folder, name), sql);
   writeFileSync(join(inside, 'bom.sql'), `\ufeff${sql}\r\n`);

@@ -1,7 +1,9 @@
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { relativeFileReader } from '../../../src/app/scenario-files.js';
+import { findUp } from '../../../src/common/platform/node/files.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { withSlowRows } from '../../support/slow.js';
@@ -93,6 +95,8 @@ test.each([
   });
 });
 
+const isTempInProject = ['.git', 'package.json'].some((marker) => findUp(marker, tmpdir()));
+
 test.each([
   [
     ['a/.git', 'a/b/package.json'],
@@ -100,7 +104,7 @@ test.each([
   ],
   [['.git/HEAD', 'a/b/.git'], ['b']],
   [['a/package.json', 'a/b/package.json'], ['b']],
-  [[], []],
+  [isTempInProject ? ['a/b/c/.git'] : [], []],
 ])('with %j, the project has the files %j, also through links', (markers, readable) => {
   const files = { 'x.sql': 'top', 'a/x.sql': 'a', 'a/b/x.sql': 'b', 'a/b/c/s.yaml': '' };
   return inProject({ ...files, ...Object.fromEntries(markers.map((name) => [name, ''])) }, async (cwd) => {

@@ -14,7 +14,19 @@ it('shows a lock wait, undoes a turn, continues from a file and stores the win',
   // The first clicks arrive before PostgreSQL is ready.
   await student.runLines(turns('11112222'));
   const blocked = await readBoard();
-  expect(blocked).toMatchInlineSnapshot();
+  expect(blocked).toMatchInlineSnapshot(`
+    [
+      "billing-1: run line 8",
+      "billing-2: waits for billing-1",
+      "+	order-2	300",
+      "uncommitted in billing-1",
+      "+	order-2	300",
+      "uncommitted in billing-2",
+      "	Boris	1000",
+      "~	Boris	700",
+      "uncommitted in billing-1",
+    ]
+  `);
   expect(await axeFindings(page)).toEqual([]);
   await student.runLines(turns('1'));
   await student.press(student.action('undo'));

@@ -40,9 +40,10 @@ it('shows a loss at the step where it occurred once the reader answers the quest
 
 it('reports a custom invariant violation once, and truncates no violation message', async () => {
   const page = await open(`${await writePage(['poison-record'])}#at=14`, { viewport: laptop });
-  expect(await page.locator('.narration-breach b').textContent()).toBe(
-    '✗ Invariant violated. Boris placed a valid order, but it is still not paid.',
-  );
+  expect(await page.locator('.narration-breach b, .place-alarm').allTextContents()).toEqual([
+    '✗ Invariant violated.',
+    '✗ Boris placed a valid order, but it is still not paid.',
+  ]);
   const narrow = await open(`${await writePage(['dual-write-four-outcomes'])}#run=dual-db-first.phantom&at=5`, {
     viewport: laptop,
   });

@@ -134,24 +134,27 @@ export class Stepper {
     const { events } = this.manualRun.scenario;
     this.screen.showQuestion(step);
     const listedStep = this.#describeListedStep(stop);
-    if (listedStep) return texts.next(stop.actor, listedStep);
     const text =
       step.action === 'say' ? texts.authorComment : escapeControlChars(stepText({ ...step, faults: [] }, events));
+    const prompt = listedStep ? texts.next(stop.actor, listedStep) : texts.nextStep(text);
     // Keep the prompt on one line.
-    const maxLength = this.screen.columns - texts.nextStep('').length - marginColumns;
-    return texts.nextStep(text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text);
+    const maxLength = this.screen.columns - marginColumns;
+    return prompt.length > maxLength ? `${prompt.slice(0, maxLength - 1)}…` : prompt;
   }
 
-  /** The panel shows an actor's listing, so the prompt need not show the step as its author wrote it. */
+  /** Names the line of an actor's listing instead of the step as its author wrote it. Without a panel, quotes it. */
   #describeListedStep({ at, actor, next }: Stop): string | null {
     const { trace, code } = this.manualRun.run;
-    if (!this.screen.hasPanel || code?.listings.get(actor ?? '')?.source !== 'actor') return null;
+    const listing = code?.listings.get(actor ?? '');
+    if (listing?.source !== 'actor') return null;
     const { codeLine, skippedLine } = cliMessages().stepping;
     const began = trace[at];
     if (!next) return began?.kind === 'step-began' && began.subject.skippedBy ? skippedLine : null;
     const operation = eventsOf(trace.slice(at), 'operation').find((event) => event.actor === actor && !event.arrived);
     const line = operation && findPlace(code, operation)?.line;
-    return line ? codeLine(line) : null;
+    if (!line) return null;
+    const text = escapeControlChars(listing.text.split('\n')[line - 1]?.trim() ?? '');
+    return this.screen.hasPanel ? codeLine(line) : `${codeLine(line)}: ${text}`;
   }
 
   #menuChoices(stop: Stop | undefined): Choice<MenuAction>[] {

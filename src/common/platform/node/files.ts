@@ -36,7 +36,7 @@ export const nodeFiles: Files = {
 };
 
 /** The nearest of `folder` and its parents that contains `name`. In a worktree or a submodule, `.git` is a file. */
-function findUp(name: string, folder: string): string | null {
+export function findUp(name: string, folder: string): string | null {
   if (existsSync(resolve(folder, name))) return folder;
   return dirname(folder) === folder ? null : findUp(name, dirname(folder));
 }

@@ -42,6 +42,12 @@ export function faultMoments({ moments }: Picture): number[] {
   return moments.flatMap(({ message }, index) => (message?.fault && !message.late ? index + 1 : []));
 }
 
+/** The first fault, or else the first line of code that violates an invariant. */
+export function findDecisiveMoment(picture: Picture): number | 'end' {
+  const index = picture.moments.findIndex(({ breaches, code }) => breaches && code?.line);
+  return faultMoments(picture)[0] ?? (index < 0 ? 'end' : index + 1);
+}
+
 /** The first violation as one sentence; null if all invariants hold. */
 export function describeFirstViolation({ moments, end }: Picture): LocalText | null {
   const violated = end.invariants.find(({ verdict }) => verdict === 'violated');

@@ -96,7 +96,7 @@ test('an error in a lesson is reported for both the course and the lesson', () =
 test('a lesson cannot be outside the project, not even through a link', { tags: 'posix' }, () =>
   withCourse(
     async (run, cwd) => {
-      writeFiles(cwd, { 'away.yaml': ownLesson('away') });
+      writeFiles(cwd, { 'away.yaml': ownLesson('away'), 'c/.git': '' });
       symlinkSync(join(cwd, 'away.yaml'), join(cwd, 'c/link.yaml'));
       expect((await run('list --course c')).err.match(/(?<=cannot use )\S+(?=: the path must)/g)).toEqual([
         '../away.yaml',

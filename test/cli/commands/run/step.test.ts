@@ -278,6 +278,17 @@ describe('run --step', () => {
     });
   });
 
+  test("quotes an actor's next line with --plain", async () => {
+    await inFolder(async (cwd) => {
+      const terminal = new SimulatedTerminal(['run', 'relay-sends-again', '--step', '--plain'], { cwd });
+      expect(await terminal.shown(/A number from 1 to/)).toContain(
+        'Next: relay · line 1: SELECT * FROM outbox WHERE NOT sent\n',
+      );
+      terminal.press('\u0004');
+      expect(await terminal.ended).toBe(3);
+    });
+  });
+
   test('asks line by line with --plain, and needs a terminal', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step', '--plain'], { cwd });
