@@ -18,13 +18,13 @@ it('shows a lock wait, undoes a turn, continues from a file and stores the win',
     [
       "billing-1: run line 8",
       "billing-2: waits for billing-1",
-      "order-2	300",
-      "uncommitted INSERT by billing-1",
-      "order-2	300",
-      "uncommitted INSERT by billing-2",
-      "Boris	1000",
-      "Boris	700",
-      "uncommitted UPDATE by billing-1",
+      "+	order-2	300",
+      "uncommitted in billing-1",
+      "+	order-2	300",
+      "uncommitted in billing-2",
+      "	Boris	1000",
+      "~	Boris	700",
+      "uncommitted in billing-1",
     ]
   `);
   expect(await axeFindings(page)).toEqual([]);

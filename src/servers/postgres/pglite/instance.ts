@@ -287,6 +287,7 @@ export class Instance {
     this.#readers.clear();
     this.#databases.set(name, database);
     this.#restartPolicy.recordDatabase();
+    this.#pool.recordDatabase();
     return database;
   }
 
