@@ -1,4 +1,6 @@
+import { readAddress } from '../../servers/postgres/server/address.js';
 import { type Databases, openDatabases } from '../../verify/database/databases.js';
+import { InternalSession } from '../../verify/database/internal-session.js';
 import type { StartOptions } from './local-server.js';
 import { localServer } from './option.js';
 import { startOnThisMachine } from './this-machine.js';
@@ -28,7 +30,10 @@ export async function openServiceDatabases(
   });
   try {
     // Without `sslmode`, PGSSLMODE would apply.
-    const databases = await openDatabases(`${server.url}?sslmode=disable`, { ownsServer: true });
+    const url = `${server.url}?sslmode=disable`;
+    const databases = await openDatabases(options.trustsLogins ? await createControlDatabase(url) : url, {
+      ownsServer: true,
+    });
     const close = () => {
       databases.close().catch(() => {});
       return server.stop();
@@ -38,4 +43,13 @@ export async function openServiceDatabases(
     await server.stop();
     throw error;
   }
+}
+
+/** Clients may use the database `postgres` and set default roles. Returns a URL for our sessions that neither affects. */
+async function createControlDatabase(url: string): Promise<string> {
+  const session = new InternalSession(readAddress(url), 'inbox_sim');
+  await session
+    .use((admin) => admin.runInternal('CREATE DATABASE inbox_sim STRATEGY FILE_COPY'))
+    .finally(() => session.close());
+  return `${url.replace('/postgres?', '/inbox_sim?')}&options=${encodeURIComponent('-c role=none')}`;
 }

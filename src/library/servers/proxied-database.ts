@@ -54,19 +54,19 @@ export async function openProxiedDatabase(options: DatabaseOptions): Promise<Pro
   });
   if (onRewrite) databases.rewrites.onNew = onRewrite;
   try {
-    const database = await databases.create(null);
+    const sessions = new IdleSessions();
+    const realNames = hasRealNames ? new RealNames(databases, sessions) : undefined;
+    const database = await (realNames?.createDefaults() ?? databases.create(null));
     await database.runFiles(files);
     await database.watch();
     await database.disconnect();
-    const sessions = new IdleSessions();
     const upstream = sessions.manage(database);
     const { place: serverLocation } = upstream.address;
-    const realNames = hasRealNames ? new RealNames(databases, sessions, database.name) : undefined;
     const proxy = await openPostgresProxy({
       port,
       upstream,
       route: realNames?.route.bind(realNames),
-      watcher: sessions.watcher,
+      watcher: (realNames ?? sessions).watcher,
       onEvent,
     });
     return {

@@ -1,15 +1,17 @@
 import type { ServerAddress } from '../../servers/postgres/server/address.js';
-import { findCreatedRoles, type NameKind, resolveAliases } from '../../servers/wire/postgres-proxy/name-aliases.js';
+import { findClaimedNames, type NameKind, resolveAliases } from '../../servers/wire/postgres-proxy/name-aliases.js';
 import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Login, Route } from '../../servers/wire/postgres-proxy/routes.js';
+import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
 import { asRole, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import type { Database } from '../../verify/database/database.js';
 import type { Databases } from '../../verify/database/databases.js';
 import type { IdleSessions } from './idle-sessions.js';
 
-/** PostgreSQL gives lower OIDs only to what `initdb` creates. */
-const catalogQuery = `SELECT 'database', datname, oid, datallowconn FROM pg_database WHERE oid >= 16384
-  UNION ALL SELECT 'role', rolname, oid, true FROM pg_roles WHERE oid >= 16384`;
+const catalogQuery = `SELECT 'database', datname, oid, datallowconn, datconnlimit >= 0 FROM pg_database
+  UNION ALL SELECT 'role', rolname, oid, true, false FROM pg_roles`;
+
+const initialName = 'app';
 
 /** The names of databases, or those of roles. */
 class NameRegistry {
@@ -18,7 +20,15 @@ class NameRegistry {
   /** The names that were mapped at a login, and whether statements may still use them. */
   readonly isUsableByAlias = new Map<string, boolean>();
 
-  constructor(readonly defaultName: string) {}
+  defaultName = initialName;
+  #defaultOid: string | null = null;
+
+  /** The default stays the same object if it is renamed. */
+  add(name: string, oid: string | null): void {
+    this.createdNames.add(name);
+    if (name === initialName) this.#defaultOid ??= oid;
+    if (oid === this.#defaultOid) this.defaultName = name;
+  }
 
   resolveLogin(name: string): string {
     if (this.createdNames.has(name)) return name;
@@ -32,21 +42,40 @@ class NameRegistry {
 }
 
 /**
- * Routes logins to the databases and roles that clients created, and any other name to the default database and user.
+ * Routes logins to the databases and roles that exist, and any other name to the default database and user.
  * The server must be temporary, and must accept every login without a password.
  */
 export class RealNames {
-  readonly #names: Readonly<Record<NameKind, NameRegistry>>;
+  readonly #names: Readonly<Record<NameKind, NameRegistry>> = {
+    database: new NameRegistry(),
+    role: new NameRegistry(),
+  };
   /** The databases that are ready for faults. The key includes the OID, because a name can be reused. */
   readonly #upstreams = new Map<string, Promise<Upstream>>();
+  /** See {@link #releaseName}. Each is tried once. */
+  readonly #releases = new Map<NameKind, Promise<unknown>>();
+
+  readonly watcher: StatementWatcher = {
+    statement: async (statement, session) => {
+      await Promise.all(this.#releases.values());
+      return this.sessions.watcher.statement(statement, session);
+    },
+    login: () => null,
+  };
 
   constructor(
     private readonly databases: Databases,
     private readonly sessions: IdleSessions,
-    defaultDatabase: string,
-  ) {
-    this.#names = { database: new NameRegistry(defaultDatabase), role: new NameRegistry('postgres') };
-    for (const template of ['template0', 'template1']) this.#names.database.isUsableByAlias.set(template, false);
+  ) {}
+
+  async createDefaults(): Promise<Database> {
+    await this.databases.adminQuery(
+      `CREATE ROLE ${initialName} LOGIN SUPERUSER CREATEDB CREATEROLE REPLICATION BYPASSRLS`,
+    );
+    await this.databases.adminQuery(`CREATE DATABASE ${initialName} OWNER ${initialName} STRATEGY FILE_COPY`);
+    const database = this.databases.attach(initialName);
+    await database.separateSlots();
+    return database;
   }
 
   /** @throws ConnectionRejected or ServerUnavailable */
@@ -58,7 +87,13 @@ export class RealNames {
     if (!entry?.oid) throw rejectLogin('3D000', `database "${name}" does not exist`);
     if (!entry.allowsLogin) throw rejectLogin('55000', `database "${name}" is not currently accepting connections`);
     const upstream = await this.#prepareOnce(name, entry.oid);
-    const address: ServerAddress = { ...asRole(upstream.address, { name: role, password: '' }), secrets: [] };
+    // Our own session would count against the limit.
+    if (entry.hasLimit) await this.sessions.closeAll();
+    const address: ServerAddress = {
+      ...asRole(upstream.address, { name: role, password: '' }),
+      options: '',
+      secrets: [],
+    };
     return { upstream, address };
   }
 
@@ -66,13 +101,14 @@ export class RealNames {
     const queryCatalog = () => this.databases.adminQuery(catalogQuery);
     // Retry once, because a client may have just terminated our session.
     const { rows } = await queryCatalog().catch(queryCatalog);
-    const catalog = rows.map(([kind, name, oid, allowsLogin]) => ({
+    const catalog = rows.map(([kind, name, oid = null, allowsLogin, hasLimit]) => ({
       kind: kind as NameKind,
       name,
       oid,
       allowsLogin: allowsLogin === 't',
+      hasLimit: hasLimit === 't',
     }));
-    for (const { kind, name } of catalog) this.#names[kind].createdNames.add(name ?? '');
+    for (const { kind, name, oid } of catalog) this.#names[kind].add(name ?? '', oid);
     return catalog;
   }
 
@@ -94,17 +130,33 @@ export class RealNames {
     const upstream = this.sessions.manage(database);
     return {
       ...upstream,
-      rewriteSql: (text) => this.#rewriteSql(text),
+      rewriteSql: (text, onRewrite) => this.#rewriteSql(text, onRewrite),
       tablesChanged: async () => {
         await Promise.all([upstream.tablesChanged(), this.#readCatalog()]);
       },
     };
   }
 
-  #rewriteSql(text: string): string {
-    // The catalog shows a new role only after its transaction commits.
-    for (const role of findCreatedRoles(text)) this.#names.role.isUsableByAlias.set(role, false);
-    return resolveAliases(text, (kind, name) => this.#names[kind].lookUpAlias(name));
+  #rewriteSql(text: string, onRewrite: (statement: string) => void): string {
+    for (const [kind, name] of findClaimedNames(text)) {
+      // The catalog shows a new role only after its transaction commits.
+      this.#names[kind].isUsableByAlias.set(name, false);
+      if (name === initialName && !this.#releases.has(kind))
+        this.#releases.set(
+          kind,
+          this.#releaseName(kind).catch(() => {}),
+        );
+    }
+    return resolveAliases(text, (kind, name) => this.#names[kind].lookUpAlias(name), onRewrite);
+  }
+
+  /** Lets a client create its own `app`. If the default database is in use, this fails, and so does the client. */
+  async #releaseName(kind: NameKind): Promise<void> {
+    await this.sessions.closeAll();
+    await this.databases.adminQuery(
+      `SET LOCAL lock_timeout = '5s'; ALTER ${kind} ${initialName} RENAME TO inbox_sim_default`,
+    );
+    await this.#readCatalog();
   }
 }
 

@@ -174,10 +174,11 @@ export interface SqlRewrite {
    * - `server`: skipped, because it changes a role, a database or the server;
    * - `owner`: the owner was ignored;
    * - `database`: redirected to the test database;
+   * - `alias`: a name from a login was mapped to the default database or user;
    * - `if-possible`: errors about a missing or existing role were ignored;
    * - `superuser`: run as a superuser.
    */
-  readonly kind: 'server' | 'owner' | 'database' | 'if-possible' | 'superuser';
+  readonly kind: 'server' | 'owner' | 'database' | 'if-possible' | 'superuser' | 'alias';
   /** The start of the statement, without its string literals. */
   readonly statement: string;
 }
@@ -187,7 +188,7 @@ export interface PostgresServer extends AsyncDisposable {
   readonly url: string;
   /** Arms a fault, such as `'commit to payments: lost-reply'`. It takes effect immediately. */
   inject(rule: string | PostgresFaultRule): Fault;
-  /** Returns the distinct statements that were skipped or rewritten so far, because names are mapped. */
+  /** Returns the distinct statements that were skipped or rewritten so far. */
   rewrites(): SqlRewrite[];
   /** Closes all connections, rejects pending waits and removes the database. Safe to call again. */
   close(): Promise<void>;

@@ -125,7 +125,7 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
       await run(
         ['', "CREATE TABLE marks (id int); INSERT INTO marks VALUES (7); CREATE ROLE reader LOGIN PASSWORD 'other'"],
         ['anna@shop', 'SELECT current_user, * FROM marks'],
-        ['postgres@postgres', 'SELECT current_user, * FROM marks'],
+        ['postgres@shop', 'SELECT current_user, * FROM marks'],
         ['', 'GRANT CONNECT ON DATABASE app TO reader; GRANT SELECT ON marks TO reader, app'],
         ['', 'CREATE DATABASE clone TEMPLATE app OWNER app'],
         ['reader@clone', 'SELECT current_user, current_database(), * FROM marks'],
@@ -138,7 +138,7 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
       ),
     ).toEqual([
       'CREATE',
-      'postgres,7',
+      'app,7',
       'postgres,7',
       'GRANT',
       'CREATE',
@@ -150,6 +150,79 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
       'DROP',
       '28000 role "dropped" does not exist',
     ]);
+  });
+
+  test('the default user is a real role, and only aliases are rewritten', async () => {
+    const useRole = (name: string) =>
+      `CREATE ROLE ${name}_1 IN ROLE ${name}; CREATE ROLE ${name}_2; GRANT ${name} TO ${name}_2; REASSIGN OWNED BY ${name}_2 TO ${name}; SET ROLE '${name}'; SELECT current_user, current_database()`;
+    const results = await run(
+      ['', useRole('app')],
+      ['author', useRole('author')],
+      [
+        'author',
+        'CREATE TABLE doc AS SELECT 1 AS owner; ALTER TABLE doc RENAME COLUMN owner TO author; SELECT author FROM doc',
+      ],
+    );
+    expect(results).toEqual(['app,app', 'app,app', '1']);
+    expect(postgres.rewrites()).toEqual(
+      [
+        'CREATE ROLE author_1 IN ROLE author',
+        'GRANT author TO author_2',
+        'REASSIGN OWNED BY author_2 TO author',
+        "SET ROLE '...'",
+      ].map((statement) => ({ kind: 'alias', statement })),
+    );
+  });
+
+  test('template1 and postgres are separate databases, and a connection limit counts only clients', async () => {
+    const idle = createClient(postgres.url, '@postgres');
+    await idle.connect();
+    onTestFinished(() => idle.end());
+    const count = "SELECT count(*) FROM pg_extension WHERE extname = 'citext'";
+    expect(
+      await run(
+        ['', 'CREATE DATABASE beside TEMPLATE app'],
+        ['@template1', 'CREATE EXTENSION citext'],
+        ['', count],
+        ['', 'CREATE ROLE single LOGIN'],
+        ['', 'CREATE DATABASE limited OWNER single CONNECTION LIMIT 1'],
+        ['single@limited', 'CREATE TABLE t (id int)'],
+        ['single@limited', count],
+      ),
+    ).toEqual(['CREATE', 'CREATE', '0', 'CREATE', 'CREATE', 'CREATE', '1']);
+  });
+
+  test.each(['DATABASE preset', 'ROLE app', 'ROLE ALL'])('faults work after ALTER %s SET ROLE', async (target) => {
+    await run(
+      ['', 'CREATE ROLE preset'],
+      ['', 'CREATE DATABASE preset OWNER preset'],
+      ['', `ALTER ${target} SET ROLE preset`],
+    );
+    postgres.inject('commit to t: lost-request');
+    expect(
+      await run(
+        ['@preset', 'CREATE TABLE t (id int); SELECT current_user'],
+        ['@preset', 'INSERT INTO t VALUES (1)'],
+        ['', `SET ROLE NONE; ALTER ${target} RESET ROLE`],
+        ['', 'DROP DATABASE preset'],
+      ),
+    ).toEqual(['preset', 'lost', 'ALTER', 'DROP']);
+  });
+
+  test('a client can create its own role and database named app', async () => {
+    await using fresh = await startPostgres();
+    const identity = "SELECT current_user, current_database(), current_setting('is_superuser')";
+    const admin = (sql: string): Step => ['postgres@postgres', sql];
+    expect(
+      await runSteps(fresh.url, [
+        admin('DROP ROLE IF EXISTS app'),
+        admin('CREATE ROLE app LOGIN'),
+        admin('CREATE DATABASE app OWNER app'),
+        ['', identity],
+        ['anna@shop', identity],
+        admin('DROP DATABASE app'),
+      ]),
+    ).toEqual(['DROP', 'CREATE', 'CREATE', 'app,app,off', 'inbox_sim_default,inbox_sim_default,on', 'DROP']);
   });
 
   test('faults work in each database, for each role', async () => {

@@ -22,6 +22,7 @@ export const safety = {
       database: 'Redirected to the test database',
       'if-possible': 'Run with errors about missing or existing roles ignored',
       superuser: 'Run as a superuser, unlike the other statements',
+      alias: 'Login name mapped to the default database or user',
       denied: 'Skipped entirely, because setup has no superuser rights on your server (it does with --postgres local)',
       failed: 'Failed, because setup has no superuser rights on your server (it does with --postgres local)',
       client: 'Skipped, because it needs psql or a newer server',

@@ -1,78 +1,90 @@
-// A client that logged in as `app` to the database `app` expects both to exist, as in `GRANT CONNECT ON DATABASE app`.
+// A client that logged in as `anna` to the database `shop` expects both to exist, as in `GRANT CONNECT ON DATABASE shop`.
 // If the proxy mapped these names at login, it must map them in such statements too.
 
+import { someCodeToken } from '../../postgres/sql/code.js';
 import type { Token } from '../../postgres/sql/lexer.js';
 import { identifier } from '../../postgres/sql/quote.js';
 import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
 
-export type NameKind = 'database' | 'role';
+export const nameKinds = ['database', 'role'] as const;
+export type NameKind = (typeof nameKinds)[number];
 
 /** Returns the real name, or null if `name` is not an alias. */
 export type AliasLookup = (kind: NameKind, name: string) => string | null;
 
 /** A quick check that lets most statements skip the lexer. */
-const keywords = /\b(?:database|role|user|owner|authorization|grant|revoke|policy)\b/i;
+const keywords = /\b(?:database|role|user|group|owner|owned|authorization|grant|revoke|policy)\b/i;
 
-const roleCreation = /\bcreate\s+(?:role|user|group)\s+(?:"([^"]+)"|(\w+))/gi;
+/** Where the grammar expects an existing object. A rule matches a statement's outline, in which `@` is the name. */
+const positions: Readonly<Record<NameKind, readonly RegExp[]>> = {
+  database: [
+    /^(alter|comment on|(grant|revoke) .* on|alter (role|user) \S+ in) database @/,
+    /^create database \S+ (.* )?template @/,
+  ],
+  role: [
+    /^(grant|revoke|alter default privileges) .*\b(to|from|group|granted by|for role|for user) @/,
+    /^(grant|revoke|revoke \w+ option for) @ (to|from) /,
+    /^(alter|comment on) (role|user|group) @(?! for )/,
+    /^(create (role|user|group)|alter group) \S+ (.* )?(role|user|group|admin) @/,
+    /^(create|alter) user mapping (if not exists )?for @/,
+    /^create (database|tablespace) \S+ (.* )?owner @/,
+    /^create schema (if not exists )?(\S+ )?authorization @/,
+    /^(create|alter) policy \S+ on .*(?<! rename) to @/,
+    /^alter .*(?<! (rename|column|constraint|attribute|set|\.)) owner to @/,
+    /^reassign owned by (.* to )?@/,
+    /^(alter (database|role|user) .* )?set (local |session )?(role|session authorization) (to )?@$/,
+  ],
+};
 
-/** Finds the roles that `text` creates, also inside a DO block. */
-export function findCreatedRoles(text: string): string[] {
-  return [...text.matchAll(roleCreation)].map(([, quoted, word = '']) => quoted ?? word.toLowerCase());
+/** The names that `text` treats as unused, because it creates them or drops a role if it exists. Includes DO blocks. */
+export function findClaimedNames(text: string): [NameKind, string][] {
+  const names: [NameKind, string][] = [];
+  if (!keywords.test(text) || !/\b(?:create|drop)\b/i.test(text)) return names;
+  someCodeToken(text, (tokens, index) => {
+    const [verb, object, name, , nameIfExists] = tokens.slice(index, index + 5);
+    const isRole = isWord(object, 'role', 'user', 'group');
+    if (name && isWord(verb, 'create') && (isRole || isWord(object, 'database')))
+      names.push([isRole ? 'role' : 'database', name.value]);
+    if (nameIfExists && isRole && isWord(verb, 'drop') && isWord(name, 'if')) names.push(['role', nameIfExists.value]);
+    // Visit every token.
+    return false;
+  });
+  return names;
 }
 
 /** Replaces the aliases that refer to an existing database or role. All other bytes are unchanged. */
-export function resolveAliases(text: string, lookUp: AliasLookup): string {
+export function resolveAliases(text: string, lookUp: AliasLookup, onRewrite: (statement: string) => void): string {
   if (!keywords.test(text)) return text;
   let resolved = '';
   let copiedUpTo = 0;
-  for (const { tokens } of splitStatements(text)) {
-    if (!isWord(tokens[0], 'create', 'alter', 'grant', 'revoke', 'comment', 'set')) continue;
-    for (const [index, token] of tokens.entries()) {
-      const kind = classifyName(tokens, index);
+  for (const { tokens, start, end } of splitStatements(text)) {
+    if (!isWord(tokens[0], 'create', 'alter', 'grant', 'revoke', 'comment', 'set', 'reassign')) continue;
+    for (const token of tokens) {
+      const isExpected = (kind: NameKind) => positions[kind].some((rule) => rule.test(outline(tokens, token)));
+      const kind = nameKinds.find((candidate) => lookUp(candidate, token.value) && isExpected(candidate));
       const name = kind && lookUp(kind, token.value);
       if (!name) continue;
-      resolved += text.slice(copiedUpTo, token.start) + identifier(name);
+      // A schema without a name is named after its owner.
+      const namesSchema = /^create schema (if not exists )?authorization @/.test(outline(tokens, token));
+      const replacedFrom = namesSchema ? tokens[tokens.indexOf(token) - 1] : token;
+      const prefix = namesSchema ? `${token.text} AUTHORIZATION ` : '';
+      resolved += text.slice(copiedUpTo, replacedFrom?.start) + prefix + identifier(name);
       copiedUpTo = token.end;
     }
+    if (copiedUpTo > start) onRewrite(text.slice(start, end));
   }
   return resolved + text.slice(copiedUpTo);
 }
 
-function classifyName(tokens: readonly Token[], index: number): NameKind | null {
-  if (tokens[index]?.kind !== 'word' && tokens[index]?.kind !== 'identifier') return null;
-  const [verb, object] = tokens;
-  const listStart = findListStart(tokens, index);
-  // CREATE DATABASE allows `OWNER = name`.
-  const keyword = isOperator(tokens[listStart - 1], '=') ? tokens[listStart - 2] : tokens[listStart - 1];
-  const beforeKeyword = tokens[listStart - 2];
-
-  if (isWord(verb, 'create') && isWord(object, 'database')) {
-    if (isWord(keyword, 'template')) return 'database';
-    return isWord(keyword, 'owner') ? 'role' : null;
+/** Leaves out parentheses with their contents, `=`, and the other items of the list that contains `name`. */
+function outline(tokens: readonly Token[], name: Token): string {
+  const parts: string[] = [];
+  let depth = 0;
+  for (const token of tokens) {
+    if (isOperator(token, '(')) depth++;
+    const part = token.kind === 'word' || isOperator(token, ',') || isOperator(token, '.') ? token.value : '_';
+    if (depth === 0 && !isOperator(token, '=')) parts.push(token === name ? '@' : part);
+    if (isOperator(token, ')')) depth--;
   }
-  const changesPrivileges = isWord(verb, 'grant', 'revoke') || isWord(object, 'default');
-  if (changesPrivileges) {
-    if (isWord(keyword, 'to', 'from')) return 'role';
-  } else {
-    if (isWord(object, 'policy')) return isWord(keyword, 'to') ? 'role' : null;
-    // No other statement takes a list of roles or databases.
-    if (listStart !== index) return null;
-  }
-  if (isWord(beforeKeyword, 'alter', 'on', 'in') && isWord(keyword, 'database')) return 'database';
-
-  const isAfterRoleKeyword = isWord(keyword, 'role', 'user');
-  const isStatementTarget = listStart === 2;
-  const isAlterRole = isWord(verb, 'alter') && isStatementTarget && isAfterRoleKeyword;
-  const isForRole = isWord(beforeKeyword, 'for') && isAfterRoleKeyword;
-  const isSetRole = isWord(verb, 'set') && isWord(keyword, 'role');
-  const isOwnerTo = isWord(beforeKeyword, 'owner') && isWord(keyword, 'to');
-  const isRole = isAlterRole || isForRole || isSetRole || isOwnerTo || isWord(keyword, 'authorization');
-  return isRole ? 'role' : null;
-}
-
-/** Returns the index of the first name in the comma-separated list that includes the name at `index`. */
-function findListStart(tokens: readonly Token[], index: number): number {
-  let start = index;
-  while (isOperator(tokens[start - 1], ',')) start -= 2;
-  return start;
+  return parts.join(' ').replace(/(\S+ , )*@( , \S+)*/, '@');
 }

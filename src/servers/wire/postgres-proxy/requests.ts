@@ -1,7 +1,7 @@
 import { headerBytes, messageType } from '../../postgres/framing.js';
 import { requestType } from '../postgres-framing/message-types.js';
 import { encodeMessage } from '../postgres-framing/messages.js';
-import { confineSql } from './confine.js';
+import { confineSql, formatStatement } from './confine.js';
 import { brokenMessage, noReplication } from './proxy-event.js';
 import { withDatabaseName } from './replication/database-name.js';
 import { createsSlot } from './replication/slot-names.js';
@@ -32,10 +32,14 @@ export function readRequest(message: Buffer, upstream: Upstream, shownDatabase: 
   // Latin-1 preserves the bytes of any client encoding.
   const originalSql = message.toString('latin1', start, end);
   if (!upstream.ownsServer && createsSlot(originalSql)) throw noReplication();
-  const sqlWithShownName = shownDatabase === null ? originalSql : withDatabaseName(originalSql, shownDatabase);
+  const showsRealName = shownDatabase === null || shownDatabase === upstream.database;
+  const sqlWithShownName = showsRealName ? originalSql : withDatabaseName(originalSql, shownDatabase);
   const recordRewrite = ({ kind, statement }: Rewrite) =>
     upstream.rewrites.add({ kind, statement: Buffer.from(statement, 'latin1').toString() });
-  const rewrittenSql = upstream.rewriteSql?.(sqlWithShownName) ?? confineSql(sqlWithShownName, upstream, recordRewrite);
+  const recordAlias = (sql: string) => recordRewrite({ kind: 'alias', statement: formatStatement(sql) });
+  if (upstream.rewriteSql && sqlWithShownName !== originalSql) recordAlias(originalSql);
+  const rewrittenSql =
+    upstream.rewriteSql?.(sqlWithShownName, recordAlias) ?? confineSql(sqlWithShownName, upstream, recordRewrite);
   if (rewrittenSql === originalSql) return { message, text };
   const parts = [message.subarray(headerBytes, start), Buffer.from(rewrittenSql, 'latin1'), message.subarray(end)];
   return { message: encodeMessage(type, ...parts), text };

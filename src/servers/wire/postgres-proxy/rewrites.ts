@@ -6,11 +6,21 @@ export interface Rewrite {
    * - `database`: redirected to the run's database;
    * - `if-possible`: errors about a missing or already existing role are ignored;
    * - `superuser`: run with superuser privileges;
+   * - `alias`: a name from a login was mapped to the default database or user;
    * - `denied`: skipped, because the run's role lacks permission;
    * - `failed`: also denied, but it may do other work too, so setup stopped;
    * - `client`: skipped, because it is a psql variable or a setting that older servers lack.
    */
-  readonly kind: 'server' | 'owner' | 'database' | 'if-possible' | 'superuser' | 'denied' | 'failed' | 'client';
+  readonly kind:
+    | 'server'
+    | 'owner'
+    | 'database'
+    | 'if-possible'
+    | 'superuser'
+    | 'alias'
+    | 'denied'
+    | 'failed'
+    | 'client';
   /** The start of the statement, without string literals, which may be passwords. */
   readonly statement: string;
 }

@@ -34,7 +34,7 @@ export interface Upstream {
   readonly role: RunRole | null;
   readonly rewrites: Rewrites;
   /** Replaces the rewriting in confine.ts. The text holds the client's bytes as Latin-1. */
-  rewriteSql?(text: string): string;
+  rewriteSql?(text: string, onRewrite: (statement: string) => void): string;
   /** Starts watching new tables. The session that created them waits for this to finish. */
   tablesChanged(): Promise<void>;
 }

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
-import { findCreatedRoles, resolveAliases } from '../../../../src/servers/wire/postgres-proxy/name-aliases.js';
+import { findClaimedNames, resolveAliases } from '../../../../src/servers/wire/postgres-proxy/name-aliases.js';
 
-const resolve = (text: string) => resolveAliases(text, (kind, name) => (name === 'app' ? kind : null));
+const resolve = (text: string) =>
+  resolveAliases(
+    text,
+    (kind, name) => (name === 'app' ? kind : null),
+    () => {},
+  );
 
 test.each([
   'CREATE DATABASE w1 TEMPLATE "database" OWNER = "role"',
@@ -16,6 +21,13 @@ test.each([
   'ALTER TABLE app OWNER TO "role"',
   `COMMENT ON DATABASE "database" IS 'app'`,
   'SET LOCAL ROLE "role"',
+  'GRANT "role", other TO tenant GRANTED BY "role"',
+  'REVOKE ADMIN OPTION FOR "role" FROM tenant',
+  'CREATE ROLE tenant LOGIN IN ROLE other, "role"',
+  'ALTER GROUP tenants ADD USER "role"',
+  'REASSIGN OWNED BY tenant TO "role"',
+  'ALTER TABLE doc ADD app int, OWNER TO "role", DROP app',
+  'ALTER DATABASE w1 SET ROLE "role"',
 ])('resolves to %s', (expected) => {
   expect(resolve(expected.replaceAll(/"\w+"/g, 'app'))).toBe(expected);
 });
@@ -28,15 +40,28 @@ test.each([
   'ALTER ROLE tenant RENAME TO app',
   'ALTER TABLE users ALTER role TYPE app',
   'CREATE TABLE users (id int, role app, database app)',
-  'GRANT app TO tenant',
+  'ALTER TABLE doc RENAME COLUMN owner TO app',
+  'ALTER TABLE doc RENAME owner TO app',
+  'ALTER TYPE doc RENAME ATTRIBUTE owner TO app',
+  'ALTER POLICY own ON doc RENAME TO app',
+  'CREATE POLICY own ON doc USING (name SIMILAR TO app)',
+  'ALTER ROLE tenant SET my.owner TO app',
+  'ALTER ROLE tenant SET my.role = app',
+  'SET my.role = app',
+  'GRANT SELECT (app) ON app TO tenant',
   "SELECT role app, 'OWNER TO app' FROM app",
 ])('leaves %s unchanged', (text) => {
   expect(resolve(text)).toBe(text);
 });
 
 test('finds the roles that a script creates', () => {
-  expect(findCreatedRoles('CREATE USER App; DO $$ BEGIN create role "Two Words"; END $$')).toEqual([
-    'app',
-    'Two Words',
+  const script = `CREATE USER App; DO $$ BEGIN create role "Two Words"; END $$; SELECT 'create role data'`;
+  expect(findClaimedNames(script)).toEqual([
+    ['role', 'app'],
+    ['role', 'Two Words'],
   ]);
+});
+
+test('a schema that is named after its owner keeps the alias as its name', () => {
+  expect(resolve('CREATE SCHEMA AUTHORIZATION app')).toBe('CREATE SCHEMA app AUTHORIZATION "role"');
 });
