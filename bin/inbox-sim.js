@@ -8,7 +8,7 @@ if (major < 20 || (major === 20 && minor < 19)) {
   process.exit(2);
 }
 if (!existsSync(main)) {
-  process.stderr.write('inbox-sim: it has not been built yet; run "npm install" in its folder.\n');
+  process.stderr.write('inbox-sim: it has not been built yet; run "npm install" or "yarn build" in its folder.\n');
   process.exit(2);
 }
 await import(main.href);
