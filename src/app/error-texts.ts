@@ -3,6 +3,7 @@ import type { Language } from '../common/model/text.js';
 import { diagnosticSentence } from '../output/report/errors/diagnostics.js';
 import {
   abortText,
+  engineCrashText,
   limitText,
   refusalSentence,
   refusalText,
@@ -10,7 +11,7 @@ import {
   setupStoppedText,
 } from '../output/report/errors/failures.js';
 import { wordings } from '../output/wording/wordings.js';
-import { LimitExceeded } from '../servers/postgres/database.js';
+import { EngineBroken, LimitExceeded } from '../servers/postgres/database.js';
 import { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
 import { ScenarioFailed, SetupStopped } from '../simulator/engine/scenario-failed.js';
 import { StepRefused } from '../simulator/engine/step-runner.js';
@@ -29,6 +30,8 @@ export function explainError(error: unknown, file: string, lang: Language, inclu
   if (error instanceof ScenarioFailed)
     return new UsageError(scenarioFailedText(error, file, wording, included), { cause: error });
   if (error instanceof SetupStopped) return new SetupAborted(setupStoppedText(error, file, wording));
+  if (error instanceof EngineBroken && error.statement !== null)
+    return new SetupAborted(`${file}: ${engineCrashText(error.statement, wording)}`);
   // No database exists yet, so there is no scenario line to point at.
   if (error instanceof LimitExceeded) return new SetupAborted(limitText(error, wording));
   // The server became unavailable before the first step.

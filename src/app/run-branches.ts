@@ -1,4 +1,4 @@
-import { notesText } from '../output/report/errors/failures.js';
+import { hintText, notesText } from '../output/report/errors/failures.js';
 import { includedEntry, includedStatement } from '../output/report/errors/included-location.js';
 import { rebalancingNotes } from '../output/report/findings/rebalancing.js';
 import { wordings } from '../output/wording/wordings.js';
@@ -48,10 +48,17 @@ export async function runSupportedBranches(
 }
 
 /** PostgreSQL's messages for unexpected errors, and notes on unfinished rebalances; empty if there are none. */
-export function renderNotes({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
+export function renderStoredNotes({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
   const notes = runs.flatMap((run) =>
     run.notes.map((note) => ({ ...note, included: includedStatement(run, note.step, file.name) })),
   );
   const errors = notesText(notes, file.name, wordings[lang]);
   return errors + rebalancingNotes(runs, file.name, wordings[lang]);
+}
+
+/** {@link renderStoredNotes}, followed by advice whose wording may change. */
+export function renderNotes(loaded: LoadedScenario, runs: readonly Run[]): string {
+  const hints = runs.flatMap((run) => run.hints ?? []);
+  const lines = hints.map((hint) => `${loaded.file.name}:${hint.line}: ${hintText(hint, wordings[loaded.lang])}\n`);
+  return renderStoredNotes(loaded, runs) + [...new Set(lines)].join('');
 }

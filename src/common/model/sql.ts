@@ -28,6 +28,8 @@ export interface SqlFailure {
   readonly message: string;
   /** The position of the error in the statement, in characters from 1; null if PostgreSQL reports none. */
   readonly position: number | null;
+  /** Set if PL/pgSQL code chose the SQLSTATE with RAISE, so that it says nothing about the statement's validity. */
+  readonly isRaised?: true;
   /** Additional error fields; present only in a driver session. */
   readonly fields?: ErrorFields;
 }

@@ -1,7 +1,7 @@
 import { platform } from '#platform';
 import { checkLimits } from '../../app/limits.js';
 import type { LoadedScenario } from '../../app/load.js';
-import { renderNotes, runLoadedScenario } from '../../app/run-branches.js';
+import { renderStoredNotes, runLoadedScenario } from '../../app/run-branches.js';
 import { failureMessage, toScenarioResult } from '../../app/scenario-result.js';
 import { checkVariant } from '../../app/variants.js';
 import { enableYielding } from '../../common/base/event-loop.js';
@@ -77,7 +77,7 @@ async function run(loaded: LoadedScenario, options: ScenarioOptions): Promise<Co
       },
     }),
   );
-  const notes = warnings + renderNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name);
+  const notes = warnings + renderStoredNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name);
   return {
     result: toScenarioResult(suiteCase, runs, variant ?? null, escapeMultiline(notes)),
     explainFailure: () => failureMessage(loaded, runs, variant ?? null),

@@ -16,7 +16,7 @@ interface Normalizer {
 
 /** Builds the result of a finished call. @throws LimitExceeded if the reply was too large. */
 export function toCallResult(
-  { results, failure, status, overflow }: BackendReply,
+  { results, failure, errorFields, status, overflow }: BackendReply,
   changes: readonly RowChange[],
   limits: ReplyLimits,
   normalizer: Normalizer,
@@ -24,7 +24,15 @@ export function toCallResult(
   if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
   if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
   const transaction = transactionStates[status];
-  if (failure) return { answer: { kind: 'error', failure: normalizer.failure(failure) }, changes, transaction };
+  if (failure) {
+    // Our own RAISE statements stand in for errors of PostgreSQL, and name the schema inbox_sim.
+    const isRaised = errorFields.routine === 'exec_stmt_raise' && errorFields.schema !== 'inbox_sim';
+    return {
+      answer: { kind: 'error', failure: { ...normalizer.failure(failure), ...(isRaised && { isRaised }) } },
+      changes,
+      transaction,
+    };
+  }
   const lastResult = results.at(-1);
   if (!lastResult) throw new EngineBroken('PostgreSQL returned no result for a statement');
   const result = normalizer.isDriver ? driverResult(lastResult) : normalizer.result(lastResult);

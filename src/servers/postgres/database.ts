@@ -11,9 +11,10 @@ export type Answer =
   | { readonly kind: 'error'; readonly failure: SqlFailure }
   /**
    * The statement waits for other sessions. `by` names the sessions that block it directly, oldest first. Until
-   * another session's call resumes the statement, its session accepts only `cancel` and `close`.
+   * another session's call resumes the statement, its session accepts only `cancel` and `close`. `lockTimeout` is the
+   * one that applies to this wait, in milliseconds, if any.
    */
-  | { readonly kind: 'blocked'; readonly by: readonly string[] };
+  | { readonly kind: 'blocked'; readonly by: readonly string[]; readonly lockTimeout?: number };
 
 /** A statement that was blocked and has now finished. */
 export interface ResumedStatement {
@@ -58,6 +59,10 @@ export class EngineRefusal extends Error {
       | 'refused-sql'
       /** A table cannot be read because a session holds an ACCESS EXCLUSIVE lock on it. */
       | 'locked-table'
+      /** The engine cannot determine which of a waiting statement's timers expires first. */
+      | 'timeout-order'
+      /** Only the embedded engine can reproduce this timeout. */
+      | 'server-timeout'
       /** A real server does not support `save`, `restore` and `inspect`. */
       | 'saved-state',
     /**
@@ -89,12 +94,14 @@ export class LimitExceeded extends Error {
 /** PostgreSQL stopped replying or sent an unexpected reply. Its state is unreliable until the next reset. */
 export class EngineBroken extends Error {
   override readonly name = 'EngineBroken';
+  /** The statement that the embedded engine was running, if any. */
+  statement: string | null = null;
 }
 
 /**
  * A connection to one database. It behaves as in PostgreSQL: an error aborts an open transaction, later statements fail
- * with 25P02, and COMMIT then returns the tag ROLLBACK. The session that completes a deadlock cycle gets 40P01. Every
- * method may throw {@link EngineRefusal}, {@link LimitExceeded} or {@link EngineBroken}.
+ * with 25P02, and COMMIT then returns the tag ROLLBACK. The session that completes a deadlock cycle gets 40P01, unless
+ * a timeout would end the cycle first. Every method may throw {@link EngineRefusal}, {@link LimitExceeded} or {@link EngineBroken}.
  */
 export interface Session {
   readonly name: string;

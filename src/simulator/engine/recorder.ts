@@ -25,6 +25,12 @@ export interface ErrorNote {
   readonly position: number | null;
 }
 
+/** Advice for the scenario's author. Unlike an {@link ErrorNote}, it is not part of a stored result. */
+export type Hint = { readonly line: number } & (
+  | { readonly kind: 'engine-crash'; readonly statement: string }
+  | { readonly kind: 'data-error'; readonly code: string }
+);
+
 /** A statement exactly as the database received it. */
 export interface Statement {
   readonly session: string;
@@ -45,8 +51,11 @@ export class Recorder {
   /** The latest outcome of each participant, by name. */
   readonly lastConcluded = new Map<string, RecordConcluded>();
   readonly notes: ErrorNote[] = [];
+  readonly hints: Hint[] = [];
   /** The server's error messages, by operation id. */
   readonly serverMessages = new Map<number, string>();
+  /** The ids of the operations whose error came from a RAISE. */
+  readonly raisedErrors = new Set<number>();
   /** The databases with commits that the `always` invariants have not checked yet. */
   readonly uncheckedDatabases = new Set<string>();
   #lastOperation = 0;

@@ -15,7 +15,7 @@ import { checkExternalHandlers } from './external-handler/built-in-reference.js'
 import { ProgramStopped } from './external-handler/program-stopped.js';
 import { findListings } from './listings/find-listings.js';
 import { type CodeTrace, traceCode } from './listings/trace-code.js';
-import { type ErrorNote, Recorder, type Statement } from './recorder.js';
+import { type ErrorNote, type Hint, Recorder, type Statement } from './recorder.js';
 import { SessionLog } from './session-log.js';
 import { queryAfterEachStep } from './step-answers.js';
 import { StepRunner } from './step-runner.js';
@@ -54,6 +54,7 @@ export interface Run {
   readonly invariants: readonly CheckedInvariant[];
   readonly verdict: RunVerdict;
   readonly notes: readonly ErrorNote[];
+  readonly hints?: readonly Hint[];
   /** The history of open transactions. Recorded only with `withPicture`. */
   readonly sessions?: SessionHistory;
   /**
@@ -168,6 +169,7 @@ export async function runBranch(
     invariants,
     verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
+    hints: recorder.hints,
     ...(sessions && { sessions: sessions.history }),
     ...(withViolationSteps && {
       code: await traceCode(findListings(scenario, branch, variant), recorder.events, recorder.monitor.world),
@@ -200,7 +202,7 @@ async function runToCompletion(
     // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.
     const hasUserSql =
       customInvariants.length > 0 ||
-      processes.some(({ externalHandler }) => externalHandler) ||
+      processes.some(({ externalHandler, programOptions }) => externalHandler || programOptions.code !== undefined) ||
       databases.some(({ schema }) => schema.kind === 'custom') ||
       steps.some(({ action }) => action === 'sql');
     const stopsRun =

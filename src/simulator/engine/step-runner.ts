@@ -1,13 +1,13 @@
 import { yieldIfDue } from '../../common/base/event-loop.js';
 import { KafkaRefusal } from '../../servers/kafka/errors.js';
-import { type EngineBroken, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
+import { EngineBroken, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import type { Step } from '../scenario/scenario.js';
 import { toStepSubject } from '../scenario/steps/registry.js';
 import type { StepBegan, StepSubject, TraceEvent } from '../trace/event.js';
 import { errorNotes } from './expectations/error-notes.js';
 import type { ExpectationChecker } from './expectations/expectation-checker.js';
-import { findCodeLine, findInvalidSql } from './expectations/invalid-sql.js';
+import { findCodeLine, findInvalidSql, mayBeDataError } from './expectations/invalid-sql.js';
 import { checkStep, findStepOperations } from './expectations/step-expectations.js';
 import { checkWaits } from './expectations/wait-expectations.js';
 import { ProgramStopped } from './external-handler/program-stopped.js';
@@ -122,6 +122,8 @@ export class StepRunner {
   stop(error: StoppingError): void {
     const { recorder } = this.world;
     if (error instanceof ProgramStopped) recorder.emit(error.event);
+    if (error instanceof EngineBroken && error.statement !== null)
+      recorder.hints.push({ kind: 'engine-crash', line: this.#currentStep?.line ?? 1, statement: error.statement });
     recorder.emit({
       kind: 'run-stopped',
       step: this.#stepNumber,
@@ -236,6 +238,7 @@ export class StepRunner {
       const line = codeLine ?? stepLine;
       const expectation = { line, subject: 'error', expected: ['-'], found: [code], met: false };
       recorder.emit({ kind: 'expectation', ...expectation, isInvalidSql: true });
+      if (mayBeDataError(operation, options.scenario)) recorder.hints.push({ kind: 'data-error', line, code });
       const note = { step: this.#stepNumber, line, message, statement: null, position: null };
       const earlierIndex = recorder.notes.findIndex((other) => other.step === note.step && other.message === message);
       if (earlierIndex < 0) recorder.notes.push(note);

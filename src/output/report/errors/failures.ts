@@ -4,8 +4,9 @@ import { textOffset } from '../../../common/model/sql.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
+import { InvalidSqlFound } from '../../../simulator/engine/expectations/invalid-sql.js';
 import { StartupRefusal } from '../../../simulator/engine/external-handler/driver-sessions.js';
-import type { ErrorNote } from '../../../simulator/engine/recorder.js';
+import type { ErrorNote, Hint } from '../../../simulator/engine/recorder.js';
 import type {
   FailedStatement,
   ScenarioFailed,
@@ -31,6 +32,9 @@ export function scenarioFailedText(
   return [
     `${locationPrefix(included ?? { file, line })}${escapeControlChars(subject)}: ${escapeControlChars(problemText(problem, wording))}`,
     ...frameLines(statement),
+    ...(failed instanceof InvalidSqlFound && failed.mayBeDataError
+      ? [wording.failure.dataError(failed.found.code)]
+      : []),
   ].join('\n');
 }
 
@@ -109,6 +113,15 @@ export function notesText(
     })
     .map((line) => `${line}\n`)
     .join('');
+}
+
+export function hintText(hint: Hint, wording: Wording): string {
+  return hint.kind === 'data-error' ? wording.failure.dataError(hint.code) : engineCrashText(hint.statement, wording);
+}
+
+export function engineCrashText(statement: string, { failure }: Wording): string {
+  const text = statement.trim().replaceAll(/\s+/g, ' ');
+  return [failure.engineCrash, ...frameLines({ text, position: null }), failure.tryRealServer].join('\n');
 }
 
 function frameLines(statement: FailedStatement | null): string[] {

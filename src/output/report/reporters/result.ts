@@ -11,6 +11,7 @@ import type { RunFinding } from '../../stored/problems/run-findings.js';
 import { scenarioLine } from '../../stored/snapshot/snapshot.js';
 import type { VerifyWording } from '../../wording/en/verify.js';
 import type { Wording } from '../../wording/wordings.js';
+import { hintText } from '../errors/failures.js';
 import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
 import { comparisonNotes } from '../findings/external-handler.js';
 import { snapshotDiff } from '../snapshot-diff/snapshot-diff.js';
@@ -90,6 +91,9 @@ export function toCaseResult(source: CaseSource, executed: ExecutedCase, wording
   const [note] = runs.flatMap(({ invariants }) => comparisonNotes(invariants, wording));
   if (note) findings.push({ code: 'note', line: null, text: escapeControlChars(note) });
   findings.push(...invalidSqlWarnings(executed, wording));
+  const runHints = executed.acceptedFailures?.length ? [] : runs.flatMap((run) => run.hints ?? []);
+  for (const text of new Set(runHints.map((runHint) => hintText(runHint, wording))))
+    findings.push({ code: 'note', line: null, text });
   const hint = violatesHint(suiteCase, executed, wording);
   return {
     ...(hint && { hint }),

@@ -31,6 +31,10 @@ export const failure = {
     `there is no table "${table}"${knownNames === '' ? '' : `; it has ${knownNames}`}`,
   noColumn: (table: string, column: string, knownNames: string) =>
     `${table} has no column "${column}"; it has ${knownNames}`,
+  dataError: (code: string) =>
+    `If the SQL is valid and the data causes this error, add "expected-errors: ${code}" to the process.`,
+  engineCrash: 'the embedded PostgreSQL stopped during this statement:',
+  tryRealServer: 'To use a real server, add --postgres local to "run" or "test".',
   afterTheSteps: 'after the steps',
   engine: engineRefusals,
   refusals,

@@ -28,6 +28,8 @@ export class Backend {
   readonly #activityRow: number;
   readonly #initialSettingCount: number;
   #facts: BackendFacts = idleFacts;
+  /** Set it before `send` or `resume` if a timeout of another backend could end a deadlock first. */
+  skipsDeadlockCheck = false;
 
   /** `process` must be current. Use `Cluster.fork()` to create a backend. */
   constructor(kernel: Kernel, process: Process) {
@@ -47,6 +49,10 @@ export class Backend {
 
   get isWaiting(): boolean {
     return this.#process.request !== null;
+  }
+
+  get wait(): Request['wait'] {
+    return this.#process.request?.wait ?? null;
   }
 
   /** Whether it waits after a savepoint, or in a block whose EXCEPTION clause could catch an error. */
@@ -128,6 +134,7 @@ export class Backend {
         input: platform.concatBytes([messages, flushMessage]),
         signals: pendingSignals,
         client,
+        skipsDeadlockCheck: this.skipsDeadlockCheck,
         recording: mayWait ? new Recording(kernel.memory) : null,
         sharedAtStart: mayWait ? kernel.saveShared() : null,
         wakeUps: [],
@@ -150,7 +157,14 @@ export class Backend {
     const request = present(this.#process.request, 'waiting request');
     kernel.guard(() => {
       const pendingSignals = this.#process.signals.splice(0);
-      request.wakeUps.push({ shared: kernel.saveShared(), isReduced: false, signals: pendingSignals, error });
+      const { skipsDeadlockCheck } = this;
+      request.wakeUps.push({
+        shared: kernel.saveShared(),
+        isReduced: false,
+        signals: pendingSignals,
+        error,
+        skipsDeadlockCheck,
+      });
       request.wakeUpsPassed = 0;
       request.wait = null;
       request.recording?.rewind();

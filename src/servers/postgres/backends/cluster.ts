@@ -149,6 +149,7 @@ export class Cluster {
       client: { onData: () => {} },
       recording: this.#startup,
       sharedAtStart: null,
+      skipsDeadlockCheck: false,
       wakeUps: [],
       wakeUpsPassed: 0,
       wait: null,

@@ -1,4 +1,5 @@
 import type { Instant } from '../../../common/base/time.js';
+import type { WaitTimeouts } from '../wait-timeouts.js';
 import { PrivateImage } from './address-space.js';
 import type { Image } from './image.js';
 import type { Recording } from './recording.js';
@@ -26,6 +27,7 @@ export interface WakeUp {
   isReduced: boolean;
   readonly signals: readonly number[];
   readonly error: WaitError | null;
+  readonly skipsDeadlockCheck: boolean;
 }
 
 /** Protocol messages that a backend is working on. */
@@ -35,6 +37,8 @@ export interface Request {
   /** The signals that arrived while the backend was idle. */
   readonly signals: readonly number[];
   readonly client: BackendClient;
+  /** Applies until the first wake-up, which has its own value. */
+  readonly skipsDeadlockCheck: boolean;
   /** Null if the request cannot wait. */
   recording: Recording | null;
   /** With the process's image, this is the checkpoint from which a replay starts. */
@@ -43,7 +47,13 @@ export interface Request {
   /** The number of wake-ups that the current run has passed. */
   wakeUpsPassed: number;
   /** Set while the backend sleeps. */
-  wait: { readonly latch: number; readonly isInSubtransaction: boolean } | null;
+  wait: {
+    readonly latch: number;
+    readonly isInSubtransaction: boolean;
+    readonly timeouts: WaitTimeouts;
+    /** Whether it waits for a lock without having run the deadlock check. */
+    readonly isUnchecked: boolean;
+  } | null;
 }
 
 /** What an operating system would know about a backend. */

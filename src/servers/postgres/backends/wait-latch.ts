@@ -1,5 +1,6 @@
 import { present } from '../../../common/base/assert.js';
 import { EngineBroken } from '../database.js';
+import { expiresBeforeCheck, unparkTimeouts } from '../wait-timeouts.js';
 import { Image } from './image.js';
 import type { Kernel } from './kernel.js';
 import type { Memory } from './memory.js';
@@ -32,12 +33,16 @@ export function waitLatch(
   if (memory.read(latch) !== 0) return events.WL_LATCH_SET;
   if (wakeEvents & events.WL_TIMEOUT) return events.WL_TIMEOUT;
   const waitClass = waitEventInfo >>> 24;
-  if (waitClass === lockWaitClass && memory.get('deadlock_state') === deadlockNotYetChecked) {
+  const request = present(kernel.current?.request, 'request');
+  const readTimeout = (name: string) => Number(memory.readString(memory.call('GetConfigOption', name, 0, 0)));
+  const timeouts = unparkTimeouts(readTimeout('lock_timeout'), readTimeout('statement_timeout'));
+  const { skipsDeadlockCheck } = request.wakeUps[request.wakeUpsPassed - 1] ?? request;
+  const isUnchecked = waitClass === lockWaitClass && memory.get('deadlock_state') === deadlockNotYetChecked;
+  if (isUnchecked && !skipsDeadlockCheck && !expiresBeforeCheck(timeouts)) {
     // This is all that the timer of `deadlock_timeout` does. So the backend that closes a cycle finds it.
     memory.set('got_deadlock_timeout', 1);
     return events.WL_LATCH_SET;
   }
-  const request = present(kernel.current?.request, 'request');
   const { recording } = request;
   if (!recording || recording.whyNotReplayable !== null) {
     throw new EngineBroken(
@@ -51,7 +56,12 @@ export function waitLatch(
   const wakeUp = request.wakeUps[request.wakeUpsPassed];
   request.wakeUpsPassed++;
   if (!wakeUp) {
-    request.wait = { latch, isInSubtransaction: memory.call('GetCurrentTransactionNestLevel') > 1 };
+    request.wait = {
+      latch,
+      timeouts,
+      isUnchecked,
+      isInSubtransaction: memory.call('GetCurrentTransactionNestLevel') > 1,
+    };
     throw new Sleep();
   }
   const isRecent = request.wakeUps.length - request.wakeUpsPassed < maxFullCopyWakeUps;

@@ -1,4 +1,5 @@
 import { present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
 import type { Row } from '../../../common/model/sql.js';
 import { EngineRefusal } from '../database.js';
 import { mentionsListen } from '../notifications.js';
@@ -21,6 +22,9 @@ export interface BlockedCall {
   readonly call: SessionCall;
   /** Orders calls by when they first waited. */
   readonly order: number;
+  readonly since: Instant;
+  /** That of its first wait, which is the only one that the caller knows. */
+  readonly lockTimeout: number;
   /** Whether it has been woken up, and waits once more. */
   hasWaitedAgain: boolean;
 }

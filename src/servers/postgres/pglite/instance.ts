@@ -79,6 +79,7 @@ export class Instance {
       pool: this.#pool,
       ids: this.#ids,
       limits: this.#limits,
+      now: () => this.#clock,
       onCommit: (database, captured) => this.#recordCommit(database, captured),
     });
   }
@@ -160,7 +161,7 @@ export class Instance {
     if (session.database.usesTransactionIds || usesTransactionIds(call.text))
       this.#ids.recordLiterals(call.text, ...call.parameters);
     this.#reusableDatabases.drop();
-    const result = this.#scheduler.call(session, call, this.#clock);
+    const result = this.#scheduler.call(session, call);
     if (session.connection?.backend.facts.isSerializable) this.#savedRows.keepIndexesSmall();
     this.#savedRows.recordWrites(session.database.name, session.connection?.captured.takeWrittenSize() ?? 0);
     return result;

@@ -1,6 +1,13 @@
 import type { RowChange } from '../../../common/model/sql.js';
 import { BaseSession } from '../base-session.js';
-import type { ConversionResult, DriverSession, ResumedStatement, Session, SessionResult } from '../database.js';
+import {
+  type ConversionResult,
+  type DriverSession,
+  EngineBroken,
+  type ResumedStatement,
+  type Session,
+  type SessionResult,
+} from '../database.js';
 import type { Conversion } from '../driver/binary-format.js';
 import type { DriverSql } from '../driver/driver-sql.js';
 import type { SessionCall } from '../session-call.js';
@@ -45,7 +52,10 @@ export class PgliteSession extends BaseSession implements DriverSession {
   }
 
   protected async call(call: SessionCall): Promise<SessionResult> {
-    const { resumed, deliveries, ...result } = await this.#request('call', this.id, call);
+    const { resumed, deliveries, ...result } = await this.#request('call', this.id, call).catch((error: unknown) => {
+      if (error instanceof EngineBroken && call.kind === 'execute') error.statement ??= call.text;
+      throw error;
+    });
     this.#deliver(deliveries);
     return { ...result, resumed: this.#resolveSessions(resumed) };
   }

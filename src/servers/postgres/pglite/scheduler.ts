@@ -9,6 +9,7 @@ import type { ReplyLimits } from '../reply-reader.js';
 import { snapshotHoldersSql } from '../safe-snapshot.js';
 import type { ServerIds } from '../server-ids.js';
 import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
+import { chooseVictim, expiresBeforeCheck } from '../wait-timeouts.js';
 import type { BackendPool } from './backend-pool.js';
 import type { Connection } from './connection.js';
 import type { DatabaseState } from './database-state.js';
@@ -31,6 +32,7 @@ export interface SchedulerContext {
   readonly pool: BackendPool;
   readonly ids: ServerIds;
   readonly limits: ReplyLimits;
+  now(): Instant;
   /** Records the rows that a session has committed, and converts them. */
   onCommit(database: DatabaseState, captured: readonly Row[]): RowChange[];
 }
@@ -59,19 +61,22 @@ export class Scheduler {
     return false;
   }
 
-  call(session: EmbeddedSession, call: SessionCall, now: Instant): WorkerCallResult {
+  call(session: EmbeddedSession, call: SessionCall): WorkerCallResult {
     assert(session.blocked === null, `the statement of ${session.name} is blocked`);
     const connection = this.connect(session);
     const transaction = transactionStates[connection.status];
     const canWait = this.allowsWaits && call.kind !== 'begin' && call.kind !== 'rollback' && call.kind !== 'raise';
     session.mayListen ||= mentionsListen(call.text);
+    const now = this.context.now();
     connection.backend.setClock(now);
+    connection.backend.skipsDeadlockCheck = this.#hasExpiringWait();
     connection.send(sendCall(queries, call, this.context.limits), canWait && this.hasLockHolders(session));
     if (!connection.backend.isWaiting) {
       const result = this.#finish(session, call, hasErrorFields(call));
       return { ...result, resumed: this.#resumeAll() };
     }
-    session.blocked = { call, order: ++this.#lastBlockOrder, hasWaitedAgain: false };
+    const lockTimeout = connection.backend.wait?.timeouts.lock ?? 0;
+    session.blocked = { call, since: now, lockTimeout, order: ++this.#lastBlockOrder, hasWaitedAgain: false };
     this.#listeners.addSender(session);
     // The deadlock check may have reordered a lock queue, which can end this wait too.
     const finishedCalls = this.#resumeAll();
@@ -81,7 +86,13 @@ export class Scheduler {
       const { session: _id, ...result } = ownResult;
       return { ...result, resumed };
     }
-    return { answer: { kind: 'blocked', by: this.#findBlockers(connection) }, changes: [], transaction, resumed };
+    const by = this.#findBlockers(connection);
+    return {
+      answer: { kind: 'blocked', by, ...(lockTimeout > 0 && { lockTimeout }) },
+      changes: [],
+      transaction,
+      resumed,
+    };
   }
 
   /** Raises `error` where the session's statement waits. If an EXCEPTION clause catches it, the statement goes on. */
@@ -157,17 +168,45 @@ export class Scheduler {
 
   #resumeAll(): ResumedCall[] {
     const finishedCalls: ResumedCall[] = [];
+    const victims: EmbeddedSession[] = [];
     for (;;) {
       const wokenSession = this.#waiters().find(({ connection }) => connection?.backend.canResume);
-      if (!wokenSession) return finishedCalls;
-      finishedCalls.push(...this.#resume(wokenSession, null));
+      const next = wokenSession ? { session: wokenSession, error: null } : this.#findVictim(victims);
+      if (!next) return finishedCalls;
+      if (next.error) victims.push(next.session);
+      finishedCalls.push(...this.#resume(next.session, next.error));
     }
+  }
+
+  #hasExpiringWait(): boolean {
+    for (const { blocked, connection } of this.sessions.values()) {
+      const wait = blocked && connection?.backend.wait;
+      if (wait && expiresBeforeCheck(wait.timeouts, this.context.now() - blocked.since)) return true;
+    }
+    return false;
+  }
+
+  /** Looks for a cycle that PostgreSQL has not found, because a backend skipped its deadlock check. */
+  #findVictim(earlierVictims: readonly EmbeddedSession[]) {
+    const waiters = this.#waiters();
+    if (waiters.length < 2 || !waiters.some(({ connection }) => connection?.backend.wait?.isUnchecked)) return null;
+    const waits = waiters.map((session) => {
+      const { pid, wait } = present(session.connection, 'connection').backend;
+      const holders = this.context.admin.runInternal(`SELECT unnest(pg_blocking_pids(${pid}))`).rows.flat();
+      const waitsFor = waiters.filter(({ connection }) => holders.includes(String(connection?.backend.pid)));
+      const { since } = present(session.blocked, 'call');
+      return { session, since, timeouts: present(wait, 'wait').timeouts, waitsFor };
+    });
+    return chooseVictim(waits, this.context.now(), earlierVictims);
   }
 
   /** The result is empty if the statement waits again. */
   #resume(session: EmbeddedSession, error: WaitError | null): ResumedCall[] {
     const blocked = present(session.blocked, `waiting statement of ${session.name}`);
     const { backend } = present(session.connection, 'connection');
+    if (backend.wait?.timeouts.lock !== blocked.lockTimeout && this.context.now() > blocked.since)
+      throw new EngineRefusal('timeout-order', [session.name]);
+    backend.skipsDeadlockCheck = this.#hasExpiringWait();
     backend.resume(error);
     if (backend.isWaiting) {
       blocked.hasWaitedAgain = true;

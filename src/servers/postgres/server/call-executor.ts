@@ -1,5 +1,6 @@
 import { assert, present } from '../../../common/base/assert.js';
 import type { Row, RowChange } from '../../../common/model/sql.js';
+import type { WaitError } from '../backends/process.js';
 import { toCallResult, transactionStates } from '../call-result.js';
 import { captureColumns, toRowChanges } from '../changes/row-changes.js';
 import { type ConversionResult, EngineRefusal, type ResumedStatement, type SessionResult } from '../database.js';
@@ -12,6 +13,7 @@ import { literal } from '../sql/quote.js';
 import { describeStatement } from '../sql/statement.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import { exclusiveLockersQuery } from '../table.js';
+import { chooseVictim, waitErrors } from '../wait-timeouts.js';
 import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
 import { chainClock, statementClock } from './clock-functions.js';
 import { ServerConnection } from './connection.js';
@@ -21,12 +23,18 @@ import { type RunContext, trackTransactionIds } from './run-context.js';
 import { captureTable } from './run-schema.js';
 import { translateSchemaError } from './schema-errors.js';
 import { withSchemaNames } from './schema-names.js';
-import { endsTransaction, type SentCall, type ServerDatabase, ServerSession } from './server-session.js';
+import {
+  type ConnectedSession,
+  endsTransaction,
+  type SentCall,
+  type ServerDatabase,
+  ServerSession,
+} from './server-session.js';
+import { type CallTiming, checkTimeouts, knownTimeouts, prepareTimeouts, readCodeTimeout } from './server-timeouts.js';
 import { checkSettings, initSession, refreshSession, setLocalClock, settingsFor } from './session-setup.js';
 import { withVirtualClock } from './virtual-clock.js';
 import { WaitDetector } from './wait-detector.js';
 
-type ConnectedSession = ServerSession & { readonly connection: ServerConnection };
 type CallResult = Omit<ResumedStatement, 'session'>;
 
 /**
@@ -91,18 +99,22 @@ export class CallExecutor {
     if (statusBefore === 'T') await aborter.guard(setLocalClock(session, connection, statementClock, this.run.now()));
     if (!endsTransaction(call))
       await this.#waitDetector.awaitDeadlockChecks(connectedSession, this.#connectedSessions());
-    const sent = this.#send(session, connection, call);
-    await this.#waitDetector.settle(this.#connectedSessions());
+    const timing = await aborter.guard(prepareTimeouts(this.run, connectedSession, this.#connectedSessions()));
+    const sent = this.#send(session, connection, call, timing);
+    await this.#settle();
     if (sent.hasEnded) {
       const ownResult = await this.#finish(connectedSession, await this.#takeCaptured(connectedSession));
       return { ...ownResult, resumed: await this.#collectResumed() };
     }
     sent.blockOrder = ++this.#lastBlockOrder;
+    sent.codeTimeout = await aborter.guard(readCodeTimeout(this.run, connectedSession));
+    // An unknown timeout stops the run as soon as the clock moves.
+    const lockTimeout = sent.codeTimeout === 'unknown' ? 1 : knownTimeouts(sent).lock;
     const blockers = this.sessions.filter((other) => session.waitsFor.includes(other as ConnectedSession));
     const names = [...new Set(blockers.map(({ name }) => name))];
     const resumed = await this.#collectResumed();
     return {
-      answer: { kind: 'blocked', by: names },
+      answer: { kind: 'blocked', by: names, ...(lockTimeout > 0 && { lockTimeout }) },
       changes: [],
       transaction: transactionStates[statusBefore],
       resumed,
@@ -133,21 +145,49 @@ export class CallExecutor {
       .rows;
   }
 
-  /** Cancels the blocked statement and replaces the server's cancellation error with `code` and `message`. */
   async cancel(session: ServerSession, code: string, message: string): Promise<ResumedStatement[]> {
-    assert(session.sent && session.connection, `session ${session.name} is not blocked`);
-    await this.run.aborter.guard(cancelStatement(this.run.admin, session.connection.process));
-    while (!session.sent.hasEnded) await this.run.pause();
-    await this.#waitDetector.settle(this.#connectedSessions());
+    await this.#interrupt(session as ConnectedSession, { code, message });
+    await this.#settle();
     const resumed = await this.#collectResumed();
-    const ownStatement = present(
-      resumed.find((statement) => statement.session === session),
-      'cancelled statement',
-    );
-    assert(ownStatement.answer.kind === 'error', `cancelling ${session.name} raised no error`);
-    const failure = { ...ownStatement.answer.failure, code, message };
-    const cancelled: ResumedStatement = { ...ownStatement, answer: { kind: 'error', failure } };
-    return [cancelled, ...resumed.filter((statement) => statement !== ownStatement)];
+    return resumed.sort((one, other) => Number(other.session === session) - Number(one.session === session));
+  }
+
+  /** Cancels the blocked statement, whose result then has `error` in place of the server's cancellation error. */
+  async #interrupt(session: ConnectedSession, error: WaitError): Promise<void> {
+    const sent = present(session.sent, `blocked statement of ${session.name}`);
+    const { since } = sent;
+    sent.injectedError = error;
+    await this.run.aborter.guard(cancelStatement(this.run.admin, session.connection.process));
+    do await this.#waitDetector.settle(this.#connectedSessions());
+    while (!sent.hasEnded && sent.since === since);
+    if (sent.hasEnded) session.waitsFor = [];
+    const canceled = waitErrors.statement.code;
+    const isCaught = !sent.error && ![canceled, error.code].includes(sent.reply?.failure?.code ?? '');
+    if (isCaught && error.code !== canceled) throw new EngineRefusal('server-timeout', [session.name]);
+  }
+
+  /** Waits until every statement has finished or is blocked, and ends the cycles that PostgreSQL does not look for. */
+  async #settle(): Promise<void> {
+    await this.#waitDetector.settle(this.#connectedSessions());
+    const victims: ConnectedSession[] = [];
+    const orderOf = ({ sent }: ServerSession) => sent?.blockOrder ?? Infinity;
+    for (;;) {
+      const waiters = this.#connectedSessions().filter(({ sent }) => sent?.hasEnded === false);
+      if (!waiters.some(({ sent }) => sent?.skipsDeadlockCheck)) return;
+      waiters.sort((one, other) => orderOf(one) - orderOf(other));
+      const waits = waiters.map((session) => {
+        const sent = present(session.sent, 'statement');
+        const waitsFor = waiters.filter((other) => session.waitsFor.includes(other));
+        return { session, since: sent.sentAt, timeouts: knownTimeouts(sent), waitsFor };
+      });
+      const victim = chooseVictim(waits, this.run.now(), victims);
+      if (!victim) return;
+      for (const waiter of waiters)
+        if ((await readCodeTimeout(this.run, waiter)) === 'unknown')
+          throw new EngineRefusal('server-timeout', [waiter.name]);
+      victims.push(victim.session);
+      await this.#interrupt(victim.session, victim.error);
+    }
   }
 
   async close(session: ServerSession): Promise<ResumedStatement[]> {
@@ -163,7 +203,7 @@ export class CallExecutor {
     await aborter.guard(connection.ended);
     await aborter.guard(waitForExit(admin, [connection.process], pause));
     await aborter.guard(admin.runInternal(`DROP TABLE ${captureTable(names.shared, connection.process.pid)}`));
-    await this.#waitDetector.settle(this.#connectedSessions());
+    await this.#settle();
     return this.#collectResumed();
   }
 
@@ -197,7 +237,7 @@ export class CallExecutor {
     return session as ConnectedSession;
   }
 
-  #send(session: ServerSession, connection: ServerConnection, call: SessionCall): SentCall {
+  #send(session: ServerSession, connection: ServerConnection, call: SessionCall, timing: CallTiming): SentCall {
     const deadlockChecksBefore = connection.deadlockChecks;
     const sent: SentCall = {
       call,
@@ -207,8 +247,13 @@ export class CallExecutor {
       reply: null,
       error: null,
       blockOrder: null,
+      codeTimeout: null,
+      injectedError: null,
+      ...timing,
     };
     session.sent = sent;
+    connection.waitContext = null;
+    session.mayHaveTimeouts ||= /_timeout/i.test(call.text);
     session.mayListen ||= mentionsListen(call.text);
     session.waitsFor = [];
     const withSchemas = withSchemaNames(call.text, session.database.readableDatabases ?? []);
@@ -260,9 +305,11 @@ export class CallExecutor {
 
   /** Builds the result of the session's finished statement and frees the session for its next call. */
   async #finish(session: ConnectedSession, captured: readonly Row[]): Promise<CallResult> {
-    const { call, reply, error } = present(session.sent, 'statement');
-    session.sent = null;
-    session.waitsFor = [];
+    const { call, reply, error, injectedError } = present(session.sent, 'statement');
+    await this.run.aborter.guard(checkTimeouts(this.run, session, this.#connectedSessions())).finally(() => {
+      session.sent = null;
+      session.waitsFor = [];
+    });
     if (error) throw error;
     const { results, failure, errorFields, status } = present(reply, 'reply');
     const { names, aborter, limits, normalizer } = this.run;
@@ -281,7 +328,8 @@ export class CallExecutor {
     return toCallResult(present(reply, 'reply'), changes, limits, {
       isDriver: session.driver !== null,
       result: (result) => normalizer.result(result),
-      failure: (raised) => {
+      failure: (received) => {
+        const raised = received.code === waitErrors.statement.code ? { ...received, ...injectedError } : received;
         const { name: ownName, readableDatabases } = session.database;
         if (readableDatabases) return normalizer.failure(raised);
         const others = [...names.databases.filter((name) => name !== ownName), 'inbox_sim'];

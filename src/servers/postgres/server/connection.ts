@@ -36,6 +36,8 @@ export class ServerConnection {
   /** Resolves when either side has closed the connection. */
   readonly ended: Promise<void>;
   readonly notifications: ReceivedNotification[] = [];
+  /** The call stack at the current statement's latest lock notice; null if there was none. */
+  waitContext: string | null = null;
   #process: ServerProcess = { pid: 0, started: '' };
   #status: TransactionStatus = 'I';
   #deadlockChecks = 0;
@@ -73,7 +75,7 @@ export class ServerConnection {
       stream.on('data', (chunk) => this.#reader.read(chunk));
     };
     this.#client.on('error', (error) => this.#markLost(error));
-    this.#client.on('notice', ({ routine, message }) => this.#onNotice(routine, message));
+    this.#client.on('notice', ({ routine, message, where }) => this.#onNotice(routine, message, where));
     this.#client.on('notification', ({ processId, channel, payload = '' }) => {
       this.notifications.push({ processId, channel, payload });
     });
@@ -198,8 +200,9 @@ export class ServerConnection {
     }
   }
 
-  #onNotice(routine: string | undefined, message: string | undefined): void {
+  #onNotice(routine: string | undefined, message: string | undefined, context = ''): void {
     if (routine !== 'ProcSleep') return;
+    this.waitContext = context;
     this.#isStillWaiting = message?.includes('still waiting for') ?? false;
     if (this.#isStillWaiting) this.#deadlockChecks++;
   }

@@ -1,6 +1,7 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { Row, RowChange } from '../../../common/model/sql.js';
 import type { BackendReply } from '../backend-reply.js';
+import type { WaitError } from '../backends/process.js';
 import { BaseSession } from '../base-session.js';
 import type { ConversionResult, DriverSession, ResumedStatement, SessionResult } from '../database.js';
 import type { Conversion } from '../driver/binary-format.js';
@@ -9,6 +10,7 @@ import { mentionsListen } from '../notifications.js';
 import type { SessionCall } from '../session-call.js';
 import type { DatabaseRoles } from '../setup-sql.js';
 import { isWord, splitStatements } from '../sql/split.js';
+import type { WaitTimeouts } from '../wait-timeouts.js';
 import type { ServerConnection } from './connection.js';
 import type { ServerTable } from './tables.js';
 import type { SentStatement, Waiter } from './wait-detector.js';
@@ -42,7 +44,16 @@ export interface SentCall extends SentStatement {
   error: Error | null;
   /** The statement's position in the order of blocking; null if it has not blocked. */
   blockOrder: number | null;
+  readonly sentAt: Instant;
+  /** Those of the session before the call. */
+  readonly timeouts: WaitTimeouts;
+  /** The `lock_timeout` that the waiting code has set, if any. Only that of a function's SET clause can be known. */
+  codeTimeout: number | 'unknown' | null;
+  /** Replaces the error of a statement that we canceled. */
+  injectedError: WaitError | null;
 }
+
+export type ConnectedSession = ServerSession & { readonly connection: ServerConnection };
 
 /** Executes the calls of a {@link ServerSession}. */
 export interface SessionExecutor {
@@ -60,6 +71,8 @@ export class ServerSession extends BaseSession implements DriverSession {
   waitsFor: readonly Waiter[] = [];
   isClosed = false;
   mayListen: boolean;
+  mayHaveTimeouts: boolean;
+  hasSkippedDeadlockCheck = false;
   /** False if the role and search path may have changed and must be set again. */
   identityIsSet = false;
   /** The virtual time last set on the connection. */
@@ -75,6 +88,7 @@ export class ServerSession extends BaseSession implements DriverSession {
   ) {
     super(name, database.readOnly, driver);
     this.mayListen = mentionsListen(database.definition);
+    this.mayHaveTimeouts = /_timeout/i.test(database.definition);
   }
 
   protected call(call: SessionCall): Promise<SessionResult> {

@@ -19,6 +19,8 @@ const unexplainedWaitPolls = 100;
 export interface SentStatement {
   /** The reply has arrived, or the connection has failed. */
   hasEnded: boolean;
+  /** If set, PostgreSQL sends no lock notice, and does not end a cycle that this statement closes. */
+  readonly skipsDeadlockCheck: boolean;
   /** The value of {@link ServerConnection.deadlockChecks} before the statement's next wait. */
   deadlockChecksBefore: number;
   /** When the last detected wait began, by the server's clock; null if there was none. */
@@ -158,9 +160,11 @@ export class WaitDetector {
   #staysBlocked(session: Waiter, waits: ReadonlyMap<Waiter, Wait>): boolean {
     const wait = waits.get(session);
     const { sent, connection } = session;
+    if (!wait || !sent) return false;
     // In a cycle, one of the sessions is about to get 40P01.
-    if (!wait || !sent || waitsTransitively(session, session, waits)) return false;
-    const expectsNotice = this.run.facts.hasLockNotices && wait.isLockWait;
+    const areAllChecked = ![...waits.keys()].some((waiter) => waiter.sent?.skipsDeadlockCheck);
+    if (areAllChecked && waitsTransitively(session, session, waits)) return false;
+    const expectsNotice = this.run.facts.hasLockNotices && wait.isLockWait && !sent.skipsDeadlockCheck;
     const isAlreadyRecorded = sent.since === wait.since;
     if (!expectsNotice || isAlreadyRecorded) return true;
     const isChecked = connection.isStillWaiting && connection.deadlockChecks > sent.deadlockChecksBefore;

@@ -138,8 +138,9 @@ export class Connection {
   }
 
   /** Registers a statement that waits for a lock. Does nothing if the session has already ended. */
-  block(statement: BlockedStatement, onRelease: ReleaseHandler): void {
+  block(statement: BlockedStatement, onRelease: ReleaseHandler, lockTimeout?: number): void {
     if (!this.#backend) return;
+    this.#timeouts.lockTimeout = lockTimeout;
     this.#backend.blocked = { statement, onRelease };
     this.lockWaits.addWaiter(this);
   }

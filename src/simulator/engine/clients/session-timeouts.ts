@@ -3,12 +3,13 @@ import type { Session, SessionResult } from '../../../servers/postgres/database.
 import { functionNameAt, someCodeToken } from '../../../servers/postgres/sql/code.js';
 import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
 import { describeStatement } from '../../../servers/postgres/sql/statement.js';
+import { parkTimeout, parseTimeout, waitErrors } from '../../../servers/postgres/wait-timeouts.js';
 import type { Failure } from '../operations/server-call.js';
 
 /** When a timeout expires, PostgreSQL cancels the statement or ends the session. */
 const timeoutActions = {
-  statement_timeout: { ends: 'statement', code: '57014', message: 'canceling statement due to statement timeout' },
-  lock_timeout: { ends: 'statement', code: '55P03', message: 'canceling statement due to lock timeout' },
+  statement_timeout: { ends: 'statement', ...waitErrors.statement },
+  lock_timeout: { ends: 'statement', ...waitErrors.lock },
   transaction_timeout: {
     ends: 'session',
     code: '25P04',
@@ -40,9 +41,6 @@ const settingFunctions = ['set_config', 'current_setting'];
 /** A statement without one of these words cannot access a timeout, and need not be tokenized. */
 const timeoutAccessHint = /_timeout|pg_settings|show/i;
 
-/** A value as SHOW prints it, such as `2s` or `0`. */
-const durationPattern = /^(\d+)(\w*)$/;
-
 /**
  * Returns the timeout settings that a statement names. Returns null if it cannot access any, even by listing all
  * settings.
@@ -63,17 +61,9 @@ function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
   return mentionedSettings.length > 0 || readsAllSettings ? mentionedSettings : null;
 }
 
-const millisecondsPerUnit: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1000,
-  min: 60_000,
-  h: 3_600_000,
-  d: 86_400_000,
-};
-
 /**
  * Runs a transaction's timeouts (`SET LOCAL lock_timeout = '2s'`) on the scenario's virtual clock. PostgreSQL would
- * measure real time, so this class keeps the values and sets them to 0 on the server. It restores them only for a
+ * measure real time, so this class keeps the values and parks them on the server. It restores them only for a
  * statement that may read or change them.
  */
 export class SessionTimeouts {
@@ -83,6 +73,8 @@ export class SessionTimeouts {
   #transactionStart: Instant = 0;
   /** When the session became blocked or idle. */
   #lastActivity: Instant = 0;
+  /** The one that applies to the blocked statement, which a function may have set. */
+  lockTimeout: number | undefined;
 
   constructor(readonly session: Session) {}
 
@@ -98,7 +90,11 @@ export class SessionTimeouts {
     else if (answer.kind === 'done') this.#trackSavepoints(statement, now);
     if (mentionedSettings && transaction === 'open' && answer.kind === 'done') {
       this.#limits = await this.#readFromServer(mentionedSettings);
-      await this.#setOnServer(Object.fromEntries(Object.keys(this.#limits).map((name) => [name, 0])));
+      const parked = Object.entries(this.#limits).map(([name, limit]) => {
+        const isReadByEngine = timeoutActions[name as TimeoutSetting].ends === 'statement';
+        return [name, isReadByEngine ? parkTimeout(limit) : 0];
+      });
+      await this.#setOnServer(Object.fromEntries(parked));
     }
     return executed;
   }
@@ -115,7 +111,7 @@ export class SessionTimeouts {
       : ['statement_timeout', 'lock_timeout'];
     let nextTimeout: Timeout | null = null;
     for (const setting of timeoutSettings) {
-      const limit = this.#limits[setting];
+      const limit = setting === 'lock_timeout' ? this.lockTimeout : this.#limits[setting];
       if (limit === undefined || inapplicableSettings.includes(setting)) continue;
       const instant = (setting === 'transaction_timeout' ? this.#transactionStart : this.#lastActivity) + limit;
       const { ends, code, message } = timeoutActions[setting];
@@ -164,8 +160,7 @@ export class SessionTimeouts {
       if (!mentionedSettings.includes(setting) && this.#limits[setting] === undefined) continue;
       const { answer } = await this.session.execute(`SHOW ${setting}`);
       const durationText = answer.kind === 'done' ? answer.result.rows[0]?.[0] : null;
-      const [, number = '0', unit = 'ms'] = durationPattern.exec(durationText ?? '') ?? [];
-      const milliseconds = Number(number) * (millisecondsPerUnit[unit] ?? 1);
+      const milliseconds = parseTimeout(durationText);
       if (milliseconds > 0) limits[setting] = milliseconds;
     }
     return limits;

@@ -19,6 +19,8 @@ export interface InvalidStatement {
 
 /** Invalid SQL stopped a search. */
 export class InvalidSqlFound extends ScenarioFailed {
+  readonly mayBeDataError: boolean;
+
   constructor(
     readonly found: InvalidStatement,
     scenario: Scenario,
@@ -27,6 +29,7 @@ export class InvalidSqlFound extends ScenarioFailed {
     const statement = quoteStatement(found.operation, scenario);
     const line = findCodeLine(found.operation, scenario) ?? findStepLine(found.operation, scenario);
     super(actor, line, { kind: 'postgres', message: found.message }, statement);
+    this.mayBeDataError = mayBeDataError(found.operation, scenario);
   }
 }
 
@@ -40,12 +43,18 @@ export function findInvalidSql(
     if (operation.kind !== 'operation' || !operation.error || !isSqlOperation(operation.name)) return [];
     const { code } = operation.error;
     if (!invalidStatementCodes.test(code) || operation.fault?.kind === 'error') return [];
+    if (world.recorder.raisedErrors.has(operation.id)) return [];
     const spec = world.processes.get(operation.actor)?.spec;
     const declared = [...(spec?.expectedErrors ?? []), ...listDeclaredErrors(operation.actor, steps)];
     if (spec?.externalHandler || declared.includes(code) || lacksKnownField(operation, world)) return [];
     const message = world.recorder.serverMessages.get(operation.id) ?? code;
     return { operation, code, message };
   });
+}
+
+/** Whether a process's statement may be valid after all: an error that a value causes has no position in the text. */
+export function mayBeDataError({ actor, error }: OperationDone, { processes }: Scenario): boolean {
+  return !error?.position && Boolean(findInstanceSpec(actor, processes));
 }
 
 const leadingNamedParameter = /^:(\w+)/;

@@ -26,6 +26,12 @@ function refusalHint({ reason, sessions }: EngineRefusal): LocalText {
         en: `does not support the schema prefix ${detail}`,
         ru: `не поддерживает префикс схемы ${detail}`,
       });
+    case 'timeout-order':
+    case 'server-timeout':
+      return {
+        en: 'The simulator cannot reproduce this timeout.',
+        ru: 'Симулятор не может воспроизвести этот таймаут.',
+      };
     default:
       return {
         en: 'The embedded PostgreSQL has no free backend. Use a real server: --postgres local.',

@@ -197,6 +197,7 @@ function recordOperation(
   if (sender.codeLine) Object.defineProperty(event, 'codeLine', { value: sender.codeLine });
   world.recorder.emit(event);
   if (result?.failure) world.recorder.serverMessages.set(id, result.failure.message);
+  if (result?.failure?.isRaised) world.recorder.raisedErrors.add(id);
   if (error) sender.onError?.(error, id);
   // Statements that this request unblocked follow it directly in the trace.
   world.lockWaits.recordResults();

@@ -14,6 +14,8 @@ export interface Failure {
   /** The exception that Kafka's Java client throws. If null, the application gets the reply. */
   readonly exception?: string | null;
   readonly message: string;
+  /** See `SqlFailure.isRaised`. */
+  readonly isRaised?: true;
   /** False if the client rejected the request without sending it. */
   readonly sent?: boolean;
 }

@@ -165,7 +165,7 @@ export class SqlCall implements ServerCall {
     }
     if (answer.kind === 'error') return failureResult(this.#withSourcePosition(answer.failure));
     if (answer.kind === 'blocked') {
-      const whenReleased = (handler: ReleaseHandler) => this.connection.block(this, handler);
+      const whenReleased = (handler: ReleaseHandler) => this.connection.block(this, handler, answer.lockTimeout);
       const by = this.world.driverSessions.tracedNames(answer.by);
       return { failure: null, summary: null, blocked: { by, whenReleased } };
     }

@@ -38,7 +38,7 @@ export class CachingSession implements Session {
    * wait.
    */
   noteActivity(text: string, { answer, transaction }: Omit<SessionResult, 'resumed'>, now: Instant): void {
-    const usesTimeouts = this.times.usesTimeouts || /_timeout/i.test(text);
+    const usesTimeouts = this.times.usesTimeouts || 'lockTimeout' in answer || /_timeout/i.test(text);
     const isOpen = transaction !== 'none' || answer.kind === 'blocked';
     const startsChainedTransaction = andChainPattern.test(text);
     const beganAt = startsChainedTransaction ? now : (this.times.beganAt ?? now);

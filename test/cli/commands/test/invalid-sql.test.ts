@@ -39,3 +39,24 @@ test('a typo in code fails `test` and `explore` at its line, but only warns if t
     const matched = await cli(['test', path]);
     expect(matched).toMatchObject({ code: 0, out: expect.stringContaining('line 10: PostgreSQL says: relation') });
   }));
+
+test.each([
+  ['data that looks like invalid SQL', "SELECT to_tsquery('red shoes')", [1, 1, 2], /expected-errors:\s+42601/],
+  [
+    'an engine crash',
+    "SELECT convert_to('я', 'WIN1251')",
+    [3, 3, 3],
+    /statement:\s+SELECT convert_to.*--postgres\s+local/s,
+  ],
+])('%s gets a hint', { tags: 'slow' }, (_, sql, codes, hint) =>
+  inFolder(async (folder) => {
+    const path = join(folder, 'typo.yaml');
+    writeFileSync(path, scenario('').replace(/UPDATE.*/, sql));
+    const results = [];
+    for (const command of ['run', 'test', 'explore']) {
+      const { code, out, err } = await cli([command, path]);
+      results.push([code, out + err]);
+    }
+    expect(results).toEqual(codes.map((code) => [code, expect.stringMatching(hint)]));
+  }),
+);

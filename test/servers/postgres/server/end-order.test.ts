@@ -15,7 +15,20 @@ function ended(name: string, blockOrder: number, ...written: readonly string[]):
     close: unused,
   });
   const call = { kind: 'commit', text: '', parameters: [] } as const;
-  session.sent = { call, hasEnded: true, deadlockChecksBefore: 0, since: null, reply: null, error: null, blockOrder };
+  session.sent = {
+    call,
+    hasEnded: true,
+    deadlockChecksBefore: 0,
+    since: null,
+    sentAt: 0,
+    timeouts: { lock: 0, statement: 0 },
+    codeTimeout: null,
+    injectedError: null,
+    skipsDeadlockCheck: false,
+    reply: null,
+    error: null,
+    blockOrder,
+  };
   const rows = written.map((change) => {
     const [number = '', table = '', before = '', after = ''] = change.split(' ');
     const kind = before === '*' ? 'TRUNCATE' : 'UPDATE';

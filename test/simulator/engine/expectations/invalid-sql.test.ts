@@ -47,6 +47,13 @@ test.each([
   ['a declaration on the process', withCode('SELECT nope', { process: 'expected-errors: 42703' }), []],
   ['a declaration on the step', withCode('SELECT nope', { step: 'expect: { error: 42703 }' }), []],
   ['an injected error', withCode('SELECT 1', { step: 'fault: { sql: { error: 42P01 } }' }), []],
+  [
+    'an error from RAISE',
+    withCode('INSERT INTO t VALUES (:n)', {
+      schema: trigger.replace('DELETE FROM nope', 'RAISE insufficient_privilege'),
+    }),
+    [],
+  ],
   ['bad data', withCode('INSERT INTO t VALUES (:n)', { record: 'n: many' }), []],
   ['a record without a field that others have', withCode('INSERT INTO t VALUES (:n)', { record: 'm: 1' }), []],
 ])('invalid SQL: %s', async (_, text, failures) => {
