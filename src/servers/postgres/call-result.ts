@@ -7,6 +7,8 @@ import type { TypedResult } from './server-ids.js';
 
 export const transactionStates = { I: 'none', T: 'open', E: 'aborted' } as const;
 
+const defaultRaiseCode = 'P0001';
+
 /** How an engine makes a reply the same in every run. A driver gets PostgreSQL's own result. */
 interface Normalizer {
   readonly isDriver: boolean;
@@ -25,8 +27,11 @@ export function toCallResult(
   if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
   const transaction = transactionStates[status];
   if (failure) {
-    // Our own RAISE statements stand in for errors of PostgreSQL, and name the schema inbox_sim.
-    const isRaised = errorFields.routine === 'exec_stmt_raise' && errorFields.schema !== 'inbox_sim';
+    // Our own RAISE statements stand in for errors of PostgreSQL, and are marked with DATATYPE = 'inbox_sim'.
+    const isRaised =
+      errorFields.routine === 'exec_stmt_raise' &&
+      errorFields.dataType !== 'inbox_sim' &&
+      failure.code !== defaultRaiseCode;
     return {
       answer: { kind: 'error', failure: { ...normalizer.failure(failure), ...(isRaised && { isRaised }) } },
       changes,

@@ -50,7 +50,7 @@ export function sendCall<Reply>(
       return backend.describe(text, types);
     case 'raise':
       return backend.script(
-        `DO $inbox_sim$ BEGIN RAISE EXCEPTION USING SCHEMA = 'inbox_sim', ERRCODE = ${literal(text)}, MESSAGE = ${literal(parameters[0] ?? 'injected')}; END $inbox_sim$`,
+        `DO $inbox_sim$ BEGIN RAISE EXCEPTION USING DATATYPE = 'inbox_sim', ERRCODE = ${literal(text)}, MESSAGE = ${literal(parameters[0] ?? 'injected')}; END $inbox_sim$`,
       );
   }
 }

@@ -172,7 +172,7 @@ export function standbySql(schema: string, primary: string): string[] {
     ...walPositionFunctions.map(
       (name) => `CREATE FUNCTION ${quoted}.${name}() RETURNS pg_lsn LANGUAGE plpgsql AS $$
 BEGIN
-  RAISE EXCEPTION USING SCHEMA = 'inbox_sim', ERRCODE = '55000', MESSAGE = 'recovery is in progress',
+  RAISE EXCEPTION USING DATATYPE = 'inbox_sim', ERRCODE = '55000', MESSAGE = 'recovery is in progress',
     HINT = 'WAL control functions cannot be executed during recovery.';
 END $$`,
     ),

@@ -33,7 +33,7 @@ ${captureSql('inbox_sim', captureAsNoticeSql)}
 CREATE FUNCTION inbox_sim.refuse_schema_change() RETURNS event_trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF pg_catalog.starts_with(session_user, 'inbox_sim_session_') THEN
-    RAISE insufficient_privilege USING SCHEMA = 'inbox_sim', MESSAGE = 'permission denied to change the schema';
+    RAISE insufficient_privilege USING DATATYPE = 'inbox_sim', MESSAGE = 'permission denied to change the schema';
   END IF;
 END $$;
 CREATE EVENT TRIGGER inbox_sim ON ddl_command_start EXECUTE FUNCTION inbox_sim.refuse_schema_change();`;

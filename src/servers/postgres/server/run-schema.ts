@@ -22,7 +22,7 @@ export function runSchemaSql(schema: string): string {
   const refusingStubs = refusedFunctions.map(
     (signature) => `
 CREATE FUNCTION ${schema}.${signature} RETURNS oid LANGUAGE plpgsql AS $$
-BEGIN RAISE insufficient_privilege USING SCHEMA = 'inbox_sim', MESSAGE = 'permission denied for function ${signature.split('(')[0]}'; END $$;`,
+BEGIN RAISE insufficient_privilege USING DATATYPE = 'inbox_sim', MESSAGE = 'permission denied for function ${signature.split('(')[0]}'; END $$;`,
   );
   const recordChangeSql = `EXECUTE pg_catalog.format('INSERT INTO ${schema}.capture_%s(seq, database, relation, kind, before, after)
     VALUES (pg_catalog.pg_current_wal_insert_lsn() - ''0/0'', $1, $2, $3, $4, $5)', pg_catalog.pg_backend_pid())

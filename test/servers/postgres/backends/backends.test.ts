@@ -109,7 +109,9 @@ describe('a statement that waits', () => {
     const [, waiter] = await withHolder(server);
     server.allowWaits(false);
     await expect(waiter.execute(`SELECT ${lock(1)}`)).rejects.toEqual(
-      new EngineBroken('a statement cannot wait for a lock: it has no checkpoint'),
+      Object.assign(new EngineBroken('a statement cannot wait for a lock: it has no checkpoint'), {
+        statement: `SELECT ${lock(1)}`,
+      }),
     );
     await expectNextScenarioToRun(server);
   });
