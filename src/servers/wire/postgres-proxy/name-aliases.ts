@@ -6,7 +6,7 @@ import type { Token } from '../../postgres/sql/lexer.js';
 import { identifier } from '../../postgres/sql/quote.js';
 import { isOperator, isWord, splitStatements } from '../../postgres/sql/split.js';
 
-export const nameKinds = ['database', 'role'] as const;
+const nameKinds = ['database', 'role'] as const;
 export type NameKind = (typeof nameKinds)[number];
 
 /** Returns the real name, or null if `name` is not an alias. */
