@@ -7,6 +7,8 @@ import type { TypedResult } from './server-ids.js';
 
 export const transactionStates = { I: 'none', T: 'open', E: 'aborted' } as const;
 
+const defaultRaiseCode = 'P0001';
+
 /** How an engine makes a reply the same in every run. A driver gets PostgreSQL's own result. */
 interface Normalizer {
   readonly isDriver: boolean;
@@ -16,7 +18,7 @@ interface Normalizer {
 
 /** Builds the result of a finished call. @throws LimitExceeded if the reply was too large. */
 export function toCallResult(
-  { results, failure, status, overflow }: BackendReply,
+  { results, failure, errorFields, status, overflow }: BackendReply,
   changes: readonly RowChange[],
   limits: ReplyLimits,
   normalizer: Normalizer,
@@ -24,7 +26,18 @@ export function toCallResult(
   if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
   if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
   const transaction = transactionStates[status];
-  if (failure) return { answer: { kind: 'error', failure: normalizer.failure(failure) }, changes, transaction };
+  if (failure) {
+    // Our own RAISE statements stand in for errors of PostgreSQL, and are marked with DATATYPE = 'inbox_sim'.
+    const isRaised =
+      errorFields.routine === 'exec_stmt_raise' &&
+      errorFields.dataType !== 'inbox_sim' &&
+      failure.code !== defaultRaiseCode;
+    return {
+      answer: { kind: 'error', failure: { ...normalizer.failure(failure), ...(isRaised && { isRaised }) } },
+      changes,
+      transaction,
+    };
+  }
   const lastResult = results.at(-1);
   if (!lastResult) throw new EngineBroken('PostgreSQL returned no result for a statement');
   const result = normalizer.isDriver ? driverResult(lastResult) : normalizer.result(lastResult);

@@ -11,6 +11,10 @@ export const engineRefusals = {
   'renamed-schema': (session, schema) => `${session}: ${renamedSchema(schema)}.`,
   'locked-table': (session) =>
     `${session} держит на таблице блокировку ACCESS EXCLUSIVE, и симулятор не может прочитать строки. Сначала завершите его транзакцию.`,
+  'timeout-order': (session) =>
+    `${session} ждёт блокировки с несколькими таймерами, и inbox-sim не может определить, какой сработает первым. Задайте один lock_timeout на весь запрос, а при дедлоке — больше 1s.`,
+  'server-timeout': (session) =>
+    `${session} зависит от таймаута, который задаёт или перехватывает функция либо который разрывает дедлок. Настоящий сервер не может отсчитать его по виртуальному времени. Запустите сценарий без --postgres.`,
   'saved-state': () => 'на настоящем сервере нельзя сохранить и восстановить состояние базы.',
 } satisfies typeof en.engineRefusals;
 
