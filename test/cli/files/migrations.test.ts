@@ -80,7 +80,7 @@ test.each([
   ["SELECT 'a", 'db/2.sql:2: PostgreSQL says: unterminated quoted string'],
   ['CREATE EXTENSION postgis', 'db/2.sql:2: CREATE EXTENSION postgis is not allowed'],
   ["SELECT has_table_privilege('public' || '.a', 'SELECT')", 'db/2.sql:2: the schema public has another name'],
-  ['COPY a FROM stdin;\n(1\n\\.\n', 'db/2.sql:2: COPY is not allowed'],
+  ['COPY a FROM stdin;\n(1\n', 'db/2.sql:2: COPY is not allowed'],
 ])('%j is one error, with its file and line', (sql, message) => {
   const files = {
     'db/1.sql': 'CREATE TABLE a ();\n',

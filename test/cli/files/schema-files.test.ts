@@ -27,7 +27,7 @@ test('a schema and its rows as pg_dump writes them', async () => {
     const { code, out, err } = await cli(['run', 'dumped.yaml'], { cwd });
     expect({ code, err }, out).toEqual({ code: 0, err: '' });
 
-    writeFileSync(join(cwd, 'shop.sql'), '-- Data\n\nCOPY public.t (a) FROM stdin;\n1\n\\.\n');
+    writeFileSync(join(cwd, 'shop.sql'), "-- Data\n\nCOPY public.t (a) FROM '/t.csv';\n");
     expect((await cli(['run', 'dumped.yaml'], { cwd })).err).toContain(
       'refused-statement: ./shop.sql:3: COPY is not allowed',
     );

@@ -100,8 +100,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'refused-statement': ({ why, words, place, file }) => {
     const filePrefix = file === undefined ? '' : `${file}: `;
     const placeText = place === 'step' ? 'in a step' : 'in a schema';
-    const dumpHint = file !== undefined && why === 'copy' ? ' ("pg_dump --inserts" writes INSERT)' : '';
-    return `${filePrefix}${words} is not allowed ${placeText}: ${refusals[why].why}; ${refusals[why].instead}${dumpHint}`;
+    return `${filePrefix}${words} is not allowed ${placeText}: ${refusals[why].why}; ${refusals[why].instead}`;
   },
   'several-statements': () => 'a step can have only one SQL statement; move this one to a separate step',
   'schema-file': ({ file, problem }) => `cannot use ${file}: ${parts.fileProblem[problem]}`,

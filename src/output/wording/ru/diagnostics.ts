@@ -112,8 +112,7 @@ export const ru = {
     'refused-statement': ({ why, words, place, file }) => {
       const filePrefix = file === undefined ? '' : `${file}: `;
       const placeText = place === 'step' ? 'в шаге' : 'в схеме';
-      const dumpHint = file !== undefined && why === 'copy' ? ' («pg_dump --inserts» пишет INSERT)' : '';
-      return `${filePrefix}команда ${words} ${placeText} запрещена: ${refusals[why].why}; ${refusals[why].instead}${dumpHint}`;
+      return `${filePrefix}команда ${words} ${placeText} запрещена: ${refusals[why].why}; ${refusals[why].instead}`;
     },
     'several-statements': () => 'в шаге может быть только один SQL-запрос; вынесите этот в отдельный шаг',
     'schema-file': ({ file, problem }) => `файл ${file} использовать нельзя: ${parts.fileProblem[problem]}`,

@@ -125,7 +125,8 @@ export function isCopyData({ kind, text }: Token): boolean {
 function scanCopyData(text: string, offset: number): Token | null {
   const start = matchAt(restOfLinePattern, text, offset)?.end;
   if (start === undefined) return null;
-  const end = matchAt(copyEndPattern, text, start)?.end ?? text.length;
+  copyEndPattern.lastIndex = start;
+  const end = copyEndPattern.test(text) ? copyEndPattern.lastIndex : text.length;
   const data = text.slice(start, end);
   return { kind: 'comment', text: data, value: data.slice(1).replace(/\\\.$/, ''), closed: true, start, end };
 }
