@@ -31,6 +31,7 @@ const cases: readonly (readonly [definition: string, query: string, answer: stri
   [`DROP SCHEMA public CASCADE; CREATE SCHEMA public; ${three}`, 'SELECT max(public.t.id) FROM public.t', '3'],
   ['CREATE SCHEMA "Мой; s"; CREATE TABLE "Мой; s".t AS SELECT 1', 'TABLE "Мой; s".t', '1'],
   ['CREATE TABLE public."user" AS VALUES (1), (2)', 'SELECT count(*) FROM public.user', '2'],
+  [three + plpgsql('SELECT count(*) INTO r FROM t, d.t u', 'SET search_path = d'), 'SELECT f()', '9'],
   [twins, 'TABLE t', '42P01 relation "t" does not exist'],
   [
     `${twins} INSERT INTO b.t VALUES (7); ${plpgsql('SELECT id INTO r FROM t', 'SET search_path = b')}`,

@@ -23,6 +23,7 @@ import { SessionSql } from '../schemas/session-sql.js';
 import { keepBuiltInTypes, ServerIds } from '../server-ids.js';
 import type { SessionCall } from '../session-call.js';
 import type { DatabaseRoles } from '../setup-sql.js';
+import { adaptDefinition } from '../sql/adapted-sql.js';
 import { dropExtensionsSql } from '../sql/extensions.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import { exclusiveLockersQuery } from '../table.js';
@@ -110,7 +111,7 @@ export class Instance {
       return { initial: this.#readTables(reused), realNames: reused.schemas.realNames };
     }
     const database = this.#register(name, definition, roles, { readOnly: false });
-    this.#restartPolicy.recordDefinition(definition);
+    this.#restartPolicy.recordDefinition(adaptDefinition(definition));
     this.#definer.define(database);
     const initialTables = this.#readTables(database);
     const hasOnlyOwnName = database.schemas.all.join() === name;

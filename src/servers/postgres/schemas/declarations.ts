@@ -30,12 +30,19 @@ function followsOn(tokens: readonly Token[], index: number): boolean {
 }
 
 /** Every schema that the commands create, change or put on the search path, except `public`. */
-export function listDeclaredSchemas(commands: readonly SqlCommand[]): string[] {
+export function listDeclaredSchemas(commands: readonly SqlCommand[], database: string): string[] {
   const names = commands.flatMap((command) => [
     ...(hasComputedName(command) ? [] : findSchemaNames(command.tokens).map(({ value }) => value)),
     ...(findPathSetting(command.tokens)?.schemas ?? []),
   ]);
-  return [...new Set(names)].filter((name) => !/^(?:public$|information_schema$|pg_)/.test(name));
+  const schemas = new Set(names);
+  // The database's name stands for `public`, unless a schema gets it.
+  const createsNamesake = ({ tokens }: SqlCommand) =>
+    isWord(tokens[0], 'create', 'alter') &&
+    isWord(tokens[1], 'schema') &&
+    findSchemaNames(tokens).at(-1)?.value === database;
+  if (!commands.some(createsNamesake)) schemas.delete(database);
+  return [...schemas].filter((name) => !/^(?:public$|information_schema$|pg_)/.test(name));
 }
 
 /** Whether dynamic SQL completes a schema's name, as in `CREATE SCHEMA tenant_%s`. */

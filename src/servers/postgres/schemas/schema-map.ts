@@ -55,7 +55,7 @@ export class SchemaMap {
     readonly definition: string,
     readonly registry: SchemaRegistry,
   ) {
-    const declared = mayUseSchemas(definition) ? listDeclaredSchemas(this.commands) : [];
+    const declared = mayUseSchemas(definition) ? listDeclaredSchemas(this.commands, database) : [];
     const others = declared.map((name) => [name, registry.claim(name, `${database}_${name}`)] as const);
     this.realNames = new Map([['public', registry.claim(database, `${database}_public`)], ...others]);
   }
@@ -90,7 +90,7 @@ export class SchemaMap {
   }
 
   realName(schema: string): string {
-    return this.realNames.get(schema) ?? schema;
+    return this.realNames.get(schema) ?? (schema === this.database ? this.home : schema);
   }
 
   writtenName(realSchema: string): string {

@@ -42,8 +42,7 @@ export function findMissedSchema({ code, message }: SqlFailure, schemas: SchemaM
   const [, named, qualifier] =
     /schema "?([^\s"]+)|^(?:relation|function|procedure|type) "?([^\s"(.]+)\./.exec(message) ?? [];
   const name = named ?? qualifier ?? '';
-  const realName = schemas.realNames.get(name) ?? (name === schemas.database ? schemas.home : name);
-  return realName === name ? null : name;
+  return schemas.realName(name) === name ? null : name;
 }
 
 /** Translates between the schema names in a session's SQL and the real ones. Use it after the definition has run. */
