@@ -3,9 +3,9 @@ import { limits } from '../../common/base/limits.js';
 import { toCurrentName } from '../scenario/former-names.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { Schedule } from '../scenario/generate/schedule.js';
+import { computeReplayHash, hashChars } from '../scenario/replay-hash.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type Counterexample, scheduleToYaml } from './counterexample/counterexample.js';
-import { computeReplayHash, hashChars } from './replay-hash.js';
 import { rewordedLessons } from './reworded-lessons.js';
 
 /** Increment this when the meaning of a token changes. */

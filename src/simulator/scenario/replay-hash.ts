@@ -2,7 +2,7 @@ import { isMap, isScalar, isSeq } from 'yaml';
 import { platform } from '#platform';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import { parseYaml } from '../../common/yaml/syntax.js';
-import type { Scenario } from '../scenario/scenario.js';
+import type { Scenario } from './scenario.js';
 
 export const hashChars = 12;
 
