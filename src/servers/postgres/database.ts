@@ -11,9 +11,10 @@ export type Answer =
   | { readonly kind: 'error'; readonly failure: SqlFailure }
   /**
    * The statement waits for other sessions. `by` names the sessions that block it directly, oldest first. Until
-   * another session's call resumes the statement, its session accepts only `cancel` and `close`.
+   * another session's call resumes the statement, its session accepts only `cancel` and `close`. `lockTimeout` is the
+   * one that applies to this wait, in milliseconds, if any.
    */
-  | { readonly kind: 'blocked'; readonly by: readonly string[] };
+  | { readonly kind: 'blocked'; readonly by: readonly string[]; readonly lockTimeout?: number };
 
 /** A statement that was blocked and has now finished. */
 export interface ResumedStatement {
@@ -52,17 +53,21 @@ export class EngineRefusal extends Error {
       | 'setting'
       /** Every backend of the embedded PostgreSQL belongs to a session that needs it. */
       | 'too-many'
-      /** A name is qualified with the session's own database, whose schema has a different name on a server. */
-      | 'own-schema'
-      /** A driver sent SQL that neither engine runs. The details are the SQL words and the `RefusalCode`. */
+      /** Dynamic SQL names a schema that has another name here. */
+      | 'renamed-schema'
+      /** A driver or a function ran SQL that neither engine runs. The details are the SQL words and the `RefusalCode`. */
       | 'refused-sql'
       /** A table cannot be read because a session holds an ACCESS EXCLUSIVE lock on it. */
       | 'locked-table'
+      /** The engine cannot determine which of a waiting statement's timers expires first. */
+      | 'timeout-order'
+      /** Only the embedded engine can reproduce this timeout. */
+      | 'server-timeout'
       /** A real server does not support `save`, `restore` and `inspect`. */
       | 'saved-state',
     /**
      * The rejected session, followed by a detail that depends on the reason: the changed setting,
-     * the offending SQL words or the database. For `locked-table`, the lock holders.
+     * the offending SQL words or the schema. For `locked-table`, the lock holders.
      */
     readonly sessions: readonly string[],
   ) {
@@ -89,12 +94,14 @@ export class LimitExceeded extends Error {
 /** PostgreSQL stopped replying or sent an unexpected reply. Its state is unreliable until the next reset. */
 export class EngineBroken extends Error {
   override readonly name = 'EngineBroken';
+  /** The statement that the embedded engine was running, if any. */
+  statement: string | null = null;
 }
 
 /**
  * A connection to one database. It behaves as in PostgreSQL: an error aborts an open transaction, later statements fail
- * with 25P02, and COMMIT then returns the tag ROLLBACK. The session that completes a deadlock cycle gets 40P01. Every
- * method may throw {@link EngineRefusal}, {@link LimitExceeded} or {@link EngineBroken}.
+ * with 25P02, and COMMIT then returns the tag ROLLBACK. The session that completes a deadlock cycle gets 40P01, unless
+ * a timeout would end the cycle first. Every method may throw {@link EngineRefusal}, {@link LimitExceeded} or {@link EngineBroken}.
  */
 export interface Session {
   readonly name: string;
@@ -179,13 +186,13 @@ export type Describer = (statement: string) => Promise<Description>;
 
 export type SessionScope = 'own-database' | 'all-databases';
 
-/** A scenario's database, implemented as a schema. Its sessions own nothing and cannot access other databases. */
+/** A scenario's database, implemented as a set of schemas. Its sessions own nothing and cannot access other databases. */
 export interface Database {
   readonly name: string;
   /** The result of {@link tables} right after the definition ran, with the column types. */
   readonly initial: readonly InitialTable[];
   readonly describe: Describer;
-  /** With the scope `all-databases`, the session can also read `database.table` in any other database. */
+  /** With the scope `all-databases`, the session can also read `database.table` in any other database, and no policy hides a row. */
   session(name: string, scope?: SessionScope): Session;
   driverSession(name: string): DriverSession;
   /** The committed rows of all tables, as a new session sees them. Tables come in creation order. */

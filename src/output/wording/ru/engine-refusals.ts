@@ -8,9 +8,16 @@ export const engineRefusals = {
     `${session} нужен backend, но у встроенного PostgreSQL их только ${limits.backends} для сессий с транзакцией, блокировкой или другим состоянием. Сначала завершите часть сессий или выполните сценарий на настоящем сервере: --postgres local.`,
   'refused-sql': (session, statement, explanation) =>
     `${session} отправляет ${statement}, а такой SQL inbox-sim не выполняет даже с --postgres: ${explanation}.`,
-  'own-schema': (session, database) =>
-    `${session} указывает имя базы ${database} как схему, но на сервере эта схема называется иначе. Уберите имя схемы.`,
+  'renamed-schema': (session, schema) => `${session}: ${renamedSchema(schema)}.`,
   'locked-table': (session) =>
     `${session} держит на таблице блокировку ACCESS EXCLUSIVE, и симулятор не может прочитать строки. Сначала завершите его транзакцию.`,
+  'timeout-order': (session) =>
+    `${session} ждёт блокировки с несколькими таймерами, и inbox-sim не может определить, какой сработает первым. Задайте один lock_timeout на весь запрос, а при дедлоке — больше 1s.`,
+  'server-timeout': (session) =>
+    `${session} зависит от таймаута, который задаёт или перехватывает функция либо который разрывает дедлок. Настоящий сервер не может отсчитать его по виртуальному времени. Запустите сценарий без --postgres.`,
   'saved-state': () => 'на настоящем сервере нельзя сохранить и восстановить состояние базы.',
 } satisfies typeof en.engineRefusals;
+
+export function renamedSchema(schema: string): string {
+  return `схема ${schema} в этом запуске называется иначе, а inbox-sim не может заменить имя, которое SQL вычисляет или передаёт как значение. Напишите ${schema}.ИМЯ в тексте запроса или не указывайте схему`;
+}

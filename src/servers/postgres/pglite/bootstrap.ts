@@ -22,6 +22,7 @@ export const readerRole = 'inbox_sim_session_0';
 export const bootstrapSql = `
 ${databaseRoles.map(roleSql).join('\n')}
 CREATE ROLE ${readerRole} NOLOGIN IN ROLE ${databaseRoles.map(({ session }) => session).join(', ')};
+GRANT CREATE ON DATABASE postgres TO ${databaseRoles.map(({ owner }) => owner).join(', ')};
 REVOKE TEMPORARY ON DATABASE postgres FROM PUBLIC;
 REVOKE EXECUTE ON FUNCTION lo_create, lo_creat, lo_from_bytea FROM PUBLIC;
 
@@ -33,7 +34,7 @@ ${captureSql('inbox_sim', captureAsNoticeSql)}
 CREATE FUNCTION inbox_sim.refuse_schema_change() RETURNS event_trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF pg_catalog.starts_with(session_user, 'inbox_sim_session_') THEN
-    RAISE insufficient_privilege USING MESSAGE = 'permission denied to change the schema';
+    RAISE insufficient_privilege USING DATATYPE = 'inbox_sim', MESSAGE = 'permission denied to change the schema';
   END IF;
 END $$;
 CREATE EVENT TRIGGER inbox_sim ON ddl_command_start EXECUTE FUNCTION inbox_sim.refuse_schema_change();`;

@@ -1,4 +1,5 @@
 import { captureSql } from '../changes/capture.js';
+import { createSchemaProcedureSql } from '../schemas/definition-edits.js';
 import { uuidSql } from '../setup-sql.js';
 import { literal } from '../sql/quote.js';
 import { clockFunctionsSql } from './clock-functions.js';
@@ -22,7 +23,7 @@ export function runSchemaSql(schema: string): string {
   const refusingStubs = refusedFunctions.map(
     (signature) => `
 CREATE FUNCTION ${schema}.${signature} RETURNS oid LANGUAGE plpgsql AS $$
-BEGIN RAISE insufficient_privilege USING MESSAGE = 'permission denied for function ${signature.split('(')[0]}'; END $$;`,
+BEGIN RAISE insufficient_privilege USING DATATYPE = 'inbox_sim', MESSAGE = 'permission denied for function ${signature.split('(')[0]}'; END $$;`,
   );
   const recordChangeSql = `EXECUTE pg_catalog.format('INSERT INTO ${schema}.capture_%s(seq, database, relation, kind, before, after)
     VALUES (pg_catalog.pg_current_wal_insert_lsn() - ''0/0'', $1, $2, $3, $4, $5)', pg_catalog.pg_backend_pid())
@@ -32,6 +33,7 @@ CREATE SCHEMA ${schema};
 COMMENT ON SCHEMA ${schema} IS ${literal(schemaComment)};
 ${clockFunctionsSql(schema)}
 ${uuidSql(schema)}
+${createSchemaProcedureSql(schema)}
 CREATE TABLE ${schema}.capture (
   seq bigint NOT NULL, database text NOT NULL, relation text NOT NULL, kind text NOT NULL, before text, after text
 );

@@ -21,11 +21,17 @@ function refusalHint({ reason, sessions }: EngineRefusal): LocalText {
       return anyServerHint({ en: `does not support ${detail}`, ru: `не поддерживает ${detail}` });
     case 'setting':
       return anyServerHint({ en: `does not let a program change ${detail}`, ru: `не позволяет менять ${detail}` });
-    case 'own-schema':
+    case 'renamed-schema':
       return anyServerHint({
-        en: `does not support the schema prefix ${detail}`,
-        ru: `не поддерживает префикс схемы ${detail}`,
+        en: `does not support the schema ${detail} in dynamic SQL`,
+        ru: `не поддерживает схему ${detail} в динамическом SQL`,
       });
+    case 'timeout-order':
+    case 'server-timeout':
+      return {
+        en: 'The simulator cannot reproduce this timeout.',
+        ru: 'Симулятор не может воспроизвести этот таймаут.',
+      };
     default:
       return {
         en: 'The embedded PostgreSQL has no free backend. Use a real server: --postgres local.',
