@@ -1,6 +1,4 @@
-import { readAddress } from '../../servers/postgres/server/address.js';
 import { type Databases, openDatabases } from '../../verify/database/databases.js';
-import { InternalSession } from '../../verify/database/internal-session.js';
 import type { StartOptions } from './local-server.js';
 import { localServer } from './option.js';
 import { startOnThisMachine } from './this-machine.js';
@@ -31,9 +29,9 @@ export async function openServiceDatabases(
   try {
     // Without `sslmode`, PGSSLMODE would apply.
     const url = `${server.url}?sslmode=disable`;
-    const databases = await openDatabases(options.trustsLogins ? await createControlDatabase(url) : url, {
-      ownsServer: true,
-    });
+    // Our sessions must not inherit a default role that a client sets.
+    const roleOption = options.trustsLogins ? `&options=${encodeURIComponent('-c role=none')}` : '';
+    const databases = await openDatabases(url + roleOption, { ownsServer: true });
     const close = () => {
       databases.close().catch(() => {});
       return server.stop();
@@ -43,13 +41,4 @@ export async function openServiceDatabases(
     await server.stop();
     throw error;
   }
-}
-
-/** Clients may use the database `postgres` and set default roles. Returns a URL for our sessions that neither affects. */
-async function createControlDatabase(url: string): Promise<string> {
-  const session = new InternalSession(readAddress(url), 'inbox_sim');
-  await session
-    .use((admin) => admin.runInternal('CREATE DATABASE inbox_sim STRATEGY FILE_COPY'))
-    .finally(() => session.close());
-  return `${url.replace('/postgres?', '/inbox_sim?')}&options=${encodeURIComponent('-c role=none')}`;
 }

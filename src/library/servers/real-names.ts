@@ -1,6 +1,12 @@
 import type { ServerAddress } from '../../servers/postgres/server/address.js';
-import { findClaimedNames, type NameKind, resolveAliases } from '../../servers/wire/postgres-proxy/name-aliases.js';
+import {
+  findClaimedNames,
+  type NameClaim,
+  type NameKind,
+  resolveAliases,
+} from '../../servers/wire/postgres-proxy/name-aliases.js';
 import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import { slotNamespaceSetting } from '../../servers/wire/postgres-proxy/replication/slot-names.js';
 import type { Login, Route } from '../../servers/wire/postgres-proxy/routes.js';
 import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
 import { asRole, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
@@ -8,10 +14,13 @@ import type { Database } from '../../verify/database/database.js';
 import type { Databases } from '../../verify/database/databases.js';
 import type { IdleSessions } from './idle-sessions.js';
 
+/** Omits `postgres`, the database of our own sessions, so that a login to it selects the default database. */
 const catalogQuery = `SELECT 'database', datname, oid, datallowconn, datconnlimit >= 0 FROM pg_database
+  WHERE datname <> current_database()
   UNION ALL SELECT 'role', rolname, oid, true, false FROM pg_roles`;
 
 const initialName = 'app';
+const fallbackName = 'inbox_sim_default';
 
 /** The names of databases, or those of roles. */
 class NameRegistry {
@@ -21,13 +30,13 @@ class NameRegistry {
   readonly isUsableByAlias = new Map<string, boolean>();
 
   defaultName = initialName;
-  #defaultOid: string | null = null;
+  defaultOid: string | null = null;
 
   /** The default stays the same object if it is renamed. */
   add(name: string, oid: string | null): void {
-    this.createdNames.add(name);
-    if (name === initialName) this.#defaultOid ??= oid;
-    if (oid === this.#defaultOid) this.defaultName = name;
+    if (name === initialName) this.defaultOid ??= oid;
+    if (oid === this.defaultOid) this.defaultName = name;
+    else this.createdNames.add(name);
   }
 
   resolveLogin(name: string): string {
@@ -37,6 +46,7 @@ class NameRegistry {
   }
 
   lookUpAlias(name: string): string | null {
+    if (name === this.defaultName) return null;
     return this.isUsableByAlias.get(name) && !this.createdNames.has(name) ? this.defaultName : null;
   }
 }
@@ -73,6 +83,7 @@ export class RealNames {
       `CREATE ROLE ${initialName} LOGIN SUPERUSER CREATEDB CREATEROLE REPLICATION BYPASSRLS`,
     );
     await this.databases.adminQuery(`CREATE DATABASE ${initialName} OWNER ${initialName} STRATEGY FILE_COPY`);
+    await this.databases.adminQuery(`ALTER DATABASE ${initialName} SET ${slotNamespaceSetting} = ${fallbackName}`);
     const database = this.databases.attach(initialName);
     await database.separateSlots();
     return database;
@@ -80,6 +91,7 @@ export class RealNames {
 
   /** @throws ConnectionRejected or ServerUnavailable */
   async route(login: Login): Promise<Route> {
+    await Promise.all(this.#releases.values());
     const catalog = await this.#readCatalog();
     const name = this.#names.database.resolveLogin(login.database);
     const role = this.#names.role.resolveLogin(login.user);
@@ -114,13 +126,14 @@ export class RealNames {
 
   #prepareOnce(name: string, oid: string): Promise<Upstream> {
     const key = `${oid} ${name}`;
-    const upstream = this.#upstreams.get(key) ?? this.#prepare(this.databases.attach(name));
+    const upstream = this.#upstreams.get(key) ?? this.#prepare(name);
     this.#upstreams.set(key, upstream);
     upstream.catch(() => this.#upstreams.delete(key));
     return upstream;
   }
 
-  async #prepare(database: Database): Promise<Upstream> {
+  async #prepare(name: string): Promise<Upstream> {
+    const database = this.databases.attach(name);
     try {
       await database.separateSlots();
       await database.watch();
@@ -128,35 +141,57 @@ export class RealNames {
       await database.disconnect();
     }
     const upstream = this.sessions.manage(database);
-    return {
+    const prepared: Upstream = {
       ...upstream,
+      slotNamespace: name === this.#names.database.defaultName ? fallbackName : undefined,
       rewriteSql: (text, onRewrite) => this.#rewriteSql(text, onRewrite),
       tablesChanged: async () => {
-        await Promise.all([upstream.tablesChanged(), this.#readCatalog()]);
+        await this.#releases.get('database');
+        const wasRenamedMeanwhile = prepared.database !== name;
+        await Promise.all([(wasRenamedMeanwhile ? prepared : upstream).tablesChanged(), this.#readCatalog()]);
       },
     };
+    return prepared;
   }
 
   #rewriteSql(text: string, onRewrite: (statement: string) => void): string {
-    for (const [kind, name] of findClaimedNames(text)) {
+    for (const claim of findClaimedNames(text)) {
+      const { kind, name, action } = claim;
       // The catalog shows a new role only after its transaction commits.
-      this.#names[kind].isUsableByAlias.set(name, false);
-      if (name === initialName && !this.#releases.has(kind))
-        this.#releases.set(
-          kind,
-          this.#releaseName(kind).catch(() => {}),
-        );
+      if (kind === 'role' && action === 'create') this.#names.role.isUsableByAlias.set(name, false);
+      if (name !== initialName || name !== this.#names[kind].defaultName || this.#releases.has(kind)) continue;
+      // After a failure, the client's statement gets the server's error.
+      const release = this.#releaseName(claim).catch(() => {});
+      this.#releases.set(kind, release);
     }
     return resolveAliases(text, (kind, name) => this.#names[kind].lookUpAlias(name), onRewrite);
   }
 
-  /** Lets a client create its own `app`. If the default database is in use, this fails, and so does the client. */
-  async #releaseName(kind: NameKind): Promise<void> {
-    await this.sessions.closeAll();
-    await this.databases.adminQuery(
-      `SET LOCAL lock_timeout = '5s'; ALTER ${kind} ${initialName} RENAME TO inbox_sim_default`,
-    );
+  /** Renames the default, so that a client can create and drop its own `app`. */
+  async #releaseName({ kind, action }: NameClaim): Promise<void> {
+    // ALTER DATABASE makes the same update, but rejects a database with sessions, such as the client's own.
+    const renameSql =
+      kind === 'database'
+        ? `UPDATE pg_database SET datname = '${fallbackName}' WHERE datname = '${initialName}'`
+        : `ALTER ROLE ${initialName} RENAME TO ${fallbackName}`;
+    await this.databases.adminQuery(`SET LOCAL lock_timeout = '5s'; ${renameSql}`);
     await this.#readCatalog();
+    if (kind === 'database') await this.#followRename();
+    // The client may have seen the name in the catalog, so its DROP must succeed.
+    if (action === 'drop')
+      await this.databases.adminQuery(
+        `CREATE ${kind} ${initialName} ${kind === 'database' ? 'TEMPLATE template0' : ''}`,
+      );
+  }
+
+  /** Updates the default database's upstream in place, because open sessions hold it. */
+  async #followRename(): Promise<void> {
+    const { defaultOid } = this.#names.database;
+    const upstream = this.#upstreams.get(`${defaultOid} ${initialName}`);
+    if (!upstream) return;
+    Object.assign(await upstream, await this.#prepare(fallbackName));
+    this.#upstreams.delete(`${defaultOid} ${initialName}`);
+    this.#upstreams.set(`${defaultOid} ${fallbackName}`, upstream);
   }
 }
 

@@ -125,7 +125,7 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
       await run(
         ['', "CREATE TABLE marks (id int); INSERT INTO marks VALUES (7); CREATE ROLE reader LOGIN PASSWORD 'other'"],
         ['anna@shop', 'SELECT current_user, * FROM marks'],
-        ['postgres@shop', 'SELECT current_user, * FROM marks'],
+        ['postgres@postgres', 'SELECT current_user, * FROM marks'],
         ['', 'GRANT CONNECT ON DATABASE app TO reader; GRANT SELECT ON marks TO reader, app'],
         ['', 'CREATE DATABASE clone TEMPLATE app OWNER app'],
         ['reader@clone', 'SELECT current_user, current_database(), * FROM marks'],
@@ -174,14 +174,15 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
     );
   });
 
-  test('template1 and postgres are separate databases, and a connection limit counts only clients', async () => {
-    const idle = createClient(postgres.url, '@postgres');
+  test('template1 is a separate database, and a connection limit counts only clients', async () => {
+    const idle = createClient(postgres.url, '@template1');
     await idle.connect();
     onTestFinished(() => idle.end());
+    expect(await run(['@postgres', 'CREATE DATABASE beside TEMPLATE app'])).toEqual(['CREATE']);
+    await idle.end();
     const count = "SELECT count(*) FROM pg_extension WHERE extname = 'citext'";
     expect(
       await run(
-        ['', 'CREATE DATABASE beside TEMPLATE app'],
         ['@template1', 'CREATE EXTENSION citext'],
         ['', count],
         ['', 'CREATE ROLE single LOGIN'],
@@ -189,7 +190,7 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
         ['single@limited', 'CREATE TABLE t (id int)'],
         ['single@limited', count],
       ),
-    ).toEqual(['CREATE', 'CREATE', '0', 'CREATE', 'CREATE', 'CREATE', '1']);
+    ).toEqual(['CREATE', '0', 'CREATE', 'CREATE', 'CREATE', '1']);
   });
 
   test.each(['DATABASE preset', 'ROLE app', 'ROLE ALL'])('faults work after ALTER %s SET ROLE', async (target) => {
@@ -223,6 +224,33 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
         admin('DROP DATABASE app'),
       ]),
     ).toEqual(['DROP', 'CREATE', 'CREATE', 'app,app,off', 'inbox_sim_default,inbox_sim_default,on', 'DROP']);
+  });
+
+  test.each(['IF EXISTS app', 'app'])('postgres stays the default database after DROP DATABASE %s', async (target) => {
+    await using fresh = await startPostgres();
+    const admin = createClient(fresh.url, 'postgres@postgres');
+    await admin.connect();
+    onTestFinished(() => admin.end());
+    const createSlot = "SELECT slot_name FROM pg_create_logical_replication_slot('relay', 'test_decoding')";
+    await admin.query(createSlot);
+    await admin.query('CREATE TABLE marks AS SELECT 7');
+    await admin.query(`DROP DATABASE ${target}`);
+    expect(await runSteps(fresh.url, [['', 'SELECT * FROM marks']])).toEqual(['7']);
+    await admin.query('CREATE DATABASE app');
+    await admin.query('CREATE TABLE later (id int)');
+    fresh.inject('commit to later: error 40001');
+    await expect(admin.query('INSERT INTO later VALUES (1)')).rejects.toMatchObject({ code: '40001' });
+    expect(
+      await runSteps(fresh.url, [
+        ['', 'CREATE TABLE marks AS SELECT 8; SELECT current_database(), * FROM marks'],
+        ['', createSlot],
+        ['@postgres', "SELECT count(*) FROM pg_logical_slot_get_changes('relay', NULL, NULL) WHERE data ~ 'marks'"],
+        ['@postgres', 'GRANT CONNECT ON DATABASE postgres TO app; SELECT * FROM marks'],
+        ['@postgres', 'DROP DATABASE app'],
+        ['', 'SELECT 1'],
+      ]),
+    ).toEqual(['app,8', 'relay', '1', '7', 'DROP', '3D000 database "app" does not exist']);
+    expect(fresh.rewrites()).toEqual([{ kind: 'alias', statement: 'GRANT CONNECT ON DATABASE postgres TO app' }]);
   });
 
   test('faults work in each database, for each role', async () => {

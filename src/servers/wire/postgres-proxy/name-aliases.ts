@@ -36,20 +36,32 @@ const positions: Readonly<Record<NameKind, readonly RegExp[]>> = {
   ],
 };
 
-/** The names that `text` treats as unused, because it creates them or drops a role if it exists. Includes DO blocks. */
-export function findClaimedNames(text: string): [NameKind, string][] {
-  const names: [NameKind, string][] = [];
-  if (!keywords.test(text) || !/\b(?:create|drop)\b/i.test(text)) return names;
+export interface NameClaim {
+  readonly kind: NameKind;
+  readonly name: string;
+  /** A rename counts as creating the new name. */
+  readonly action: 'create' | 'drop' | 'drop-if-exists';
+}
+
+/** The names that `text` creates or drops, also inside a DO block. */
+export function findClaimedNames(text: string): NameClaim[] {
+  const claims: NameClaim[] = [];
+  if (!keywords.test(text) || !/\b(?:create|drop|rename)\b/i.test(text)) return claims;
   someCodeToken(text, (tokens, index) => {
-    const [verb, object, name, , nameIfExists] = tokens.slice(index, index + 5);
-    const isRole = isWord(object, 'role', 'user', 'group');
-    if (name && isWord(verb, 'create') && (isRole || isWord(object, 'database')))
-      names.push([isRole ? 'role' : 'database', name.value]);
-    if (nameIfExists && isRole && isWord(verb, 'drop') && isWord(name, 'if')) names.push(['role', nameIfExists.value]);
+    const [verb, object, ...rest] = tokens.slice(index, index + 6);
+    if (!isWord(object, 'database', 'role', 'user', 'group')) return false;
+    const kind = isWord(object, 'database') ? 'database' : 'role';
+    const claim = (action: NameClaim['action'], token: Token | undefined) => {
+      if (token) claims.push({ kind, name: token.value, action });
+    };
+    if (isWord(verb, 'create')) claim('create', rest[0]);
+    else if (isWord(verb, 'alter') && isWord(rest[1], 'rename')) claim('create', rest[3]);
+    else if (isWord(verb, 'drop') && isWord(rest[0], 'if')) claim('drop-if-exists', rest[2]);
+    else if (isWord(verb, 'drop')) claim('drop', rest[0]);
     // Visit every token.
     return false;
   });
-  return names;
+  return claims;
 }
 
 /** Replaces the aliases that refer to an existing database or role. All other bytes are unchanged. */

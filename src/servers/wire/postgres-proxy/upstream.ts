@@ -27,6 +27,8 @@ export interface Upstream {
   /** The server address, including the database name. */
   readonly address: ServerAddress;
   readonly database: string;
+  /** The value of the database's `slotNamespaceSetting`, if it has one. */
+  readonly slotNamespace?: string | undefined;
   /** The address of a database on the same server that clients do not use. */
   readonly controlAddress: ServerAddress;
   /** Whether the server is temporary, so that roles may be created on it. */

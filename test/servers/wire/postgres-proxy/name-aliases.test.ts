@@ -57,9 +57,17 @@ test.each([
 test('finds the roles that a script creates', () => {
   const script = `CREATE USER App; DO $$ BEGIN create role "Two Words"; END $$; SELECT 'create role data'`;
   expect(findClaimedNames(script)).toEqual([
-    ['role', 'app'],
-    ['role', 'Two Words'],
+    { kind: 'role', name: 'app', action: 'create' },
+    { kind: 'role', name: 'Two Words', action: 'create' },
   ]);
+});
+
+test.each([
+  ['DROP DATABASE IF EXISTS "app" WITH (FORCE)', 'database', 'drop-if-exists'],
+  ['DROP USER app', 'role', 'drop'],
+  ['ALTER DATABASE staging RENAME TO app', 'database', 'create'],
+])('finds the name in %s', (text, kind, action) => {
+  expect(findClaimedNames(text)).toEqual([{ kind, name: 'app', action }]);
 });
 
 test('a schema that is named after its owner keeps the alias as its name', () => {

@@ -15,7 +15,12 @@ export const prefixLength = 7;
 export const maxSlotNameLength = 63 - prefixLength;
 export const nameTooLongMessage = `inbox-sim: the name of a replication slot may have at most ${maxSlotNameLength} characters`;
 
-export const slotPrefixSql = `left(md5(current_database()), ${prefixLength})`;
+/** Replaces the database name in the prefix, so that a database keeps its slots when it is renamed. */
+export const slotNamespaceSetting = 'inbox_sim.slot_namespace';
+
+// Dollar quotes, because this is also used inside a string literal.
+const namespaceSql = `coalesce(current_setting($name$${slotNamespaceSetting}$name$, true), current_database())`;
+export const slotPrefixSql = `left(md5(${namespaceSql}), ${prefixLength})`;
 
 export function slotPrefix(database: string): string {
   return createHash('md5').update(database).digest('hex').slice(0, prefixLength);

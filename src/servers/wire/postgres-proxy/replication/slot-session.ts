@@ -61,7 +61,7 @@ export class SlotSession {
     private readonly session: SessionControl,
     private readonly isReplication: boolean,
   ) {
-    this.#prefix = slotPrefix(host.upstream.database);
+    this.#prefix = slotPrefix(host.upstream.slotNamespace ?? host.upstream.database);
   }
 
   /**

@@ -60,7 +60,13 @@ export class Slots {
     if (!plugin || !position) return undefined;
     const source = reportedName(this.upstream, publications.join(', ') || plugin);
     const slot =
-      this.#slots.get(name) ?? new Slot(slotPrefix(this.upstream.database) + name, name, source, publishedChanges);
+      this.#slots.get(name) ??
+      new Slot(
+        slotPrefix(this.upstream.slotNamespace ?? this.upstream.database) + name,
+        name,
+        source,
+        publishedChanges,
+      );
     slot.source = source;
     slot.publishedChanges = publishedChanges;
     this.#slots.set(name, slot);
@@ -103,7 +109,7 @@ export class Slots {
 
   async #listSlots() {
     const rows = await this.gatekeeper.query(`SELECT substr(slot_name, ${prefixLength + 1}), plugin, confirmed_flush_lsn
-      FROM pg_replication_slots WHERE starts_with(slot_name, '${slotPrefix(this.upstream.database)}')`);
+      FROM pg_replication_slots WHERE starts_with(slot_name, '${slotPrefix(this.upstream.slotNamespace ?? this.upstream.database)}')`);
     return rows.map(([name, plugin, position]) => ({ name, plugin, position }));
   }
 
