@@ -1,4 +1,5 @@
-import { type Baseline, recordBaseline } from './baseline/baseline.js';
+import type { Baseline } from './baseline/baseline.js';
+import { recordBaseline } from './baseline/record-baseline.js';
 import { DatabaseGroup } from './database/database-group.js';
 import type { Databases } from './database/databases.js';
 import type { SharedResources } from './harness/servers.js';
@@ -92,7 +93,7 @@ export async function verify(
     await launcher.close();
   }
   const reportOutOfTime = (schedule: Schedule): ScheduleResult => {
-    const result = outOfTimeResult(schedule);
+    const result = outOfTimeResult(schedule, options);
     options.onResult(result);
     return result;
   };
@@ -131,18 +132,19 @@ async function runPlan(
   const backgroundTables = baseline.checker.roles
     .tablesWithRole('background', 'tooling', 'ignored')
     .filter((name) => baseline.idleWrites.includes(name));
+  const background = { ...baseline, idleWrites: backgroundTables };
   const bugFound = new AbortController();
   const onResult = (
     result: ScheduleResult,
     { shouldReport } = { shouldReport: isRequested(result.schedule, options) },
   ) => {
-    const collapsed = collapseBackgroundCommits(result, backgroundTables);
+    const collapsed = collapseBackgroundCommits(result, background);
     run.results.set(collapsed.schedule.id, collapsed);
     if (isBug(collapsed)) bugFound.abort();
     if (shouldReport) options.onResult(collapsed);
   };
   const onSuspected = (result: ScheduleResult) => {
-    if (isRequested(result.schedule, options)) options.onSuspected(collapseBackgroundCommits(result, backgroundTables));
+    if (isRequested(result.schedule, options)) options.onSuspected(collapseBackgroundCommits(result, background));
   };
   const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.instancePool), {
     onResult,

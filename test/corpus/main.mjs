@@ -10,7 +10,8 @@ const usage = `Usage: npm run test:corpus -- [name...] [option...] [flag of veri
               debezium, watermill, modulith, modulith-on-restart,
               modulith-defaults, river, river-swallows, pg-boss,
               pg-boss-defaults, pg-boss-swallows, graphile, graphile-swallows,
-              gue, gue-swallows
+              gue, gue-swallows, chancy, pq, pg-transactional-outbox,
+              db-scheduler
               (default: all these); labelled or reported, or a part such
               as labelled/2/right or reported/07
   --repeat N  verify each service N times

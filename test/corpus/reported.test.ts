@@ -31,8 +31,6 @@ const folders = globSync('[0-9]*', { cwd: root, onlyDirectories: true, expandDir
 const missed = ['02', '20', '45', '49', '50', '52', '54', '56', '57', '61', '63'];
 /** These are races inside a process, which a stress run hits only with some timing. */
 const foundByChance = ['42'];
-/** The fixed version fails because of a documented limit: its consumer stays paused after a restart. */
-const falsePositives = ['54'];
 
 beforeAll(() => {
   if (folders.length === 0) return;
@@ -65,11 +63,11 @@ async function verdictOf(folder: string, file: string) {
 for (const folder of isBuildOnly ? [] : folders) {
   const number = folder.slice(0, 2);
   const isMissed = missed.includes(number);
-  test.concurrent(`${folder} is ${isMissed ? 'missed' : 'found'}, and its fixed version gets the expected verdict`, async () => {
+  test.concurrent(`${folder} is ${isMissed ? 'missed' : 'found'}, and its fixed version passes`, async () => {
     const wrong = await verdictOf(folder, 'wrong.yaml');
     const right = await verdictOf(folder, 'right.yaml');
     const isFound = wrong.code === 1 || wrong.warnings.some((line) => !right.warnings.includes(line));
     if (!foundByChance.includes(number)) expect(isFound, wrong.report).toBe(!isMissed);
-    expect(right.code === 0, right.report).toBe(!falsePositives.includes(number));
+    expect(right.code, right.report).toBe(0);
   });
 }

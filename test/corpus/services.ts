@@ -1,6 +1,7 @@
 import { serviceFiles } from '../../src/cli/commands/new/examples.js';
 import { applyEdit, type Edit } from '../interop/clients/edits.js';
 import { readText } from '../project/docs/pages.js';
+import { charges } from './charges.js';
 import { jobQueues } from './job-queues.js';
 
 /** A service that uses real client libraries, and its expected verdict. */
@@ -90,6 +91,7 @@ export const services: Readonly<Record<string, TestedService>> = {
     warnings: [],
   },
   ...jobQueues,
+  ...charges,
   modulith: { ...modulith, findings: [], warnings: [] },
   // The service recovers from a kill, but retries a failed send only on the next start.
   'modulith-on-restart': {

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import type { RowChange } from '../../src/common/model/sql.js';
 import type { Baseline } from '../../src/verify/baseline/baseline.js';
 import { firstFaultPoint, type Schedule } from '../../src/verify/model/schedule.js';
-import { toCommitEffect } from '../../src/verify/model/side-effect.js';
+import { sideEffectKey, toCommitEffect } from '../../src/verify/model/side-effect.js';
 import { planBacklogs } from '../../src/verify/plan/backlogs.js';
 import { findDeferredWork } from '../../src/verify/plan/deferred-work.js';
 import { findFaultPoints } from '../../src/verify/plan/fault-points.js';
 import { assignIds, type PlanningContext, planAtEveryFaultPoint } from '../../src/verify/plan/planning.js';
 import { planRaces } from '../../src/verify/plan/races.js';
-import { applyReservedIds, withHeartbeatsAsWork } from '../../src/verify/plan/reserved-ids.js';
+import { applyReservedIds, numberPlan, withHeartbeatsAsWork } from '../../src/verify/plan/reserved-ids.js';
 import { planStatementFaults } from '../../src/verify/plan/statements.js';
 import { commit, event, state, table, trainChecker } from './compare/states.js';
 import { request, shop } from './shop.js';
@@ -110,4 +110,27 @@ test('a heartbeat gets no schedules, and its ids are not reused', () => {
       "race-3 delay update",
     ]
   `);
+});
+
+test('the commits of an input in a table with background writes are numbered after the others', () => {
+  const plan = (inputCommitKeys: string[]) => {
+    const planning = planningFor({ ...baseline, idleWrites: ['leader', 'pending'], inputCommitKeys });
+    return {
+      sites: planning.faultPoints.selected.map(({ site }) => site),
+      schedules: planAtEveryFaultPoint(planning, 'kill', 'a'),
+    };
+  };
+  const { schedules } = numberPlan(plan([sideEffectKey(toCommitEffect(mark))]), plan([]), plan([]));
+  expect(schedules.map(describeSchedule)).toEqual([
+    '1a kill produce',
+    '2a kill produce',
+    '3a kill update',
+    '4a kill update',
+  ]);
+});
+
+test('an ignored outbox gets the same backlogs', () => {
+  const options = { input: service.input, producedBefore: [0, 1], polled: ['pending'], commits: [insert, mark] };
+  const ignoring = trainChecker(() => end, { ...options, ignore: ['pending'] }).checker;
+  expect(planBacklogs(planningFor({ ...baseline, checker: ignoring }))).toEqual(planBacklogs(planningFor(baseline)));
 });

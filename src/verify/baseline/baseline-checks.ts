@@ -75,7 +75,7 @@ export function findBaselineWarnings(
   checker: StateChecker,
 ): BaselineWarning[] {
   const unpublished = service.elsewhere.relay ? [] : checker.roles.evidence.messageTables.findUnpublished();
-  const outboxes = checker.roles.tablesWithRole('unsent-outbox').filter((table) => unpublished.includes(table));
+  const outboxes = unpublished.filter((name) => checker.roles.kindOf({ kind: 'table', name }) === 'unsent-outbox');
   // A relay may confirm each transaction only with the next, as Debezium does.
   const allowedInputs = (lag: Lag) => (lag.isSlot ? 1 : 0);
   const uncommittedLags = service.elsewhere.offsets

@@ -2,7 +2,7 @@ import { present } from '../../common/base/assert.js';
 import type { StateChecker } from '../compare/state-checker.js';
 import { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
-import { awaitRelay, mayLackRelay, startService } from '../harness/start-service.js';
+import { awaitRelay, mayLackRelay, requireLazyLogin, startService } from '../harness/start-service.js';
 import type { Subscriptions } from '../harness/subscriptions.js';
 import {
   type BaselineRun,
@@ -14,7 +14,7 @@ import {
 import { stepsSince } from '../model/input-steps.js';
 import { CannotVerify } from '../model/setup-error.js';
 import { toSideEffect } from '../model/side-effect.js';
-import type { Shift, State } from '../model/state.js';
+import type { Column, Shift, State } from '../model/state.js';
 import { retryLoopErrors, timing } from '../model/timing.js';
 import { findUnhandledRecord } from './baseline-checks.js';
 import { checkExpectations } from './expectations.js';
@@ -96,6 +96,7 @@ async function runInputs(
     const isFirstWork = index === 0 || (index === 1 && checkpoints[1]?.sideEffects.length === 0);
     const inputQuietTime = isFirstWork ? Math.max(quietTime, coldQuietTime) : quietTime;
     const checkpoint = await waitForCheckpoint(harness, index, inputQuietTime, checkpoints.at(-1)?.lagging ?? []);
+    await requireLazyLogin(harness);
     checkpoints.push({ ...checkpoint, ...response, milliseconds: latency + checkpoint.milliseconds });
   }
   onInput(resources.service.input.length);
@@ -113,6 +114,7 @@ async function runInputs(
   const baselineRun = {
     checkpoints,
     end,
+    commits: journal.timeline.flatMap((event) => (event.kind === 'commit' ? [event.rows] : [])),
     shift,
     startMilliseconds,
     quietTime,
@@ -153,6 +155,7 @@ async function sendInputOrFail(
   if (!reply) return { status: null };
   const isServerError = reply.status === null || reply.status >= 500;
   const hasFailed = reply.isCommand ? reply.status !== 0 : isServerError;
+  if (hasFailed) await requireLazyLogin(harness);
   if (hasFailed)
     throw new CannotVerify({ kind: reply.isCommand ? 'command-failed' : 'request-failed', input: index, ...reply });
   const unsavedPart = harness.client.findUnsavedPart(present(harness.service.input[index], 'input'));
@@ -184,7 +187,7 @@ function countSideEffectsBeforeReply({ timeline, sideEffectCount }: Harness['jou
 async function startWithRelay(harness: Harness): Promise<number> {
   const { setup, elsewhere } = harness.service;
   const startedAt = harness.now;
-  await startService(harness);
+  await startService(harness, { detectsLazyLogin: true });
   const readyAt = harness.now;
   const files = setup.flatMap((step) => (step.kind === 'sql' && !elsewhere.relay ? step.files : []));
   if (files.some(({ text }) => /\bcreate\s+publication\b/i.test(text))) await awaitRelay(harness);
@@ -216,8 +219,24 @@ const jitterMilliseconds = 200;
 /** Returns a quiet time that exceeds the pause, with a margin for jitter. */
 export const quietTimeFor = (pause: number): number => Math.round(jitterFactor * pause) + jitterMilliseconds;
 
-async function applyShift({ servers: { database } }: Harness): Promise<Shift> {
-  return { offsets: shiftedOffset, sequences: (await database?.shiftSequences()) ?? [] };
+/** How many more values of a shared sequence the periodic jobs may take in one run than in the other. */
+const maxSequenceDrift = 100;
+
+async function applyShift(harness: Harness): Promise<Shift> {
+  const { servers, resources } = harness;
+  const sequences = (await servers.database?.shiftSequences()) ?? [];
+  const { tables } = await harness.state();
+  const sharedTables = tables.filter(({ name }) => resources.periodicRules?.some(({ table }) => table === name));
+  const allowDrift = (sequence: Shift['sequences'][number]) => {
+    const usesSequence = (column: Column) => column.sequence === sequence.name;
+    const table = sharedTables.find(({ columns }) => columns.some(usesSequence));
+    if (!table) return sequence;
+    const seedIds = table.rows.map((row) => Number(row[table.columns.findIndex(usesSequence)]) || 0);
+    const drifts = Array.from({ length: 2 * maxSequenceDrift + 1 }, (_, index) => index - maxSequenceDrift);
+    const steps = sequence.steps.flatMap((step) => drifts.map((drift) => step + drift));
+    return { ...sequence, last: BigInt(Math.max(0, ...seedIds)), steps };
+  };
+  return { offsets: shiftedOffset, sequences: sequences.map(allowDrift) };
 }
 
 /**

@@ -2,7 +2,7 @@ import { present } from '../../common/base/assert.js';
 import { StateChecker, type StateCheckerOptions } from '../compare/state-checker.js';
 import type { SharedResources } from '../harness/servers.js';
 import type { Subscriptions } from '../harness/subscriptions.js';
-import { type BaselineRun, beforeFirstInput, countProducesBeforeCommits, extractCommits } from '../model/checkpoint.js';
+import { type BaselineRun, countProducesBeforeCommits, extractCommits, findPausedTopics } from '../model/checkpoint.js';
 import { multiDatabaseNames } from '../model/database-names.js';
 import type { Progress } from '../model/result.js';
 import { CannotVerify } from '../model/setup-error.js';
@@ -10,7 +10,10 @@ import { timing, watchTimes } from '../model/timing.js';
 import { baselineMismatchError, requireExpectations } from './baseline-checks.js';
 import { type BaselineRunOptions, jitterFactor, quietTimeFor, runBaseline } from './baseline-run.js';
 import { findHeartbeatTables } from './heartbeats.js';
+import { type IdleRun, runIdle, withoutStrayStatements } from './idle-run.js';
+import { findInputCommitKeys } from './input-commits.js';
 import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
+import { learnPeriodicRules, mayHavePeriodicJobs } from './periodic-jobs.js';
 import { runBoth } from './run-both.js';
 import { BackgroundWritesError } from './wait-until-idle.js';
 
@@ -24,6 +27,10 @@ export interface Baseline {
   /** The idle time after which the service is assumed to have finished its work. */
   readonly quietTime: number;
   readonly idleWrites: readonly string[];
+  /** The keys of the commits that only inputs cause. They get faults even if they write nothing but `idleWrites`. */
+  readonly inputCommitKeys?: readonly string[];
+  /** What differs in the view of the releases that planned by whole tables, and left out the ignored ones. */
+  readonly byTables?: Pick<Baseline, 'checker' | 'idleWrites' | 'inputCommitKeys'>;
   /** The `idleWrites` that are too rare to be recognized by their frequency, such as the lease of a leader. */
   readonly heartbeats: readonly string[];
   /** One commit of each heartbeat whose row would make the runs differ, because it names the process. */
@@ -34,34 +41,13 @@ export interface Baseline {
   readonly unstableEntries: readonly string[];
 }
 
-const maxAttempts = 8;
 /** How much longer the second run's quiet time is in a repeated attempt, in milliseconds. */
 const secondRunMargin = 600;
 
 const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(lists.flat())];
 
-/**
- * Runs the service twice without faults, using two different quiet times. It starts with short waits, and retries with
- * longer ones if the service needs them, for example because a relay polls rarely or a consumer starts late.
- * @throws CannotVerify
- */
-export async function recordBaseline(
-  resources: SharedResources,
-  isParallel: boolean,
-  onProgress: (progress: Progress) => void,
-) {
-  const recorder = new BaselineRecorder(resources, isParallel, onProgress);
-  for (let attempt = 1; attempt <= maxAttempts; attempt++) {
-    onProgress({ phase: 'starting' });
-    const runs = await recorder.run();
-    const baseline = runs && recorder.evaluate(runs, attempt === maxAttempts);
-    if (baseline) return baseline;
-  }
-  throw new CannotVerify({ kind: 'never-quiet', input: beforeFirstInput, differences: [] });
-}
-
 /** Makes attempts to record the baseline, and adjusts each attempt using what the previous ones revealed. */
-class BaselineRecorder {
+export class BaselineRecorder {
   #subscriptions: Subscriptions = { readers: [], topics: [], slots: [] };
   #quietTimes: readonly number[] = timing.firstQuietTimes;
   readonly #fullTailTime: number;
@@ -87,13 +73,16 @@ class BaselineRecorder {
     private resources: SharedResources,
     private readonly isParallel: boolean,
     private readonly onProgress: (progress: Progress) => void,
+    private idleRun: IdleRun | null = null,
   ) {
+    if (idleRun) this.#quietTimes = this.#quietTimes.map((time) => time + quietTimeFor(idleRun.longestPause));
     this.#fullTailTime = watchTimes(resources.service).baseline;
     this.#tailTimes = { first: this.#fullTailTime, second: 0 };
   }
 
   /** Performs both runs. Returns null if the attempt must be repeated with adjusted settings. */
   async run(): Promise<[BaselineRun, BaselineRun] | null> {
+    this.onProgress({ phase: 'starting' });
     const [quietTime = 0, secondQuietTime = 0] = this.#quietTimes;
     const { first: tailTime, second: secondTail } = this.#tailTimes;
     const isShifted = this.#isShifted;
@@ -125,9 +114,11 @@ class BaselineRecorder {
         this.isParallel,
         this.resources.signal,
       );
-      if (other) return [one, other];
+      const idleRun = this.resources.periodicRules && this.idleRun;
+      if (other) return [idleRun ? withoutStrayStatements(one, idleRun) : one, other];
       this.#isShifted = false;
-    } catch (error) {
+    } catch (thrown) {
+      const error = await this.#blameBackground(thrown);
       if (error instanceof BackgroundWritesError) {
         const { background, idleCommits } = this.#observations;
         this.#idleWrites = union(this.#idleWrites, error.tables);
@@ -142,6 +133,28 @@ class BaselineRecorder {
       } else throw error;
     }
     return null;
+  }
+
+  /** If periodic jobs share tables with the inputs, returns a recorder that starts over without their rows. */
+  async excludePeriodicJobs(runs: readonly BaselineRun[]): Promise<BaselineRecorder | null> {
+    const { resources, isParallel, onProgress } = this;
+    const { knownValues } = this.#createChecker().roles.evidence.observed;
+    if (resources.periodicRules || !mayHavePeriodicJobs(runs, knownValues)) return null;
+    this.idleRun ??= await runIdle(resources, this.#createChecker(), this.#subscriptions);
+    const periodicRules = learnPeriodicRules(this.idleRun.commits, runs, knownValues).filter(
+      ({ table }) => !resources.service.compare.includes(table),
+    );
+    if (periodicRules.length === 0) return null;
+    return new BaselineRecorder({ ...resources, periodicRules }, isParallel, onProgress, this.idleRun);
+  }
+
+  /** A timer may be too slow to show before the first input, and still keep the service from ever becoming idle. */
+  async #blameBackground(error: unknown): Promise<unknown> {
+    if (this.idleRun || !(error instanceof CannotVerify) || error.setupError.kind !== 'never-quiet') return error;
+    if (!error.setupError.differences.some(({ place }) => place.kind === 'table')) return error;
+    this.idleRun = await runIdle(this.resources, this.#createChecker(), this.#subscriptions);
+    const { busyTables, commits } = this.idleRun;
+    return busyTables.length > 0 ? new BackgroundWritesError(busyTables, commits) : error;
   }
 
   /**
@@ -233,16 +246,13 @@ class BaselineRecorder {
     );
   }
 
-  #createChecker(
-    runs: readonly BaselineRun[] = [],
-    { background } = { background: this.#observations.background },
-  ): StateChecker {
+  #createChecker(runs: readonly BaselineRun[] = [], overrides: Partial<StateCheckerOptions> = {}): StateChecker {
     const { input, stubs, ignore, compare } = this.resources.service;
     const sideEffects = runs[0]?.checkpoints.slice(1).flatMap((checkpoint) => checkpoint.sideEffects) ?? [];
     const fetchedBefore = sideEffects.flatMap(({ rows, fetchedOffsets }) => (rows.length > 0 ? fetchedOffsets : []));
     return new StateChecker({
       ...this.#observations,
-      background,
+      periodicRules: this.resources.periodicRules ?? [],
       input,
       ignore,
       compare,
@@ -253,13 +263,15 @@ class BaselineRecorder {
       producedBefore: countProducesBeforeCommits(sideEffects),
       ...(multiDatabaseNames(this.resources.service).length > 0 && { fetchedBefore }),
       shifted: runs.length > 0 ? this.#observations.shifted : null,
+      ...overrides,
     });
   }
 
   /** Whether a relay may be waiting for a missing topic that the next attempt will create. */
   #lacksTopic({ topicGuesses, log }: BaselineRun, checker: StateChecker): boolean {
-    if (this.resources.service.elsewhere.relay || checker.roles.tablesWithRole('unsent-outbox').length === 0)
-      return false;
+    const ignoredTables = checker.roles.tablesWithRole('ignored');
+    const isUnsent = checker.roles.tablesWithRole('unsent-outbox').some((name) => !ignoredTables.includes(name));
+    if (this.resources.service.elsewhere.relay || !isUnsent) return false;
     if (this.#addGuessedTopics(topicGuesses)) return true;
     if (mentionsUnknownTopic(log)) throw new CannotVerify({ kind: 'unknown-topic' }, log);
     return false;
@@ -297,13 +309,23 @@ class BaselineRecorder {
     // stuck.
     const startTimeout = Math.max(service.startTimeout, ...runs.map((run) => 2 * run.startMilliseconds));
     const resources = { ...this.resources, service: { ...service, topics, startTimeout } };
+    const idleWrites = union(this.#idleWrites, this.#heartbeats);
+    const periodicTables = this.idleRun?.busyTables.filter((name) =>
+      resources.periodicRules?.some(({ table }) => table === name),
+    );
     return {
       resources,
       runs,
       checker,
-      subscriptions: this.#subscriptions,
+      subscriptions: { ...this.#subscriptions, pausedTopics: findPausedTopics(runs) },
       quietTime: this.#quietTimes[0] ?? 0,
-      idleWrites: union(this.#idleWrites, this.#heartbeats),
+      idleWrites,
+      inputCommitKeys: findInputCommitKeys(runs[0], checker.roles.evidence.observed),
+      byTables: {
+        checker: service.ignore.length > 0 ? this.#createChecker(runs, { forgetsIgnoredTables: true }) : checker,
+        idleWrites: union(idleWrites, periodicTables ?? []),
+        inputCommitKeys: [],
+      },
       heartbeats: this.#heartbeats.filter((table) => !this.#idleWrites.includes(table)),
       leaderRenewals: this.#leaderTables.flatMap((name) =>
         this.#observations.idleCommits.filter(([row]) => row?.table === name).slice(0, 1),

@@ -55,15 +55,15 @@ function diffRows(table: Table, oldRows: readonly Row[]): NetRowChange[] {
   return [...insertsAndUpdates, ...[...removed.values()].flat().map((before) => ({ table, before, after: null }))];
 }
 
-/** Lists business tables before inboxes and outboxes. */
+/** Lists business tables first. */
 export function countEffects({ rows, records, calls }: InputChanges, roles: Roles): InputEffects {
-  const rank = ({ table: { name } }: NetRowChange) => Number(roles.holdsOnlyMessages({ kind: 'table', name }));
+  const rank = roles.createTableRanking();
   const changeKind = ({ before, after }: NetRowChange) => {
     if (before) return after ? 'update' : 'delete';
     return 'insert';
   };
   const byTable = groupBy(
-    rows.toSorted((one, other) => rank(one) - rank(other)),
+    rows.toSorted((one, other) => rank(one.table.name) - rank(other.table.name)),
     ({ table }) => table.name,
   );
   return {

@@ -165,8 +165,13 @@ export class StateComparator {
   }
 
   /** Returns whether this comparison applies the role. If the role is based on evidence, also reports it as ignored. */
-  private appliesRole(role: Role, place: Place, field: string | null, why: IgnoredItem['why'] | 'note'): boolean {
-    if (!isHeuristic(role) && why !== 'note') this.onIgnored({ place, field, why });
+  private appliesRole(
+    role: Role,
+    place: Place,
+    field: string | null,
+    why: IgnoredItem['why'] | 'note' | 'attempts',
+  ): boolean {
+    if (!isHeuristic(role) && why !== 'note' && why !== 'attempts') this.onIgnored({ place, field, why });
     return this.isTrustedRole(role);
   }
 }

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { compareStrings } from '../../common/base/compare.js';
+import type { PeriodicRule } from '../model/periodic-rows.js';
 import type { State, Table } from '../model/state.js';
 import type { Input } from '../service-file/service.js';
 import { type Comparison, StateComparator } from './comparison.js';
@@ -23,6 +24,10 @@ export interface StateCheckerOptions extends Observations {
   readonly answers: readonly string[];
   readonly ignore: readonly string[];
   readonly compare: readonly string[];
+  /** Whether an ignored table loses its role as an inbox, outbox or queue. */
+  readonly forgetsIgnoredTables?: boolean;
+  /** The rows that the states already omit. */
+  readonly periodicRules?: readonly PeriodicRule[];
   /**
    * Returns Unix time in milliseconds. Used to distinguish a recent timestamp from an amount, and to detect that
    * midnight has passed.
@@ -64,6 +69,12 @@ export class StateChecker {
     this.origin = runs.length > 0 ? this.seed : null;
     const knownValues = new KnownValues(input, answers, this.seed, clock());
     this.roles = new Roles(new BaselineAnalysis(options, this.seed, knownValues), options, clock);
+    for (const { table, labels, parent } of options.periodicRules ?? []) {
+      const columns = this.seed.tables.get(table)?.columns;
+      const [label = parent && { column: parent.column, value: '…' }] = labels;
+      const field = label ? `${columns?.[label.column]?.name}=${label.value}` : null;
+      this.ignoredByKey.set(`${table} ${field}`, { place: { kind: 'table', name: table }, field, why: 'background' });
+    }
   }
 
   /** Returns the differences between two states, excluding those that {@link questions} reports. */
@@ -78,7 +89,7 @@ export class StateChecker {
   questions(expected: State, found: State): Question[] {
     const { comparison, heuristicRoles } = this.compareStrictly(expected, found);
     if (comparison.mismatches.length === 0) return [];
-    const questions = [...heuristicRoles.values()].map(({ entry, source }) => {
+    const questions = [...heuristicRoles.values()].map(({ entry, source, kind }): Question => {
       const withoutRole = this.comparator((role) => !isHeuristic(role) || role.entry !== entry).compare(
         expected,
         found,
@@ -93,6 +104,7 @@ export class StateChecker {
       return {
         entry,
         isByName: source === 'name',
+        ...(kind === 'attempts' && { bookkeeping: kind }),
         differences: toDifferences({ ...withoutRole, mismatches }, expected),
       };
     });
@@ -120,8 +132,11 @@ export class StateChecker {
   /** Whether the tables are equal including their bookkeeping columns, so that no retry or lease can be pending. */
   hasSameRows(one: State, other: State): boolean {
     const tablesOf = (state: State): State => ({ ...state, records: [], calls: [] });
+    // Work may be pending even in a queue that the user ignores.
+    const queues = this.roles.tablesWithRole('inbox', 'outbox', 'queue');
+    const isIgnoredQueue = ({ kind, entry }: Role) => kind === 'ignored' && queues.includes(entry);
     const comparator = this.comparator(
-      (role) => role.kind !== 'bookkeeping' && role.kind !== 'stamp' && !isHeuristic(role),
+      (role) => !isIgnoredQueue(role) && role.kind !== 'bookkeeping' && role.kind !== 'stamp' && !isHeuristic(role),
     );
     return comparator.compare(tablesOf(one), tablesOf(other)).mismatches.length === 0;
   }

@@ -1,7 +1,8 @@
 import { present } from '../../common/base/assert.js';
 import type { StateChecker } from '../compare/state-checker.js';
+import { PeriodicRows } from '../model/periodic-rows.js';
 import { CannotVerify } from '../model/setup-error.js';
-import type { State } from '../model/state.js';
+import { type State, withoutRows } from '../model/state.js';
 import { timing } from '../model/timing.js';
 import type { Input, Service } from '../service-file/service.js';
 import { Client } from './client.js';
@@ -42,7 +43,7 @@ export class Harness {
     readonly subscriptions: Subscriptions,
   ) {
     this.#clock = new ServiceClock(resources.clock);
-    this.journal = new Journal(this.#clock);
+    this.journal = new Journal(this.#clock, new PeriodicRows(resources.periodicRules));
     this.servers = new Servers(resources, this.journal, (error) => this.fail(error));
     this.client = new Client(this.servers);
   }
@@ -163,7 +164,8 @@ export class Harness {
       this.#throwIfEnded();
       return this.instances.isFrozen;
     };
-    const tables = (await servers.database?.tables(mayBeLocked)) ?? [];
+    const storedTables = (await servers.database?.tables(mayBeLocked)) ?? [];
+    const tables = withoutRows(journal.periodicRows.filterTables(storedTables), journal.leftovers);
     const { calls, deleted, period } = journal;
     const contents = { tables, records: [...journal.kafka.records], calls: [...calls], deleted: [...deleted] };
     const fingerprint = this.checker.fingerprint({ ...contents, period });

@@ -4,6 +4,7 @@ import type { Statement } from '../../servers/wire/postgres-proxy/statements.js'
 import type { Clock } from '../model/clock.js';
 import { localName, splitStatement } from '../model/database-names.js';
 import type { Observations } from '../model/observations.js';
+import { PeriodicRows } from '../model/periodic-rows.js';
 import type { SideEffect } from '../model/schedule.js';
 import type { Call, State } from '../model/state.js';
 import { normalizeStatement, referencedTables } from '../model/statement.js';
@@ -54,6 +55,8 @@ export class Journal {
   readonly timeline: TimelineEvent[] = [];
   observations: Observations = {};
   readonly deleted: State['deleted'][number][] = [];
+  /** The leftover scratch rows that the state omits, because the run already asks about them. */
+  readonly leftovers: State['deleted'][number][] = [];
   /** The time span of the run in wall-clock time, which the service and PostgreSQL also use. */
   readonly period = { from: Date.now(), to: Date.now() };
   /** The side effects since the last `drainSideEffects` call. */
@@ -86,7 +89,10 @@ export class Journal {
   #polledAt: number;
   #firstInputAt: number | null = null;
 
-  constructor(readonly clock: Clock) {
+  constructor(
+    readonly clock: Clock,
+    readonly periodicRows = new PeriodicRows(),
+  ) {
     this.#polledAt = clock.now();
     this.activeAt = this.#polledAt;
   }
@@ -229,7 +235,8 @@ export class Journal {
 
   /** Resets the journal so that the next schedule can reuse the instance. */
   clear(): void {
-    for (const list of [this.calls, this.timeline, this.deleted, this.exits, this.#sideEffects]) list.length = 0;
+    for (const list of [this.calls, this.timeline, this.deleted, this.leftovers, this.exits, this.#sideEffects])
+      list.length = 0;
     this.observations = {};
     this.drainStatements();
     this.statementTimes.clear();

@@ -18,9 +18,13 @@ interface RunningService {
 
 /** Returns the first login, subscription or listener that a running service still lacks. */
 export async function findMissingConnection(running: RunningService): Promise<ReadinessProblem | null> {
+  const database = awaitedDatabase(running.service, running.journal);
+  return database === null ? findMissingReceiver(running) : { what: 'login', name: database };
+}
+
+/** Returns the first subscription or listener that the service lacks to receive its inputs. */
+export async function findMissingReceiver(running: RunningService): Promise<ReadinessProblem | null> {
   const { service, journal, subscriptions } = running;
-  const database = awaitedDatabase(service, journal);
-  if (database !== null) return { what: 'login', name: database };
   const inputTopics = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
   const missing = missingSubscription(subscriptions, inputTopics, journal);
   if (missing) return missing;

@@ -48,9 +48,10 @@ export class ServerEvents {
       journal.recordLogin(event.database);
       this.owner.onLogin();
     }
-    if (event.kind === 'committed') {
-      journal.recordSideEffect(toCommitEffect(event.rows), event.rows);
-      journal.add({ kind: 'commit', rows: event.rows });
+    const rows = event.kind === 'committed' && journal.periodicRows.filterCommit(event.rows);
+    if (rows) {
+      journal.recordSideEffect(toCommitEffect(rows), rows);
+      journal.add({ kind: 'commit', rows });
     }
     if (event.kind === 'tables-changed') {
       journal.version++;

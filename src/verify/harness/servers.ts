@@ -17,6 +17,7 @@ import { addressValues } from '../launch/addresses.js';
 import { planRoutes } from '../launch/isolation/routes.js';
 import type { Launcher } from '../launch/launcher.js';
 import type { Clock } from '../model/clock.js';
+import type { PeriodicRule } from '../model/periodic-rows.js';
 import { CannotVerify, type RejectedRequest } from '../model/setup-error.js';
 import type { Call } from '../model/state.js';
 import type { Service } from '../service-file/service.js';
@@ -40,6 +41,10 @@ export interface SharedResources {
   readonly clock: Clock;
   /** The first offset of the topics that we create. Defaults to 0. */
   readonly firstOffset?: number;
+  /** The rows of periodic jobs, which are neither compared nor given faults. */
+  readonly periodicRules?: readonly PeriodicRule[];
+  /** Set if the service became ready without a database login, although its file does not say `connects: later`. */
+  readonly assumesLazyLogin?: true;
   /** Called for each request that one of our servers rejects. */
   onRejected(refused: RejectedRequest): void;
 }

@@ -1,8 +1,9 @@
+import { mayAssumeLazyLogin } from '../launch/data-risks.js';
 import { CannotVerify, type SetupError } from '../model/setup-error.js';
 import { crashLoopExits } from '../model/timing.js';
 import type { Harness } from './harness.js';
 import type { KafkaView } from './kafka-view.js';
-import type { ReadinessProblem } from './readiness.js';
+import { findMissingReceiver, type ReadinessProblem } from './readiness.js';
 
 /** A process is assumed to have finished its migrations if it logs in and then sends no new statement for this long. */
 const settledMilliseconds = 500;
@@ -19,11 +20,27 @@ const maxStartTimeouts = 5;
  */
 const busyCpuThreshold = { window: 1500, share: 0.08 };
 
+/** A service that waits for input this long without a database login is assumed to connect on first use. */
+const lazyLoginMilliseconds = 6000;
+
+/** Thrown when the service is ready except for its database login. */
+export class NoLoginYet extends Error {}
+
+/**
+ * Call this after an input. A service that still has not logged in may be using a real database, and gets no more.
+ * @throws CannotVerify
+ */
+export async function requireLazyLogin(harness: Harness): Promise<void> {
+  if (!harness.resources.assumesLazyLogin) return;
+  const waitResult = await harness.waitWhile(() => harness.journal.logins === 0, lazyLoginMilliseconds);
+  if (waitResult === 'timeout') throw new CannotVerify({ kind: 'no-postgres' });
+}
+
 /**
  * Starts the processes in order, and waits until the service can take input.
  * @throws CannotVerify
  */
-export async function startService(harness: Harness): Promise<void> {
+export async function startService(harness: Harness, { detectsLazyLogin = false } = {}): Promise<void> {
   const { service, journal } = harness;
   for (const [index, { name }] of service.processes.entries()) {
     harness.first.instance.start(name);
@@ -31,12 +48,19 @@ export async function startService(harness: Harness): Promise<void> {
   }
   const startedAt = harness.now;
   let consumingSince: number | null = null;
+  let mayBeLazy = detectsLazyLogin;
+  let receivingSince = startedAt;
   for (let problem = await harness.readinessProblem(); problem; problem = await harness.readinessProblem()) {
     await harness.pause();
     const now = harness.now;
     const exit = journal.exits.at(-1);
     if (exit && journal.exits.filter(({ process }) => process === exit.process).length >= crashLoopExits)
       throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
+    if (!mayBeLazy || problem.what !== 'login' || (await findMissingReceiver(harness))) receivingSince = now;
+    if (now - receivingSince > lazyLoginMilliseconds && !(await isBusy(harness)) && journal.logins === 0) {
+      mayBeLazy = await mayAssumeLazyLogin(service);
+      if (mayBeLazy) throw new NoLoginYet();
+    }
     // With several processes, the one that we wait for may simply be slower.
     if (service.processes.length === 1 && journal.kafka.fetchedTopics().length > 0) consumingSince ??= now;
     const consumingFor = now - (consumingSince ?? now);

@@ -1,4 +1,5 @@
 import type { FaultRule } from '../../servers/wire/kafka/faults/fault-rule.js';
+import { unreadTopics } from '../model/checkpoint.js';
 import type { FetchFault } from '../model/consumer-fault.js';
 import { tested } from '../model/evidence.js';
 import { eventsAfterConsumerFault } from '../model/resumption.js';
@@ -19,7 +20,11 @@ export const fetchKind: KindDefinition<FetchFault> = {
     const { timeline, observations } = run;
     const stop =
       observations.consumerStop ?? eventsAfterConsumerFault(timeline).find((event) => event.kind === 'exited');
-    if (stop) return { kind: 'tested', warning: { name: 'stops-on-fetch-error', process: stop.process } };
+    if (stop)
+      return {
+        kind: 'tested',
+        warning: { name: 'stops-on-fetch-error', process: stop.process, ...observations.consumerStop },
+      };
     const faultIndex = timeline.findIndex(({ kind }) => kind === 'fetch-fault');
     return requireFaults(run) ?? requireDelivery(run, faultIndex) ?? tested;
   },
@@ -28,12 +33,20 @@ export const fetchKind: KindDefinition<FetchFault> = {
 
 /** Targets a topic's second record if it has one, so that the consumer has a committed offset to resume from. */
 function planFetchFaults({ service, baseline, faultPoints }: PlanningContext): FetchFault[] {
-  const topicsByInput = service.input.map((input, index) => [
-    ...(input.kind === 'send' ? [input.topic] : []),
-    ...(faultPoints.byInput[index] ?? []).flatMap(({ site: { change } }) =>
-      change.kind === 'produce' || change.kind === 'offset-commit' ? change.topic : [],
-    ),
-  ]);
+  const isPausedAfter = (input: number, topic: string) =>
+    baseline.subscriptions.pausedTopics?.includes(topic) &&
+    baseline.runs[0].checkpoints
+      .slice(input + 1, input + 2)
+      .flatMap(unreadTopics)
+      .includes(topic);
+  const topicsByInput = service.input.map((input, index) =>
+    [
+      ...(input.kind === 'send' ? [input.topic] : []),
+      ...(faultPoints.byInput[index] ?? []).flatMap(({ site: { change } }) =>
+        change.kind === 'produce' || change.kind === 'offset-commit' ? change.topic : [],
+      ),
+    ].filter((topic) => !isPausedAfter(index, topic)),
+  );
   const consumedTopics = [...new Set(topicsByInput.flat())].filter((topic) =>
     baseline.subscriptions.topics.includes(topic),
   );

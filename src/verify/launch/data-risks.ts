@@ -1,6 +1,7 @@
 import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { databaseCount } from '../model/database-names.js';
 import type { Service } from '../service-file/service.js';
 import { findCommandPaths } from './command-paths.js';
 import { hasListener } from './ports.js';
@@ -40,6 +41,13 @@ export async function findDataRisks(
     if (await hasListener(ports[server])) risks.push({ kind: 'listener', server, port: ports[server] });
   }
   return risks;
+}
+
+/** Whether the first input may be sent before a database login, because nothing points to a real database. */
+export async function mayAssumeLazyLogin(service: Service): Promise<boolean> {
+  const { connects, mustConnectFirst } = service.postgres;
+  if (connects !== 'at-start' || mustConnectFirst || databaseCount(service) > 1) return false;
+  return service.isolate || (await findDataRisks(service)).length === 0;
 }
 
 /** Lists folders breadth-first. A symbolic link is listed, but the search does not descend into it. */

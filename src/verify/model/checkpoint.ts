@@ -36,6 +36,8 @@ export interface BaselineRun {
   /** The state at the end of the observation period. `lags` has the records that were still uncommitted then. */
   readonly end: State;
   readonly lags: readonly Lag[];
+  /** Every commit from the first input on. */
+  readonly commits: readonly (readonly RowChange[])[];
   /** Empty for the second run, whose sequences may be shifted. */
   readonly unmetExpectations: readonly UnmetExpectation[];
   readonly subscriptions: Subscriptions;
@@ -89,6 +91,17 @@ export function isBaselineLag(lag: Lag, baselineLags: readonly Lag[]): boolean {
     isSameSubscription(lag, other) && (!lag.isSlot || lag.records <= other.records);
   return lag.isFetched && baselineLags.some(isAtLeastAsLarge);
 }
+
+/** Returns the topics in which a record waits unread after some input, and is read after a later one, in every run. */
+export function findPausedTopics(runs: readonly Pick<BaselineRun, 'checkpoints'>[]): string[] {
+  const [first = [], ...others] = runs.map(({ checkpoints }) =>
+    checkpoints.flatMap(unreadTopics).filter((topic) => !checkpoints.slice(-1).flatMap(unreadTopics).includes(topic)),
+  );
+  return [...new Set(first)].filter((topic) => others.every((topics) => topics.includes(topic)));
+}
+
+export const unreadTopics = ({ lagging }: Checkpoint): string[] =>
+  lagging.flatMap(({ topic, isFetched, isSlot }) => (isFetched || isSlot ? [] : topic));
 
 export const extractCommits = (sideEffects: readonly RecordedSideEffect[]): (readonly RowChange[])[] =>
   sideEffects.flatMap(({ rows }) => (rows.length > 0 ? [rows] : []));

@@ -24,7 +24,7 @@ export interface Observations {
   backlog?: 'built' | 'synchronous' | 'timeout';
   restart?: 'noticed' | 'timeout';
   /** Set if the consumer stopped visibly after a failed fetch or retention. `process` is null if none exited. */
-  consumerStop?: { readonly process: string | null };
+  consumerStop?: { readonly process: string | null; readonly log?: readonly string[] };
   /** Set if the topic's cleanup policy rules out retention. */
   isCompacted?: true;
   /** Set if the run stopped because an input that was sent out of order remained unhandled. */

@@ -7,9 +7,9 @@ export type PolicyWarning =
   | { readonly name: 'head-of-line'; readonly milliseconds: number }
   /** A killed member of the group would keep its partitions for its session timeout, in `milliseconds`. */
   | { readonly name: 'long-session'; readonly group: string; readonly milliseconds: number }
-  /** `process` is the one that exited, or null if the service keeps running without consuming. */
-  | { readonly name: 'stops-on-fetch-error'; readonly process: string | null }
-  | { readonly name: 'stops-after-retention'; readonly process: string | null };
+  /** `process` is the one that exited, or null if the service keeps running without consuming. `log` says why. */
+  | { readonly name: 'stops-on-fetch-error'; readonly process: string | null; readonly log?: readonly string[] }
+  | { readonly name: 'stops-after-retention'; readonly process: string | null; readonly log?: readonly string[] };
 
 export function isIntended({ intended = [] }: Service, name: PolicyWarning['name']): boolean {
   return intended.includes(name);

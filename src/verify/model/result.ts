@@ -101,6 +101,8 @@ export interface BaselineSummary {
   /** The tables detected as inboxes. */
   readonly inboxes: readonly string[];
   readonly outboxes: readonly string[];
+  /** The tables without business data, which reports list last. */
+  readonly bookkeeping?: readonly string[];
   /** The topics and stubs that are known to be written without an outbox. */
   readonly directTargets?: readonly string[];
   /** The outbox that feeds each topic or stub. Set only with several databases. */

@@ -61,3 +61,12 @@ export interface Call {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
 }
+
+export function withoutRows(tables: readonly Table[], omitted: State['deleted']): readonly Table[] {
+  return tables.map((table) => {
+    const texts = omitted.flatMap(({ table: name, row }) => (name === table.name ? JSON.stringify(row) : []));
+    return texts.length > 0
+      ? { ...table, rows: table.rows.filter((row) => !texts.includes(JSON.stringify(row))) }
+      : table;
+  });
+}

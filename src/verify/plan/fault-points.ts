@@ -61,7 +61,10 @@ export function distinctFaultPoints(points: readonly ObservedFaultPoint[]): Faul
 export const isBusinessEffect = ({ kind }: SideEffect): boolean =>
   kind === 'commit' || kind === 'produce' || kind === 'call';
 
-export function isBackground(effect: SideEffect, { idleWrites }: Pick<Baseline, 'idleWrites'>): boolean {
+export type Background = Pick<Baseline, 'idleWrites' | 'inputCommitKeys'>;
+
+export function isBackground(effect: SideEffect, { idleWrites, inputCommitKeys }: Background): boolean {
+  if (inputCommitKeys?.includes(sideEffectKey(effect))) return false;
   return effect.kind === 'commit' && effect.writes.every(({ table }) => idleWrites.includes(table));
 }
 

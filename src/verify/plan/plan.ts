@@ -13,7 +13,7 @@ import { findFaultPoints } from './fault-points.js';
 import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.js';
 import type { PlanningContext } from './planning.js';
 import { unracedOutboxes } from './races.js';
-import { applyReservedIds, applyReservedNumbers, withHeartbeatsAsWork } from './reserved-ids.js';
+import { numberPlan, type Plan, withHeartbeatsAsWork } from './reserved-ids.js';
 
 /**
  * Summarizes the baseline's side effects and plans the schedules.
@@ -25,15 +25,14 @@ export function planSchedules(
 ): { baselineSummary: BaselineSummary; schedules: Schedule[]; planning: PlanningContext } {
   const planning = createPlanningContext(service, baseline);
   const baselineSummary = summarizeBaseline(planning);
-  const schedules = planAllKinds(planning);
-  if (baseline.heartbeats.length === 0) return { baselineSummary, schedules, planning };
-  const planningWithHeartbeats = createPlanningContext(service, withHeartbeatsAsWork(baseline));
-  const numbered = applyReservedNumbers(selectedSites(planning), selectedSites(planningWithHeartbeats));
-  return {
-    baselineSummary: { ...baselineSummary, numbered },
-    schedules: applyReservedIds(schedules, planAllKinds(planningWithHeartbeats)),
-    planning,
-  };
+  const tableBaseline = { ...baseline, ...baseline.byTables };
+  const tablePlan = createPlan(createPlanningContext(service, tableBaseline));
+  const reserved =
+    baseline.heartbeats.length > 0
+      ? createPlan(createPlanningContext(service, withHeartbeatsAsWork(tableBaseline)))
+      : tablePlan;
+  const { numbered, schedules } = numberPlan(createPlan(planning), tablePlan, reserved);
+  return { baselineSummary: { ...baselineSummary, numbered }, schedules, planning };
 }
 
 const selectedSites = ({ faultPoints }: PlanningContext) => faultPoints.selected.map(({ site }) => site);
@@ -50,12 +49,11 @@ function createPlanningContext(service: Service, baseline: Baseline): PlanningCo
   };
 }
 
-function planAllKinds(planning: PlanningContext): Schedule[] {
-  // Ids such as `3a` come first, ordered by fault point.
-  const lastRank = planning.faultPoints.selected.length + 1;
-  const rank = ({ id }: Schedule) => Number.parseInt(id, 10) || lastRank;
-  const schedules = scheduleKinds.flatMap((kind) => kindDefinitions[kind].plan(planning));
-  return schedules.sort((one, other) => rank(one) - rank(other));
+function createPlan(planning: PlanningContext): Plan {
+  return {
+    sites: selectedSites(planning),
+    schedules: scheduleKinds.flatMap((kind) => kindDefinitions[kind].plan(planning)),
+  };
 }
 
 function summarizeBaseline(planning: PlanningContext): BaselineSummary {
@@ -83,6 +81,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     effects: changes.map((inputChanges) => countEffects(inputChanges, roles)),
     inboxes: roles.tablesWithRole('inbox'),
     outboxes: roles.tablesWithRole('outbox', 'unsent-outbox'),
+    bookkeeping: roles.bookkeepingTables(),
     directTargets: roles.evidence.messageTables.findDirectTargets(),
     ...(databaseCount(service) > 1 && { senders: roles.outboxTargets() }),
     ...(service.helpers.length > 0 && { hasHelpers: true }),

@@ -32,6 +32,9 @@ export function planRecoveries(
     const sideEffects = recoverySideEffects(result, baselineSummary).filter(
       (effect) => !isBackground(effect, baseline),
     );
+    // The side effects that earlier releases skipped come last, so that the others keep their numbers.
+    const rank = (effect: SideEffect) => Number(isBackground(effect, baseline.byTables ?? baseline));
+    sideEffects.sort((one, other) => rank(one) - rank(other));
     return sideEffects.slice(0, maxSideEffects).flatMap((effect, index): Schedule[] => {
       const [first] = faults;
       if (!first || (targetedKeys.has(sideEffectKey(effect)) && !inEverySchedule)) return [];

@@ -1,9 +1,9 @@
 // A heartbeat gets no faults, but it had schedules in earlier releases. Their ids stay reserved, so that the other
-// schedules keep theirs.
+// schedules keep theirs. For the same reason, the schedules that those releases lacked are numbered last.
 
 import type { Baseline } from '../baseline/baseline.js';
 import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
-import type { FaultPoint, Schedule } from '../model/schedule.js';
+import { type FaultPoint, firstFaultPoint, type Schedule, scheduleKinds } from '../model/schedule.js';
 import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
 
 /** Leaves out the properties that a neighboring heartbeat changes. */
@@ -31,13 +31,39 @@ export function withHeartbeatsAsWork(baseline: Baseline): Baseline {
   };
 }
 
-/** Puts each fault point at its position in `reserved`, and null at the other positions. */
-export function applyReservedNumbers(
-  sites: readonly FaultPoint[],
-  reserved: readonly FaultPoint[],
-): (FaultPoint | null)[] {
-  const byContent = new Map(sites.map((site) => [contentKey(site), site]));
-  return reserved.map((site) => byContent.get(contentKey(site)) ?? null);
+export interface Plan {
+  readonly sites: readonly FaultPoint[];
+  readonly schedules: readonly Schedule[];
+}
+
+/**
+ * Extends `former` by what only `current` has. The numbers and ids in `reserved` keep their meaning, and null marks an
+ * unused number.
+ */
+export function numberPlan(current: Plan, former: Plan, reserved: Plan) {
+  const siteKeys = [...new Set([...reserved.sites, ...former.sites, ...current.sites].map(contentKey))];
+  const sitesByKey = new Map([...former.sites, ...current.sites].map((site) => [contentKey(site), site]));
+  const currentByKey = new Map(current.schedules.map((schedule) => [contentKey(schedule), schedule]));
+  const formerKeys = new Set(former.schedules.map(contentKey));
+  const merged = [
+    ...former.schedules.map((schedule) => ({
+      ...(currentByKey.get(contentKey(schedule)) ?? schedule),
+      id: schedule.id,
+    })),
+    ...current.schedules.filter((schedule) => !formerKeys.has(contentKey(schedule))),
+  ];
+  const renumbered = merged.map((schedule) => {
+    const site = firstFaultPoint(schedule);
+    return site
+      ? { ...schedule, id: schedule.id.replace(/^\d+/, String(siteKeys.indexOf(contentKey(site)) + 1)) }
+      : schedule;
+  });
+  // Ids such as `3a` come first, ordered by fault point.
+  const rank = ({ id, kind }: Schedule) => Number.parseInt(id, 10) || siteKeys.length + 1 + scheduleKinds.indexOf(kind);
+  return {
+    numbered: siteKeys.map((key) => sitesByKey.get(key) ?? null),
+    schedules: applyReservedIds(renumbered, reserved.schedules).sort((one, other) => rank(one) - rank(other)),
+  };
 }
 
 /** Gives each schedule the id of its equal in `reserved`, or else the next free number of its kind. */

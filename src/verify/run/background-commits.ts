@@ -2,16 +2,16 @@ import { groupBy } from '../compare/groups.js';
 import type { ScheduleResult } from '../model/result.js';
 import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
 import type { TimelineEvent } from '../model/timeline.js';
+import { type Background, isBackground } from '../plan/fault-points.js';
 
 /**
- * Collapses the commits that write only `tables`, such as a library's heartbeats, into the first one of each
- * kind.
+ * Collapses the background commits, such as a library's heartbeats, into the first one of each kind.
  */
-export function collapseBackgroundCommits(result: ScheduleResult, tables: readonly string[]): ScheduleResult {
+export function collapseBackgroundCommits(result: ScheduleResult, background: Background): ScheduleResult {
   const { timeline } = result;
-  if (tables.length === 0) return result;
+  if (background.idleWrites.length === 0) return result;
   const backgroundKey = (event: TimelineEvent) =>
-    event.kind === 'commit' && event.rows.length > 0 && event.rows.every(({ table }) => tables.includes(table))
+    event.kind === 'commit' && event.rows.length > 0 && isBackground(toCommitEffect(event.rows), background)
       ? sideEffectKey(toCommitEffect(event.rows))
       : null;
   const groups = groupBy(timeline, backgroundKey);

@@ -80,7 +80,11 @@ export class ConsumerFaultDriver extends ScheduleDriver {
     if (reaction.name === 'continues')
       return this.attemptRecovery(goal, goal.before.state, goal.mayBeUndone ? [goal.input] : []);
     if (reaction.name !== 'stops') return this.#toFinding(reaction);
-    harness.journal.observations.consumerStop = { process: reaction.process };
+    const { newLogLines, log } = buildFinding(goal, goal.before.state, await harness.state());
+    harness.journal.observations.consumerStop = {
+      process: reaction.process,
+      log: newLogLines.length > 0 ? newLogLines : log,
+    };
     return 'stopped';
   }
 

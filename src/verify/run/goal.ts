@@ -4,7 +4,7 @@ import type { Difference } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import type { Lag } from '../harness/kafka-view.js';
 import { hasSuccessStatus, isSuccess, type Reply } from '../harness/reply.js';
-import { type Checkpoint, isBaselineLag } from '../model/checkpoint.js';
+import { type Checkpoint, isBaselineLag, unreadTopics } from '../model/checkpoint.js';
 import type { State } from '../model/state.js';
 import { timing } from '../model/timing.js';
 
@@ -90,7 +90,9 @@ export class Goal {
    * Returns the consumer lags that do not occur in the baseline. Those records may still be processed or redelivered.
    */
   lags(): Lag[] {
-    return this.harness.journal.lags().filter((lag) => !isBaselineLag(lag, this.after.lagging));
+    const isPaused = ({ topic }: Lag) =>
+      unreadTopics(this.after).includes(topic) && this.baseline.subscriptions.pausedTopics?.includes(topic);
+    return this.harness.journal.lags().filter((lag) => !isBaselineLag(lag, this.after.lagging) && !isPaused(lag));
   }
 
   /**
@@ -112,7 +114,9 @@ export class Goal {
       const idleTime = Math.min(journal.idleFor, now - readySince);
       const isCommitted = this.lags().length === 0 && !journal.kafka.hasOpenTransaction;
       // If the consumer commits no offset, only a quiet period shows that it has handled the record.
-      const requiredIdleTime = journal.lags().length > 0 ? Math.max(quietTime, this.baseline.quietTime) : quietTime;
+      // Nor does the state show when a pause has taken effect.
+      const hasHiddenWork = journal.lags().length > 0 || Boolean(this.baseline.subscriptions.pausedTopics?.length);
+      const requiredIdleTime = hasHiddenWork ? Math.max(quietTime, this.baseline.quietTime) : quietTime;
       if (isBusy()) continue;
       const isSettled = isCommitted && !readinessProblem && idleTime >= requiredIdleTime;
       if (match !== 'stalled' && isSettled) return match;

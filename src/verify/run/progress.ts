@@ -3,13 +3,31 @@ import type { Schedule } from '../model/schedule.js';
 import { timing } from '../model/timing.js';
 import { estimateDuration } from './durations.js';
 import { RemainingTime } from './remaining-time.js';
-import type { ScheduleRunner } from './schedule-runner.js';
+import type { RunExecutor } from './run-executor.js';
+import { needsSerialRun, type ScheduleRunner } from './schedule-runner.js';
 
 const sampleMilliseconds = 250;
 
 interface Results {
   readonly schedules: readonly Schedule[];
   readonly results: ReadonlyMap<string, unknown>;
+}
+
+/**
+ * Returns the schedules that need another run. One that has started but is not running waits for a control run or a
+ * confirmation run. A stress seed in that state is repeated after all other schedules.
+ */
+export function findComingRuns(
+  unfinished: readonly Schedule[],
+  { runs, startedIds, baseline }: Pick<RunExecutor, 'runs' | 'startedIds' | 'baseline'>,
+): { parallel: Schedule[]; exclusive: Schedule[] } {
+  const runsOf = ({ id }: Schedule) => [...runs].filter(({ schedule }) => schedule.id === id);
+  const waiting = unfinished.filter((schedule) => runsOf(schedule).every(({ startedAt }) => startedAt === null));
+  const isExclusive = (schedule: Schedule) =>
+    schedule.kind === 'stress'
+      ? startedIds.has(schedule.id) || baseline.runs[0].readsSnapshots
+      : needsSerialRun(schedule, baseline) || runsOf(schedule).some(({ isAlone }) => isAlone);
+  return { parallel: waiting.filter((schedule) => !isExclusive(schedule)), exclusive: waiting.filter(isExclusive) };
 }
 
 /** Reports the progress of the schedules several times a second, until the caller clears the timer. */
@@ -37,10 +55,11 @@ export function reportProgress(
             waitLeft: (waitEnd?.() ?? now) - now,
           },
     );
+    const { parallel, exclusive } = findComingRuns(unfinished, executor);
     const workload = {
       started: state.schedules.filter(({ id }) => startedIds.has(id)).map(predict),
-      unstarted: unfinished.filter(({ id }) => !startedIds.has(id)).map(predict),
-      exclusive: [...runs].flatMap((run) => (run.isAlone && run.startedAt === null ? predict(run.schedule) : [])),
+      unstarted: parallel.map(predict),
+      exclusive: exclusive.map(predict),
       running,
     };
     const waits = running.map(({ waitLeft }) => waitLeft).filter((wait) => wait > 0);

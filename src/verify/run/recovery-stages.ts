@@ -1,3 +1,5 @@
+import type { Question } from '../compare/difference.js';
+import { leftoverQuestions } from '../compare/leftovers.js';
 import { NotTested } from '../model/evidence.js';
 import type { Finding } from '../model/result.js';
 import type { State } from '../model/state.js';
@@ -26,6 +28,7 @@ interface RecoveryOptions {
   onRecoveryWait(candidate: UnconfirmedFinding): void;
   /** Called with a difference that went away only after the restart. */
   onFixedByRestart(finding: Finding): void;
+  onLeftovers?(questions: readonly Question[]): void;
 }
 
 /**
@@ -60,12 +63,30 @@ export async function runRecoveryStages(goal: Goal, before: State, options: Reco
   const findingBeforeRestart = hasFired() && (await goal.match()) === 'stalled' ? await currentFinding() : null;
   const problem = aging.findProblem();
   // Work that only waits for a known sweeper is not a suspected bug.
-  const onRecoveryWait = problem ? () => {} : options.onRecoveryWait;
+  const onRecoveryWait = (candidate: UnconfirmedFinding) => {
+    if (!problem && findLeftovers(goal, candidate.state).length === 0) options.onRecoveryWait(candidate);
+  };
+  const wasWorkDone = findLeftovers(goal, await goal.harness.state()).length > 0;
   const result = await restartAndWaitForRecovery(goal, before, waiting, { onRecoveryWait, onPoll: advanceAging });
   if (!isFinding(result) && findingBeforeRestart) {
     // The restart may only have made the sweeper run sooner.
     if (problem?.name === 'slow-sweeper') throw new NotTested(problem);
     options.onFixedByRestart(findingBeforeRestart);
   }
-  return conclude(result);
+  const conclusion = await conclude(result);
+  if (!isFinding(conclusion) || conclusion.finding.diagnosis.name === 'stuck' || !hasFired()) return conclusion;
+  const questions = findLeftovers(goal, conclusion.state);
+  if (questions.length === 0) return conclusion;
+  // The run goes on, because a leftover row such as a lock may still block a later input.
+  const { journal } = goal.harness;
+  for (const { place, item } of questions.flatMap(({ differences }) => differences))
+    journal.leftovers.push({ table: place.name, row: item.map(([, value]) => value) });
+  journal.version++;
+  if ((await goal.match()) !== 'handled') return conclusion;
+  if (findingBeforeRestart && !wasWorkDone) options.onFixedByRestart(findingBeforeRestart);
+  options.onLeftovers?.(questions);
+  return 'handled';
 }
+
+const findLeftovers = (goal: Goal, state: State): Question[] =>
+  leftoverQuestions(goal.baseline.checker.roles, goal.compare(state), state);

@@ -1,9 +1,9 @@
 /** The state of a verification at one moment. Times are in milliseconds. */
 export interface Workload {
-  /** The predicted durations of the schedules that have started, and of those that have not. */
+  /** The predicted durations of the schedules that have started, and of the runs that are yet to start. */
   readonly started: readonly number[];
   readonly unstarted: readonly number[];
-  /** The predicted durations of the queued reruns that must run alone. */
+  /** The predicted durations of the runs that will run alone, or after all others. */
   readonly exclusive: readonly number[];
   /** `waitLeft` is the rest of a run's recovery timeout, if it is waiting for that. */
   readonly running: readonly { readonly predicted: number; readonly elapsed: number; readonly waitLeft: number }[];

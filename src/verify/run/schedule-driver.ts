@@ -159,6 +159,7 @@ export abstract class ScheduleDriver {
       onRecoveryWait: (finding) => {
         if (this.hasFired && !isExcused(finding)) this.onUnconfirmed(this.refineDiagnosis(finding));
       },
+      onLeftovers: (questions) => this.addQuestions(questions),
       onFixedByRestart: (finding) => {
         this.fixedByRestart ??= finding;
       },

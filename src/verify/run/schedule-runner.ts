@@ -1,3 +1,4 @@
+import type { Baseline } from '../baseline/baseline.js';
 import { baselineMismatchError } from '../baseline/baseline-checks.js';
 import { kindDefinitions } from '../kinds/kinds.js';
 import { excuseIfOptional } from '../kinds/requirements.js';
@@ -8,6 +9,7 @@ import { firstFaultPoint, type Schedule, scheduleTrigger } from '../model/schedu
 import { CannotVerify } from '../model/setup-error.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { mayRecover } from '../plan/recoveries.js';
+import { type StressSelection, selectStressSchedules } from '../stress/selection.js';
 import { Confirmations } from '../verdict/confirmations.js';
 import { RepeatedFindings } from '../verdict/repeated-findings.js';
 import { orderByWait } from './durations.js';
@@ -28,7 +30,10 @@ export function notRunResult(schedule: Schedule, outcome: Outcome): ScheduleResu
   return { schedule, outcome, questions: [], start: null, timeline: [], milliseconds: 0 };
 }
 
-export function outOfTimeResult(schedule: Schedule): ScheduleResult {
+/** A stress seed that only fills the remaining time may stay undecided, but not one that the user replays. */
+export function outOfTimeResult(schedule: Schedule, selection?: StressSelection): ScheduleResult {
+  const isReplayed = selection?.replay && selectStressSchedules(selection).some(({ id }) => id === schedule.id);
+  if (isReplayed) return notRunResult(schedule, { kind: 'out-of-time' });
   return notRunResult(schedule, kindDefinitions[schedule.kind].whenOutOfTime ?? { kind: 'out-of-time' });
 }
 
@@ -65,6 +70,13 @@ function mayKeepTransactionOpen({ faults }: Schedule): boolean {
   );
 }
 
+/**
+ * An open transaction holds back `pg_snapshot_xmin` in every database on the server, which would stall the relays of
+ * all other schedules.
+ */
+export const needsSerialRun = (schedule: Schedule, { runs }: Baseline): boolean =>
+  runs[0].readsSnapshots && mayKeepTransactionOpen(schedule);
+
 /** Runs schedules in parallel, and reports a difference as a finding only after it is confirmed. */
 export class ScheduleRunner {
   /** Provisional results by schedule id, reported if the verification ends before a difference is confirmed. */
@@ -96,16 +108,14 @@ export class ScheduleRunner {
   /** Resolves when every schedule and recovery schedule has an outcome, or after a failure. */
   async run(schedules: readonly Schedule[], recoveryPlan?: RecoveryPlan): Promise<void> {
     const { baseline, queue } = this.executor;
-    // An open transaction holds back `pg_snapshot_xmin` in every database on the server, which would stall the relays
-    // of all other schedules.
-    const needsSerialRun = (schedule: Schedule) => baseline.runs[0].readsSnapshots && mayKeepTransactionOpen(schedule);
+    const isSerial = (schedule: Schedule) => needsSerialRun(schedule, baseline);
     const parallelSchedules = orderByWait(
-      schedules.filter((schedule) => !needsSerialRun(schedule)),
+      schedules.filter((schedule) => !isSerial(schedule)),
       baseline,
       queue.limits.live,
     );
     const completions = new Map(parallelSchedules.map((schedule) => [schedule, this.#runToOutcome(schedule)]));
-    const serialSchedules = schedules.filter(needsSerialRun);
+    const serialSchedules = schedules.filter(isSerial);
     const prerequisites = parallelSchedules.filter((schedule) => serialSchedules.length > 0 || mayRecover(schedule));
     const startLikelyRecoveries = () => {
       if (queue.hasRoom && !baseline.runs[0].readsSnapshots)
@@ -117,11 +127,9 @@ export class ScheduleRunner {
         for (const schedule of serialSchedules) await this.#runToOutcome(schedule);
         const recoverySchedules = recoveryPlan?.finalize() ?? [];
         await Promise.all(
-          recoverySchedules
-            .filter((schedule) => !needsSerialRun(schedule))
-            .map((schedule) => this.#runToOutcome(schedule)),
+          recoverySchedules.filter((schedule) => !isSerial(schedule)).map((schedule) => this.#runToOutcome(schedule)),
         );
-        for (const schedule of recoverySchedules.filter(needsSerialRun)) await this.#runToOutcome(schedule);
+        for (const schedule of recoverySchedules.filter(isSerial)) await this.#runToOutcome(schedule);
       })
       .catch(this.listener.fail);
     await Promise.all([...completions.values(), recoveries]);

@@ -67,7 +67,7 @@ const postgres = scalarOr(
   mapping({
     port: fixedPort,
     connects: key(
-      'When the service first connects: at-start (the default) or later. With "later", inputs are sent without waiting for a connection.',
+      'When the service first connects: at-start or later. Detected by default. With "at-start", no input is sent before a connection.',
       oneOf(enumValueCode, ['at-start', 'later']),
     ),
   }),

@@ -102,6 +102,7 @@ export class ServiceLinker {
       postgres: {
         port: this.#linkPort(postgres?.port),
         connects: hasPostgres ? (postgres?.connects?.value ?? 'at-start') : 'never',
+        ...(postgres?.connects?.value === 'at-start' && { mustConnectFirst: true }),
       },
       kafka: { port: this.#linkPort(parsed.kafka?.port) },
       recoveryTimeout: parsed['recovery-timeout'] ?? serviceDefaults.recoveryTimeout,

@@ -59,7 +59,12 @@ export interface Service {
   /** Whether each instance runs in a separate network namespace. */
   readonly isolate: boolean;
   /** `port` is set if the service hard-codes it. */
-  readonly postgres: { readonly port: number | null; readonly connects: 'at-start' | 'later' | 'never' };
+  readonly postgres: {
+    readonly port: number | null;
+    readonly connects: 'at-start' | 'later' | 'never';
+    /** Set if `at-start` is declared, and not just the default. */
+    readonly mustConnectFirst?: true;
+  };
   readonly kafka: { readonly port: number | null };
   /** How long a difference must persist before it is reported, in milliseconds. */
   readonly recoveryTimeout: number;

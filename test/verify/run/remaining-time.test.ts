@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Baseline } from '../../../src/verify/baseline/baseline.js';
+import type { Schedule } from '../../../src/verify/model/schedule.js';
+import { findComingRuns } from '../../../src/verify/run/progress.js';
 import { RemainingTime } from '../../../src/verify/run/remaining-time.js';
 
 /** Seconds. `wait` is a recovery timeout that starts after the `actual` time. */
@@ -58,4 +61,26 @@ test.each([
 test('reruns that must be alone add up', () => {
   const workload = { started: [5000, 5000], unstarted: [], exclusive: [5000, 5000], running: [] };
   expect(new RemainingTime(12).update(workload, 250)).toBe(10_000);
+});
+
+test('a schedule that waits for a control run, or a stress seed that waits for the others, still takes time', () => {
+  const schedule = (id: string, kind: Schedule['kind'] = 'kill'): Schedule => ({
+    id,
+    kind,
+    feed: { way: 'serial' },
+    faults: [],
+  });
+  const unfinished = [...['1a', '2a', '3a', '4a'].map((id) => schedule(id)), schedule('stress-1', 'stress')];
+  const executor = {
+    baseline: { runs: [{ readsSnapshots: false }] } as unknown as Baseline,
+    startedIds: new Set(['1a', '2a', '3a', 'stress-1']),
+    runs: new Set([
+      { schedule: schedule('1a'), isAlone: false, startedAt: 0 },
+      { schedule: schedule('2a'), isAlone: true, startedAt: null },
+    ]),
+  };
+  expect(findComingRuns(unfinished, executor)).toEqual({
+    parallel: [schedule('3a'), schedule('4a')],
+    exclusive: [schedule('2a'), schedule('stress-1', 'stress')],
+  });
 });

@@ -11,8 +11,10 @@ import type { UnconfirmedFinding } from '../../../src/verify/run/recovery.js';
 import { RunExecutor } from '../../../src/verify/run/run-executor.js';
 import type { Priority, RunQueue } from '../../../src/verify/run/run-queue.js';
 import type { ScheduleRun } from '../../../src/verify/run/run-schedule.js';
-import { type RecoveryPlan, ScheduleRunner } from '../../../src/verify/run/schedule-runner.js';
+import { outOfTimeResult, type RecoveryPlan, ScheduleRunner } from '../../../src/verify/run/schedule-runner.js';
 import type { KnownBug, Service } from '../../../src/verify/service-file/service.js';
+import { createStressSchedule } from '../../../src/verify/stress/selection.js';
+import { scheduleSeverity } from '../../../src/verify/verdict/severity.js';
 import { createChecker, state, table } from '../compare/states.js';
 import { shop } from '../shop.js';
 
@@ -241,4 +243,10 @@ test('a predicted recovery schedule runs once, and is reported only if it is fin
     runs: [same, same],
   };
   expect(await outcomesOf({ usual: [same, same], recoveries })).toEqual(['1+1a: same', '1: same', '2: same']);
+});
+
+test('a stress seed that runs out of time is untested only if the user replays it', () => {
+  const severity = (replay: string[] | null) =>
+    scheduleSeverity(outOfTimeResult(createStressSchedule(1), { replay, shard: null }));
+  expect([['stress-1'], ['stress'], null].map(severity)).toEqual(['inconclusive', 'inconclusive', 'inapplicable']);
 });

@@ -1,6 +1,7 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
 import type { Difference } from '../../../verify/compare/difference.js';
+import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
 import type { UntestedOutcome } from '../../../verify/model/evidence.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
@@ -90,7 +91,8 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   ];
   const patternFixText = fix && words.fixes[fix];
   const fixText = warning ? words.policies.fixes[warning.name] : patternFixText;
-  const ignoreLine = finding?.mayIgnore.length ? listLine('ignore', finding.mayIgnore, view) : null;
+  const ignoreEntries = findIgnoreEntries(representative, bug.reproductions);
+  const ignoreLine = ignoreEntries.length > 0 ? listLine('ignore', ignoreEntries, view) : null;
   return {
     name: placeName !== undefined && isPlaceSpecific[impact] ? words.bug.name(impactLabel, placeName) : impactLabel,
     sentence: sentences.filter(Boolean).join(' '),
@@ -119,6 +121,9 @@ function suggestDeclaration({ outcome }: ScheduleResult): string | null {
 /** Returns the statement or request that the fault hit, with the service's response and log lines. */
 export function collectEvidence(result: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): BugFact[] {
   const finding = scheduleFinding(result);
+  const { outcome } = result;
+  if (outcome.kind === 'policy' && 'log' in outcome.warning && outcome.warning.log?.length)
+    return [logFact(outcome.warning.log.slice(-displayLimits.lastLines))];
   if (!finding) return [];
   const statement = findRelevantStatement(result, finding, baselineSummary, view);
   const isSilentlyStuck = finding.diagnosis.name === 'stuck' && finding.newLogLines.length === 0;
@@ -126,9 +131,33 @@ export function collectEvidence(result: ScheduleResult, baselineSummary: Baselin
   const facts: BugFact[] = [
     { key: 'sql', form: 'data', lines: statement === undefined ? [] : [ellipsize(statement, displayLimits.statement)] },
     { key: 'request', form: 'data', lines: requestTexts(result, finding, baselineSummary, view) },
-    { key: 'log', form: 'data', lines: log.map((line) => ellipsize(line.replaceAll('\t', ' '), displayLimits.log)) },
+    logFact(log),
   ];
   return facts.filter(({ lines }) => lines.length > 0);
+}
+
+function logFact(log: readonly string[]): BugFact {
+  return {
+    key: 'log',
+    form: 'data',
+    lines: log.map((line) => ellipsize(line.replaceAll('\t', ' '), displayLimits.log)),
+  };
+}
+
+/** Returns the `ignore` entries for differences in fields that no input sets, or for a failure in one table alone. */
+export function findIgnoreEntries(
+  result: ScheduleResult,
+  reproductions: readonly ScheduleResult[] = [result],
+): readonly string[] {
+  const mayIgnore = scheduleFinding(result)?.mayIgnore ?? [];
+  const findings = reproductions.flatMap((reproduction) => scheduleFinding(reproduction) ?? []);
+  const differences = findings.flatMap((finding) => finding.differences);
+  const table = differences[0]?.place.name ?? '';
+  const isInOneTable = differences.every(({ place }) => place.kind === 'table' && place.name === table);
+  const isStuck = findings.some(({ diagnosis }) => diagnosis.name === 'stuck');
+  if (mayIgnore.length > 0 || !isInOneTable || isStuck || !wouldFail(result)) return mayIgnore;
+  const entries = [...new Set(differences.flatMap(ignoreEntriesFor))];
+  return entries.includes(table) ? [table] : entries;
 }
 
 /** Returns an additional explanation if the bug's name and sentence are not enough. */
@@ -169,12 +198,15 @@ const relevanceRanks = {
   businessRow: 2,
   eventOrCall: 3,
   changedUuidOrTime: 4,
-  inboxOrOutboxRow: 5,
+  bookkeepingRow: 5,
 };
 
-function sortByRelevance(differences: readonly Difference[], { inboxes, outboxes }: BaselineSummary): Difference[] {
+function sortByRelevance(
+  differences: readonly Difference[],
+  { inboxes, outboxes, bookkeeping = [] }: BaselineSummary,
+): Difference[] {
   const rankOf = (difference: Difference) => {
-    if ([...inboxes, ...outboxes].includes(difference.place.name)) return relevanceRanks.inboxOrOutboxRow;
+    if ([...inboxes, ...outboxes, ...bookkeeping].includes(difference.place.name)) return relevanceRanks.bookkeepingRow;
     if (difference.kind !== 'changed')
       return difference.place.kind === 'table' ? relevanceRanks.businessRow : relevanceRanks.eventOrCall;
     const values = difference.fields.map(({ found }) => found).filter((value) => !isOpaque(value));

@@ -35,7 +35,8 @@ export function bugParagraphs(
       warning: name,
     }[bug.severity];
     const shownKeys = briefFactKeys[bug.severity];
-    const shownFacts = shownKeys ? facts.filter(({ key }) => shownKeys.includes(key)) : facts;
+    const showsLog = bug.representative.outcome.kind === 'policy';
+    const shownFacts = facts.filter(({ key }) => !shownKeys || shownKeys.includes(key) || (showsLog && key === 'log'));
     return [...view.item(`${sign} ${heading}`, 0).map(color), ...view.prose(sentence), ...factLines(shownFacts, view)];
   });
 }

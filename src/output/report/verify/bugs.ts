@@ -11,10 +11,11 @@ import { type Severity, scheduleSeverity } from '../../../verify/verdict/severit
 import { differingPlaces, impactName, scheduleFinding } from '../../../verify/verdict/symptoms.js';
 import { reportedSeverity } from '../../../verify/verdict/verdict.js';
 import { isSameDualWrite } from './dual-writes.js';
+import { findEarlyOffsetTopic } from './early-offset.js';
 import type { SuggestedFix } from './fix-lessons.js';
 import { presentationOf } from './kinds.js';
 import { isExplainedBySkipping } from './skipped-records.js';
-import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
+import { suggestFix, suggestFixForSymptom, suggestPoisonFix } from './suggested-fix.js';
 import type { ReportSubject } from './view.js';
 
 /** One report entry: a failure, a warning about a difference, a suspected bug or a known bug. */
@@ -61,7 +62,9 @@ export function groupIntoBugs(
     results.filter((candidate) => group.some(({ result }) => result === candidate));
   const toBug = (group: readonly Symptom[], known: KnownBug | null): FoundBug => {
     const reproductions = resultsOfGroup(group);
-    const { result: representative, fix } = pickRepresentative(group);
+    const { result: representative, fix: symptomFix } = pickRepresentative(group);
+    const finding = scheduleFinding(representative);
+    const fix = finding ? suggestFix(representative, finding, baselineSummary, subject) : symptomFix;
     return { reproductions, representative, fix, severity: known ? 'known' : worstSeverity(reproductions), known };
   };
   const knownEntryByGroup = matchKnownBugs(knownEntries, groups.map(resultsOfGroup));
@@ -105,8 +108,18 @@ function explainsBug(
     return (
       cause.fix === 'skipped' && reproductions.every((result) => isExplainedBySkipping(result, cause.reproductions))
     );
-  if (fix !== 'dual-write' || cause.fix !== 'dual-write') return false;
   if (cause.known && matchScore(cause.known, reproductions) === 0) return false;
+  const earlyOffsetTopics = (results: readonly ScheduleResult[]) =>
+    results.flatMap((result) => {
+      const finding = scheduleFinding(result);
+      return (finding && findEarlyOffsetTopic(result, finding, baselineSummary)) ?? [];
+    });
+  if (
+    fix === 'offset-first' &&
+    countShared(earlyOffsetTopics(reproductions), earlyOffsetTopics(cause.reproductions)) > 0
+  )
+    return true;
+  if (fix !== 'dual-write' || cause.fix !== 'dual-write') return false;
   return (
     isSameDualWrite(cause.reproductions, reproductions, baselineSummary) ||
     isSameDualWrite(reproductions, cause.reproductions, baselineSummary)
@@ -141,7 +154,7 @@ function toSymptom(result: ScheduleResult, baselineSummary: BaselineSummary, sub
     result,
     impact: impactName(result),
     trigger: scheduleTrigger(result.schedule),
-    fix: finding ? suggestFix(result, finding, baselineSummary, subject) : suggestPoisonFix(result),
+    fix: finding ? suggestFixForSymptom(result, finding, baselineSummary, subject) : suggestPoisonFix(result),
     places: differingPlaces(result),
     faultedPlaces: findFaultedPlaces(result.schedule, baselineSummary),
   };

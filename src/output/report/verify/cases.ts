@@ -43,7 +43,7 @@ export function toSuiteSummary(verification: ReportedVerification, view: ReportV
     const { schedule, milliseconds } = result;
     const code = outcomeName(result);
     const severity = effectiveSeverity(bugs, result);
-    const questions = result.questions.flatMap((question) => questionDetails(question, view));
+    const questions = questionDetails(result.questions, view).flat();
     const text = joinText(outcomeSentence(result, view), [
       ...(baselineSummary ? outcomeDetails(result, baselineSummary, view) : []),
       ...questions,

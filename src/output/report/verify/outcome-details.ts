@@ -1,8 +1,9 @@
+import type { Difference } from '../../../verify/compare/difference.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import { type Feed, isOverlapFeed, replayId } from '../../../verify/model/schedule.js';
 import { isUntested } from '../../../verify/verdict/severity.js';
-import { collectEvidence } from './bug-entry.js';
+import { collectEvidence, findIgnoreEntries } from './bug-entry.js';
 import { factLines } from './bug-lines.js';
 import { suggestIgnore, suggestionLines } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
@@ -47,6 +48,7 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
     const advice = view.prose(`${words.policies.fixes[warning.name]} ${words.ifIntended}`);
     return [
       ...observationLines,
+      ...factLines(collectEvidence(result, baselineSummary, view), view),
       ...advice,
       ...suggestionLines({ lines: [policyLine(warning)] }, view),
       ...commandsFor(null),
@@ -54,7 +56,9 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   }
   const finding = outcome.kind === 'out-of-time' ? outcome.unconfirmed : outcome.finding;
   if (!finding) return [];
-  const { diagnosis, differences } = finding;
+  const { diagnosis } = finding;
+  const rank = ({ place }: Difference) => Number(baselineSummary.bookkeeping?.includes(place.name) ?? false);
+  const differences = finding.differences.toSorted((one, other) => rank(one) - rank(other));
   const fix = suggestFix(result, finding, baselineSummary, subject);
   const timelineSummary = summarizeTimeline(result, finding.input, view);
   const explanation = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
@@ -69,8 +73,9 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   lines.push(...factLines(evidence, view));
   if (diagnosis.name === 'stuck' || (isReplay && finding.log.length > 0)) lines.push(...view.log(finding.log));
   if (fix) lines.push(...view.prose(words.fixes[fix]));
-  if (finding.mayIgnore.length > 0)
-    lines.push(...view.prose(words.mayIgnore), ...suggestionLines(suggestIgnore(finding.mayIgnore, view), view));
+  const ignoreEntries = findIgnoreEntries(result);
+  if (ignoreEntries.length > 0)
+    lines.push(...view.prose(words.mayIgnore), ...suggestionLines(suggestIgnore(ignoreEntries, view), view));
   return [...lines, ...commandsFor(fix)];
 }
 

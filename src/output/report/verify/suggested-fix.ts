@@ -6,6 +6,7 @@ import { isConsumerFault } from '../../../verify/model/consumer-fault.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { firstFaultPoint, isOverlapFeed, type Schedule, type SideEffect } from '../../../verify/model/schedule.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
+import { findEarlyOffsetTopic } from './early-offset.js';
 import {
   createFixContext,
   differingBusinessTables,
@@ -27,6 +28,34 @@ import type { ReportSubject } from './view.js';
 
 /** Suggests a fix for a finding, or returns null if the timeline matches no known bug pattern. */
 export function suggestFix(
+  result: ScheduleResult,
+  finding: Finding,
+  baselineSummary: BaselineSummary,
+  subject: ReportSubject,
+): SuggestedFix | null {
+  if (findEarlyOffsetTopic(result, finding, baselineSummary) !== null) return 'offset-first';
+  const fix = suggestFixForSymptom(result, finding, baselineSummary, subject);
+  if (fix !== 'repeated-request' || repeatsRequest(result, baselineSummary)) return fix;
+  const context = createFixContext(result, finding, baselineSummary, subject);
+  const mayBeLaterWork = context?.baselineEffects.slice(1).some((effect) => writesDifferingPlace(effect, context));
+  return mayBeLaterWork ? null : fix;
+}
+
+/** Whether a request or its first transaction ran twice. */
+function repeatsRequest({ timeline }: ScheduleResult, { sites }: BaselineSummary): boolean {
+  const inputs = timeline.filter((event) => event.kind === 'input');
+  const expectedEffects = inputs
+    .flatMap(({ index }) => sites.filter(({ input }) => input === index))
+    .map(({ change }) => change);
+  return inputs.some(({ index, isRepeat }) => {
+    const isFirst = (effect: SideEffect) =>
+      isSameSideEffect(effect, sites.find(({ input }) => input === index)?.change ?? null);
+    return isRepeat || sideEffectsIn(timeline).filter(isFirst).length > expectedEffects.filter(isFirst).length;
+  });
+}
+
+/** Looks only at the events around the fault. `known` entries refer to the groups that these suggestions form. */
+export function suggestFixForSymptom(
   result: ScheduleResult,
   finding: Finding,
   fullBaseline: BaselineSummary,

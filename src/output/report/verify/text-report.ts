@@ -140,9 +140,9 @@ export class TextReport {
       ...this.#gap({ isShort: isRepeatedBug && questions.length === 0 }),
       ...outcomeHeading(result, view, sameAsId),
       ...(isRepeatedBug ? [] : outcomeDetails(result, baselineSummary, view)),
-      ...questions.flatMap((question) => [
+      ...questionDetails(questions, view).flatMap((details) => [
         ...view.prose(view.words.question.heading),
-        ...questionDetails(question, view),
+        ...details,
       ]),
     ]);
   }

@@ -17,7 +17,7 @@ import { itemText } from './differences.js';
 import { inputText, serverNames, sideEffectText, statementText } from './phrases.js';
 import { ellipsize, type ReportView } from './view.js';
 
-const displayLimits = { lines: 400, rows: 6, call: 160, updatedValue: 28 };
+const displayLimits = { lines: 400, stressLines: 80, rows: 6, call: 160, updatedValue: 28 };
 const signByRowChange = { insert: '+', update: '~', delete: '-', truncate: '-' };
 
 /** Describes the timeline events of one schedule. Events must be passed in order. */
@@ -159,20 +159,33 @@ export class TimelineNarrator {
   }
 }
 
-export function timelineLines({ start, timeline }: ScheduleResult, view: ReportView): string[] {
+/** A long timeline loses its middle, because the ending shows how the service recovered. */
+export function timelineLines({ schedule, start, timeline }: ScheduleResult, view: ReportView): string[] {
   const narrator = new TimelineNarrator(start, view);
   const formatTime = (milliseconds: number) => (milliseconds / 1000).toFixed(3);
   const width = formatTime(timeline.at(-1)?.at ?? 0).length;
   const wrap = (text: string, indent: number) => wrapValue(text, view.columns - indent);
-  const lines: string[] = [];
-  for (const [index, timelineEvent] of timeline.entries()) {
-    if (lines.length >= displayLimits.lines)
-      return [...lines, ...view.prose(view.words.narration.omittedEvents(timeline.length - index))];
-    for (const [lineIndex, entry] of narrator.describe(timelineEvent).entries()) {
-      const [sign, text, tone] = entry;
+  const blocks = timeline.map((timelineEvent) =>
+    narrator.describe(timelineEvent).flatMap(([sign, text, tone], lineIndex) => {
       const time = (lineIndex === 0 ? formatTime(timelineEvent.at) : '').padStart(width);
-      lines.push(...renderServeLine({ stamp: { time, sign }, text, tone }, view.paint, wrap));
-    }
-  }
-  return lines;
+      return renderServeLine({ stamp: { time, sign }, text, tone }, view.paint, wrap);
+    }),
+  );
+  const limit = schedule.kind === 'stress' ? displayLimits.stressLines : displayLimits.lines;
+  if (view.subject.isVerbose || blocks.flat().length <= limit) return blocks.flat();
+  const headEnd = countFitting(blocks, limit / 2);
+  const tailStart = blocks.length - countFitting(blocks.toReversed(), limit / 2);
+  return [
+    ...blocks.slice(0, headEnd).flat(),
+    ...view.prose(view.words.narration.omittedEvents(tailStart - headEnd)),
+    ...blocks.slice(tailStart).flat(),
+  ];
+}
+
+function countFitting(blocks: readonly (readonly string[])[], maxLines: number): number {
+  let lineCount = 0;
+  return blocks.findIndex(({ length }) => {
+    lineCount += length;
+    return lineCount > maxLines;
+  });
 }

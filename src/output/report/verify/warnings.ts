@@ -92,51 +92,63 @@ export function lateWarnings(verification: ReportedVerification, view: ReportVie
   ];
 }
 
+/** All bookkeeping tables make one question, so that one line answers it. */
+const questionKey = ({ entry, bookkeeping }: Question): string => (bookkeeping ? '' : entry);
+
 /** A paragraph for each question, however many schedules raise it. */
 export function questionLines(results: readonly ScheduleResult[], view: ReportView): string[][] {
   const askedQuestions = results.flatMap(({ schedule, questions }) =>
     questions.map((question) => ({ id: schedule.id, question })),
   );
-  return [...groupBy(askedQuestions, ({ question }) => question.entry).values()].flatMap((occurrences) => {
-    const [first] = occurrences;
-    if (!first) return [];
-    const ids = occurrences.map(({ id }) => id);
+  return [...groupBy(askedQuestions, ({ question }) => questionKey(question)).values()].map((occurrences) => {
+    const ids = [...new Set(occurrences.map(({ id }) => id))];
     const idList = view.truncateList(ids, maxListedIds).join(', ');
     const sentence = `${view.words.names.question} (${idList}): ${view.words.question.heading}`;
-    return [warningLines({ sentence, details: questionDetails(first.question, view) }, view)];
+    const questions = occurrences.map(({ question }) => question);
+    return warningLines({ sentence, details: questionDetails(questions, view).flat() }, view);
   });
 }
 
-/** Formats the baseline and actual values, and the `ignore` and `compare` lines that would answer the question. */
-export function questionDetails(openQuestion: Question, view: ReportView): string[] {
+/** Formats each question: the baseline and actual values, and the `ignore` and `compare` lines that would answer it. */
+export function questionDetails(questions: readonly Question[], view: ReportView): string[][] {
   const { question } = view.words;
-  const { text, ifHarmlessLine, ifBugLine } = explainQuestion(openQuestion, view);
-  return [
-    ...differenceLines(openQuestion.differences, view),
-    ...view.prose(text),
-    ...view.prose(question.ifHarmless),
-    ...view.code([ifHarmlessLine]),
-    ...view.prose(question.ifBug),
-    ...view.code([ifBugLine]),
-  ];
+  const distinctQuestions = [...groupBy(questions, ({ entry }) => entry).values()].flatMap((group) =>
+    group.slice(0, 1),
+  );
+  return [...groupBy(distinctQuestions, questionKey).values()].map((parts) => {
+    const { text, ifHarmlessLine, ifBugLine } = explainQuestion(parts, view);
+    const differences = parts.flatMap((part) => part.differences);
+    return [
+      ...differenceLines(differences, view),
+      ...view.prose(text),
+      ...view.prose(question.ifHarmless),
+      ...view.code([ifHarmlessLine]),
+      ...view.prose(question.ifBug),
+      ...view.code([ifBugLine]),
+    ];
+  });
 }
 
-function explainQuestion({ entry, isByName, isOfGrouping, command }: Question, view: ReportView) {
+function explainQuestion(parts: readonly Question[], view: ReportView) {
   const { question } = view.words;
+  const command = parts[0]?.command;
   if (command !== undefined)
     return {
       text: question.partialCommand(inputText(command, view)),
       ifHarmlessLine: 'atomic: false',
       ifBugLine: 'atomic: true',
     };
-  let reason: string = question.bySimilarity;
-  if (isOfGrouping) reason = question.byGrouping;
-  else if (isByName) reason = question.byName;
-  else if (entry.startsWith(orderPrefix)) reason = question.byOrder;
+  const reasons = parts.map(({ entry, isByName, isOfGrouping, bookkeeping }) => {
+    if (bookkeeping) return question.byBookkeeping[bookkeeping];
+    if (isOfGrouping) return question.byGrouping;
+    if (isByName) return question.byName;
+    return entry.startsWith(orderPrefix) ? question.byOrder : question.bySimilarity;
+  });
+  const entries = parts.map(({ entry }) => entry);
   return {
-    text: `${reason} ${question.howToAnswer(view.service.file)}`,
-    ifHarmlessLine: listLine('ignore', [entry], view),
-    ifBugLine: listLine('compare', [entry], view),
+    text: [...new Set(reasons), question.howToAnswer(view.service.file)].join(' '),
+    ifHarmlessLine: listLine('ignore', entries, view),
+    ifBugLine: listLine('compare', entries, view),
   };
 }
 

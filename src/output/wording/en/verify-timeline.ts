@@ -130,7 +130,7 @@ export const narration = {
   },
   removed: (member: string, group: string) => `${member} is removed from group ${group}`,
   exited: (process: string, status: string) => `the process ${process} exits unexpectedly (${status}) and is restarted`,
-  omittedEvents: (count: number) => `${count} more events are not shown`,
+  omittedEvents: (count: number) => `${count} more events are not shown; --verbose shows all`,
 
   /** Messages used only by the HTML report. */
   page: {

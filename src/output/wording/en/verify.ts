@@ -130,6 +130,11 @@ export const verify = {
     bySimilarity: 'It looks like a harmless duplicate or internal metadata, but it could be business data.',
     byOrder:
       'Only the order of key-value pairs differs. That is harmless in a Protobuf map, but may matter in a repeated field.',
+    byBookkeeping: {
+      attempts:
+        'This looks like an attempt log: it records when jobs are claimed or released, and has no data from the input.',
+      scratch: 'These look like leftover scratch rows: the baseline creates and deletes them, and their work is done.',
+    },
     byGrouping: 'It may only mean that the service processed several inputs in one batch.',
     howToAnswer: (file: string | null) => `To answer, add one line to ${file ?? 'a service file'}.`,
     partialCommand: (input: string) =>

@@ -39,7 +39,7 @@ export const bug: typeof en = {
     lesson: 'Урок',
     shownBy: 'Расписания',
     replay: 'Повтор',
-    ifHarmless: 'Если безвредно',
+    ifHarmless: 'Если не баг',
     ifIntended: 'Если задумано',
     accept: 'Принять',
   },

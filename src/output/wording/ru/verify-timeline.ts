@@ -127,7 +127,7 @@ export const narration = {
   },
   removed: (member, group) => `${member} исключён из группы ${group}`,
   exited: (process, status) => `процесс ${process} завершился сам (${status}) и запускается снова`,
-  omittedEvents: (count) => `не показано событий: ${count}`,
+  omittedEvents: (count) => `не показано событий: ${count}; все покажет --verbose`,
 
   page: {
     summary: 'Это расписание выполнял настоящий сервис. На схеме то, что видели его серверы.',

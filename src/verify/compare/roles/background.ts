@@ -5,7 +5,7 @@ import type { BaselineAnalysis } from './baseline-analysis.js';
 
 type Commit = readonly RowChange[];
 
-function changedColumns({ before, after }: RowChange): number[] {
+export function changedColumns({ before, after }: RowChange): number[] {
   return before && after ? after.flatMap((value, index) => (value === before[index] ? [] : index)) : [];
 }
 

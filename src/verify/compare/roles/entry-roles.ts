@@ -28,6 +28,7 @@ export function inferEntryRole(entry: Entry, evidence: RoleEvidence): Role<Ignor
     if (newlyFilledColumn) return role('note', 'name', valueEntry(place, { ...newlyFilledColumn, text: anyValue }));
     return status ? role('note', 'name', valueEntry(place, status)) : null;
   }
+  if (evidence.attemptLogs.hasLateRow(entry)) return role('attempts', 'likeness');
   if (isSpringRetry(entry)) return role('retries', 'library');
   const isConsumedTopic = !table && observed.observations.readTopics.includes(place.name);
   if (isConsumedTopic && evidence.messages.containsWholeMessage(entry.leaves)) return role('retries', 'observation');

@@ -72,6 +72,11 @@ function inferColumnRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence): Infe
   const { table } = entry;
   if (!table || !leaf.column) return null;
   if (evidence.background.hasColumn(table, leaf.column.name)) return { kind: 'background', source: 'observation' };
+  // A reference to a worker's registration changes with every restart.
+  const target = evidence.observed.tables.find(({ name }) => name === leaf.column?.references?.table);
+  const isClaim = evidence.observed.isIntermediateValue(entry, { ...leaf, text: null });
+  if (target && isClaim && evidence.background.hasTable(target) && evidence.attemptLogs.jobTables.includes(table.name))
+    return { kind: 'bookkeeping', source: 'observation' };
   const messageTable = evidence.messageTables.tables.get(table.name);
   const isGuessedOutbox = messageTable?.kind === 'unsent-outbox' && messageTable.source !== 'observation';
   if (!messageTable || isGuessedOutbox) return null;

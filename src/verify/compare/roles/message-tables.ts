@@ -291,7 +291,7 @@ export class MessageTables {
   }
 
   /** Whether the row has a number from the input in a separate column that is neither a key nor an id. */
-  private hasAmountColumn(row: Entry): boolean {
+  hasAmountColumn(row: Entry): boolean {
     return row.leaves.some(
       (leaf) =>
         leaf.type === 'number' &&

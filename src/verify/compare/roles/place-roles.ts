@@ -18,6 +18,8 @@ export function inferPlaceRole(
   const isIgnorableTable = table !== null && !isCompared;
   if (isIgnorableTable && isToolTable(table)) return { kind: 'tooling', source: 'library' };
   if (isIgnorableTable && evidence.background.hasTable(table)) return { kind: 'background', source: 'observation' };
+  if (isIgnorableTable && evidence.attemptLogs.tables.includes(table.name))
+    return { kind: 'attempts', source: 'likeness' };
 
   const messageTable = table && evidence.messageTables.tables.get(table.name);
   if (messageTable) return { kind: messageTable.kind, source: messageTable.source };

@@ -1,5 +1,7 @@
+import type { Place } from '../difference.js';
 import { type Entry, type Leaf, placeKey } from '../entries.js';
 import { addTo } from '../groups.js';
+import { AttemptLogs } from './attempt-logs.js';
 import { BackgroundWrites } from './background.js';
 import type { BaselineAnalysis } from './baseline-analysis.js';
 import { GeneratedValues } from './generated.js';
@@ -15,6 +17,7 @@ export class RoleEvidence {
   readonly messages: MessageIndex;
   readonly messageTables: MessageTables;
   readonly background: BackgroundWrites;
+  readonly attemptLogs: AttemptLogs;
   /** For each link, the entries of the first run that contain it, including deleted rows. */
   private readonly entriesByLink = new Map<string, Entry[]>();
   private readonly rowKeys = new Set<string>();
@@ -34,6 +37,11 @@ export class RoleEvidence {
       const keys = row.leaves.filter(({ column }) => column?.isKey);
       for (const link of this.messages.entryLinks(row, keys)) this.rowKeys.add(link);
     }
+    this.attemptLogs = new AttemptLogs(this);
+  }
+
+  placesWith(link: string): Place[] {
+    return this.entriesByLink.get(link)?.map(({ place }) => place) ?? [];
   }
 
   isStored(link: string): boolean {

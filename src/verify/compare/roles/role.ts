@@ -20,7 +20,16 @@ export const isHeuristic = ({ source }: Role): boolean => source === 'name' || s
 /** Decides whether a comparison applies a role. */
 export type RoleFilter = (role: Role) => boolean;
 
-const IGNORED_KINDS = ['ignored', 'tooling', 'background', 'bookkeeping', 'transport', 'retries', 'note'] as const;
+const IGNORED_KINDS = [
+  'ignored',
+  'tooling',
+  'background',
+  'bookkeeping',
+  'transport',
+  'retries',
+  'note',
+  'attempts',
+] as const;
 
 /**
  * The roles whose values are not compared:
@@ -29,7 +38,8 @@ const IGNORED_KINDS = ['ignored', 'tooling', 'background', 'bookkeeping', 'trans
  * - `background` is also written while the service is idle;
  * - `bookkeeping` is processing metadata in a row, such as an attempt count, and `transport` is the same in a record;
  * - `retries` is a record that the service sends itself to retry a message;
- * - `note` is a log entry about a request, a failed attempt or a duplicate.
+ * - `note` is a log entry about a request, a failed attempt or a duplicate;
+ * - `attempts` is written when a job is claimed or released, and has no business data.
  */
 export type IgnoredKind = (typeof IGNORED_KINDS)[number];
 

@@ -1,8 +1,8 @@
 import type { Table } from '../../model/state.js';
 import type { Place } from '../difference.js';
-import { type Entry, fieldKey, type Leaf, placeKey } from '../entries.js';
+import { type Entry, fieldKey, isWholeColumn, type Leaf, placeKey } from '../entries.js';
 import type { Fact, ValuePart } from '../facts.js';
-import type { BaselineAnalysis } from './baseline-analysis.js';
+import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
 import { callSignature, inferCallRole } from './call-roles.js';
 import { anyValue, ComparisonRules, duplicatesEntry, orderPrefix, valueEntry } from './comparison-rules.js';
 import { holdsDeadLetter } from './dead-letters.js';
@@ -43,7 +43,11 @@ export class Roles {
 
   constructor(
     private readonly observed: BaselineAnalysis,
-    lists: { readonly ignore: readonly string[]; readonly compare: readonly string[] },
+    private readonly lists: {
+      readonly ignore: readonly string[];
+      readonly compare: readonly string[];
+      readonly forgetsIgnoredTables?: boolean;
+    },
     clock: () => number,
   ) {
     this.evidence = new RoleEvidence(observed, clock);
@@ -68,10 +72,52 @@ export class Roles {
     return this.placeRoles.get(placeKey(place))?.kind ?? 'work';
   }
 
+  /** An ignored inbox, outbox or queue is still one, because `ignore` must not change where faults are injected. */
   tablesWithRole(...kinds: PlaceRole['kind'][]): string[] {
-    return this.observed.tables.flatMap(({ name }) =>
-      kinds.includes(this.kindOf({ kind: 'table', name })) ? name : [],
+    return this.observed.tables.flatMap(({ name }) => {
+      const kind = this.kindOf({ kind: 'table', name });
+      const isHidden =
+        kind === 'ignored' && !this.lists.forgetsIgnoredTables && !this.evidence.attemptLogs.tables.includes(name);
+      const hiddenKind = isHidden ? this.evidence.messageTables.tables.get(name)?.kind : null;
+      return kinds.some((wanted) => wanted === kind || wanted === hiddenKind) ? name : [];
+    });
+  }
+
+  /** Whether each input deletes the rows that it inserts. A row that holds an amount or awaits a relay is not scratch. */
+  holdsScratchRows(name: string): boolean {
+    const { newRows, entries, observations } = this.observed;
+    const place = { kind: 'table', name } as const;
+    const kind = this.kindOf(place);
+    const awaitsRelay = kind === 'unsent-outbox' || (kind === 'outbox' && observations.polled.includes(name));
+    if (awaitsRelay || this.compare.hasPlace(place) || entries.flat().some(({ table }) => table?.name === name))
+      return false;
+    return (
+      newRows
+        .get(name)
+        ?.every(({ isDeleted, last }) => isDeleted && !this.evidence.messageTables.hasAmountColumn(last)) ?? false
     );
+  }
+
+  /** Returns the tables that are known or likely to hold no business data. */
+  bookkeepingTables(): string[] {
+    const ignoredTables = this.tablesWithRole('ignored', 'tooling', 'background', 'note', 'attempts');
+    const isBookkeeping = (name: string) =>
+      ignoredTables.includes(name) || this.holdsOnlyMessages({ kind: 'table', name }) || this.holdsScratchRows(name);
+    return this.observed.tables.map(({ name }) => name).filter(isBookkeeping);
+  }
+
+  /** Returns a sort key for tables: first those with input data in plain columns, and the bookkeeping last. */
+  createTableRanking(): (table: string) => number {
+    const { tables, newRows } = this.observed;
+    const bookkeeping = this.bookkeepingTables();
+    const hasData = ({ last }: NewRow) =>
+      last.leaves.some(
+        (leaf) => isWholeColumn(leaf) && !isIdName(leaf.name) && this.observed.knownValues.isInputData(leaf),
+      );
+    const businessTables = tables.filter(
+      (table) => this.observed.isUpdated(table) || newRows.get(table.name)?.some(hasData),
+    );
+    return (table) => (bookkeeping.includes(table) ? 2 : Number(!businessTables.some(({ name }) => name === table)));
   }
 
   /** Returns each pair of an outbox and a topic or stub that its rows are sent to. */

@@ -50,7 +50,10 @@ export class SideEffectInjection extends Injection {
             operation: 'commit',
             times,
             fault: this.#wireFault(action.isPersistent ? errorCategories.lasting : errorCategories.passing),
-            shouldInject: ({ rows }) => !action.isExempt?.(rowTexts(rows)) && this.#matches(toCommitEffect(rows)),
+            shouldInject: (commit) => {
+              const rows = journal.periodicRows.filterCommit(commit.rows);
+              return rows !== null && !action.isExempt?.(rowTexts(rows)) && this.#matches(toCommitEffect(rows));
+            },
           }),
         );
         break;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RowChange } from '../../../../src/common/model/sql.js';
-import { buildBugEntry, collectEvidence } from '../../../../src/output/report/verify/bug-entry.js';
+import { buildBugEntry, collectEvidence, findIgnoreEntries } from '../../../../src/output/report/verify/bug-entry.js';
 import { groupIntoBugs } from '../../../../src/output/report/verify/bugs.js';
 import { listLines } from '../../../../src/output/report/verify/opening.js';
 import { buildMapRows } from '../../../../src/output/report/verify/page/map-rows.js';
@@ -8,9 +8,10 @@ import { suggestFix } from '../../../../src/output/report/verify/suggested-fix.j
 import { timelineLines } from '../../../../src/output/report/verify/timeline.js';
 import { briefTimeline } from '../../../../src/output/report/verify/timeline-summary.js';
 import { ReportView } from '../../../../src/output/report/verify/view.js';
-import { questionDetails } from '../../../../src/output/report/verify/warnings.js';
+import { questionDetails, questionLines } from '../../../../src/output/report/verify/warnings.js';
 import { collapseBackgroundCommits } from '../../../../src/verify/run/background-commits.js';
-import { changes, does, made, ofFile } from './result-fixtures.js';
+import { toKnownBug } from '../../../../src/verify/verdict/known.js';
+import { changes, differs, does, made, ofFile, rows } from './result-fixtures.js';
 import { sketches } from './sketches.js';
 
 const view = new ReportView(ofFile, 'en');
@@ -46,7 +47,7 @@ test('heartbeats take one entry in the timeline, and none in its summary', () =>
   const renewal: RowChange = { table: 'leader', kind: 'update', before: ['1'], after: ['2'] };
   const sketch = sketches['new-id'];
   const steps = sketch.steps.flat().map((step) => [step, ...Array(50).fill(does.commit([renewal]))]);
-  const result = collapseBackgroundCommits(made({ ...sketch, steps }).result, ['leader']);
+  const result = collapseBackgroundCommits(made({ ...sketch, steps }).result, { idleWrites: ['leader'] });
   const text = timelineLines(result, view).join(' ').replace(/\s+/g, ' ');
   expect({ summary: briefTimeline(result, 2, view), entries: text.match(/\(UPDATE leader\).*?\)/g) }).toEqual({
     summary: briefTimeline(made(sketch).result, 2, view),
@@ -80,7 +81,7 @@ test('an unreclaimed lease names its column, and says that a rare sweeper looks 
 
 test('the question about a Protobuf map offers a line for each answer', () => {
   const question = { entry: 'order of orders.value.4', isByName: false, differences: [] };
-  expect(questionDetails(question, view)).toMatchInlineSnapshot(`
+  expect(questionDetails([question], view).flat()).toMatchInlineSnapshot(`
     [
       "  Only the order of key-value pairs differs. That is harmless in a Protobuf map,",
       "  but may matter in a repeated field. To answer, add one line to service.yaml.",
@@ -90,4 +91,78 @@ test('the question about a Protobuf map offers a line for each answer', () => {
       "    compare: ["order of orders.value.4"]",
     ]
   `);
+});
+
+test('an early offset commit is one bug wherever the service stops, and earlier `known` entries still accept it', () => {
+  const early = { ...sketches['offset-first'], usual: [changes.offset, changes.work, changes.produce] };
+  const { result: lost, baselineSummary } = made(early);
+  const { result: halfDone } = made({
+    ...early,
+    id: '2a',
+    at: 1,
+    diagnosis: { name: 'half-done', event: 'lost' },
+    differences: [differs.missing('topic', 'order-events')],
+    steps: [does.record(), does.offset(), does.commit(rows.work), does.service('killed', 'restarted')],
+  });
+  const group = (...accepted: (typeof lost)[][]) => {
+    const service = { ...ofFile.service, known: accepted.map((results) => toKnownBug(results)!) };
+    return groupIntoBugs([halfDone, lost], baselineSummary, { ...ofFile, service }).map(
+      ({ severity, fix, reproductions }) => `${severity} ${fix} ×${reproductions.length}`,
+    );
+  };
+  expect([group(), group([lost, halfDone]), group([lost], [halfDone])]).toEqual([
+    ['failed offset-first ×2'],
+    ['known offset-first ×2'],
+    ['known offset-first ×1', 'known offset-first ×1'],
+  ]);
+});
+
+test('a request that ran once is not blamed for a duplicate that a later commit may have written', () => {
+  const steps = [does.request, does.commit(rows.order), does.fault(changes.order, 'lost-reply')];
+  const { result, finding, baselineSummary } = made({
+    ...sketches['repeated-request'],
+    usual: [changes.order, changes.withOutbox],
+    steps,
+  });
+  expect(suggestFix(result, finding, baselineSummary, ofFile)).toBeNull();
+});
+
+test('only a failure in one table shows how to ignore it', () => {
+  const audit = differs.extra('table', 'audit');
+  const cases = [
+    [audit],
+    [differs.field('note', 'a', 'b')],
+    [audit, differs.extra('table', 'orders')],
+    [differs.extra('stub', 'bank')],
+  ];
+  expect(cases.map((differences) => findIgnoreEntries(made({ ...sketches['no-inbox'], differences }).result))).toEqual([
+    ['audit'],
+    ['stock.note'],
+    [],
+    [],
+  ]);
+});
+
+test('all bookkeeping tables make one question', () => {
+  const results = (['attempts', 'scratch'] as const).map((bookkeeping) => ({
+    ...made(sketches['no-inbox']).result,
+    questions: [
+      { entry: bookkeeping, isByName: false, bookkeeping, differences: [differs.extra('table', bookkeeping)] },
+    ],
+  }));
+  expect(questionLines(results, view)).toMatchInlineSnapshot();
+});
+
+test('a long stress timeline keeps its ending', () => {
+  const steps = [does.request, ...Array(500).fill(does.call), does.exit];
+  const lines = timelineLines(made({ ...sketches['no-inbox'], kind: 'stress', steps }).result, view);
+  expect([lines.length, lines[0], lines[40], lines.at(-1)]).toMatchInlineSnapshot();
+});
+
+test('the retention warning shows the output of the process', () => {
+  const { result, baselineSummary } = made(sketches['no-inbox']);
+  const warning = { name: 'stops-after-retention', process: 'api', log: ['Error: out of range'] } as const;
+  expect(
+    collectEvidence({ ...result, outcome: { kind: 'policy', warning, isAccepted: false } }, baselineSummary, view),
+  ).toEqual([{ key: 'log', form: 'data', lines: warning.log }]);
 });

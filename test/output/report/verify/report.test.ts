@@ -390,7 +390,9 @@ test('Protobuf values are shown as fields, and other binary values as raw bytes'
 });
 
 test('the "atomic" key resolves the question about a partially failed command', () => {
-  const lines = questionDetails({ ...question, command: 2 }, new ReportView(ofFile, 'en')).map((line) => line.trim());
+  const lines = questionDetails([{ ...question, command: 2 }], new ReportView(ofFile, 'en'))
+    .flat()
+    .map((line) => line.trim());
   expect(lines.slice(-4)).toEqual(['If it is harmless:', 'atomic: false', 'If it is a bug:', 'atomic: true']);
 });
 

@@ -1,0 +1,33 @@
+// A scratch row, such as a workflow's checkpoint, is created and deleted while the service handles one input.
+
+import type { State } from '../model/state.js';
+import { findDeletedRows } from './deleted-rows.js';
+import type { Difference, Question } from './difference.js';
+import { groupBy } from './groups.js';
+import type { Roles } from './roles/roles.js';
+
+/**
+ * Returns a question for each table if the work is done and only scratch rows remain, and otherwise nothing. Ask only
+ * after the recovery timeout: until then, such a row may be a job that is about to run again.
+ */
+export function leftoverQuestions(
+  roles: Roles,
+  { expected, differences }: { readonly expected: State; readonly differences: readonly Difference[] },
+  found: State,
+): Question[] {
+  const countCreated = (state: State, name: string) =>
+    state.tables.flatMap((table) => (table.name === name ? [...table.rows, ...findDeletedRows(state, table)] : []))
+      .length;
+  const isLeftover = ({ kind, place }: Difference) => {
+    if (kind !== 'extra' || place.kind !== 'table' || !roles.holdsScratchRows(place.name)) return false;
+    // If an outbox got more rows than in the baseline, one of them was never sent.
+    return roles.kindOf(place) !== 'outbox' || countCreated(found, place.name) <= countCreated(expected, place.name);
+  };
+  if (!differences.every(isLeftover)) return [];
+  return [...groupBy(differences, ({ place }) => place.name)].map(([entry, rows]) => ({
+    entry,
+    isByName: false,
+    bookkeeping: 'scratch',
+    differences: rows,
+  }));
+}

@@ -1,0 +1,113 @@
+// Detects the tables in which a job queue logs its attempts. A correct retry adds rows to them.
+
+import type { Table } from '../../model/state.js';
+import type { Place } from '../difference.js';
+import { type Entry, isWholeColumn, type Leaf } from '../entries.js';
+import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
+import type { MessageTables } from './message-tables.js';
+import { isInputLink, type MessageIndex } from './messages.js';
+import { isIdName } from './names.js';
+
+interface LogEvidence {
+  readonly observed: BaselineAnalysis;
+  readonly messages: MessageIndex;
+  readonly messageTables: MessageTables;
+  placesWith(link: string): Place[];
+}
+
+export class AttemptLogs {
+  readonly tables: readonly string[];
+  readonly jobTables: readonly string[];
+
+  constructor(private readonly evidence: LogEvidence) {
+    const { tables } = evidence.observed;
+    this.jobTables = tables.flatMap(({ name }) => (this.holdsJobs(name) ? name : []));
+    this.tables = tables.flatMap((table) =>
+      this.jobTables.some((jobs) => this.isLogOf(jobs, table)) ? table.name : [],
+    );
+  }
+
+  /** Whether a row in a table that the baseline never writes only logs a job's attempt, or sums up an attempt log. */
+  hasLateRow(row: Entry): boolean {
+    const { observed } = this.evidence;
+    const targets = row.leaves.flatMap(({ column }) => column?.references?.table ?? []);
+    // A count may equal an input number by chance.
+    const isInput = (leaf: Leaf) =>
+      leaf.type === 'number'
+        ? !leaf.column?.sequence && observed.knownValues.isInputAs(leaf.name, leaf.text ?? '')
+        : observed.knownValues.isInputData(leaf);
+    if (!row.table || observed.writtenPlaces.has(`table ${row.place.name}`) || row.leaves.some(isInput)) return false;
+    if (targets.length > 0) return targets.every((name) => this.jobTables.includes(name));
+    const logLeaves = this.tables.flatMap((name) => this.rowsOf(name)).flatMap(({ first }) => first.leaves);
+    const isInLog = ({ name, text }: Leaf) => logLeaves.some((leaf) => leaf.name === name && leaf.text === text);
+    const hasOnlyLogColumns = row.leaves.every(
+      (leaf) => (leaf.type === 'number' && !isIdName(leaf.name)) || logLeaves.some(({ name }) => name === leaf.name),
+    );
+    return hasOnlyLogColumns && row.leaves.some((leaf) => /^\D{2,}$/.test(leaf.text ?? '') && isInLog(leaf));
+  }
+
+  private rowsOf(table: string): readonly NewRow[] {
+    return this.evidence.observed.newRows.get(table) ?? [];
+  }
+
+  /** A table of orders with a status is a queue too, but a row that refers to it is business data. */
+  private holdsJobs(table: string): boolean {
+    const { observed, messageTables } = this.evidence;
+    const isInput = (leaf: Leaf) => observed.knownValues.isInputData(leaf);
+    const isJob = ({ first, isMarked, isDeleted }: NewRow) => {
+      const isPayloadOnly =
+        messageTables.tables.get(table)?.holdsOnlyMessages || !first.leaves.filter(isWholeColumn).some(isInput);
+      const hasBusinessRow = observed.tables.some(({ name }) => name !== table && this.hasInput(name));
+      return isMarked && (isDeleted || (isPayloadOnly && hasBusinessRow));
+    };
+    return this.rowsOf(table).length > 0 && this.rowsOf(table).every(isJob);
+  }
+
+  private isLogOf(jobs: string, table: Table): boolean {
+    const { observed, messages } = this.evidence;
+    const rows = this.rowsOf(table.name);
+    const isClaimOrRelease = ({ commit }: NewRow) =>
+      commit?.some((change) => change.table === jobs && change.kind !== 'insert');
+    const isWrittenWithJob = ({ insertedWith }: NewRow) => insertedWith.includes(jobs);
+    // Otherwise the row is all that the job does.
+    const hasOtherWork =
+      messages.sent.length > 0 ||
+      observed.observations.commits.some(
+        (commit) =>
+          !commit.some((change) => change.table === jobs && change.kind === 'insert') &&
+          commit.some((change) => ![jobs, table.name, ...observed.observations.background].includes(change.table)),
+      );
+    if (!hasOtherWork || !rows.some(isClaimOrRelease) || !rows.every(isWrittenWithJob)) return false;
+    return rows.every(({ last }) => last.leaves.every((leaf) => !this.isBusinessValue(last, leaf, jobs)));
+  }
+
+  private isBusinessValue(row: Entry, leaf: Leaf, jobs: string): boolean {
+    const { observed, messages } = this.evidence;
+    const ownTables = [jobs, row.place.name, ...observed.observations.background];
+    const target = leaf.column?.references?.table;
+    if (target) return !ownTables.includes(target) || observed.knownValues.isInputData(leaf);
+    const links = messages.leafLinks(row, leaf);
+    if (links.length === 0) return leaf.type === 'number' && observed.isComputed(row, leaf);
+    const jobKeys = this.rowsOf(jobs).flatMap(({ first }) => [
+      ...messages.entryLinks(
+        first,
+        first.leaves.filter(({ column }) => column?.isKey && !column.references),
+      ),
+    ]);
+    return links.some((link) => {
+      const otherPlaces = this.evidence
+        .placesWith(link)
+        .filter(({ kind, name }) => kind !== 'table' || !ownTables.includes(name));
+      // Events, calls and the queue's other tables may carry the id of a job.
+      if (jobKeys.includes(link))
+        return isInputLink(link) || otherPlaces.some(({ kind, name }) => kind === 'table' && this.hasInput(name));
+      return isInputLink(link) || otherPlaces.length > 0;
+    });
+  }
+
+  private hasInput(table: string): boolean {
+    return this.rowsOf(table).some(({ first }) =>
+      first.leaves.some((leaf) => this.evidence.observed.knownValues.isInputData(leaf)),
+    );
+  }
+}
