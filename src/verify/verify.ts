@@ -93,7 +93,7 @@ export async function verify(
     await launcher.close();
   }
   const reportOutOfTime = (schedule: Schedule): ScheduleResult => {
-    const result = outOfTimeResult(schedule, options);
+    const result = outOfTimeResult(schedule, options.replay);
     options.onResult(result);
     return result;
   };

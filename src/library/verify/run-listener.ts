@@ -38,6 +38,7 @@ export class RunListener {
     private readonly observer: VerificationObserver,
     private readonly interruptSignal: AbortSignal,
     private readonly isListOnly: boolean,
+    private readonly replay: PipelineOptions['replay'],
   ) {}
 
   readonly callbacks: PipelineCallbacks = {
@@ -70,7 +71,8 @@ export class RunListener {
   };
 
   partialResult(stoppedBy: ReportedVerification['stoppedBy']): ReportedVerification {
-    const resultIfUnfinished = (schedule: Schedule) => (stoppedBy === null ? outOfTimeResult(schedule) : []);
+    const resultIfUnfinished = (schedule: Schedule) =>
+      stoppedBy === null ? outOfTimeResult(schedule, this.replay) : [];
     const results = this.#schedules.flatMap(
       (schedule) => this.#results.get(schedule.id) ?? resultIfUnfinished(schedule),
     );

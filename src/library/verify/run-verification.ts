@@ -48,7 +48,7 @@ export async function runVerification(
 ): Promise<VerificationRun> {
   const postgres = settings.postgres ?? localServer;
   const limit = new TimeLimit(budget, signal);
-  const listener = new RunListener(observer, signal, settings.list === true);
+  const listener = new RunListener(observer, signal, settings.list === true, replay);
   let databases: Databases | null = null;
   let pendingClose: Promise<unknown> | null = null;
   /** Closes the databases once. Resolves to the error, if there is one. */

@@ -58,8 +58,8 @@ export interface Question {
   readonly entry: string;
   /** True if a name suggests that the difference is harmless, false if the structure of the table or event does. */
   readonly isByName: boolean;
-  /** Set if the rows belong to an attempt log, or are leftover scratch rows. The report asks about these together. */
-  readonly bookkeeping?: 'attempts' | 'scratch';
+  /** Set if the rows are an attempt log, leftover scratch rows or unrelated to any input. The report asks about these together. */
+  readonly bookkeeping?: 'attempts' | 'scratch' | 'unrelated';
   /**
    * Set if the difference appeared in a backlog and may only mean that the service handled several inputs as one batch.
    */

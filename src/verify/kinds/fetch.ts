@@ -1,5 +1,5 @@
 import type { FaultRule } from '../../servers/wire/kafka/faults/fault-rule.js';
-import { unreadTopics } from '../model/checkpoint.js';
+import { pausedAfter } from '../model/checkpoint.js';
 import type { FetchFault } from '../model/consumer-fault.js';
 import { tested } from '../model/evidence.js';
 import { eventsAfterConsumerFault } from '../model/resumption.js';
@@ -33,19 +33,13 @@ export const fetchKind: KindDefinition<FetchFault> = {
 
 /** Targets a topic's second record if it has one, so that the consumer has a committed offset to resume from. */
 function planFetchFaults({ service, baseline, faultPoints }: PlanningContext): FetchFault[] {
-  const isPausedAfter = (input: number, topic: string) =>
-    baseline.subscriptions.pausedTopics?.includes(topic) &&
-    baseline.runs[0].checkpoints
-      .slice(input + 1, input + 2)
-      .flatMap(unreadTopics)
-      .includes(topic);
   const topicsByInput = service.input.map((input, index) =>
     [
       ...(input.kind === 'send' ? [input.topic] : []),
       ...(faultPoints.byInput[index] ?? []).flatMap(({ site: { change } }) =>
         change.kind === 'produce' || change.kind === 'offset-commit' ? change.topic : [],
       ),
-    ].filter((topic) => !isPausedAfter(index, topic)),
+    ].filter((topic) => !pausedAfter(baseline, index).includes(topic)),
   );
   const consumedTopics = [...new Set(topicsByInput.flat())].filter((topic) =>
     baseline.subscriptions.topics.includes(topic),

@@ -1,3 +1,4 @@
+import { pausedAfter } from '../model/checkpoint.js';
 import { tested } from '../model/evidence.js';
 import type { PoisonFault } from '../model/schedule.js';
 import { assignIds } from '../plan/planning.js';
@@ -9,7 +10,11 @@ import { requireAvoidableFaults, requireDelivery, requireFeed } from './requirem
 
 /** Puts a record that the service can never process into a backlog. */
 export const poisonKind: KindDefinition<PoisonFault> = {
-  plan: (planning) => assignIds('poison', planPoisonRecords(planning)),
+  // A paused consumer would never read the record.
+  plan: (planning) =>
+    assignIds('poison', planPoisonRecords(planning)).filter(({ faults }) =>
+      faults.every(({ input }) => pausedAfter(planning.baseline, input).length === 0),
+    ),
   inject: (fault, context) =>
     fault.kind === 'garbage'
       ? new MalformedRecordInjection(context, fault)

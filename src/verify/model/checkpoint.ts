@@ -100,7 +100,16 @@ export function findPausedTopics(runs: readonly Pick<BaselineRun, 'checkpoints'>
   return [...new Set(first)].filter((topic) => others.every((topics) => topics.includes(topic)));
 }
 
-export const unreadTopics = ({ lagging }: Checkpoint): string[] =>
+/** Returns the topics that stay unread after the input, because their consumer is paused. */
+export function pausedAfter(
+  { runs, subscriptions }: { readonly runs: readonly BaselineRun[]; readonly subscriptions: Subscriptions },
+  input: number,
+): string[] {
+  const checkpoint = runs[0]?.checkpoints[input + 1];
+  return subscriptions.pausedTopics?.filter((topic) => checkpoint && unreadTopics(checkpoint).includes(topic)) ?? [];
+}
+
+const unreadTopics = ({ lagging }: Checkpoint): string[] =>
   lagging.flatMap(({ topic, isFetched, isSlot }) => (isFetched || isSlot ? [] : topic));
 
 export const extractCommits = (sideEffects: readonly RecordedSideEffect[]): (readonly RowChange[])[] =>

@@ -4,7 +4,7 @@ import type { Difference } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import type { Lag } from '../harness/kafka-view.js';
 import { hasSuccessStatus, isSuccess, type Reply } from '../harness/reply.js';
-import { type Checkpoint, isBaselineLag, unreadTopics } from '../model/checkpoint.js';
+import { type Checkpoint, isBaselineLag, pausedAfter } from '../model/checkpoint.js';
 import type { State } from '../model/state.js';
 import { timing } from '../model/timing.js';
 
@@ -90,8 +90,7 @@ export class Goal {
    * Returns the consumer lags that do not occur in the baseline. Those records may still be processed or redelivered.
    */
   lags(): Lag[] {
-    const isPaused = ({ topic }: Lag) =>
-      unreadTopics(this.after).includes(topic) && this.baseline.subscriptions.pausedTopics?.includes(topic);
+    const isPaused = ({ topic }: Lag) => pausedAfter(this.baseline, this.input).includes(topic);
     return this.harness.journal.lags().filter((lag) => !isBaselineLag(lag, this.after.lagging) && !isPaused(lag));
   }
 

@@ -6,7 +6,14 @@ export interface Workload {
   /** The predicted durations of the runs that will run alone, or after all others. */
   readonly exclusive: readonly number[];
   /** `waitLeft` is the rest of a run's recovery timeout, if it is waiting for that. */
-  readonly running: readonly { readonly predicted: number; readonly elapsed: number; readonly waitLeft: number }[];
+  readonly running: readonly {
+    readonly predicted: number;
+    readonly elapsed: number;
+    readonly waitLeft: number;
+    readonly isAlone?: boolean;
+    /** Set if the run differs from the baseline, so that an equally long confirmation run follows. */
+    readonly isSuspected?: boolean;
+  }[];
 }
 
 /** The period over which concurrency is averaged. */
@@ -28,7 +35,7 @@ export class RemainingTime {
   update({ started, unstarted, exclusive, running }: Workload, interval: number): number {
     this.#spentTime += running.length * interval;
     // The queue drains before an exclusive run, and fills up again afterward.
-    if (exclusive.length === 0) {
+    if (exclusive.length === 0 && !running.some(({ isAlone }) => isAlone)) {
       const weight = Math.min(1, interval / averagingMilliseconds);
       this.concurrency += weight * (Math.max(1, running.length) - this.concurrency);
     }
@@ -38,7 +45,10 @@ export class RemainingTime {
     );
     const scale = started.length > 0 ? (this.#spentTime + sum(remainingTimes)) / sum(started) : 1;
     const work = sum(remainingTimes) + scale * sum(unstarted);
-    const slowest = Math.max(0, ...remainingTimes, scale * Math.max(0, ...unstarted));
+    const withConfirmations = running.map(
+      ({ isSuspected, elapsed }, index) => (remainingTimes[index] ?? 0) + (isSuspected ? elapsed : 0),
+    );
+    const slowest = Math.max(0, ...withConfirmations, scale * Math.max(0, ...unstarted));
     return sum(exclusive) + Math.max(slowest, work / Math.max(this.concurrency, running.length));
   }
 }

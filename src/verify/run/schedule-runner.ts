@@ -9,7 +9,7 @@ import { firstFaultPoint, type Schedule, scheduleTrigger } from '../model/schedu
 import { CannotVerify } from '../model/setup-error.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { mayRecover } from '../plan/recoveries.js';
-import { type StressSelection, selectStressSchedules } from '../stress/selection.js';
+import { selectStressSchedules } from '../stress/selection.js';
 import { Confirmations } from '../verdict/confirmations.js';
 import { RepeatedFindings } from '../verdict/repeated-findings.js';
 import { orderByWait } from './durations.js';
@@ -31,8 +31,9 @@ export function notRunResult(schedule: Schedule, outcome: Outcome): ScheduleResu
 }
 
 /** A stress seed that only fills the remaining time may stay undecided, but not one that the user replays. */
-export function outOfTimeResult(schedule: Schedule, selection?: StressSelection): ScheduleResult {
-  const isReplayed = selection?.replay && selectStressSchedules(selection).some(({ id }) => id === schedule.id);
+export function outOfTimeResult(schedule: Schedule, replay: readonly string[] | null): ScheduleResult {
+  const isReplayed =
+    replay !== null && selectStressSchedules({ replay, shard: null }).some(({ id }) => id === schedule.id);
   if (isReplayed) return notRunResult(schedule, { kind: 'out-of-time' });
   return notRunResult(schedule, kindDefinitions[schedule.kind].whenOutOfTime ?? { kind: 'out-of-time' });
 }

@@ -6,7 +6,7 @@ import { formatStressId, parseStressId, type StressFeed } from '../model/stress.
 
 export type StressSchedule = Schedule & { readonly feed: StressFeed };
 
-export type StressSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'scheduleFilter' | 'stress'>;
+type StressSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'scheduleFilter' | 'stress'>;
 
 /** How far to look for the seed that failed last time. */
 const maxPickedSeed = 10_000;

@@ -100,3 +100,14 @@ describe('a leftover row that the baseline deletes', () => {
     }).toEqual({ done: ['steps'], undone: [], compared: [], amount: [], polledOutbox: [], neverSent: [] });
   });
 });
+
+test('a row in a table that the baseline leaves empty is a question only if nothing ties it to an input', () => {
+  const { checker, expected } = trainChecker(() => state(orders('paid'), table('extras: name, n int4')), { given });
+  const ask = (name: string) => {
+    const found = state(orders('paid'), table('extras: name, n int4', [name, 2]));
+    return leftoverQuestions(checker.roles, { expected, differences: checker.compare(expected, found) }, found).map(
+      ({ entry }) => entry,
+    );
+  };
+  expect(['jobs:done', 'fee for anna', `refund:${uuid(1)}`].map(ask)).toEqual([['extras'], [], []]);
+});

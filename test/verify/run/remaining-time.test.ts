@@ -84,3 +84,15 @@ test('a schedule that waits for a control run, or a stress seed that waits for t
     exclusive: [schedule('2a'), schedule('stress-1', 'stress')],
   });
 });
+
+test('a run that is alone does not lower the expected concurrency, and a suspected one runs again', () => {
+  const run = { predicted: 10_000, elapsed: 10_000, waitLeft: 0 };
+  const workload = { started: [10_000], unstarted: [], exclusive: [] };
+  expect([
+    new RemainingTime(10).update(
+      { ...workload, unstarted: Array(50).fill(10_000), running: [{ ...run, isAlone: true }] },
+      10_000,
+    ),
+    new RemainingTime(10).update({ ...workload, running: [{ ...run, isSuspected: true }] }, 10_000),
+  ]).toEqual([50_000, 10_000]);
+});

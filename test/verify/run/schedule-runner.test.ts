@@ -246,7 +246,6 @@ test('a predicted recovery schedule runs once, and is reported only if it is fin
 });
 
 test('a stress seed that runs out of time is untested only if the user replays it', () => {
-  const severity = (replay: string[] | null) =>
-    scheduleSeverity(outOfTimeResult(createStressSchedule(1), { replay, shard: null }));
+  const severity = (replay: string[] | null) => scheduleSeverity(outOfTimeResult(createStressSchedule(1), replay));
   expect([['stress-1'], ['stress'], null].map(severity)).toEqual(['inconclusive', 'inconclusive', 'inapplicable']);
 });

@@ -2,6 +2,7 @@ import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/m
 import { toSideEffect } from '../../../verify/model/side-effect.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import { isBusinessEffect } from '../../../verify/plan/fault-points.js';
+import { writesAnyTable } from './fix-context.js';
 
 /**
  * Returns the topic whose offset was committed before the missing work could be done, or null. The consumer commits
@@ -13,7 +14,10 @@ export function findEarlyOffsetTopic(
   { sites, outboxes }: BaselineSummary,
 ): string | null {
   // An event that reached an outbox no longer depends on the offset.
-  const lacksEvent = diagnosis.name === 'half-done' && diagnosis.event === 'lost' && outboxes.length === 0;
+  const lacksEvent =
+    diagnosis.name === 'half-done' &&
+    diagnosis.event === 'lost' &&
+    !sites.some(({ change }) => writesAnyTable(change, outboxes));
   if ((diagnosis.name !== 'lost' && !lacksEvent) || startsAtLatest) return null;
   const earlyTopics = sites.flatMap(({ change, input, next }, index) => {
     const isBeforeWork = sites[index - 1]?.input !== input && next !== null && isBusinessEffect(next);

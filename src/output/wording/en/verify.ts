@@ -133,6 +133,7 @@ export const verify = {
     byBookkeeping: {
       attempts:
         'This looks like an attempt log: it records when jobs are claimed or released, and has no data from the input.',
+      unrelated: 'These rows look like statistics: they have no data from the input, and refer to no business row.',
       scratch: 'These look like leftover scratch rows: the baseline creates and deletes them, and their work is done.',
     },
     byGrouping: 'It may only mean that the service processed several inputs in one batch.',

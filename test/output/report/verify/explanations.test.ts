@@ -150,13 +150,38 @@ test('all bookkeeping tables make one question', () => {
       { entry: bookkeeping, isByName: false, bookkeeping, differences: [differs.extra('table', bookkeeping)] },
     ],
   }));
-  expect(questionLines(results, view)).toMatchInlineSnapshot();
+  expect(questionLines(results, view)).toMatchInlineSnapshot(`
+    [
+      [
+        "! Question (1a): Is this difference from the baseline a bug?",
+        "    table attempts: 2 rows instead of 1",
+        "      + extra: id=e1",
+        "    table scratch: 2 rows instead of 1",
+        "      + extra: id=e1",
+        "  This looks like an attempt log: it records when jobs are claimed or released,",
+        "  and has no data from the input. These look like leftover scratch rows: the",
+        "  baseline creates and deletes them, and their work is done. To answer, add one",
+        "  line to service.yaml.",
+        "  If it is harmless:",
+        "    ignore: [attempts, scratch]",
+        "  If it is a bug:",
+        "    compare: [attempts, scratch]",
+      ],
+    ]
+  `);
 });
 
 test('a long stress timeline keeps its ending', () => {
   const steps = [does.request, ...Array(500).fill(does.call), does.exit];
   const lines = timelineLines(made({ ...sketches['no-inbox'], kind: 'stress', steps }).result, view);
-  expect([lines.length, lines[0], lines[40], lines.at(-1)]).toMatchInlineSnapshot();
+  expect([lines.length, lines[0], lines[40], lines.at(-1)]).toMatchInlineSnapshot(`
+    [
+      81,
+      "0.000 > input 3 (POST /orders) arrives",
+      "  422 more events are not shown; --verbose shows all",
+      "5.010 ✗ the process api exits unexpectedly (exit 1) and is restarted",
+    ]
+  `);
 });
 
 test('the retention warning shows the output of the process', () => {
