@@ -6,9 +6,9 @@ import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
 import { type FaultPoint, firstFaultPoint, type Schedule, scheduleKinds } from '../model/schedule.js';
 import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
 
-/** Leaves out the properties that a neighboring heartbeat changes. */
+/** Leaves out the properties that a neighboring heartbeat or an ignored table changes. */
 const contentKey = (content: FaultPoint | Schedule): string =>
-  JSON.stringify(content, (key, value: unknown) => (['id', 'next', 'interleaves'].includes(key) ? undefined : value));
+  JSON.stringify(content, (key, value: unknown) => (['id', 'next', 'interleaves', 'isOptional', 'expectsOrder'].includes(key) ? undefined : value));
 
 /**
  * Returns the baseline as those releases saw it. If a leader's row made the runs differ, they waited longer after each
@@ -47,8 +47,8 @@ export function numberPlan(current: Plan, former: Plan, reserved: Plan) {
   const formerKeys = new Set(former.schedules.map(contentKey));
   const merged = [
     ...former.schedules.map((schedule) => ({
-      ...(currentByKey.get(contentKey(schedule)) ?? schedule),
-      id: schedule.id,
+      ...schedule,
+      faults: currentByKey.get(contentKey(schedule))?.faults ?? schedule.faults,
     })),
     ...current.schedules.filter((schedule) => !formerKeys.has(contentKey(schedule))),
   ];
