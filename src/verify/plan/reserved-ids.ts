@@ -8,7 +8,9 @@ import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
 
 /** Leaves out the properties that a neighboring heartbeat or an ignored table changes. */
 const contentKey = (content: FaultPoint | Schedule): string =>
-  JSON.stringify(content, (key, value: unknown) => (['id', 'next', 'interleaves', 'isOptional', 'expectsOrder'].includes(key) ? undefined : value));
+  JSON.stringify(content, (key, value: unknown) =>
+    ['id', 'next', 'interleaves', 'isOptional', 'expectsOrder'].includes(key) ? undefined : value,
+  );
 
 /**
  * Returns the baseline as those releases saw it. If a leader's row made the runs differ, they waited longer after each
