@@ -118,9 +118,9 @@ async function runPlan(
   const selected = selectSchedules(plan.schedules, prioritized, selection);
   const requested = [...selected.filter((schedule) => isRequested(schedule, options)), ...stressSchedules];
   run.baselineSummary = plan.baselineSummary;
-  run.schedules = options.onlyLists ? [] : requested;
+  run.schedules = options.isListOnly ? [] : requested;
   options.onBaseline(plan.baselineSummary, requested, plan.schedules);
-  if (options.onlyLists) return;
+  if (options.isListOnly) return;
   const reusesInstances = mayReuse(baseline, options.reuse);
   const isParallel = runsInParallel(service, options);
   const queue = new RunQueue(

@@ -72,7 +72,7 @@ export async function runVerification(
       replay,
       shard,
       isQuick: part === 'quick',
-      onlyLists: settings.list === true,
+      isListOnly: settings.list === true,
       stress: settings.stress,
       ...(scheduleFilter && { scheduleFilter }),
       ...(settings.fresh && { reuse: false }),

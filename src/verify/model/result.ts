@@ -159,7 +159,7 @@ export interface PipelineOptions {
   /** The ids or kinds of the schedules to run; null for all. */
   readonly replay: readonly string[] | null;
   /** Whether to stop after the baseline and the plan. */
-  readonly onlyLists?: boolean;
+  readonly isListOnly?: boolean;
   /** Whether to run only one schedule of each kind. */
   readonly isQuick?: boolean;
   /** Selects the schedules to run. By default, all of them run. */

@@ -13,7 +13,7 @@ export interface StressFeed {
 export interface StressSummary {
   readonly inputs: number;
   /** False if copies of the inputs did no new work, so that only the given inputs were sent. */
-  readonly hasCopies: boolean;
+  readonly canUseCopies: boolean;
   readonly instances: 1 | 2;
   readonly hasTransactions: boolean;
   readonly hasSmallFetches: boolean;

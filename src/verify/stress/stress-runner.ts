@@ -97,7 +97,7 @@ export class StressRunner {
     const choices = await this.#choices;
     const fullPlan = planStress(schedule.feed.seed, choices);
     const toResult = (attempt: CountedAttempt) =>
-      toStressResult(schedule, attempt, { fullPlan, hasCopies: choices.canUseCopies });
+      toStressResult(schedule, attempt, { fullPlan, canUseCopies: choices.canUseCopies });
     const attempt = await this.#runSeed(schedule, fullPlan, toResult);
     this.listener.onResult({ ...toResult(attempt), milliseconds: clock.now() - startedAt });
   }
@@ -166,11 +166,11 @@ export class StressRunner {
 function toStressResult(
   schedule: StressSchedule,
   { plan, verdict, firedFaults, hadSecondInstance, start, timeline, reproduced }: CountedAttempt,
-  { fullPlan, hasCopies }: { fullPlan: StressPlan; hasCopies: boolean },
+  { fullPlan, canUseCopies }: { fullPlan: StressPlan; canUseCopies: boolean },
 ): ScheduleResult {
   const summary: StressSummary = {
     inputs: listInputs(plan).length,
-    hasCopies,
+    canUseCopies,
     instances: hadSecondInstance ? 2 : 1,
     hasTransactions: plan.steps.some(({ sending, inputs }) => sending === 'transaction' && inputs.length > 0),
     hasSmallFetches: plan.maxFetchBytes !== null,

@@ -46,7 +46,7 @@ describe('a stress schedule', { tags: 'slow' }, () => {
     expect(verdictsOf(verification)).toEqual({ lost: 'stress-1' });
     const { schedule } = verification.results[0]!;
     const summary = schedule.feed.way === 'stress' ? schedule.feed.summary : undefined;
-    expect(summary).toMatchObject({ hasCopies: true, reproduced: { runs: 3 } });
+    expect(summary).toMatchObject({ canUseCopies: true, reproduced: { runs: 3 } });
     expect(summary?.inputs).toBeLessThan(20);
     expect(replayId(schedule)).toMatch(/^stress-1_\w+$/);
   });

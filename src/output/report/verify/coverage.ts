@@ -71,7 +71,7 @@ function adviceTexts(
   if (service.input.some((input) => input.kind !== 'send' && !input.idempotent)) texts.push(words.requestsSentOnce);
   const hasQueue = baselineSummary && baselineSummary.groups.length + baselineSummary.outboxes.length > 0;
   const lacksRepeat = service.input.every((input) => repeatCount(input) === 0);
-  const stressLackedInputCopies = stressSummaries(results).some((summary) => !summary.hasCopies);
+  const stressLackedInputCopies = stressSummaries(results).some((summary) => !summary.canUseCopies);
   if (stressLackedInputCopies) texts.push(words.stress.inputCopiesIgnored);
   else if (hasQueue && lacksRepeat) texts.push(words.noLongBacklog);
   if (service.helpers.length > 0) texts.push(words.helpers(service.helpers.map(({ name }) => name).join(', ')));

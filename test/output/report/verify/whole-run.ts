@@ -42,7 +42,7 @@ const work = numbered.filter(({ change }) => change.kind !== 'offset-commit');
 
 export const stressSummary = {
   inputs: 36,
-  hasCopies: true,
+  canUseCopies: true,
   instances: 2,
   hasTransactions: false,
   hasSmallFetches: false,
