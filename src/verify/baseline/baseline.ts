@@ -1,4 +1,5 @@
 import { present } from '../../common/base/assert.js';
+import { learnPeriodicRules, mayHavePeriodicJobs } from '../compare/roles/periodic-jobs.js';
 import { StateChecker, type StateCheckerOptions } from '../compare/state-checker.js';
 import type { SharedResources } from '../harness/servers.js';
 import type { Subscriptions } from '../harness/subscriptions.js';
@@ -13,7 +14,6 @@ import { findHeartbeatTables } from './heartbeats.js';
 import { type IdleRun, runIdle, withoutStrayStatements } from './idle-run.js';
 import { findInputCommitKeys } from './input-commits.js';
 import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
-import { learnPeriodicRules, mayHavePeriodicJobs } from './periodic-jobs.js';
 import { runBoth } from './run-both.js';
 import { BackgroundWritesError } from './wait-until-idle.js';
 

@@ -3,6 +3,7 @@ import { type Leaf, rowEntry } from '../compare/entries.js';
 import { isTrivialValue, type KnownValues } from '../compare/known-values.js';
 import { changedColumns } from '../compare/roles/background.js';
 import type { BaselineAnalysis } from '../compare/roles/baseline-analysis.js';
+import { isInputData } from '../compare/roles/input-data.js';
 import { type BaselineRun, extractCommits } from '../model/checkpoint.js';
 import { rowVersions } from '../model/periodic-rows.js';
 import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
@@ -37,7 +38,7 @@ export function findInputCommits(
       return !isTrivialValue(delta) && knownValues.isInput(delta);
     });
   const isTraced = (change: RowChange) =>
-    leavesOf(change).some((leaf) => knownValues.isInputData(leaf) && !idleValues.has(valueKey(leaf))) ||
+    leavesOf(change).some((leaf) => isInputData(knownValues, leaf) && !idleValues.has(valueKey(leaf))) ||
     addsInputAmount(change) ||
     (change.kind !== 'insert' && keysOf(change).some((key) => insertedKeys.has(key)));
   const inputCommits: Commit[] = [];

@@ -1,7 +1,6 @@
 import { counterUuid, repeatCount } from '../service-file/counter.js';
 import type { Input } from '../service-file/service.js';
 import { flattenText, flattenValue, type Leaf, splitName } from './entries.js';
-import { isIdName } from './roles/names.js';
 import { parseEpoch, scanTokens } from './scan.js';
 import type { Seed } from './seed.js';
 
@@ -128,13 +127,6 @@ export class KnownValues {
   /** Whether the value comes from the input. For a trivial value such as 0 or 1, the field name must match too. */
   isFromInput({ name, text }: Leaf): boolean {
     return text !== null && (isTrivialValue(text) ? this.isInputAs(name, text) : this.isInput(text));
-  }
-
-  /** Like {@link isFromInput}, but a numeric id needs the field name too, because sequences pass every small number. */
-  isInputData(leaf: Leaf): boolean {
-    const { name, text, type, column } = leaf;
-    if (text === null || column?.sequence) return false;
-    return type === 'number' && isIdName(name) ? this.isInputAs(name, text) : this.isFromInput(leaf);
   }
 
   /** Whether the time is a whole number of minutes away from a known time or from midnight. */

@@ -1,5 +1,5 @@
 import type { Question } from '../compare/difference.js';
-import { leftoverQuestions } from '../compare/leftovers.js';
+import { leftoverQuestions } from '../compare/roles/leftovers.js';
 import { NotTested } from '../model/evidence.js';
 import type { Finding } from '../model/result.js';
 import type { State } from '../model/state.js';

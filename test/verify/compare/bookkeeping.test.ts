@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { countEffects, findInputChanges } from '../../../src/verify/baseline/input-changes.js';
-import { leftoverQuestions } from '../../../src/verify/compare/leftovers.js';
+import { leftoverQuestions } from '../../../src/verify/compare/roles/leftovers.js';
 import type { State } from '../../../src/verify/model/state.js';
 import { commit, event, type Options, state, table, trainChecker, uuid } from './states.js';
 

@@ -7,8 +7,19 @@ import { findPathSetting } from '../sql/path-setting.js';
 import { isOperator, isWord } from '../sql/split.js';
 
 const objectKinds = [
-  ...['table', 'view', 'sequence', 'index', 'statistics', 'type', 'domain'],
-  ...['function', 'procedure', 'aggregate', 'collation', 'configuration', 'dictionary'],
+  'table',
+  'view',
+  'sequence',
+  'index',
+  'statistics',
+  'type',
+  'domain',
+  'function',
+  'procedure',
+  'aggregate',
+  'collation',
+  'configuration',
+  'dictionary',
 ];
 
 /** The names that follow the keyword SCHEMA in a command. */

@@ -4,6 +4,7 @@ import type { Table } from '../../model/state.js';
 import type { Place } from '../difference.js';
 import { type Entry, isWholeColumn, type Leaf } from '../entries.js';
 import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
+import { isInputData } from './input-data.js';
 import type { MessageTables } from './message-tables.js';
 import { isInputLink, type MessageIndex } from './messages.js';
 import { isIdName } from './names.js';
@@ -35,7 +36,7 @@ export class AttemptLogs {
     const isInput = (leaf: Leaf) =>
       leaf.type === 'number'
         ? !leaf.column?.sequence && observed.knownValues.isInputAs(leaf.name, leaf.text ?? '')
-        : observed.knownValues.isInputData(leaf);
+        : isInputData(observed.knownValues, leaf);
     if (!row.table || observed.writtenPlaces.has(`table ${row.place.name}`) || row.leaves.some(isInput)) return false;
     if (targets.length > 0) return targets.every((name) => this.jobTables.includes(name));
     const logLeaves = this.tables.flatMap((name) => this.rowsOf(name)).flatMap(({ first }) => first.leaves);
@@ -53,7 +54,7 @@ export class AttemptLogs {
   /** A table of orders with a status is a queue too, but a row that refers to it is business data. */
   private holdsJobs(table: string): boolean {
     const { observed, messageTables } = this.evidence;
-    const isInput = (leaf: Leaf) => observed.knownValues.isInputData(leaf);
+    const isInput = (leaf: Leaf) => isInputData(observed.knownValues, leaf);
     const isJob = ({ first, isMarked, isDeleted }: NewRow) => {
       const isPayloadOnly =
         messageTables.tables.get(table)?.holdsOnlyMessages || !first.leaves.filter(isWholeColumn).some(isInput);
@@ -85,7 +86,7 @@ export class AttemptLogs {
     const { observed, messages } = this.evidence;
     const ownTables = [jobs, row.place.name, ...observed.observations.background];
     const target = leaf.column?.references?.table;
-    if (target) return !ownTables.includes(target) || observed.knownValues.isInputData(leaf);
+    if (target) return !ownTables.includes(target) || isInputData(observed.knownValues, leaf);
     const links = messages.leafLinks(row, leaf);
     if (links.length === 0) return leaf.type === 'number' && observed.isComputed(row, leaf);
     const jobKeys = this.rowsOf(jobs).flatMap(({ first }) => [
@@ -107,7 +108,7 @@ export class AttemptLogs {
 
   private hasInput(table: string): boolean {
     return this.rowsOf(table).some(({ first }) =>
-      first.leaves.some((leaf) => this.evidence.observed.knownValues.isInputData(leaf)),
+      first.leaves.some((leaf) => isInputData(this.evidence.observed.knownValues, leaf)),
     );
   }
 }

@@ -9,6 +9,7 @@ import { holdsDeadLetter } from './dead-letters.js';
 import { inferEntryRole } from './entry-roles.js';
 import { isSentence, valueWithoutFault } from './fault-marks.js';
 import { inferFieldRole } from './field-roles.js';
+import { isInputData } from './input-data.js';
 import { mayBeIdempotencyKey } from './libraries.js';
 import { isEventIdName, isIdName } from './names.js';
 import { inferPlaceRole } from './place-roles.js';
@@ -112,7 +113,7 @@ export class Roles {
     const bookkeeping = this.bookkeepingTables();
     const hasData = ({ last }: NewRow) =>
       last.leaves.some(
-        (leaf) => isWholeColumn(leaf) && !isIdName(leaf.name) && this.observed.knownValues.isInputData(leaf),
+        (leaf) => isWholeColumn(leaf) && !isIdName(leaf.name) && isInputData(this.observed.knownValues, leaf),
       );
     const businessTables = tables.filter(
       (table) => this.observed.isUpdated(table) || newRows.get(table.name)?.some(hasData),

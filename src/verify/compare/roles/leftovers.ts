@@ -1,13 +1,13 @@
 // A scratch row, such as a workflow's checkpoint, is created and deleted while the service handles one input. An
 // unrelated row, such as a metric that is flushed at shutdown, belongs to no input at all.
 
-import type { State } from '../model/state.js';
-import { findDeletedRows } from './deleted-rows.js';
-import type { Difference, Question } from './difference.js';
-import { type Leaf, rowEntry } from './entries.js';
-import { groupBy } from './groups.js';
-import { isIdName } from './roles/names.js';
-import type { Roles } from './roles/roles.js';
+import type { State } from '../../model/state.js';
+import { findDeletedRows } from '../deleted-rows.js';
+import type { Difference, Question } from '../difference.js';
+import { type Leaf, rowEntry } from '../entries.js';
+import { groupBy } from '../groups.js';
+import { isIdName } from './names.js';
+import type { Roles } from './roles.js';
 
 /**
  * Returns a question for each table if the work is done and only such rows remain, and otherwise nothing. Ask only

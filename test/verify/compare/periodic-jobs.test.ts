@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { learnPeriodicRules } from '../../../src/verify/baseline/periodic-jobs.js';
+import { learnPeriodicRules } from '../../../src/verify/compare/roles/periodic-jobs.js';
 import { PeriodicRows } from '../../../src/verify/model/periodic-rows.js';
-import { commit, createChecker, state, table } from '../compare/states.js';
+import { commit, createChecker, state, table } from './states.js';
 
 const { knownValues } = createChecker({ given: ['{"customer":"anna","amount":30}'] }).roles.evidence.observed;
 const jobs = 'jobs: id serial key, task, args jsonb, status';

@@ -1,13 +1,13 @@
 // Tells the rows of a periodic job from those of real jobs in the same tables, using a run without any input.
 
-import type { Row } from '../../common/model/sql.js';
-import type { KnownValues } from '../compare/known-values.js';
-import { changedColumns } from '../compare/roles/background.js';
-import { isIdName } from '../compare/roles/names.js';
-import { type BaselineRun, extractCommits } from '../model/checkpoint.js';
-import { hasLabels, PeriodicRows, type PeriodicRule, rowVersions } from '../model/periodic-rows.js';
-import type { Table } from '../model/state.js';
-import { type Commit, findInputCommits } from './input-commits.js';
+import type { Row } from '../../../common/model/sql.js';
+import { type Commit, findInputCommits } from '../../baseline/input-commits.js';
+import { type BaselineRun, extractCommits } from '../../model/checkpoint.js';
+import { hasLabels, PeriodicRows, type PeriodicRule, rowVersions } from '../../model/periodic-rows.js';
+import type { Table } from '../../model/state.js';
+import type { KnownValues } from '../known-values.js';
+import { changedColumns } from './background.js';
+import { isIdName } from './names.js';
 
 type ObservedRun = Pick<BaselineRun, 'checkpoints' | 'commits' | 'end'>;
 
