@@ -54,7 +54,8 @@ export function* listTables(
   const statements = partitions.map(({ target }) => `REVOKE TRUNCATE ON ${target} FROM ${roles}`);
   for (const { oid, name, target, needsColumnList } of tables) {
     const names = `${literal(schemas.database)}, ${literal(name)}`;
-    const [[columnList] = []] = needsColumnList ? yield columnListQuery(present(oid, 'oid')) : [];
+    const columnRows = needsColumnList ? yield columnListQuery(present(oid, 'oid')) : [];
+    const columnList = columnRows[0]?.[0];
     const call = columnList == null ? `capture(${names})` : `capture_listed(${names}, ${literal(columnList)})`;
     // Triggers fire in name order. The "!" lets these capture a row before a user's trigger writes the next one.
     statements.push(

@@ -91,7 +91,8 @@ function* runWithFallback(target: DefinitionTarget, sql: string): DefinitionStep
   const { schemas } = target;
   if (!mayUseSchemas(sql)) return yield* runOnce(target, sql, false);
   const uuids = `${schemas.registry.systemPath[0]}.uuid`;
-  const [[lastValue, isCalled] = []] = yield `SELECT last_value, is_called FROM ${uuids}`;
+  const [uuidState] = yield `SELECT last_value, is_called FROM ${uuids}`;
+  const [lastValue, isCalled] = present(uuidState, 'state of the UUID sequence');
   const first = yield* runOnce(target, sql, false);
   if (!first.missesName || schemas.realNames.size === 1) return first;
   yield `${dropSchemasSql(schemas.all)}; SELECT setval('${uuids}', ${lastValue}, '${isCalled}')`;
