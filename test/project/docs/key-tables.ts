@@ -3,7 +3,7 @@
 //   <!-- keys of groups.<name> -->        all keys of that mapping
 //   <!-- keys of steps: crash restart --> some of them
 //   <!-- keys of service.input -->        the same in a service file
-//   <!-- knobs of relay -->               the knobs of these programs
+//   <!-- options of relay -->             the options of these programs
 //   <!-- settings of consumer -->         the simulated Kafka settings of a topic, broker, consumer or producer
 
 import { posix } from 'node:path';
@@ -32,7 +32,7 @@ interface Table {
   readonly names: readonly string[] | null;
 }
 
-const commentAndTable = /^(<!-- (keys|knobs|settings) of (.+?)(?:: (.+))? -->)\n\n(?:\|.*\n)*/gm;
+const commentAndTable = /^(<!-- (keys|options|settings) of (.+?)(?:: (.+))? -->)\n\n(?:\|.*\n)*/gm;
 const topLevel = 'the file';
 const words = {
   en: {
@@ -94,7 +94,7 @@ export function withCurrentTables(page: string): string {
 export function missingFromTables(): string[] {
   const idOf = (key: GrammarKey) => `${key.name} ${textOf(key, 'en')}`;
   const shown = new Set(ofKind('keys').flatMap((table) => entriesOf(table).map(({ key }) => idOf(key))));
-  const programOptions = new Set(ofKind('knobs').flatMap((table) => knobsOf(table).map(({ name }) => name)));
+  const programOptions = new Set(ofKind('options').flatMap((table) => programOptionsOf(table).map(({ name }) => name)));
   const isKnob = (key: GrammarKey) => pathOf(key).startsWith('processes.') && programOptions.has(key.name);
   const hasOwnTable = (key: GrammarKey) => ofKind('keys').some(({ subject }) => subject === pathOf(key));
   return [
@@ -160,7 +160,7 @@ function entriesOf(table: Table): Entry[] {
 }
 
 function rowsOf(table: Table): Row[] {
-  if (table.kind === 'knobs') return knobRows(table);
+  if (table.kind === 'options') return programOptionRows(table);
   return table.kind === 'settings' ? settingRows(table) : keyRows(table);
 }
 
@@ -217,7 +217,7 @@ function isSameOptionalKey(left: GrammarKey, right: GrammarKey): boolean {
   return left.name === right.name && textOf(left, 'en') === textOf(right, 'en');
 }
 
-function knobsOf({ subject }: Table) {
+function programOptionsOf({ subject }: Table) {
   return [
     ...new Set(
       programs.filter(({ name }) => subject.split(' ').includes(name)).flatMap(({ programOptions }) => programOptions),
@@ -225,10 +225,10 @@ function knobsOf({ subject }: Table) {
   ];
 }
 
-function knobRows(table: Table): Row[] {
+function programOptionRows(table: Table): Row[] {
   const language = languageOf(table);
   const { optionsHead, usedBy } = words[language];
-  const rows = knobsOf(table).flatMap((option): Row[] => {
+  const rows = programOptionsOf(table).flatMap((option): Row[] => {
     const { name, summary, defaultValue, range } = option;
     const users = programs
       .filter(({ programOptions }) => programOptions.includes(option))
