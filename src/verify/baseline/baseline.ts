@@ -30,7 +30,7 @@ export interface Baseline {
   /** The keys of the commits that only inputs cause. They get faults even if they write nothing but `idleWrites`. */
   readonly inputCommitKeys?: readonly string[];
   /** What differs in the view of the releases that planned by whole tables, and left out the ignored ones. */
-  readonly byTables?: Pick<Baseline, 'checker' | 'idleWrites' | 'inputCommitKeys'>;
+  readonly byTables?: Pick<Baseline, 'runs' | 'checker' | 'idleWrites' | 'inputCommitKeys'>;
   /** The `idleWrites` that are too rare to be recognized by their frequency, such as the lease of a leader. */
   readonly heartbeats: readonly string[];
   /** One commit of each heartbeat whose row would make the runs differ, because it names the process. */
@@ -315,13 +315,15 @@ export class BaselineRecorder {
     );
     return {
       resources,
-      runs,
+      // A repeated attempt may skip the observation after the last input, and then sees no polls.
+      runs: [{ ...runs[0], polled: this.#observations.polled }, runs[1]],
       checker,
       subscriptions: { ...this.#subscriptions, pausedTopics: findPausedTopics(runs) },
       quietTime: this.#quietTimes[0] ?? 0,
       idleWrites,
       inputCommitKeys: findInputCommitKeys(runs[0], checker.roles.evidence.observed),
       byTables: {
+        runs,
         checker: service.ignore.length > 0 ? this.#createChecker(runs, { forgetsIgnoredTables: true }) : checker,
         idleWrites: union(idleWrites, periodicTables ?? []),
         inputCommitKeys: [],
