@@ -46,11 +46,13 @@ export function reportProgress(
   return setInterval(() => {
     const now = clock.now();
     const unfinished = state.schedules.filter(({ id }) => !state.results.has(id));
-    const running = [...runs].flatMap(({ schedule, isAlone, startedAt, faultEnd = 0, waitEnd }) =>
+    const running = [...runs].flatMap(({ schedule, isAlone, startedAt, faultEnd = 0, waitEnd, timeLeft }) =>
       startedAt === null
         ? []
         : {
-            predicted: Math.max(predict(schedule), faultEnd + timing.watch - startedAt),
+            predicted: timeLeft
+              ? now - startedAt + timeLeft()
+              : Math.max(predict(schedule), faultEnd + timing.watch - startedAt),
             isAlone,
             isSuspected: unconfirmed.has(schedule.id),
             elapsed: now - startedAt,

@@ -38,6 +38,8 @@ export interface UnfinishedRun {
   faultEnd?: number;
   /** Returns the deadline of its latest wait for recovery. */
   waitEnd?(): number;
+  /** Set if the run can estimate its remaining time from its own progress. */
+  timeLeft?(): number;
 }
 
 export class RunExecutor {

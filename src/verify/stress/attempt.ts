@@ -7,6 +7,7 @@ import { CannotVerify } from '../model/setup-error.js';
 import type { State } from '../model/state.js';
 import { type StressProblem, StressUndecided } from '../model/stress.js';
 import type { TimelineEvent } from '../model/timeline.js';
+import { watchTimes } from '../model/timing.js';
 import { findDeferredWork } from '../plan/deferred-work.js';
 import { interleaves } from '../plan/footprint.js';
 import { diagnoseInterleaving } from '../run/interleaving.js';
@@ -14,6 +15,7 @@ import type { UnconfirmedFinding } from '../run/recovery.js';
 import type { RunExecutor, UnfinishedRun } from '../run/run-executor.js';
 import { checkStressState } from './checker.js';
 import type { StressControls } from './control.js';
+import { Countdown } from './countdown.js';
 import { StressDriver, type StressEnd } from './driver.js';
 import type { InputSource } from './input-source.js';
 import type { StressPlan } from './plan.js';
@@ -40,6 +42,9 @@ export interface AttemptOptions {
   /** Replaces a longer recovery timeout. The verdict is then only a hint for the shrinking. */
   readonly recoveryTimeout?: number;
 }
+
+/** The usual time for a burst of inputs and its fault, in milliseconds. */
+const typicalStepTime = 1500;
 
 export class AttemptRunner {
   readonly #startedAttempts: Promise<unknown>[] = [];
@@ -108,6 +113,16 @@ export class AttemptRunner {
     const onWaitStart = (end: () => number) => {
       trackedRun.waitEnd = end;
     };
+    const countdown = new Countdown(resources.clock, {
+      count: plan.steps.length,
+      stepTime: typicalStepTime,
+      tailTime: 2 * baseline.quietTime,
+    });
+    let isInjecting = true;
+    trackedRun.timeLeft = () => {
+      const controlTime = isInjecting ? this.controls.estimate(listInputs(plan)) : 0;
+      return Math.max(countdown.timeLeft + controlTime, this.controls.timeLeft) + watchTimes(service).schedule;
+    };
     return queue.withPermit(
       'first',
       (permit) => {
@@ -117,7 +132,11 @@ export class AttemptRunner {
             inputs: this.inputs,
             controls: this.controls,
             canRunControlsInParallel: !permit.isExclusive,
-            onFaultsEnd: permit.markWaiting,
+            countdown,
+            onFaultsEnd() {
+              isInjecting = false;
+              permit.markWaiting();
+            },
             waiting: { silentSignatures: new Set(), onWaitStart },
           });
           return driver.run(plan).finally(() => {

@@ -23,6 +23,7 @@ import { feedInOrder } from '../run/without-fault.js';
 import { hasNoExternalState } from '../service-file/external-state.js';
 import { checkStressState } from './checker.js';
 import type { StressControls } from './control.js';
+import type { Countdown } from './countdown.js';
 import { StressFaults } from './faults.js';
 import { StressFeeder } from './feeder.js';
 import type { InputSource, StressInput } from './input-source.js';
@@ -35,6 +36,7 @@ export interface StressContext {
   readonly controls: StressControls;
   /** Whether a control run can start while this run's service is up. A fixed port rules that out. */
   readonly canRunControlsInParallel: boolean;
+  readonly countdown: Countdown;
   /** Called when the faults have stopped. */
   onFaultsEnd(): void;
   readonly waiting: RecoveryWait;
@@ -99,7 +101,7 @@ export class StressDriver {
     this.hadSecondInstance = this.#faults.hasSecondInstance;
     journal.faultLog.begin(harness.first.instance);
     servers.maxFetchBytes = plan.maxFetchBytes;
-    for (const step of plan.steps) await this.#feeder.send(step);
+    for (const step of context.countdown.measure(plan.steps)) await this.#feeder.send(step);
     // The last faults may still hit the work that is queued.
     await this.#awaitQuiet(this.#slowestGoal.processingTime);
     servers.disarmFaults();
