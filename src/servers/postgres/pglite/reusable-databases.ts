@@ -5,7 +5,7 @@ import type { Connection } from './connection.js';
 import type { DatabaseState } from './database-state.js';
 
 /**
- * Keeps the emptied databases of the last scenario. Creating and dropping tables is most of PostgreSQL's work in a
+ * Keeps the databases of the last scenario. Creating and dropping tables is most of PostgreSQL's work in a
  * short scenario, and the next scenario often has the same schema.
  *
  * A reused database must be indistinguishable from a new one, so its definition may create only tables and indexes. It
@@ -17,11 +17,12 @@ export class ReusableDatabases {
 
   constructor(readonly admin: Connection) {}
 
-  /** Returns the next kept database if its name, definition and roles match; otherwise drops all kept databases. */
+  /** Empties and returns the next kept database if its name, definition and roles match; otherwise drops them all. */
   take(name: string, definition: string, roles: DatabaseState['roles']): DatabaseState | null {
     const [candidate] = this.#databases;
     if (candidate?.name === name && candidate.definition === definition && candidate.roles === roles) {
       this.#databases.shift();
+      this.#empty(candidate);
       return candidate;
     }
     this.drop();
@@ -35,7 +36,7 @@ export class ReusableDatabases {
     this.#databases = [];
   }
 
-  /** Keeps the reusable databases. Returns the SQL that empties them and drops the others. */
+  /** Keeps the reusable databases. Returns the SQL that drops the others. */
   recycle(databases: ReadonlyMap<string, DatabaseState>): string[] {
     const scenarioDatabases = [...databases.values()];
     // If the scenario ran no statement, the kept databases that it did not take still exist.
@@ -43,20 +44,19 @@ export class ReusableDatabases {
       ({ schemas }) => schemas.all,
     );
     this.#databases = scenarioDatabases.filter(({ reusable }) => reusable);
-    return [...this.#truncateSql(), ...(namesToDrop.length === 0 ? [] : [dropSchemasSql(namesToDrop)])];
+    return namesToDrop.length === 0 ? [] : [dropSchemasSql(namesToDrop)];
   }
 
-  #truncateSql(): string[] {
-    const tables = this.#databases.flatMap(({ tables }) => tables.map(({ source }) => source));
-    if (tables.length === 0) return [];
-    const schemas = this.#databases.map(({ name }) => `${literal(identifier(name))}::regnamespace`);
-    return [
+  #empty({ name, tables }: DatabaseState): void {
+    if (tables.length === 0) return;
+    const schema = `${literal(identifier(name))}::regnamespace`;
+    this.admin.runInternalBatch([
       // Disables the capture triggers.
       "SELECT set_config('session_replication_role', 'replica', true)",
-      `TRUNCATE ${tables.join(', ')} RESTART IDENTITY`,
+      `TRUNCATE ${tables.map(({ source }) => source).join(', ')} RESTART IDENTITY`,
       // Gives each index the planner statistics of a new one: one page, no rows.
-      `UPDATE pg_class SET relpages = 1, reltuples = 0 WHERE relkind = 'i' AND relnamespace IN (${schemas.join(', ')})`,
-    ];
+      `UPDATE pg_class SET relpages = 1, reltuples = 0 WHERE relkind = 'i' AND relnamespace = ${schema}`,
+    ]);
   }
 }
 
