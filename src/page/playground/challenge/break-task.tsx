@@ -76,7 +76,7 @@ export function BreakTask({ game, challenge, moves }: Props & { readonly moves: 
       {schemas.map((part) => (
         <FoldedPart key={part.id} game={game} part={part} />
       ))}
-      <Hints game={game}>
+      <Hints game={game} onPlay={() => replace(challenge.solution)}>
         {challenge.solution.map(({ at, fault }) => {
           const operation = challenge.operations.find((candidate) => keyOf(candidate.at) === keyOf(at));
           const shownOperation = operation ?? { at, sql: null, record: null };
@@ -86,14 +86,6 @@ export function BreakTask({ game, challenge, moves }: Props & { readonly moves: 
             </p>
           );
         })}
-        <button
-          type="button"
-          class="playground-button"
-          data-action="use-solution"
-          onClick={() => replace(challenge.solution)}
-        >
-          {words.playSolution}
-        </button>
       </Hints>
     </>
   );

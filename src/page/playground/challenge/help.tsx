@@ -7,8 +7,15 @@ import { CodeLine } from '../../diagram/code-line.js';
 import { Prose } from '../../popup/terms.js';
 import type { Game } from './use-challenge.js';
 
+interface HintsProps {
+  readonly game: Game;
+  readonly children: ComponentChildren;
+  /** Adds a button that plays the solution. */
+  readonly onPlay?: () => void;
+}
+
 /** Reveals the hints one at a time, followed by the solution in `children`. */
-export function Hints({ game, children }: { game: Game; children: ComponentChildren }) {
+export function Hints({ game, children, onPlay }: HintsProps) {
   const { challenge, course, words, lang, work, winStatus, changeWork, openSolution } = game;
   const { hints } = challenge;
   const [isSolutionOpen, setSolutionOpen] = useState(false);
@@ -31,6 +38,11 @@ export function Hints({ game, children }: { game: Game; children: ComponentChild
           <div class="playground-stack" data-part="solution">
             <h3 class="playground-heading">{words.solution}</h3>
             {children}
+            {onPlay && (
+              <button type="button" class="playground-button" data-action="use-solution" onClick={onPlay}>
+                {words.playSolution}
+              </button>
+            )}
           </div>
         )}
       </div>

@@ -103,16 +103,8 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
             </Verdict>
           )}
         </div>
-        <Hints game={game}>
+        <Hints game={game} onPlay={() => replace(challenge.solution)}>
           <p>{`${texts.solution} ${challenge.solution.join(', ')}.`}</p>
-          <button
-            type="button"
-            class="playground-button"
-            data-action="use-solution"
-            onClick={() => replace(challenge.solution)}
-          >
-            {words.playSolution}
-          </button>
         </Hints>
       </div>
       <div class="playground-stack">
