@@ -39,7 +39,7 @@ export class StateComparator {
   ) {}
 
   compare(expectedState: State, foundState: State): Comparison {
-    const states = [expectedState, foundState].map((state) => this.withCleanedRows(state));
+    const states = [expectedState, foundState].map((state) => this.selectRows(state));
     const entries = states.map((state) => this.seed.entries(state, this.isCompared, states));
     const factsByState = entries.map((stateEntries) => this.toFacts(stateEntries));
     const labelTime = matchTimes(
@@ -105,10 +105,15 @@ export class StateComparator {
     });
   }
 
+  /** Returns the state with the rows that this comparison counts. */
+  selectRows(state: State): State {
+    return this.withCleanedRows(this.roles.unrelatedRows.removeFrom(state, this.isTrustedRole));
+  }
+
   /**
    * Restores the outbox rows that the service deleted after publishing, so that cleanup does not count as a difference.
    */
-  withCleanedRows(state: State): State {
+  private withCleanedRows(state: State): State {
     if (state.deleted.length === 0) return state;
     const tables = state.tables.map((table) => {
       const rows = findDeletedRows(state, table);

@@ -104,7 +104,7 @@ export class StateChecker {
       return {
         entry,
         isByName: source === 'name',
-        ...(kind === 'attempts' && { bookkeeping: kind }),
+        ...((kind === 'attempts' || kind === 'unrelated') && { bookkeeping: kind }),
         differences: toDifferences({ ...withoutRole, mismatches }, expected),
       };
     });
@@ -131,6 +131,7 @@ export class StateChecker {
 
   /** Whether the tables are equal including their bookkeeping columns, so that no retry or lease can be pending. */
   hasSameRows(one: State, other: State): boolean {
+    if (this.roles.unrelatedRows.existIn(one) !== this.roles.unrelatedRows.existIn(other)) return false;
     const tablesOf = (state: State): State => ({ ...state, records: [], calls: [] });
     // Work may be pending even in a queue that the user ignores.
     const queues = this.roles.tablesWithRole('inbox', 'outbox', 'queue');
@@ -144,7 +145,7 @@ export class StateChecker {
   /** Returns a hash of the state that does not depend on ignored values. */
   fingerprint(rawState: State): string {
     const comparator = new StateComparator(this.roles, this.seed, () => true);
-    const state = comparator.withCleanedRows(rawState);
+    const state = comparator.selectRows(rawState);
     const isNewAndLarge = ({ name, rows }: Table) =>
       rows.length > LARGE_TABLE + 2 * (this.origin?.tables.get(name)?.rows.length ?? 0);
     if (this.origin === null || (this.runs.length === 0 && state.tables.some(isNewAndLarge))) {
@@ -244,7 +245,11 @@ export class StateChecker {
   }
 
   private compareLeniently(expected: State, found: State): Comparison {
-    const { comparison, heuristicRoles } = this.compareStrictly(expected, found);
+    const { unrelatedRows } = this.roles;
+    const { comparison, heuristicRoles } = this.compareStrictly(
+      unrelatedRows.removeFrom(expected),
+      unrelatedRows.removeFrom(found),
+    );
     if (comparison.mismatches.length === 0 || heuristicRoles.size === 0) return comparison;
     return this.comparator(() => true).compare(expected, found);
   }

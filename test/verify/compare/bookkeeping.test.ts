@@ -101,13 +101,38 @@ describe('a leftover row that the baseline deletes', () => {
   });
 });
 
-test('a row in a table that the baseline leaves empty is a question only if nothing ties it to an input', () => {
-  const { checker, expected } = trainChecker(() => state(orders('paid'), table('extras: name, n int4')), { given });
-  const ask = (name: string) => {
-    const found = state(orders('paid'), table('extras: name, n int4', [name, 2]));
-    return leftoverQuestions(checker.roles, { expected, differences: checker.compare(expected, found) }, found).map(
-      ({ entry }) => entry,
-    );
-  };
-  expect(['jobs:done', 'fee for anna', `refund:${uuid(1)}`].map(ask)).toEqual([['extras'], [], []]);
+describe('a row in a table that the baseline leaves empty', () => {
+  const end = (status: string, ...rows: (string | number)[][]) =>
+    state(orders(status), table('extras: name, n int4', ...rows));
+  const train = (options: Options = {}) => trainChecker(() => end('paid'), { given, ...options });
+  const metric = ['jobs:done', 2];
+
+  test('is a question only if nothing ties it to an input', () => {
+    const { lines } = train();
+    const names = ['jobs:done', 'fee for anna', `refund:${uuid(1)}`];
+    expect(names.map((name) => lines(end('paid', [name, 2])))).toEqual([
+      ['? extras'],
+      ['extras extra'],
+      ['extras extra'],
+    ]);
+  });
+
+  test('hides no other difference, and follows the answer of the user', () => {
+    expect([
+      train().lines(end('new', metric)),
+      train().lines(end('paid', metric, ['fee for anna', 2])),
+      train({ ignore: ['extras'] }).lines(end('paid', metric)),
+      train({ compare: ['extras'] }).lines(end('paid', metric)),
+      train({ compare: ['extras.name=jobs:done'] }).lines(end('paid', metric)),
+    ]).toEqual([['orders status new, not paid'], ['extras extra'], [], ['extras extra'], ['extras extra']]);
+  });
+
+  test('does not keep the service from being idle, but may be the timer of pending work', () => {
+    const { checker, expected } = train();
+    const found = end('paid', metric);
+    expect({
+      fingerprint: checker.fingerprint(found),
+      hasSameRows: checker.hasSameRows(expected, found),
+    }).toEqual({ fingerprint: checker.fingerprint(end('paid')), hasSameRows: false });
+  });
 });

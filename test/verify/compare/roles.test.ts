@@ -472,7 +472,7 @@ describe('ignore', () => {
   const end = (word: string) =>
     state(
       table('shop.orders: id key, note, data jsonb', ['o1', word, { lines: [{ tag: word, n: 1 }] }]),
-      table('audit: text', ...(word === 'one' ? [] : [[word]])),
+      table('audit: text', ...(word === 'one' ? [] : [[`o1: ${word}`]])),
       event('orders.v1', 'o1', { id: 'e1', a: 1, b: 2, note: word }, { mood: word }),
       call('POST /mail', { to: 'anna', text: word }),
     );

@@ -22,6 +22,7 @@ import {
   type Role,
 } from './role.js';
 import { RoleEvidence } from './role-evidence.js';
+import { UnrelatedRows } from './unrelated-rows.js';
 
 function getOrCompute<Value>(cache: Map<string, Value>, key: string, compute: () => Value): Value {
   const value = cache.get(key) ?? compute();
@@ -36,6 +37,7 @@ function getOrCompute<Value>(cache: Map<string, Value>, key: string, compute: ()
  */
 export class Roles {
   readonly evidence: RoleEvidence;
+  readonly unrelatedRows: UnrelatedRows;
   private readonly ignore: ComparisonRules;
   private readonly compare: ComparisonRules;
   private readonly placeRoles = new Map<string, PlaceRole>();
@@ -54,6 +56,7 @@ export class Roles {
     this.evidence = new RoleEvidence(observed, clock);
     this.ignore = new ComparisonRules(lists.ignore);
     this.compare = new ComparisonRules(lists.compare);
+    this.unrelatedRows = new UnrelatedRows(this, this.compare);
   }
 
   placeRole(place: Place, table: Table | null): PlaceRole {
