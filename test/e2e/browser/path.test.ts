@@ -88,7 +88,9 @@ async function play(student: Student, id: string, lang: Language): Promise<void>
     expect(await student.result.textContent()).toContain(teaches);
     return;
   }
-  const code = await page.locator('.editor-text, [open] .challenge-listing').first().boundingBox();
+  const isCodeOnStage = challenge.kind === 'break' && student.device === 'laptop';
+  const selector = isCodeOnStage ? '.code:has([data-listed=true])' : '.editor-text, [open] .challenge-listing';
+  const code = await page.locator(selector).first().boundingBox();
   expect.soft((code?.y ?? Number.NaN) + (code?.height ?? 0), id).toBeLessThan(page.viewportSize()?.height ?? 0);
   await student.waitForPostgres();
 
