@@ -77,7 +77,10 @@ export class AttemptRunner {
       start: null,
       timeline: [],
     };
+    const untrack = () => runs.delete(trackedRun);
     runs.add(trackedRun);
+    // An aborted attempt may still wait for its control run. The time estimate must count its repetition instead.
+    options.signal?.addEventListener('abort', untrack);
     startedIds.add(schedule.id);
     try {
       const inputs = listInputs(plan);
@@ -93,7 +96,8 @@ export class AttemptRunner {
       baseline.resources.signal.throwIfAborted();
       return { ...attempt, verdict: { kind: 'undecided', problem: classifyError(error, options) } };
     } finally {
-      runs.delete(trackedRun);
+      options.signal?.removeEventListener('abort', untrack);
+      untrack();
     }
   }
 
