@@ -32,8 +32,10 @@ let isRetired = false;
 const networkTimeoutMilliseconds = 8000;
 /** A host with these statuses is overloaded or restarting. A 500 may have a message that the user must see. */
 const busyStatuses = [408, 429, 502, 503, 504];
+/** By this time, the open page has usually loaded its files. */
+const takeoverRetryMilliseconds = 5000;
 
-self.oninstall = (event) => event.waitUntil(prepareCache().then(() => void self.skipWaiting()));
+self.oninstall = (event) => event.waitUntil(prepareCache().then(takeOver));
 
 self.onactivate = (event) => event.waitUntil(removeEarlierReleases().then(() => self.clients.claim()));
 
@@ -65,6 +67,12 @@ self.onfetch = (event) => {
     event.waitUntil(retireIfSiteIsGone());
   }
 };
+
+/** Chromium can leave this worker waiting if the page still loads files through the earlier one, so ask twice. */
+function takeOver(): void {
+  void self.skipWaiting();
+  self.setTimeout(() => void self.skipWaiting(), takeoverRetryMilliseconds);
+}
 
 /** Resolves a URL to a known page. Some hosts drop `index.html` or `.html` from URLs. */
 function pageAt(address: string): string | undefined {
