@@ -15,12 +15,15 @@ const slowest = [
   'explore/',
   'conformance/',
   'cli/',
+  'e2e/verify/stress',
   'verify/slow-services',
   'verify/endpoint-bugs',
   'verify/consumer-bugs',
   'verify/single-faults',
   'verify/relays-and-restarts',
+  'verify/two-databases',
   'package/templates',
+  'browser/search',
 ];
 
 function rank({ moduleId }: TestSpecification): number {
