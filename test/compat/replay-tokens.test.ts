@@ -10,7 +10,7 @@ interface Replay {
   readonly token: string;
 }
 
-describe.each(['v0.5.0', 'v0.6.0'])('release %s', (release) => {
+describe.each(['v0.5.0', 'v0.6.0', 'v0.7.0'])('release %s', (release) => {
   const replays: Replay[] = JSON.parse(stored(`${release}/replay-tokens.json`));
 
   test.each(replays)('a token for $target replays the same schedule', async (replay) => {

@@ -27,6 +27,7 @@ const releases = [
   ['v0.4.0', 'f1f4247ee9e9372276090f8acd55f67357088e15c1c713f844e8643bfd732c73'],
   ['v0.5.0', '40963190d828836eab341580873fc4649e832809773f73745f5730e1f3a544d3'],
   ['v0.6.0', 'bd5fd4d8489026f36d110d0df6306bd0070e750ef2b2fe000e6b0b3d2fd39a24'],
+  ['v0.7.0', '7967d8fdeb7ba48e8bd186a2526985933142e8740b69745c1fe5c880dcafcb6c'],
 ] as const;
 
 function digestOf(folder: string): string {

@@ -9,15 +9,16 @@ const breakChallenge = pathOf('v0.4.0/scenarios/challenge-make-boris-pay-twice.y
 const sentences = ['message', 'reason', 'details'];
 
 withSlowRows(test, { only: ['won', 'lost'] }).each([
-  { name: 'won', challenge: fixChallenge, exitCode: 0 },
-  { name: 'lost', challenge: fixChallenge, exitCode: 1 },
-  { name: 'error', challenge: fixChallenge, exitCode: 2 },
-  { name: 'moves', challenge: breakChallenge, exitCode: 0 },
-])('the solution file $name keeps its result and its JSON', async ({ name, challenge, exitCode }) => {
+  { name: 'won', release: 'v0.5.0', challenge: fixChallenge, exitCode: 0 },
+  { name: 'lost', release: 'v0.5.0', challenge: fixChallenge, exitCode: 1 },
+  { name: 'error', release: 'v0.5.0', challenge: fixChallenge, exitCode: 2 },
+  { name: 'moves', release: 'v0.5.0', challenge: breakChallenge, exitCode: 0 },
+  { name: 'schedule', release: 'v0.7.0', challenge: 'be-the-scheduler', exitCode: 0 },
+])('the solution file $name keeps its result and its JSON', async ({ name, release, challenge, exitCode }) => {
   const args = ['run', challenge, '--solution', `${name}.yaml`, '--format', 'json'];
-  const { code, out } = await cli(args, { cwd: pathOf('v0.5.0/solutions') });
+  const { code, out } = await cli(args, { cwd: pathOf(`${release}/solutions`) });
   expect({ code, report: parseWithoutWording(out, sentences) }).toMatchObject({
     code: exitCode,
-    report: parseWithoutWording(stored(`v0.5.0/solutions/${name}.json`), sentences),
+    report: parseWithoutWording(stored(`${release}/solutions/${name}.json`), sentences),
   });
 });

@@ -1,0 +1,2 @@
+schedule:
+  [billing-2, billing-2, billing-1, billing-1, billing-2, billing-2, billing-2, billing-1, billing-1, billing-1]
