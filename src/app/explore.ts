@@ -1,11 +1,20 @@
+import { defaultSearchFaults } from '../common/model/fault.js';
 import { escapeControlChars } from '../common/text/visible.js';
 import { findSimilarNames } from '../common/yaml/nearest.js';
+import { violatedInSchedules, violatedInvariants } from '../output/report/explore/verdict.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
 import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.js';
 import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
+import type { Exploration } from '../simulator/explore/explore.js';
 import { selectedBranch } from '../simulator/explore/free-run/setup.js';
 import type { FaultBound } from '../simulator/explore/search/bound.js';
+import {
+  type ChosenBound,
+  checkWrittenSteps,
+  toWrittenExample,
+  type WrittenOptions,
+} from '../simulator/explore/written-steps.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 import { withBranchCode } from '../simulator/scenario/scenario.js';
 import { cliMessages } from './cli-messages.js';
@@ -47,15 +56,25 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
 }
 
+/** Runs the written steps, and then the search. They are the counterexample if only they violate an invariant. */
+export async function exploreAfterWrittenSteps(
+  search: () => Promise<Exploration>,
+  base: BaseScenario,
+  server: DatabaseServer,
+  options: WrittenOptions,
+): Promise<Exploration> {
+  const written = await checkWrittenSteps(base, server, options);
+  const exploration = { ...(await withOriginalLineNumbers(search(), base, server)), written };
+  const needsExample = violatedInvariants(exploration).length > 0 && violatedInSchedules(exploration).length === 0;
+  if (!needsExample || options.signal.aborted) return exploration;
+  return { ...exploration, counterexample: await toWrittenExample(base, server, options.programs) };
+}
+
 /**
  * A search runs a generated scenario. If PostgreSQL rejects it, this reruns the original so that the error has the
  * correct line number.
  */
-export async function withOriginalLineNumbers<T>(
-  search: Promise<T>,
-  base: BaseScenario,
-  server: DatabaseServer,
-): Promise<T> {
+async function withOriginalLineNumbers<T>(search: Promise<T>, base: BaseScenario, server: DatabaseServer): Promise<T> {
   try {
     return await search;
   } catch (error) {
@@ -67,14 +86,9 @@ export async function withOriginalLineNumbers<T>(
   }
 }
 
-export interface WantedBound extends Pick<FaultBound, 'faults'> {
-  readonly maxFaults?: number | undefined;
-  readonly crashes?: number | undefined;
-}
-
 /** Fills in defaults for the limits that the user did not set. */
-export function resolveBound(wanted: WantedBound): FaultBound {
-  const { faults, crashes } = wanted;
+export function resolveBound(wanted: ChosenBound): FaultBound {
+  const { faults = defaultSearchFaults, crashes } = wanted;
   const maxFaults = wanted.maxFaults ?? Math.max(1, crashes ?? 0);
   const maxCrashes = Math.min(crashes ?? maxFaults, maxFaults);
   return { faults, maxFaults: faults.length === 0 ? 0 : maxFaults, crashes: maxCrashes };

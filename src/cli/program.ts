@@ -2,7 +2,7 @@ import { Command, Option } from 'commander';
 import { cliMessages, setLanguage } from '../app/cli-messages.js';
 import { courseMessages } from '../app/course-messages.js';
 import { exploreBounds } from '../app/explore-defaults.js';
-import { defaultFaults } from '../common/model/fault.js';
+import { defaultSearchFaults } from '../common/model/fault.js';
 import { launchCommand, withLauncher } from '../library/launcher.js';
 import { SUITE_REPORTERS } from '../output/report/reporters/reporter.js';
 import { addAuthoringCommands } from './authoring-commands.js';
@@ -251,11 +251,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .addOption(programOption())
     .addOption(programTimeoutOption())
     .option('--branch <branch>', help.explore.branch)
-    .addOption(
-      new Option('--faults <kinds>', help.explore.faults)
-        .argParser(parseFaults)
-        .default(defaultFaults, defaultFaults.join(', ')),
-    )
+    .option('--faults <kinds>', help.explore.faults(defaultSearchFaults.join(', ')), parseFaults)
     .option('--max-faults <n>', help.explore.maxFaults, integerUpTo(exploreBounds.faults))
     .option('--crashes <n>', help.explore.crashes, integerUpTo(exploreBounds.faults))
     .option('--processes <n>', help.explore.processes, parseProcesses, 1)

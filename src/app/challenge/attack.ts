@@ -234,7 +234,7 @@ class Attacker {
     });
     this.runCount = this.runCount + search.executedSchedules;
     this.#schedules = this.#schedules + search.schedules;
-    for (const kind of search.fired) this.#firedFaults.add(kind);
+    for (const kind of faults) if (search.fired.includes(kind)) this.#firedFaults.add(kind);
     this.skipsInnerRaces ||= search.skipsInnerRaces;
     const failure = search.counterexample ?? search.stall;
     if (failure) {

@@ -1,14 +1,14 @@
 import { platform } from '#platform';
-import type { FaultKind } from '../../common/model/fault.js';
+import { defaultSearchFaults, type SearchFault } from '../../common/model/fault.js';
 import type { Language } from '../../common/model/text.js';
-import { hasCoverageGaps, violatedInvariants } from '../../output/report/explore/summary.js';
+import { hasCoverageGaps } from '../../output/report/explore/summary.js';
+import { isConclusive, violatedInvariants } from '../../output/report/explore/verdict.js';
 import { type ExplorationView, explorationView } from '../../output/report/explore/view.js';
-import { exercisedNothing } from '../../simulator/explore/coverage.js';
 import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
 import { programOf } from '../../simulator/programs/registry.js';
 import { expectedViolationsFor } from '../../simulator/scenario/expectation.js';
 import { scenarioVariants, type VariantInfo } from '../../simulator/scenario/variants.js';
-import { baseToExplore, exploredName, resolveBound, withOriginalLineNumbers } from '../explore.js';
+import { baseToExplore, exploreAfterWrittenSteps, exploredName, resolveBound } from '../explore.js';
 import type { PlaygroundContext } from './context.js';
 import { withExplainedErrors } from './execute-spec.js';
 import type { RunSpec } from './run-spec.js';
@@ -18,7 +18,7 @@ export type SearchTarget = Pick<RunSpec, 'source' | 'variant' | 'branch'>;
 
 /** The flags of `explore` with the same names. */
 export interface SearchOptions {
-  readonly faults: readonly FaultKind[];
+  readonly faults: readonly SearchFault[];
   readonly maxFaults: number;
   readonly processes: number;
   /** The maximum number of schedules to run. */
@@ -77,8 +77,17 @@ export async function search(
   };
   const onShorten = () => context.onProgress({ ...latestProgress, foundViolation: true, isShortening: true });
   const options = { bound: resolveBound({ faults, maxFaults }), shouldStop, signal, onShorten };
+  // The page sends every option, so only one that the user changed excludes a written fault.
+  const chosen = {
+    faults: String(faults) === String(defaultSearchFaults) ? undefined : faults,
+    maxFaults: maxFaults === 1 ? undefined : maxFaults,
+  };
   const exploration = await withExplainedErrors(
-    withOriginalLineNumbers(explore(base, server, options), base, server),
+    exploreAfterWrittenSteps(() => explore(base, server, options), base, server, {
+      chosen,
+      programs: new Map(),
+      signal,
+    }),
     loaded,
   );
   const { complete, counterexample } = exploration;
@@ -105,10 +114,9 @@ function withoutAuthorHints(exploration: Exploration): Exploration {
 
 function searchVerdict(exploration: Exploration): SearchResult['verdict'] {
   if (violatedInvariants(exploration).length > 0) return 'breaks';
-  const { complete, ends, expected, coverage } = exploration;
-  const isExhaustive = complete && ends.length > 0 && !hasCoverageGaps(exploration);
-  const hasChecked = coverage.invariants.some(({ isDeclared }) => isDeclared) && !exercisedNothing(coverage);
-  return isExhaustive && hasChecked && expected !== 'breaks' ? 'holds' : 'open';
+  return isConclusive(exploration) && !hasCoverageGaps(exploration) && exploration.expected !== 'breaks'
+    ? 'holds'
+    : 'open';
 }
 
 /**

@@ -73,6 +73,8 @@ export const limits = {
     serializationFailures: 8,
     /** Moves per schedule. A longer schedule is treated as nonterminating. */
     moves: 500,
+    /** How many times in a row the search moves the clock to work that only recovery has reached. */
+    lateAdvances: 10,
     /** States per search. Each takes more than a kilobyte of memory. */
     states: 250_000,
     /** The search can be interrupted after each batch of this many states. */
@@ -155,6 +157,8 @@ export const limits = {
     records: 6,
     /** Units of work per step. */
     units: 4,
+    /** Units of work after the last step of a counterexample. */
+    drainUnits: 8,
     /** Changed partitions per step. */
     partitions: 8,
     /** Lines about consumer positions per step. */

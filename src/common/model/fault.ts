@@ -59,6 +59,15 @@ export const FAULT_KINDS = Object.keys(faultTraits) as readonly FaultKind[];
  */
 export const defaultFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => faultTraits[kind].isDefault);
 
+/** A graceful shutdown before an operation. Only a search injects it; in a scenario, it is a `restart` step. */
+export const SHUTDOWN = 'shutdown';
+
+export type SearchFault = FaultKind | typeof SHUTDOWN;
+
+export const SEARCH_FAULTS: readonly SearchFault[] = [...FAULT_KINDS, SHUTDOWN];
+
+export const defaultSearchFaults: readonly SearchFault[] = [...defaultFaults, SHUTDOWN];
+
 /** A fault name, any other string, or no value. */
 type Name = string | null | undefined;
 

@@ -5,11 +5,11 @@ import { exploreBounds } from '../../app/explore-defaults.js';
 import { limitRanges, withoutScenarioTimeout } from '../../app/limits.js';
 import type { LoadedScenario } from '../../app/load.js';
 import { enableYielding } from '../../common/base/event-loop.js';
-import { defaultFaults, FAULT_KINDS } from '../../common/model/fault.js';
+import { SEARCH_FAULTS } from '../../common/model/fault.js';
 import { escapeMultiline } from '../../common/text/visible.js';
 import { type ExplorationWithToken, explorationDocument } from '../../output/report/explore/json.js';
-import { violatedInvariants } from '../../output/report/explore/summary.js';
 import { renderExploration } from '../../output/report/explore/text.js';
+import { isConclusive, violatedInvariants } from '../../output/report/explore/verdict.js';
 import {
   arrayCheck,
   checkOptions,
@@ -30,7 +30,7 @@ import { searchSchedules } from './search-schedules.js';
 const checks: OptionChecks<ExploreOptions> = {
   variant: scenarioChecks.variant,
   branch: stringCheck('the name of a branch'),
-  faults: arrayCheck(`an array with any of ${FAULT_KINDS.join(', ')}`, choiceCheck(FAULT_KINDS)),
+  faults: arrayCheck(`an array with any of ${SEARCH_FAULTS.join(', ')}`, choiceCheck(SEARCH_FAULTS)),
   maxFaults: integerCheck(0, exploreBounds.faults),
   crashes: integerCheck(0, exploreBounds.faults),
   processes: integerCheck(...exploreBounds.processes),
@@ -57,7 +57,7 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
 async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<ExplorationWithToken> {
   const { name, target } = loaded.file;
   const base = baseToExplore(loaded, { ...options, processes: options.processes ?? 1 });
-  const faults = FAULT_KINDS.filter((kind) => (options.faults ?? defaultFaults).includes(kind));
+  const faults = options.faults && SEARCH_FAULTS.filter((kind) => options.faults?.includes(kind));
   const result = await withServer(withoutScenarioTimeout(options), (server, signal) =>
     searchSchedules(base, server, { ...options, faults, signal }).catch((error: unknown) => {
       throw explainError(error, name, 'en');
@@ -72,12 +72,15 @@ async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<
 function toResult(result: ExplorationWithToken, warnings: string): ExplorationResult {
   const { scenario, variant, bound, complete, schedules, ends, unavoidable, skippedSteps, counterexample } =
     explorationDocument(result);
-  const violated = violatedInvariants(result.exploration);
-  const { invariants } = result.exploration.coverage;
-  const isTested = complete && invariants.some(({ isDeclared, isExercised }) => isDeclared && isExercised);
+  const { exploration } = result;
+  // The command exits with 0 if no program could prevent a violation. But `run` fails, so the invariant did not hold.
+  const failedInRun = (exploration.written?.violations ?? []).flatMap(({ invariant, isDeclared, excuse }) =>
+    isDeclared || excuse === 'excluded-fault' ? [] : invariant,
+  );
+  const violated = [...new Set([...violatedInvariants(exploration), ...failedInRun])];
   let verdict: 'violated' | 'held' | 'inconclusive' = 'inconclusive';
   if (violated.length > 0) verdict = 'violated';
-  else if (isTested) verdict = 'held';
+  else if (isConclusive(exploration)) verdict = 'held';
   return {
     verdict,
     violated,

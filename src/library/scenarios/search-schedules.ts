@@ -1,4 +1,4 @@
-import { exploredName, resolveBound, type WantedBound, withOriginalLineNumbers } from '../../app/explore.js';
+import { exploreAfterWrittenSteps, exploredName, resolveBound } from '../../app/explore.js';
 import { type Budget, defaultBudget, defaultStatelessBudget } from '../../app/explore-defaults.js';
 import { yieldIfDue } from '../../common/base/event-loop.js';
 import { nodeHost } from '../../common/platform/node/host.js';
@@ -13,10 +13,11 @@ import { encodeReplayToken } from '../../simulator/explore/replay.js';
 import { createSeededChooser } from '../../simulator/explore/search/seeded-chooser.js';
 import { exploreStateless } from '../../simulator/explore/stateless/explore-stateless.js';
 import type { ExternalHandlers } from '../../simulator/explore/stateless/program-setup.js';
+import { type ChosenBound, toWrittenBase } from '../../simulator/explore/written-steps.js';
 import type { BugPatternKind } from '../../simulator/grade/bug-patterns.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 
-export interface SearchSettings extends WantedBound {
+export interface SearchSettings extends ChosenBound {
   /** Set if the search runs on a real server, which cannot restore a saved state. */
   readonly postgres?: string | undefined;
   readonly programs?: ExternalHandlers;
@@ -59,9 +60,15 @@ export async function searchSchedules(
   };
   const options = { bound, shouldStop, chooser, signal, programs, onEnd, onShorten };
   const search = isStateless ? exploreStateless : explore;
-  const exploration = await withOriginalLineNumbers(search(base, server, options), base, server);
+  const { faults, maxFaults, crashes } = settings;
+  const exploration = await exploreAfterWrittenSteps(() => search(base, server, options), base, server, {
+    chosen: { faults, maxFaults, crashes },
+    programs,
+    signal,
+  });
   const { counterexample } = exploration;
-  const encode = (example: Counterexample) => encodeReplayToken(exploration.base, example, programs.size > 0);
+  const encode = (example: Counterexample) =>
+    encodeReplayToken(example.isWritten ? toWrittenBase(base) : exploration.base, example, programs.size > 0);
   const commands = [...new Set([...programs.values()].map(({ command }) => escapeControlChars(command)))].join(', ');
   const allInvariantsHold = exploration.ends.every(({ violated }) => violated.length === 0);
   return {

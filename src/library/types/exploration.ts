@@ -1,4 +1,4 @@
-import type { FaultKind } from '../../common/model/fault.js';
+import type { SearchFault } from '../../common/model/fault.js';
 import type { ScenarioOptions } from './scenario.js';
 
 /** The options and their defaults match the flags of `inbox-sim explore`. */
@@ -7,7 +7,7 @@ export interface ExploreOptions
   /** Default: the first branch. */
   readonly branch?: string | undefined;
   /** The kinds of fault to inject; `[]` for none. Default: all except delays. */
-  readonly faults?: readonly FaultKind[] | undefined;
+  readonly faults?: readonly SearchFault[] | undefined;
   /** The maximum number of faults in one schedule. Default: 1, or `crashes` if that is higher. */
   readonly maxFaults?: number | undefined;
   /** How many of those faults may be crashes. Default: all. */
@@ -21,17 +21,20 @@ export interface ExploreOptions
 /** Except for `verdict`, `violated`, `text` and `notes`, the properties come from `inbox-sim explore --format json`. */
 export interface ExplorationResult {
   /**
-   * `held` needs a complete search that exercised a declared invariant. A deliberately buggy variant is `violated`, although the
-   * command exits with 0.
+   * `held` needs a complete search that exercised a declared invariant and, if the code has writes, ran one. A deliberately
+   * buggy variant is `violated`, although the command exits with 0.
    */
   readonly verdict: 'held' | 'violated' | 'inconclusive';
-  /** The violated invariants, except those that a correct built-in variant does not guarantee. */
+  /**
+   * The invariants that a schedule or the written steps violate. One that a correct built-in variant does not guarantee is
+   * listed only if it makes `run` fail.
+   */
   readonly violated: readonly string[];
   readonly scenario: { readonly id: string; readonly hash: string; readonly branch: string | null };
   /** The `variant` option; null if it was not given. */
   readonly variant: string | null;
   readonly bound: {
-    readonly faults: readonly FaultKind[];
+    readonly faults: readonly SearchFault[];
     readonly maxFaults: number;
     readonly crashes: number;
     readonly processes: number;
@@ -46,7 +49,7 @@ export interface ExplorationResult {
   readonly unavoidable: { readonly schedules: number; readonly violated: readonly string[] };
   /** The scenario steps that no schedule runs. */
   readonly skippedSteps: readonly string[];
-  /** The shortest violating schedule that was found. */
+  /** The shortest violating schedule that was found, or else the written steps if they violate an invariant. */
   readonly counterexample: {
     readonly violated: readonly string[];
     readonly faults: number;

@@ -14,8 +14,12 @@ import type { Process } from './participants/process.js';
 import { runUnits } from './steps/run-process.js';
 import type { World } from './world/world.js';
 
-/** Lets participants other than processes react to the time that just passed. */
-export type AfterAdvance = (milliseconds: number) => Promise<void>;
+export interface RecoveryHooks {
+  /** Lets participants other than processes react to the time that just passed. */
+  afterAdvance(milliseconds: number): Promise<void>;
+  /** Called once everybody has run at one point in time. `hasFinishedWork` is true if less work is missing than ever. */
+  afterRound(hasFinishedWork: boolean): void;
+}
 
 /** Whether recovery could change anything in this branch. */
 export function mayRecover(scenario: Scenario, branch: BranchSpec): boolean {
@@ -32,12 +36,12 @@ export function isProgress(event: TraceEvent): boolean {
 }
 
 /** Does nothing unless work is missing. Call it after the drain and the invariant queries. */
-export async function recover(world: World, afterAdvance?: AfterAdvance): Promise<void> {
+export async function recover(world: World, hooks?: RecoveryHooks): Promise<void> {
   const { scenario, branch } = world.options;
   if (branch.recoveryMilliseconds === undefined || !mayRecover(scenario, branch)) return;
   const milliseconds =
     mayProgressWithTime(scenario, branch) && !wouldSkipRecords(world) ? branch.recoveryMilliseconds : 0;
-  await new Recovery(world, afterAdvance).run(milliseconds);
+  await new Recovery(world, hooks).run(milliseconds);
 }
 
 /** A group that resets by duration skips the record that it is stuck on once that record is old enough. */
@@ -56,7 +60,7 @@ class Recovery {
 
   constructor(
     readonly world: World,
-    readonly afterAdvance: AfterAdvance | undefined,
+    readonly hooks: RecoveryHooks | undefined,
   ) {}
 
   async run(milliseconds: number): Promise<void> {
@@ -69,6 +73,7 @@ class Recovery {
     const units = limits.recovery.unitsPerItem * Math.max(1, countRowsAndRecords(world.recorder.monitor.world));
     for (const process of world.processes.values()) this.#unitLimits.set(process, process.unit + units);
     await this.#runProcesses();
+    this.hooks?.afterRound(false);
     const end = world.now() + milliseconds;
     let step: number = limits.recovery.firstStepMilliseconds;
     let leastMissingWork = this.#missingWork;
@@ -80,6 +85,7 @@ class Recovery {
         await this.#advance(Math.min(step, ...untilStops));
         await this.#runProcesses();
       });
+      this.hooks?.afterRound(this.#missingWork < leastMissingWork);
       // A job with a fixed retry delay needs one step for each attempt.
       const maxStep = hasProgressed ? Math.max(step, retryStep) : milliseconds;
       // A rate-limited worker needs one step for each job.
@@ -94,7 +100,7 @@ class Recovery {
     const { world } = this;
     const hasProgressed = await this.#makesProgress(async () => {
       await world.advance(milliseconds);
-      await this.afterAdvance?.(milliseconds);
+      await this.hooks?.afterAdvance(milliseconds);
     });
     if (hasProgressed) await this.#check();
     if (findUnreadEvents(world.recorder.monitor.world).size === 0) return;

@@ -1,32 +1,50 @@
-import { type CodeRole, type Instruction, listInstructions, parseCode } from '../programs/written/code.js';
+import type { Instruction } from '../programs/written/code.js';
+import { listProcessInstructions } from '../programs/written/programs.js';
 import { groupInstances } from '../scenario/generate/instances.js';
 import { withBranchCode } from '../scenario/scenario.js';
-import type { ProcessSpec } from '../scenario/setup.js';
 import { summarizeSql } from '../scenario/sql-summary.js';
 import type { Move } from './free-run/move.js';
 import { type RunSetup, selectedBranch } from './free-run/setup.js';
 import type { CallSite } from './search/state-graph.js';
 
-/** Returns a lookup from a move to its row in the fault matrix, for inline code. The instances of a program share their rows. */
-export function createCodeSiteLookup({ base, scenario }: RunSetup): (move: Move) => CallSite['code'] {
+/** An instruction of inline code. The instances of a program share it. */
+export interface CodeSite {
+  readonly instruction: Instruction;
+  /** The names of the program's instances. */
+  readonly instances: readonly string[];
+  /** Its row in the fault matrix. */
+  readonly code: NonNullable<CallSite['code']>;
+}
+
+export function listCodeSites({ base, scenario }: RunSetup): CodeSite[] {
   const originals = withBranchCode(base.scenario, selectedBranch(base)).processes;
-  const programs = new Map<string, { readonly spec: ProcessSpec; readonly labels: ReadonlyMap<number, string> }>();
-  for (const instances of groupInstances(scenario.processes)) {
-    const spec = originals.find(({ name }) => name === instances[0]?.name);
-    if (spec?.programOptions.code === undefined) continue;
-    const instructions = listInstructions(parseCode(spec.programOptions.code, spec.program as CodeRole));
-    const labels = new Map(instructions.map((instruction) => [instruction.line, labelInstruction(instruction)]));
-    for (const { name } of instances) programs.set(name, { spec, labels });
-  }
-  return ({ actor, action, codeLine = 0 }) => {
-    const program = programs.get(actor);
-    if (!program) return undefined;
-    const { name, codeLines } = program.spec;
-    const label = program.labels.get(codeLine) ?? action;
-    // A BEGIN with modes is two operations.
-    const setsModes = label === 'BEGIN' && action === 'sql';
-    return { process: name, line: codeLines[codeLine - 1] ?? null, label: setsModes ? 'SET TRANSACTION' : label };
-  };
+  return groupInstances(scenario.processes).flatMap((specs) => {
+    const spec = originals.find(({ name }) => name === specs[0]?.name);
+    if (!spec || specs[0]?.externalHandler) return [];
+    return listProcessInstructions(spec).map((instruction) => ({
+      instruction,
+      instances: specs.map(({ name }) => name),
+      code: {
+        process: spec.name,
+        line: spec.codeLines[instruction.line - 1] ?? null,
+        label: labelInstruction(instruction),
+      },
+    }));
+  });
+}
+
+/** Returns the row of a move in the fault matrix, if inline code makes the move. */
+export function findCodeRow(
+  sites: readonly CodeSite[],
+  { actor, action, codeLine }: Pick<Move, 'actor' | 'action' | 'codeLine'>,
+): CallSite['code'] {
+  const programSites = sites.filter(({ instances }) => instances.includes(actor));
+  const [first] = programSites;
+  if (!first) return undefined;
+  const { code } = programSites.find(({ instruction }) => instruction.line === codeLine) ?? {};
+  if (!code) return { process: first.code.process, line: null, label: action };
+  // A BEGIN with modes is two operations.
+  return code.label === 'BEGIN' && action === 'sql' ? { ...code, label: 'SET TRANSACTION' } : code;
 }
 
 /** Returns a short label, such as `INSERT inbox`, `COMMIT` or `send`. */

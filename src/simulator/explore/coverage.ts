@@ -6,8 +6,11 @@ import { InvariantMonitor } from '../invariants/registry.js';
 import { programOf } from '../programs/registry.js';
 import { groupInstances, isScalable } from '../scenario/generate/instances.js';
 import { listInvariants } from '../scenario/scenario.js';
+import type { CodeSite } from './code-sites.js';
 import { type RunSetup, selectedBranch } from './free-run/setup.js';
+import type { WorkLog } from './free-run/work-log.js';
 import type { State } from './search/state-graph.js';
+import { findUntestedLines, ranNoWrite, type UntestedLine } from './untested-lines.js';
 
 interface CoveredProgram {
   /** The name of its first process, as the scenario declares it. */
@@ -31,6 +34,9 @@ interface CoveredInvariant {
 export interface SearchCoverage {
   readonly programs: readonly CoveredProgram[];
   readonly invariants: readonly CoveredInvariant[];
+  readonly untestedLines: readonly UntestedLine[];
+  /** Whether the inline code has writes, and none of them ran. */
+  readonly ranNoWrite: boolean;
 }
 
 /** These check each event as it happens. */
@@ -39,6 +45,8 @@ const orderInvariants: readonly InvariantName[] = ['key-order', 'read-your-write
 export function measureCoverage(
   { base, scenario, branch, script }: RunSetup,
   states: readonly State[],
+  sites: readonly CodeSite[],
+  work: WorkLog,
 ): SearchCoverage {
   const exercised = new Set(states.flatMap((state) => state.exercised ?? []));
   const monitor = new InvariantMonitor(branch.invariants, branch.customInvariants, branch.dataInvariants);
@@ -60,6 +68,8 @@ export function measureCoverage(
       isDeclared: declared.includes(name),
       isExercised: exercised.has(name),
     })),
+    untestedLines: findUntestedLines(sites, work),
+    ranNoWrite: ranNoWrite(sites, work),
   };
 }
 

@@ -3,13 +3,13 @@
 // into a short scenario.
 
 import { limits } from '../../common/base/limits.js';
-import type { FaultKind } from '../../common/model/fault.js';
+import type { SearchFault } from '../../common/model/fault.js';
 import type { InvariantName } from '../../common/model/names.js';
 import type { DatabaseServer, EngineRefusal } from '../../servers/postgres/database.js';
 import type { NamedVerdict } from '../invariants/registry.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
-import { createCodeSiteLookup } from './code-sites.js';
+import { type CodeSite, findCodeRow, listCodeSites } from './code-sites.js';
 import { type Counterexample, toScenario } from './counterexample/counterexample.js';
 import { findCounterexample } from './counterexample/find-counterexample.js';
 import { type ErrorExample, findErrors } from './counterexample/find-errors.js';
@@ -18,6 +18,7 @@ import { recordSteps } from './counterexample/schedule-recorder.js';
 import { measureCoverage, type SearchCoverage } from './coverage.js';
 import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
 import { notGuaranteedBy, prepareSetup, type RunSetup, runsBuggyVariant, selectedBranch } from './free-run/setup.js';
+import type { WorkLog } from './free-run/work-log.js';
 import { planRecovery } from './plan-recovery.js';
 import { CachingServer } from './reply-cache/caching-server.js';
 import { findUnusedSurrogateKeys } from './reply-cache/surrogate-keys.js';
@@ -36,6 +37,7 @@ import {
   type UnavoidableViolations,
 } from './search/state-graph.js';
 import type { Divergence } from './stateless/divergence.js';
+import type { WrittenResult } from './written-steps.js';
 
 export interface Progress {
   /** The number of schedules actually run. */
@@ -84,8 +86,9 @@ export interface Exploration {
   /** The fault matrix. `cells` groups operations by name; `callSites` also by program and occurrence. */
   readonly cells: readonly Cell[];
   readonly callSites: readonly CallSiteCell[];
+  readonly codeSites: readonly CodeSite[];
   /** The kinds of fault that hit at least one operation. */
-  readonly fired: readonly FaultKind[];
+  readonly fired: readonly SearchFault[];
   /** The number of refusals by the embedded PostgreSQL, by reason. */
   readonly refused: ReadonlyMap<EngineRefusal['reason'], number>;
   /** Whether another session could affect a statement between its inner steps, where the search cannot pause it. */
@@ -93,13 +96,15 @@ export interface Exploration {
   /** The number of paths abandoned because they loop or exceed the limit on moves. */
   readonly endless: number;
   readonly actors: readonly ExploredActor[];
-  /** The scenario's steps that a free run cannot take. */
+  /** The scenario's steps that no schedule runs. */
   readonly omittedSteps: readonly Step[];
   /**
    * How the `advance` steps were treated: `explored` as moves, `unread` if nothing reads the clock, or null if there
    * are none.
    */
   readonly time: 'explored' | 'unread' | null;
+  /** Whether some schedules continued at a later time, to reach work that starts later. */
+  readonly hasLateAdvances: boolean;
   /** Violations caused by Kafka retention or offset expiration. They are excluded from all other results. */
   readonly unavoidable: UnavoidableViolations;
   /** The expected result: `breaks` if a variant is deliberately buggy. Null if there are no processes. */
@@ -112,6 +117,8 @@ export interface Exploration {
   readonly coverage: SearchCoverage;
   /** A schedule that leaves a process waiting for a lock until the holder restarts. */
   readonly stall?: Counterexample;
+  /** The result of the scenario's own steps, if they were run. */
+  readonly written?: WrittenResult;
   /** Present if every schedule was run from the start, without the caches. */
   readonly stateless?: StatelessFacts;
 }
@@ -160,6 +167,7 @@ export async function explore(
     )
       break;
     hasMore = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
+    hasMore ||= explorer.continueWithLateWork();
   }
   const states = postOrder(root);
   const ends = countSchedules(root, states);
@@ -176,7 +184,7 @@ export async function explore(
   });
   return {
     errors,
-    ...summarizeGraph(setup, bound, root, states, ends, counterexample),
+    ...summarizeGraph(explorer, bound, root, states, ends, counterexample),
     ...(stall && { stall }),
     complete: root.done && space.refused.size === 0 && space.endlessPaths === 0,
     hitStateLimit: !root.done && space.size >= limits.explore.states,
@@ -191,7 +199,7 @@ export async function explore(
 
 /** The part of the result that does not depend on how the graph was searched. */
 export function summarizeGraph(
-  setup: RunSetup,
+  { setup, work }: { readonly setup: RunSetup; readonly work: WorkLog },
   bound: FaultBound,
   root: State,
   states: State[],
@@ -210,6 +218,7 @@ export function summarizeGraph(
   | 'errors'
 > {
   const { base } = setup;
+  const codeSites = listCodeSites(setup);
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
   const faultFreeViolations = counterexample?.faults === 0 ? counterexample.violated : [];
   const { byOperation: cells, byCallSite: callSites } = buildFaultMatrix(
@@ -218,7 +227,7 @@ export function summarizeGraph(
     faultFreeViolations,
     states,
     actorCallSites(setup),
-    createCodeSiteLookup(setup),
+    (move) => findCodeRow(codeSites, move),
   );
   const timeUse = setup.time.isClockRead ? 'explored' : 'unread';
   const expectedVerdict = runsBuggyVariant(setup) ? 'breaks' : 'holds';
@@ -230,13 +239,15 @@ export function summarizeGraph(
     ends,
     cells,
     callSites,
+    codeSites,
     counterexample,
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
-    coverage: measureCoverage(setup, states),
+    coverage: measureCoverage(setup, states, codeSites, work),
     actors: exploredActors(setup),
     omittedSteps: setup.script.omitted,
     time: setup.script.advances.length === 0 ? null : timeUse,
+    hasLateAdvances: states.some(({ edges }) => edges?.[0]?.move.action === 'late-advance'),
     unavoidable: collectUnavoidable(root, states),
     expected: setup.scenario.processes.length === 0 ? null : expectedVerdict,
     notGuaranteed: notGuaranteedBy(setup),

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../../src/common/model/fault.js';
-import { evaluateExploration } from '../../../src/output/report/explore/summary.js';
+import { evaluateExploration } from '../../../src/output/report/explore/verdict.js';
 import { stepText } from '../../../src/output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Exploration, Progress } from '../../../src/simulator/explore/explore.js';

@@ -2,7 +2,7 @@ import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../../src/common/model/fault.js';
 import { traceSchema } from '../../../src/output/json-trace/document-schema.js';
-import { violatedInvariants } from '../../../src/output/report/explore/summary.js';
+import { violatedInvariants } from '../../../src/output/report/explore/verdict.js';
 import { traceDocument } from '../../../src/output/report/json-trace.js';
 import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';

@@ -2,7 +2,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { extractEventId } from '../../../src/common/model/event-id.js';
 import { defaultFaults } from '../../../src/common/model/fault.js';
 import { renderDiagnostics } from '../../../src/output/report/errors/diagnostics.js';
-import { violatedInvariants } from '../../../src/output/report/explore/summary.js';
+import { violatedInvariants } from '../../../src/output/report/explore/verdict.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { explored } from '../../support/explore.js';
 import { play } from '../../support/play.js';

@@ -3,7 +3,7 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { type Budget, exploreBounds } from '../../../app/explore-defaults.js';
 import type { LimitOptions } from '../../../app/limits.js';
 import { parseDuration } from '../../../common/base/time.js';
-import { FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
+import { SEARCH_FAULTS, type SearchFault } from '../../../common/model/fault.js';
 import type { ProgramFlags } from '../../external-handler/program-options.js';
 import { parseInteger } from '../../flag-parsers.js';
 
@@ -12,7 +12,7 @@ export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, Pro
   readonly variant?: string;
   readonly against?: string;
   readonly branch?: string;
-  readonly faults: readonly FaultKind[];
+  readonly faults?: readonly SearchFault[];
   readonly maxFaults?: number;
   readonly crashes?: number;
   readonly processes: number;
@@ -34,13 +34,13 @@ export function parseProcesses(text: string): number {
 }
 
 /** @throws InvalidArgumentError */
-export function parseFaults(text: string): readonly FaultKind[] {
-  if (text === 'all') return FAULT_KINDS;
+export function parseFaults(text: string): readonly SearchFault[] {
+  if (text === 'all') return SEARCH_FAULTS;
   if (text === 'none') return [];
   const names = text.split(',').map((name) => name.trim());
-  const knownKinds = FAULT_KINDS.filter((kind) => names.includes(kind));
+  const knownKinds = SEARCH_FAULTS.filter((kind) => names.includes(kind));
   if (knownKinds.length === names.length) return knownKinds;
-  throw new InvalidArgumentError(cliMessages().usage.faults(FAULT_KINDS.join(', ')));
+  throw new InvalidArgumentError(cliMessages().usage.faults(SEARCH_FAULTS.join(', ')));
 }
 
 /** @throws InvalidArgumentError */

@@ -9,8 +9,8 @@ import { searchSchedules } from '../../../library/scenarios/search-schedules.js'
 import { pathArgument, suggestCommand } from '../../../library/suggest-command.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
-import { type ExplorationVerdict, evaluateExploration } from '../../../output/report/explore/summary.js';
 import { renderExploration } from '../../../output/report/explore/text.js';
+import { type ExplorationVerdict, evaluateExploration } from '../../../output/report/explore/verdict.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';

@@ -1,21 +1,22 @@
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
-import { durationText } from '../../../common/text/duration.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { rankByImpact } from '../../../simulator/explore/counterexample/impact.js';
-import type { CallSite, ScheduleCount } from '../../../simulator/explore/search/state-graph.js';
+import { isShutdown } from '../../../simulator/explore/counterexample/shrink-rules.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
-import { measureRecovery } from '../../../simulator/trace/recovery-events.js';
-import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
+import { eventsOf, groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import type { Wording } from '../../wording/wordings.js';
 import { stepHeading } from '../narration/heading.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { operationName } from '../narration/reply.js';
 import { findViolatingStep } from '../run-report/verdicts.js';
+import { findSharedReaders } from './assumptions.js';
 import { describeBugPattern, findHandlerBugs } from './bug-patterns.js';
 import { numberedOperation } from './matrix.js';
+import { violatedInvariants } from './verdict.js';
 
 /** One step of a counterexample. */
 export interface StepSummary {
@@ -27,20 +28,14 @@ export interface StepSummary {
 }
 
 /** The heading above the steps. */
-export function shortestTitle({ run, faults, schedule: { steps } }: Counterexample, { exploration }: Wording): string {
+export function shortestTitle(
+  { run, faults, schedule: { steps }, isWritten }: Counterexample,
+  { exploration }: Wording,
+): string {
+  if (isWritten) return exploration.written.title(steps.length);
   return faults === 0 && hasCrash(run)
     ? exploration.shortestWithCrash(steps.length)
     : exploration.shortest(faults, steps.length);
-}
-
-/** Says what happens after the steps. */
-export function drainText({ run: { trace } }: Counterexample, { exploration }: Wording, language: Language): string {
-  const milliseconds = measureRecovery(trace);
-  const duration = milliseconds === 0 ? null : durationText(milliseconds, language);
-  const drain = trace.slice(trace.findIndex(({ kind }) => kind === 'drain-began'));
-  const sleepers = eventsOf(drain, 'still-asleep').map(({ actor }) => actor);
-  if (sleepers.length > 0) return exploration.asleep(sleepers.join(', '), duration);
-  return duration === null ? exploration.drained : exploration.recovered(duration);
 }
 
 /** Whether a process crashed. The search does not count a scenario's `crash` step as a fault, but a reader would. */
@@ -51,7 +46,7 @@ function hasCrash({ trace }: Counterexample['run']): boolean {
 /** Summarizes the schedule's steps. Omits those that the engine appends, such as the drain. */
 export function summarizeSteps(
   { run, scenario, schedule }: Counterexample,
-  sites: readonly CallSite[],
+  { callSites: sites, codeSites }: Exploration,
   wording: Wording,
   language: Language,
 ): StepSummary[] {
@@ -77,32 +72,50 @@ export function summarizeSteps(
       const site = stepNumber === null ? undefined : sites.find((candidate) => candidate.step?.number === stepNumber);
       const label = site ? numberedOperation(site, sites) : null;
       const operations = eventsOf(step.events, 'operation').filter(({ arrived }) => !arrived);
+      const faults = operations.flatMap((operation) =>
+        operation.fault
+          ? `${faultTexts[operation.fault.kind].sentence(operation.actor, label ?? nameOf(operation))[language]}.`
+          : [],
+      );
+      const isImplicitBegin = scheduled && 'part' in scheduled && scheduled.part === 'begin';
+      const detail = isImplicitBegin ? wording.exploration.implicitTransaction : '';
       return {
-        heading: stepHeading(step, wording, language),
-        operations: step.began.action === 'run' ? operations.map(nameOf).join(', ') : '',
-        faults: operations.flatMap((operation) =>
-          operation.fault
-            ? `${faultTexts[operation.fault.kind].sentence(operation.actor, label ?? nameOf(operation))[language]}.`
-            : [],
-        ),
+        heading: headingWithFileLine(step, codeSites, wording, language),
+        operations: step.began.action === 'run' ? operations.map(nameOf).join(', ') : detail,
+        faults: isShutdown(scheduled) ? [wording.exploration.shutdown.sentence(step.began.actor ?? '')] : faults,
       };
     });
 }
 
+/** This report shows no listing, so a pause names its line in the scenario file, as the fault table does. */
+function headingWithFileLine(
+  step: StepEvents,
+  sites: Exploration['codeSites'],
+  wording: Wording,
+  language: Language,
+): string {
+  const { actor, subject } = step.began;
+  const site = sites.find(
+    ({ instances, instruction }) => instances.includes(actor ?? '') && instruction.line === subject.codeLine,
+  );
+  if (!site?.code.line) return stepHeading(step, wording, language);
+  const began = { ...step.began, subject: { ...subject, codeLine: site.code.line } };
+  const heading = stepHeading({ ...step, began }, wording, language);
+  return heading.endsWith(` ${site.code.line}`) ? `${heading} (${escapeControlChars(site.code.label)})` : heading;
+}
+
 /**
- * Returns one sentence of evidence for each violation counted in `ends`, starting with the impact. Appends a note if no
+ * Returns one sentence of evidence for each violation that the exploration counts, starting with the impact. Appends a note if no
  * fault was needed, and any bugs detected in an external handler.
  */
-export function violationTexts(
-  { run, schedule, faults, violated }: Counterexample,
-  ends: readonly ScheduleCount[],
-  wording: Wording,
-): string[] {
+export function violationTexts(example: Counterexample, result: Exploration, wording: Wording): string[] {
+  const { run, schedule, faults, violated, isWritten } = example;
   const { exploration } = wording;
+  const counted = [...result.ends.flatMap((end) => end.violated), ...violatedInvariants(result)];
   const afterSteps = eventsOf(run.trace, 'still-asleep').length > 0 ? '' : exploration.afterRestart;
   const describeWhen = (step: number) => (step > schedule.steps.length ? afterSteps : wording.atStep(step));
   const findings = run.invariants
-    .filter(({ name, verdict }) => verdict === 'violated' && ends.some((end) => end.violated.includes(name)))
+    .filter(({ name, verdict }) => verdict === 'violated' && counted.includes(name))
     .toSorted((one, other) => rankByImpact(one.name) - rankByImpact(other.name))
     .flatMap(({ name, evidence: [first, ...otherEvidence], furtherEvidence }) => {
       if (!first) return [];
@@ -120,8 +133,8 @@ export function violationTexts(
     .filter(({ name, when }) => !when && violated.includes(name))
     .map(({ name }) => name);
   const notes = [
-    ...(faults === 0 ? [faultFreeNote] : []),
-    ...(unwaitedQueries.length > 0 ? [exploration.suggestEventually(unwaitedQueries.join(', '))] : []),
+    ...(faults === 0 && !isWritten && !findSharedReaders(run) ? [faultFreeNote] : []),
+    ...(unwaitedQueries.length > 0 && !isWritten ? [exploration.suggestEventually(unwaitedQueries.join(', '))] : []),
     ...handlerBugs,
   ];
   return [...new Set(findings), ...failures, ...notes];

@@ -1,20 +1,47 @@
 // Says what a search without a violation covered, and what would test more.
 
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { exercisedNothing } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { UntestedLine } from '../../../simulator/explore/untested-lines.js';
 import { sqlMayReadClock } from '../../../simulator/scenario/clock-use.js';
 import type { Wording } from '../../wording/wordings.js';
-import { violatedInvariants } from './summary.js';
+import { violatedInvariants } from './verdict.js';
 
 type Texts = Wording['exploration']['coverage'];
 
-export function passCoverageTexts(exploration: Exploration, { exploration: { coverage: texts } }: Wording): string[] {
-  const { ends, coverage, complete } = exploration;
-  if (ends.length === 0 || violatedInvariants(exploration).length > 0) return [];
+/** The lines that a pass did not test. A failed search may have stopped before them. */
+export function listUntestedLines(exploration: Exploration): readonly UntestedLine[] {
+  return isPass(exploration) ? exploration.coverage.untestedLines : [];
+}
+
+function isPass(exploration: Exploration): boolean {
+  return exploration.ends.length > 0 && violatedInvariants(exploration).length === 0;
+}
+
+/** One sentence for each reason why lines of this severity were not tested. */
+export function untestedTexts(
+  exploration: Exploration,
+  severity: UntestedLine['severity'],
+  { exploration: { untested: texts } }: Wording,
+): string[] {
+  const lines = listUntestedLines(exploration).filter((line) => line.severity === severity);
+  return [...new Set(lines.map(({ reason }) => reason))].map((reason) => {
+    const names = lines.filter((line) => line.reason === reason).map(({ line, label }) => texts.line(line, label));
+    return escapeControlChars(`${texts[severity]} ${texts.sentences[reason](names.join(', '))}`);
+  });
+}
+
+export function passCoverageTexts(exploration: Exploration, wording: Wording): string[] {
+  const texts = wording.exploration.coverage;
+  const { coverage, complete } = exploration;
+  if (!isPass(exploration)) return [];
   const instances = coverage.programs.map(({ name, instances: count }) => `${name} ×${count}`);
   const gaps = describeGaps(exploration, texts);
-  const suggestion = complete && !exercisedNothing(coverage) ? suggestOption(exploration, texts.options) : null;
+  const hasResult = !exercisedNothing(coverage) && !coverage.ranNoWrite;
+  const suggestion = complete && hasResult ? suggestOption(exploration, texts.options) : null;
   return [
+    ...untestedTexts(exploration, 'note', wording),
     ...(instances.length > 0 ? [texts.instances(instances.join(', '))] : []),
     ...describeChecks(exploration, texts),
     ...(gaps.length > 0 ? [gaps.join(' ')] : []),
@@ -59,10 +86,12 @@ function cannotSeePendingWork({ coverage, scenario }: Exploration): boolean {
 function suggestOption(exploration: Exploration, options: Texts['options']): string | null {
   const { base, bound, branch, coverage, fired, time } = exploration;
   const programs = coverage.programs.filter(({ isScalable }) => isScalable);
+  const mayNeedTime = time === null && sqlMayReadClock(base.scenario, branch);
+  if (mayNeedTime && coverage.untestedLines.some(({ severity }) => severity === 'warning')) return options.advance;
   // An instance handles its requests one at a time.
   const scarceProgram = programs.find(({ instances, requests }) => instances < (requests ?? 2));
   if (scarceProgram) return options.processes(scarceProgram.instances + 1);
-  if (time === null && sqlMayReadClock(base.scenario, branch)) return options.advance;
+  if (mayNeedTime) return options.advance;
   if (bound.maxFaults === 0) return options.faults;
   const idleEndpoint = programs.find(({ requests }) => requests === 1);
   if (idleEndpoint) return options.request(idleEndpoint.name);

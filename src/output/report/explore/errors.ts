@@ -16,13 +16,9 @@ export interface ErrorSummary {
   readonly finding: string;
 }
 
-export function summarizeErrors(
-  { errors, callSites }: Exploration,
-  wording: Wording,
-  language: Language,
-): ErrorSummary[] {
+export function summarizeErrors(exploration: Exploration, wording: Wording, language: Language): ErrorSummary[] {
   const texts = wording.exploration.errors;
-  return errors.map(({ error, example }) => {
+  return exploration.errors.map(({ error, example }) => {
     const code = error.kind === 'deadlock' ? deadlockDetected : error.code;
     const operation = eventsOf(example.run.trace, 'operation').find((sent) => sent.error?.code === code);
     const sentences = [
@@ -31,7 +27,7 @@ export function summarizeErrors(
     ];
     return {
       title: texts.title(texts.kinds[error.kind], example.faults, example.schedule.steps.length),
-      steps: summarizeSteps(example, callSites, wording, language),
+      steps: summarizeSteps(example, exploration, wording, language),
       finding: escapeControlChars(sentences.join(' ')),
     };
   });

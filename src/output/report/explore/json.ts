@@ -1,10 +1,11 @@
-import type { FaultKind } from '../../../common/model/fault.js';
+import type { SearchFault } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import type { SearchCoverage } from '../../../simulator/explore/coverage.js';
 import type { Exploration, StatelessFacts } from '../../../simulator/explore/explore.js';
 import type { UninjectedError } from '../../../simulator/explore/free-run/error-tracker.js';
 import type { CallSite, UnavoidableViolations } from '../../../simulator/explore/search/state-graph.js';
+import type { WrittenResult } from '../../../simulator/explore/written-steps.js';
 import type { BugPattern, BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
@@ -14,7 +15,7 @@ import type { NamedExploration } from './text.js';
 
 interface CellDocument {
   readonly operation: Operation;
-  readonly fault: FaultKind;
+  readonly fault: SearchFault;
   readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
   readonly violated: readonly string[];
   readonly heldSoFar?: true;
@@ -56,6 +57,8 @@ interface VariantDocument {
     readonly programFailure?: ProgramFailed | null;
   } | null;
   readonly coverage: SearchCoverage;
+  /** The result of the scenario's own steps. `ends` and the matrix do not include it. */
+  readonly writtenSteps: WrittenResult | null;
   /** The shortest schedules with an error that no fault caused. */
   readonly errors: readonly (UninjectedError & {
     readonly faults: number;
@@ -73,7 +76,7 @@ export interface ExplorationDocument extends VariantDocument {
   readonly version: 1;
   readonly scenario: { readonly id: string; readonly hash: string; readonly branch: string | null };
   readonly bound: {
-    readonly faults: readonly FaultKind[];
+    readonly faults: readonly SearchFault[];
     readonly maxFaults: number;
     readonly crashes: number;
     readonly processes: number;
@@ -133,6 +136,7 @@ function variantDocument({
       ...externalHandlerFields(counterexample),
     },
     coverage: exploration.coverage,
+    writtenSteps: exploration.written ?? null,
     errors: exploration.errors.map(({ error, example }, index) => ({
       ...error,
       faults: example.faults,

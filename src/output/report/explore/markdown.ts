@@ -2,9 +2,11 @@ import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/external-handler.js';
+import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
-import { drainText, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { passCoverageTexts } from './coverage.js';
+import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { passCoverageTexts, untestedTexts } from './coverage.js';
+import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix } from './matrix.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
@@ -20,7 +22,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
     ...explorations.flatMap(({ name, exploration, warnings = [] }) => [
       `## ${escapeMarkdown(formatHeading(exploration, name, lang))}`,
       escapeMarkdown(verdictText(exploration, wording)),
-      passCoverageTexts(exploration, wording)
+      [...untestedTexts(exploration, 'warning', wording), ...passCoverageTexts(exploration, wording)]
         .map((text) => `- ${escapeMarkdown(text)}`)
         .join('\n'),
       ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),
@@ -37,15 +39,19 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
 
 function counterexampleParts({ name, exploration, replay }: NamedExploration, lang: Language): string[] {
   const wording = wordings[lang];
-  const { counterexample, callSites, ends } = exploration;
+  const { counterexample, ends } = exploration;
   if (!counterexample) {
     const hasViolations = ends.some(({ violated }) => violated.length > 0);
     return hasViolations ? [escapeMarkdown(`${name}: ${notFoundText(exploration, wording)}`)] : [];
   }
   return [
     `### ${escapeMarkdown(`${name}: ${shortestTitle(counterexample, wording)}`)}`,
-    renderSteps(summarizeSteps(counterexample, callSites, wording, lang)),
-    ...[drainText(counterexample, wording, lang), ...violationTexts(counterexample, ends, wording)].map(escapeMarkdown),
+    renderSteps(summarizeSteps(counterexample, exploration, wording, lang)),
+    ...[
+      ...drainTexts(counterexample, wording, lang),
+      ...violationTexts(counterexample, exploration, wording),
+      ...assumptionTexts(counterexample, exploration, wording),
+    ].map(escapeMarkdown),
     logLines(counterexample.run, wording)
       .map((line) => `    ${escapeControlChars(line)}`)
       .join('\n'),

@@ -1,9 +1,11 @@
-import { FAULT_KINDS } from '../../../common/model/fault.js';
+import { SEARCH_FAULTS } from '../../../common/model/fault.js';
 import { type GridRow, tableFits } from '../../../common/text/table.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { CallSite, Cell } from '../../../simulator/explore/search/state-graph.js';
+import type { UntestedLine } from '../../../simulator/explore/untested-lines.js';
 import type { Wording } from '../../wording/wordings.js';
+import { listUntestedLines } from './coverage.js';
 
 /** The fault matrix: which invariants a single fault on each operation can violate. */
 export interface Matrix {
@@ -12,6 +14,8 @@ export interface Matrix {
     readonly cells: readonly string[];
     /** Null in a row that only names the program of the rows below. */
     readonly isViolated: boolean | null;
+    /** Whether the line never ran, or never changed a row. */
+    readonly isUntested: boolean;
     /** One verdict per fault; null if the search did not inject that fault here. */
     readonly verdicts: readonly (Cell['verdict'] | null)[];
   }[];
@@ -33,7 +37,7 @@ export function buildMatrix(
   if (allCells.length > 0 && allCells.every(({ verdict }) => verdict === 'masked')) {
     return { heading: [], rows: [], invariants: [], notes: [wording.allMasked] };
   }
-  const faultKinds = FAULT_KINDS.filter((kind) => allCells.some(({ fault }) => fault === kind));
+  const faultKinds = SEARCH_FAULTS.filter((kind) => allCells.some(({ fault }) => fault === kind));
   const invariants = [
     ...new Set(allCells.flatMap(({ verdict, violated }) => (verdict === 'violated' ? violated : []))),
   ];
@@ -44,14 +48,19 @@ export function buildMatrix(
     return cell.verdict === 'violated' ? `✗ ${numbers.join(',')}` : wording.cell[cell.verdict];
   };
   const hasSeveralVariants = explorations.length > 1;
-  const sites = sitesInOrder(explorations.map(({ exploration }) => exploration.callSites));
+  const untestedSites =
+    allCells.length === 0 ? [] : listUntestedSites(explorations.map(({ exploration }) => exploration));
+  const sites = sitesInOrder(
+    explorations.map(({ exploration }) => exploration.callSites),
+    untestedSites,
+  );
   const heading = [wording.operation, ...(hasSeveralVariants ? [''] : []), ...faultKinds];
   const programRows = (site: CallSite, index: number) => {
     const hasSeveralOwners = sites.some((otherSite) => ownerOf(otherSite) !== ownerOf(site));
     const isFirstOfOwner = ownerOf(sites[index - 1]) !== ownerOf(site);
     if (!hasSeveralOwners || !isFirstOfOwner) return [];
     const cells = heading.map((_, column) => (column === 0 ? `${site.code?.process ?? site.program}:` : ''));
-    return [{ cells, isViolated: null, verdicts: [] }];
+    return [{ cells, isViolated: null, isUntested: false, verdicts: [] }];
   };
   const repeatedSite = sites.find(({ occurrence, step, code }) => occurrence === 2 && !step && !code);
   const stepLineNotes = allCells.flatMap((site) => {
@@ -65,13 +74,12 @@ export function buildMatrix(
       ...explorations.map(({ name, exploration }, index) => {
         const cells = exploration.callSites.filter((cell) => isSameSite(cell, site));
         const byFault = faultKinds.map((kind) => cells.find(({ fault }) => fault === kind));
+        const reason = untestedSites.find((untested) => isSameSite(untested, site))?.reason;
+        const label = numberedOperation(site, sites) + (reason ? ` (${wording.untested.marks[reason]})` : '');
         return {
-          cells: [
-            index === 0 ? numberedOperation(site, sites) : '',
-            ...(hasSeveralVariants ? [name] : []),
-            ...byFault.map(cellText),
-          ],
+          cells: [index === 0 ? label : '', ...(hasSeveralVariants ? [name] : []), ...byFault.map(cellText)],
           isViolated: cells.some(({ verdict }) => verdict === 'violated'),
+          isUntested: reason !== undefined,
           verdicts: byFault.map((cell) => cell?.verdict ?? null),
         };
       }),
@@ -89,6 +97,22 @@ export function buildMatrix(
       ),
     ],
   };
+}
+
+/** The lines that none of the explorations tested, as rows of the matrix. */
+function listUntestedSites(explorations: readonly Exploration[]): (CallSite & Pick<UntestedLine, 'reason'>)[] {
+  const [first = [], ...others] = explorations.map(listUntestedLines);
+  return first
+    .filter(({ process, line }) =>
+      others.every((lines) => lines.some((other) => other.process === process && other.line === line)),
+    )
+    .map(({ process, line, label, reason }) => ({
+      program: process,
+      operation: label,
+      occurrence: 1,
+      code: { process, line, label },
+      reason,
+    }));
 }
 
 /** Returns the legend for the invariant numbers, followed by the notes. */
@@ -138,8 +162,8 @@ function ownerOf(site: CallSite | undefined): string | undefined {
  * Orders call sites, grouped by program. The variant with the most operations sets the order, so that `begin 2` does
  * not come last.
  */
-function sitesInOrder(variants: readonly (readonly CallSite[])[]): CallSite[] {
-  const allSites = variants.toSorted((one, other) => other.length - one.length).flat();
+function sitesInOrder(variants: readonly (readonly CallSite[])[], untested: readonly CallSite[]): CallSite[] {
+  const allSites = [...variants.toSorted((one, other) => other.length - one.length).flat(), ...untested];
   const sites = allSites.filter(
     (site, index) => allSites.findIndex((candidate) => isSameSite(candidate, site)) === index,
   );

@@ -1,50 +1,32 @@
 import { limits } from '../../../common/base/limits.js';
+import { SHUTDOWN } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { exercisedNothing } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
+import { isUnsupported } from '../../../simulator/explore/free-run/script.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
+import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
+import type { Step } from '../../../simulator/scenario/scenario.js';
 import type { Wording } from '../../wording/wordings.js';
 import { stepText } from '../listing/step-text.js';
 import { isInlineProgram } from '../narration/inline-program.js';
-
-/**
- * Whether the result is as expected: correct variants satisfy the invariants, and buggy variants violate at least one.
- */
-export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusive';
-
-export function evaluateExploration(exploration: Exploration): ExplorationVerdict {
-  const { ends, expected } = exploration;
-  if (ends.length === 0) return 'inconclusive';
-  const hasViolation = violatedInvariants(exploration).length > 0;
-  if (!hasViolation && (exploration.stateless?.divergence || exercisedNothing(exploration.coverage)))
-    return 'inconclusive';
-  if (expected === null) return 'as-expected';
-  const expectsViolation = expected === 'breaks';
-  return hasViolation === expectsViolation ? 'as-expected' : 'not-as-expected';
-}
-
-/** The invariants violated in at least one schedule. For a correct variant, only the guaranteed ones count. */
-export function violatedInvariants({ ends, expected, notGuaranteed }: Exploration): string[] {
-  const allViolated = [...new Set(ends.flatMap(({ violated }) => violated))];
-  return expected === 'holds'
-    ? allViolated.filter((name) => !notGuaranteed.some((invariant) => invariant === name))
-    : allViolated;
-}
+import { isGuaranteed, violatedInSchedules, violatedInvariants, violatedOnlyAsWritten } from './verdict.js';
 
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
 export function verdictText(exploration: Exploration, { exploration: wording, evidence }: Wording): string {
-  const { base, ends, omittedSteps, unavoidable, scenario, stateless } = exploration;
-  const skippedStepList = [...new Set(omittedSteps.map((step) => stepText(step, scenario.events)))].join('; ');
+  const { base, ends, omittedSteps, unavoidable, stateless } = exploration;
+  const skippedStepList = listSteps(omittedSteps.filter(isUnsupported), exploration);
   const skippedTexts = skippedStepList === '' ? [] : [wording.skippedSteps(skippedStepList)];
-  if (ends.length === 0) return [wording.nothingExplored, ...skippedTexts].join(' ');
   const violated = violatedInvariants(exploration);
+  if (ends.length === 0 && violated.length === 0) return [wording.nothingExplored, ...skippedTexts].join(' ');
   const otherBranches = base.scenario.branches.flatMap(({ name }) =>
     name === null || name === base.branch ? [] : name,
   );
   const onlyUnavoidable = unavoidable.violated.filter((name) => !violated.includes(name));
   return [
     ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, wording)),
+    ...writtenTexts(exploration, wording),
     ...(onlyUnavoidable.length > 0 ? [wording.unavoidable(onlyUnavoidable.join(', '))] : []),
     ...skippedTexts,
     ...(stateless?.notCompared
@@ -53,6 +35,40 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
     ...(violated.length === 0 ? coverageCaveats(exploration, wording) : []),
     ...(otherBranches.length > 0 ? [wording.otherBranches(otherBranches.join(', '))] : []),
   ].join(' ');
+}
+
+function listSteps(steps: readonly Step[], { scenario }: Exploration): string {
+  return [...new Set(steps.map((step) => stepText(step, scenario.events)))].join('; ');
+}
+
+/** Says where the result of the written steps differs from that of the search. */
+function writtenTexts(exploration: Exploration, { written: texts }: Wording['exploration']): string[] {
+  const { written, ends, unavoidable, stateless } = exploration;
+  const alreadyNamed = [
+    ...ends.flatMap(({ violated }) => violated),
+    ...unavoidable.violated,
+    ...(stateless?.unavoidable.violated ?? []),
+  ];
+  const kindOf = ({ invariant, excuse, isDeclared }: WrittenViolation) => {
+    if (excuse) return excuse;
+    if (!isGuaranteed(invariant, exploration)) return 'unavoidable';
+    return isDeclared ? 'declared' : 'undeclared';
+  };
+  const counted = violatedOnlyAsWritten(exploration);
+  const violations = (written?.violations ?? []).filter(
+    (violation) => counted.includes(violation) || !alreadyNamed.includes(violation.invariant),
+  );
+  const sentences = (['undeclared', 'declared', 'unavoidable', 'excluded-fault'] as const).flatMap((kind) => {
+    const names = violations.filter((violation) => kindOf(violation) === kind).map(({ invariant }) => invariant);
+    return names.length === 0 ? [] : texts[kind](names.join(', '));
+  });
+  const isPass = violatedInvariants(exploration).length === 0;
+  return [...sentences, ...(written?.failsOtherwise && isPass ? [texts.failsOtherwise] : [])];
+}
+
+/** Whether the written steps have a violation that the result does not count. */
+function hasExcusedViolation({ written }: Exploration): boolean {
+  return written?.violations.some(({ excuse }) => excuse !== 'excluded-fault') === true;
 }
 
 /** Says what a search that found no violation did not check. */
@@ -73,12 +89,13 @@ function coverageCaveats(exploration: Exploration, wording: Wording['exploration
 export function hasCoverageGaps(exploration: Exploration): boolean {
   const { omittedSteps, stateless } = exploration;
   const uncoveredParts = [
-    omittedSteps,
+    omittedSteps.filter(isUnsupported),
     actorsMissingFaults(exploration),
     groupMemberNames(exploration),
     replicatedTopics(exploration),
   ];
-  return uncoveredParts.some(({ length }) => length > 0) || stateless?.onlyOneEvent === true;
+  const hasUncoveredPart = uncoveredParts.some(({ length }) => length > 0);
+  return hasUncoveredPart || stateless?.onlyOneEvent === true || exploration.written?.failsOtherwise === true;
 }
 
 function groupMemberNames({ actors }: Exploration): string[] {
@@ -96,6 +113,8 @@ function actorsMissingFaults({ actors, bound }: Exploration): string[] {
 function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wording['exploration']): string[] {
   const { ends, complete, expected, notGuaranteed } = exploration;
   const violated = violatedInvariants(exploration).join(', ');
+  const exitNote = expected === null && outcome.actorsExitCode !== '' ? [outcome.actorsExitCode] : [];
+  if (violated !== '' && violatedInSchedules(exploration).length === 0) return [outcome.violatedAsWritten, ...exitNote];
   if (violated !== '') {
     const hasOnlyCode = exploration.scenario.processes.every(({ program }) => isInlineProgram(program));
     const results = {
@@ -106,12 +125,13 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     const hasActorFault = exploration.counterexample?.schedule.steps.some((step) => 'step' in step && step.faults);
     const hints = exploration.actors.flatMap(({ hints }) => hints.map(({ kind, line }) => hintTexts[kind](line)));
     const headline = hasActorFault && expected !== 'breaks' ? outcome.violatedByActorFault : result;
-    return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
+    return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : []), ...exitNote];
   }
   const { coverage } = exploration;
   const whyIncomplete = exploration.hitStateLimit ? outcome.tooManyStates : outcome.incomplete;
   const budgetHint = complete ? [] : [whyIncomplete];
   if (exercisedNothing(coverage)) return [outcome.nothingExercised, ...budgetHint];
+  if (coverage.ranNoWrite) return [outcome.noWriteRan, ...budgetHint];
   if (coverage.invariants.every(({ isDeclared }) => !isDeclared)) {
     const hasCheckedDrain = coverage.invariants.some(({ isExercised }) => isExercised);
     return [hasCheckedDrain ? outcome.onlyDrained : outcome.noInvariants, ...budgetHint];
@@ -123,7 +143,7 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
   }
   if (!complete) return [expected === 'breaks' ? outcome.holdsSoFarDespiteBug : outcome.holdsSoFar, whyIncomplete];
   if (expected === 'breaks') return [outcome.holdsDespiteBug];
-  if (exploration.unavoidable.schedules > 0n) return [outcome.onlyUnavoidable];
+  if (exploration.unavoidable.schedules > 0n || hasExcusedViolation(exploration)) return [outcome.onlyUnavoidable];
   if (isPartial) return [outcome.holdsInPart];
   return [expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds];
 }
@@ -230,11 +250,20 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   const canFail = scenario.processes.length > 0 || exploration.actors.some(({ role }) => role !== null);
   const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && canFail;
   const hasSubscriber = exploration.base.scenario.processes.some(({ consumer }) => consumer?.partitions === null);
-  const untriggeredFaults = bound.faults.filter((kind) => !fired.includes(kind));
+  // In most scenarios, a shutdown is the same as a crash, and not worth a mention.
+  const namedFaults = bound.faults.filter((kind) => kind !== SHUTDOWN || fired.includes(kind) || fired.length === 0);
+  const untriggeredFaults = namedFaults.filter((kind) => !fired.includes(kind));
+  const replacedSteps = listSteps(
+    exploration.omittedSteps.filter((step) => !isUnsupported(step)),
+    exploration,
+  );
   const refusedCount = [...refused.values()].reduce((sum, count) => sum + count, 0);
-  const sentences = [hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashLimit) : texts.noFaults];
+  const sentences = [hasFaults ? texts.bound(bound.maxFaults, namedFaults.join(', '), crashLimit) : texts.noFaults];
   if (bound.maxFaults > 0) sentences.push(...recoveryTexts(exploration, wording));
+  if (fired.includes(SHUTDOWN)) sentences.push(texts.shutdown.meaning);
+  if (replacedSteps !== '') sentences.push(texts.replacedSteps(replacedSteps));
   if (time) sentences.push(texts.time[time]);
+  if (exploration.hasLateAdvances) sentences.push(texts.time.late);
   if (time && hasSubscriber) sentences.push(texts.noRebalances);
   const statelessSentences = statelessTexts(exploration, wording, language);
   if (statelessSentences) sentences.push(...statelessSentences);

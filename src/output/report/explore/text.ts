@@ -8,19 +8,15 @@ import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/external-handler.js';
+import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
-import { drainText, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { passCoverageTexts } from './coverage.js';
+import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { passCoverageTexts, untestedTexts } from './coverage.js';
+import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
-import {
-  coverageTexts,
-  evaluateExploration,
-  formatCount,
-  formatHeading,
-  notFoundText,
-  verdictText,
-} from './summary.js';
+import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
+import { evaluateExploration, violatedInvariants } from './verdict.js';
 
 /** An exploration, named after its variant or else its scenario. */
 export interface NamedExploration {
@@ -72,15 +68,26 @@ function resultLines(
   { name, exploration, warnings = [] }: NamedExploration,
   { wording, paint, columns, lang }: Context,
 ): string[] {
-  const color = { 'as-expected': paint.good, 'not-as-expected': paint.bad, inconclusive: paint.warning };
   return [
     ...wrapParagraph(formatHeading(exploration, name, lang), 0, columns).map(paint.heading),
-    ...wrapParagraph(verdictText(exploration, wording), 0, columns).map(color[evaluateExploration(exploration)]),
+    ...wrapParagraph(verdictText(exploration, wording), 0, columns).map(verdictPaint(exploration, paint)),
+    ...untestedTexts(exploration, 'warning', wording).flatMap((text) =>
+      wrapParagraph(text, 3, columns).map(paint.warning),
+    ),
     ...passCoverageTexts(exploration, wording).flatMap((text) => wrapParagraph(text, 3, columns)),
     ...warnings.flatMap((kind) =>
       wrapParagraph(describeBugPattern(kind, 'warning', wording), 0, columns).map(paint.warning),
     ),
   ];
+}
+
+/** Exit code 0 is not green if it hides a violation that is not a deliberate bug, or if no invariant was declared. */
+function verdictPaint(exploration: Exploration, paint: Palette): Palette['good'] {
+  const verdict = evaluateExploration(exploration);
+  if (verdict !== 'as-expected') return verdict === 'inconclusive' ? paint.warning : paint.bad;
+  if (exploration.expected === 'breaks') return paint.good;
+  const declaresInvariant = exploration.coverage.invariants.some(({ isDeclared }) => isDeclared);
+  return declaresInvariant && violatedInvariants(exploration).length === 0 ? paint.good : paint.warning;
 }
 
 function statisticsLines(
@@ -106,16 +113,14 @@ function statisticsLines(
 
 /** One combined table if it fits, otherwise one table per exploration. */
 function matrixLines(explorations: readonly NamedExploration[], context: Context): string[] {
-  const rowPaint = (isViolated: boolean | null) => {
+  const rowPaint = ({ isViolated, isUntested }: Matrix['rows'][number]) => {
     if (isViolated === null) return context.paint.heading;
+    if (isUntested) return context.paint.warning;
     return isViolated ? context.paint.bad : context.paint.good;
   };
   const rowsOf = ({ heading, rows }: Matrix): GridRow[] => [
     { cells: heading, paint: context.paint.quiet },
-    ...rows.map(({ cells, isViolated }) => ({
-      cells,
-      paint: rowPaint(isViolated),
-    })),
+    ...rows.map((row) => ({ cells: row.cells, paint: rowPaint(row) })),
   ];
   const combined = buildMatrix(explorations, context.wording);
   const isTooWide = explorations.length > 1 && !tableFits(rowsOf(combined), 1, context.columns);
@@ -158,14 +163,21 @@ function counterexampleLines(
       ? ['', ...wrapParagraph(notFoundText(exploration, wording), 0, columns).map(paint.warning)]
       : [];
   }
-  const steps = stepLines(summarizeSteps(counterexample, exploration.callSites, wording, context.lang), context);
+  const steps = stepLines(summarizeSteps(counterexample, exploration, wording, context.lang), context);
   const heading = shortestTitle(counterexample, wording);
   return [
     '',
     ...wrapParagraph(hasSeveralVariants ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
     ...steps,
-    ...wrapParagraph(drainText(counterexample, wording, context.lang), 3, columns),
-    ...violationTexts(counterexample, ends, wording).flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
+    ...drainTexts(counterexample, wording, context.lang).flatMap((text, index) =>
+      index === 0 ? wrapParagraph(text, 3, columns) : wrapHanging(text, 5, columns).map(paint.quiet),
+    ),
+    ...violationTexts(counterexample, exploration, wording).flatMap((text) =>
+      wrapHanging(text, 3, columns).map(paint.bad),
+    ),
+    ...assumptionTexts(counterexample, exploration, wording).flatMap((text) =>
+      wrapParagraph(text, 3, columns).map(paint.warning),
+    ),
     ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${escapeControlChars(line)}`)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];

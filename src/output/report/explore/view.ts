@@ -1,8 +1,10 @@
 import type { Language } from '../../../common/model/text.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
-import { drainText, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { passCoverageTexts } from './coverage.js';
+import { assumptionTexts } from './assumptions.js';
+import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { passCoverageTexts, untestedTexts } from './coverage.js';
+import { drainTexts } from './drain.js';
 import { type ErrorSummary, summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix, type Matrix } from './matrix.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
@@ -11,6 +13,8 @@ import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } 
 export interface ExplorationView {
   readonly heading: string;
   readonly verdict: string;
+  /** The writes that a pass did not test. */
+  readonly warnings: readonly string[];
   /** What a pass covered. */
   readonly covered: readonly string[];
   readonly errors: readonly ErrorSummary[];
@@ -31,7 +35,7 @@ export interface ExplorationView {
 export function explorationView(name: string, exploration: Exploration, lang: Language): ExplorationView {
   const wording = withoutFlags(wordings[lang]);
   const texts = wording.exploration;
-  const { counterexample, callSites, ends } = exploration;
+  const { counterexample, ends } = exploration;
   const matrix = buildMatrix([{ name, exploration }], wording);
   const lacksExample = !counterexample && ends.some(({ violated }) => violated.length > 0);
   return {
@@ -39,12 +43,17 @@ export function explorationView(name: string, exploration: Exploration, lang: La
     verdict: [verdictText(exploration, wording), ...(lacksExample ? [notFoundText(exploration, wording)] : [])].join(
       ' ',
     ),
+    warnings: untestedTexts(exploration, 'warning', wording),
     covered: passCoverageTexts(exploration, wording),
     errors: summarizeErrors(exploration, wording, lang),
     shortest: counterexample && {
       title: shortestTitle(counterexample, wording),
-      steps: summarizeSteps(counterexample, callSites, wording, lang),
-      findings: [drainText(counterexample, wording, lang), ...violationTexts(counterexample, ends, wording)],
+      steps: summarizeSteps(counterexample, exploration, wording, lang),
+      findings: [
+        ...drainTexts(counterexample, wording, lang),
+        ...violationTexts(counterexample, exploration, wording),
+        ...assumptionTexts(counterexample, exploration, wording),
+      ],
     },
     matrix: {
       title: texts.singleFaultHeading,
@@ -64,10 +73,16 @@ export function explorationView(name: string, exploration: Exploration, lang: La
 /** Replaces the messages that suggest command-line flags, which a page does not have. */
 function withoutFlags(wording: Wording): Wording {
   const { exploration } = wording;
-  const { notFound, options, ...outcome } = exploration.inPage;
+  const { notFound, options, excludeShutdown, ...outcome } = exploration.inPage;
   const coverage = { ...exploration.coverage, options: { ...exploration.coverage.options, ...options } };
   return {
     ...wording,
-    exploration: { ...exploration, notFound, coverage, outcome: { ...exploration.outcome, ...outcome } },
+    exploration: {
+      ...exploration,
+      notFound,
+      coverage,
+      shutdown: { ...exploration.shutdown, exclude: excludeShutdown },
+      outcome: { ...exploration.outcome, ...outcome },
+    },
   };
 }

@@ -23,6 +23,39 @@ export const exploration = {
   endless: (count: number) =>
     `The search gave up on ${pluralize(count, 'schedule')} in which a process keeps repeating the same work.`,
   skippedSteps: (steps: string) => `The search skipped these unsupported steps: ${steps}.`,
+  replacedSteps: (steps: string) => `The search has its own faults and checks, so it ignores these steps: ${steps}.`,
+  /** The result of the scenario's own steps, where it differs from that of the search. */
+  written: {
+    title: (steps: number) => `Counterexample: the written steps (${steps})`,
+    undeclared: (names: string) => `The written steps violate ${names}; the search found no such schedule.`,
+    declared: (names: string) =>
+      `The written steps violate ${names}, as "violates" declares; the search found no such schedule.`,
+    unavoidable: (names: string) => `The written steps violate ${names}, which the program cannot prevent.`,
+    'excluded-fault': (names: string) => `The written steps violate ${names}, with a fault that your options exclude.`,
+    failsOtherwise: 'The written steps do not end as expected; run the scenario to see why.',
+  },
+  shutdown: {
+    sentence: (name: string) => `${name} shuts down gracefully and closes its Kafka clients.`,
+    meaning:
+      'A shutdown closes the Kafka clients, even in the middle of a record: auto-commit commits what was read, and an open Kafka transaction is aborted.',
+    assumption:
+      'This assumes a graceful shutdown in the middle of a record: closing the consumer auto-commits everything that it has read.',
+    exclude: (faults: string) => `If your service finishes the record first, use --faults ${faults}`,
+  },
+  missedRebalance: (first: string, second: string) =>
+    `This assumes a consumer that missed a rebalance: ${first} and ${second} read the same partition. To test without one, run one instance, or give each process its own "partitions" in place of "subscribe".`,
+  /** The lines of inline code that a pass did not test. */
+  untested: {
+    warning: 'Warning:',
+    note: 'Note:',
+    line: (line: number | null, label: string) => (line === null ? label : `line ${line} (${label})`),
+    sentences: {
+      'never-ran': (lines: string) => `${lines} never ran.`,
+      'changed-no-row': (lines: string) => `${lines} never changed a row.`,
+      'only-in-recovery': (lines: string) => `${lines} took effect only after the final restart, without faults.`,
+    },
+    marks: { 'never-ran': 'never ran', 'changed-no-row': '0 rows', 'only-in-recovery': 'only in recovery' },
+  },
   withoutFaults: (names: string) => `No faults were injected into the steps of ${names}.`,
   lagNotChecked: (names: string) => `The drained invariant ignores the lag of groups with scripted members (${names}).`,
   withoutElections: (topics: string) =>
@@ -31,6 +64,7 @@ export const exploration = {
   time: {
     explored: 'Each "advance" happens once, in the order written, between any two operations.',
     unread: 'No operation here reads the clock, so "advance" gives the same result at any point.',
+    late: 'Some work starts only later. Once everybody was idle, the search moved the clock to that point and continued.',
   },
   noRebalances: 'A subscribed process always reads every partition, as if each rebalance left a zombie consumer.',
   unavoidable: (invariants: string) =>
@@ -84,6 +118,8 @@ export const exploration = {
   asleep: (names: string, duration: string | null) =>
     `Still waiting for a notification: ${names}. Every other process restarts and runs ${duration ? `for ${duration}` : 'until idle'}.`,
   recovered: (duration: string) => `Then every process restarts and runs for ${duration}.`,
+  furtherUnits: (count: number) => `and ${count} more`,
+  implicitTransaction: 'the implicit transaction of its next statement, which runs in autocommit mode',
   suggestEventually: (names: string) =>
     `The search did not wait for ${names}. If later work may repair that, add "when: eventually".`,
   /** What a pass covered. */
@@ -124,6 +160,7 @@ export const exploration = {
     holdsInPart: 'No violations in the schedules that were tried.',
     onlyUnavoidable: 'No preventable violations within the limits below.',
     nothingExercised: 'Inconclusive: no schedule gave any invariant something to check. Add rows, records or requests.',
+    noWriteRan: 'Inconclusive: no write in the code ever ran. Add the rows, records or requests that reach one.',
     noInvariants: 'No invariant was checked, because the scenario declares none.',
     onlyDrained: 'The scenario declares no invariant, so the search checked only that no work is left.',
     holdsSoFar: 'No violations so far.',
@@ -134,6 +171,8 @@ export const exploration = {
       `Only ${invariants} is violated: no transaction can roll back an external call.`,
     violatedUnexpectedly: 'Violation found, although the variant is supposed to be correct.',
     violatedByCode: 'Violation found in the code of this scenario.',
+    violatedAsWritten: 'Violation found.',
+    actorsExitCode: 'The exit code is still 0, because a scenario with only actors has no program to check.',
     violatedAsExpected: 'Violation found, as expected: the variant has a deliberate bug.',
     holdsDespiteBug:
       'No violations within the limits below, although the variant has a deliberate bug. Try more --faults, --max-faults or --processes.',
@@ -154,6 +193,8 @@ export const exploration = {
       maxFaults: (count: number) => `allow ${count} faults`,
     },
     notFound: 'The search found no short example of the violation.',
+    excludeShutdown: (_faults: string) => 'If the service finishes the record first, clear "shutdown" under Options.',
+    actorsExitCode: '',
     holdsDespiteBug:
       'No violations within the limits below, although the variant has a deliberate bug. Try more faults or processes.',
     incomplete: 'The search is incomplete.',

@@ -71,11 +71,11 @@ export const help = {
   explore: {
     about: 'search for the shortest failing sequence of operations and faults',
     details:
-      'explore runs the processes without following the scripted steps. It tries every interleaving of their operations and injects faults at every point. One interleaving with its faults is called a schedule. The simulated clock moves in "advance" steps, and at the end of a schedule while work is missing.',
+      'explore runs the written steps once. Then it tries every interleaving of the operations, and injects faults at every point. One interleaving with its faults is called a schedule. The simulated clock moves in "advance" steps, and when work is missing that starts later.',
     variant: 'explore another variant of the built-in program',
     against: 'explore this variant too and compare the two',
     branch: 'the branch to explore, by number or name (default: the first)',
-    faults: 'faults to inject: all, none or a comma-separated list',
+    faults: (defaults: string) => `faults to inject: all, none or a comma-separated list (default: ${defaults})`,
     maxFaults: 'maximum number of faults in one schedule (default: 1)',
     crashes: 'maximum number of crashes among these faults',
     processes: 'minimum number of concurrent instances of each program',

@@ -1,11 +1,11 @@
 import { defaultBudget } from '../../../app/explore-defaults.js';
 import type { SearchOptions } from '../../../app/playground/search.js';
-import { defaultFaults, FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
+import { defaultSearchFaults, SEARCH_FAULTS, type SearchFault } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { searchLabels } from './labels.js';
 
 export const defaultOptions: SearchOptions = {
-  faults: defaultFaults,
+  faults: defaultSearchFaults,
   maxFaults: 1,
   processes: 1,
   budget: defaultBudget.schedules,
@@ -25,10 +25,10 @@ interface Props {
 
 export function OptionFields({ options, lang, onChange }: Props) {
   const labels = searchLabels[lang];
-  const setFault = (kind: FaultKind, isOn: boolean) =>
+  const setFault = (kind: SearchFault, isOn: boolean) =>
     onChange({
       ...options,
-      faults: FAULT_KINDS.filter((faultKind) => (faultKind === kind ? isOn : options.faults.includes(faultKind))),
+      faults: SEARCH_FAULTS.filter((faultKind) => (faultKind === kind ? isOn : options.faults.includes(faultKind))),
     });
   return (
     <div class="playground-stack search-options">
@@ -50,7 +50,7 @@ export function OptionFields({ options, lang, onChange }: Props) {
       ))}
       <fieldset disabled={options.maxFaults === 0}>
         <legend class="playground-heading">{labels.whichFaults}</legend>
-        {FAULT_KINDS.map((kind) => (
+        {SEARCH_FAULTS.map((kind) => (
           <label key={kind}>
             <input
               type="checkbox"

@@ -20,12 +20,17 @@ export function Result({
   onSearchVariant,
 }: Props) {
   const labels = searchLabels[playground.lang];
-  const { covered, shortest, errors, matrix, statistics } = report[playground.lang];
+  const { warnings, covered, shortest, errors, matrix, statistics } = report[playground.lang];
   const isShown = example.shownText === counterexample;
   return (
     <>
-      {covered.length > 0 && (
+      {warnings.length + covered.length > 0 && (
         <div class="search-notes">
+          {warnings.map((text) => (
+            <p key={text} class="search-fault">
+              {text}
+            </p>
+          ))}
           {covered.map((text) => (
             <p key={text}>{text}</p>
           ))}
@@ -50,8 +55,8 @@ export function Result({
           <h3 class="playground-heading">{shortest.title}</h3>
           <Steps steps={shortest.steps} />
           <div class="search-notes">
-            {shortest.findings.map((text) => (
-              <p key={text}>{text}</p>
+            {shortest.findings.map((text, index) => (
+              <p key={index}>{text}</p>
             ))}
           </div>
         </>

@@ -10,7 +10,7 @@ export function FaultTable({ matrix: { title, heading, rows, notes } }: Pick<Exp
         <table class="search-table search-faults">
           <Head cells={heading} />
           <tbody>
-            {rows.map(({ cells: [name, ...cells], isViolated, verdicts }, row) => (
+            {rows.map(({ cells: [name, ...cells], isViolated, isUntested, verdicts }, row) => (
               <tr key={row}>
                 {isViolated === null ? (
                   <td colSpan={heading.length} class="search-program">
@@ -20,7 +20,7 @@ export function FaultTable({ matrix: { title, heading, rows, notes } }: Pick<Exp
                   <th scope="row">{name}</th>
                 )}
                 {verdicts.map((verdict, column) => (
-                  <td key={column} data-verdict={verdict}>
+                  <td key={column} data-verdict={isUntested ? 'unknown' : verdict}>
                     {cells[column]}
                   </td>
                 ))}

@@ -64,6 +64,12 @@ export abstract class Participant<State extends Incarnation> {
     return this.#incarnation?.consumer ?? null;
   }
 
+  /** Whether closing the Kafka clients now does more than a crash: it commits offsets, or aborts a transaction. */
+  get closesGracefully(): boolean {
+    const { consumer, producer } = this.#incarnation ?? {};
+    return consumer?.spec.config['enable.auto.commit'] === true || producer?.transactionState === 'in-transaction';
+  }
+
   /** Starts the participant with the initial memory and new clients, including a new producer session (rule P7). */
   start(): void {
     const { world, name, group, databases } = this;

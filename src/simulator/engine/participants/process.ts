@@ -55,6 +55,8 @@ const defaultSession = '';
 
 /** A participant that runs a program, one unit of work at a time. */
 export class Process extends Participant<ProcessIncarnation> {
+  /** The lines of inline code that the program has reached, including those that send nothing. */
+  readonly reachedLines = new Set<number>();
   #lastUnit = 0;
   /** The id of the operation that caused each error, for errors that the program passes to `conclude`. */
   readonly #errorSources = new WeakMap<object, number>();
@@ -281,6 +283,7 @@ export class Process extends Participant<ProcessIncarnation> {
         atLine: (line) => {
           incarnation.codeLine = line;
           incarnation.startsLine = line !== null;
+          if (line !== null) this.reachedLines.add(line);
         },
         reportFailure: (missingName) => world.recorder.emit({ kind: 'code-failed', actor: name, missingName }),
         identifyRecord: (record) => world.recorder.eventIdOf(record) ?? recordName(record),

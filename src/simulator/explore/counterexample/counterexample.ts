@@ -25,6 +25,8 @@ export interface Counterexample extends GeneratedRun {
   readonly violated: readonly string[];
   readonly faults: number;
   readonly text: string;
+  /** Set if these are the scenario's own steps, and not a schedule of the search. */
+  readonly isWritten?: true;
 }
 
 /** The violation that shrinking must preserve. */
@@ -83,7 +85,7 @@ export async function shrink(
     if (!reproduces(violation, executed)) return false;
     if (
       smaller !== schedule &&
-      (commitsInDrain(executed.run) || fallsAsleepInDrain(executed.run) || hidesFault(executed.run))
+      (commitsInDrain(executed.run) || fallsAsleepInDrain(executed.run) || hidesFault(executed.run, smaller))
     )
       return false;
     if (hasBuggyVariant) return isCausedByVariant(base, smaller, violation, serverFor);
@@ -297,6 +299,7 @@ function findStatementIds(
  * `StepFault`.
  */
 export function countFaults(step: ScheduledStep): number {
+  if ('restart' in step) return step.isShutdown ? 1 : 0;
   const count = 'faults' in step ? (step.faults?.length ?? 0) : 0;
   return step.interrupted ? Math.min(count, 1) : count;
 }

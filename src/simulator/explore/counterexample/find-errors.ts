@@ -3,7 +3,7 @@
 import { canonicalJson } from '../../../common/base/canonical.js';
 import type { UninjectedError } from '../free-run/error-tracker.js';
 import type { Move } from '../free-run/move.js';
-import type { State } from '../search/state-graph.js';
+import { listFaultFreeStates, type State } from '../search/state-graph.js';
 import type { Counterexample } from './counterexample.js';
 import { shortestPaths } from './shortest-paths.js';
 
@@ -55,9 +55,7 @@ function findShortestPath(root: State, findError: (state: State) => UninjectedEr
 
 /** Equal requests are counted together: if one of two always fails, it does not matter which. */
 function createRacyRequestFinder(root: State): (state: State) => UninjectedError | undefined {
-  const faultFreeStates = new Set([root]);
-  for (const state of faultFreeStates)
-    for (const { move, to } of state.edges ?? []) if (to && move.fault === null) faultFreeStates.add(to);
+  const faultFreeStates = listFaultFreeStates(root);
   const ends = [...faultFreeStates].filter(({ violated }) => violated !== null);
   const fewestFailures = new Map<string, number>();
   const failsLessOften = (state: State, request: string) => {

@@ -22,7 +22,7 @@ export async function findStall(
   const pollers = setup.scenario.processes.filter(({ program }) => program === 'poller').map(({ name }) => name);
   const isPollerByIndex = space.transitions.participants.map(({ name }) => pollers.includes(name));
   const isStalled = (end: State) =>
-    end.edges?.length === 0 &&
+    end.edges?.every(({ move }) => move.action === 'late-advance') === true &&
     (end as SearchState).globalState.locals.some(({ state }, index) => state.isWaiting && !isPollerByIndex[index]);
   if (!states.some(isStalled)) return null;
   const [moves = []] = shortestPaths(root, isStalled);

@@ -1,16 +1,19 @@
 import { assert, present } from '../../../common/base/assert.js';
 import { formatDuration } from '../../../common/base/time.js';
-import { type DelayKind, isDelay } from '../../../common/model/fault.js';
+import { type DelayKind, type FaultKind, isDelay, SHUTDOWN } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js';
+import { countAtSite, type OperationSite } from '../../../common/model/operation-site.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { isProgress } from '../../engine/recovery.js';
 import { allOperations } from '../../programs/operations.js';
 import type { Request } from '../../programs/ports.js';
+import { listProcessInstructions } from '../../programs/written/programs.js';
 import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import { createFault, type Move } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
+import type { WorkLog } from '../free-run/work-log.js';
 import { type FinalCheckResult, finishAndCheck } from '../search/end-check.js';
 
 /** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
@@ -20,11 +23,11 @@ interface Turn {
   /** Whether the turn resumes a unit of work that an earlier turn paused. */
   readonly resumesUnit: boolean;
   readonly request: Request | null;
-  readonly operations: Operation[];
+  readonly operations: OperationSite[];
   readonly faults: ScheduledFault[];
   autocommitWrites: number;
   /** The operation that the process is paused before. Null if its unit of work ended, undefined while it waits. */
-  next: Operation | null | undefined;
+  next: OperationSite | null | undefined;
   /** Whether the process had to wait for a reply. That ends the turn, because the process resumes by itself. */
   hasWaited: boolean;
   readonly firstPartition?: number;
@@ -70,25 +73,27 @@ export class ScheduleRecorder {
   /** Runs a move and records it. */
   async take(move: Move): Promise<void> {
     const { run } = this;
-    const { actor, action } = move;
+    const { actor, action, fault, codeLine, milliseconds } = move;
     const operation = [...allOperations, IMPLICIT_COMMIT].find((name) => name === action);
     const uncommittedWrite = run.uncommittedStep(actor);
-    if (action === 'step' || action === 'advance') this.#add({ step: present(run.nextStep(actor), 'next step') });
+    if (fault === SHUTDOWN) this.#add({ restart: actor, isShutdown: true });
+    else if (milliseconds) this.#add({ yaml: `advance: ${formatDuration(milliseconds)}` });
+    else if (action === 'step' || action === 'advance') this.#add({ step: present(run.nextStep(actor), 'next step') });
     else if (action === 'restart') this.#add({ restart: actor });
     else if (action === 'redeliver') {
       const { partition, offset } = present(run.statusOf(actor).failedRecord, 'failed record');
       this.#add({ yaml: `${actor}: { seek: { partition: ${partition}, offset: ${offset} } }` });
     } else if (action === 'arrival') {
-      const fault = this.#inFlight.get(actor);
+      const delayed = this.#inFlight.get(actor);
       this.#inFlight.delete(actor);
-      if (fault) this.#arrivals.push(fault);
+      if (delayed) this.#arrivals.push(delayed);
     } else if (uncommittedWrite) this.#addCommit(actor, uncommittedWrite);
-    else if (operation) this.#addOperation(actor, operation, move.fault);
+    else if (operation) this.#addOperation(actor, { operation, codeLine }, fault);
     const { firstPartition } = move;
     if (firstPartition !== undefined) Object.assign(present(this.#steps.at(-1), 'step'), { firstPartition });
     const { stepFaults: faults } = await run.take(move);
     if (action === 'step' && run.uncommittedStep(actor)) this.#addBegin(actor);
-    if (move.site) {
+    if (move.site && fault !== SHUTDOWN) {
       const interruption = isDelay(move.fault) ? {} : { interrupted: true };
       Object.assign(present(this.#steps.at(-1), 'step'), { faults }, interruption);
       if (isDelay(move.fault)) this.#inFlight.set(actor, { faults, index: 0, kind: move.fault });
@@ -101,7 +106,7 @@ export class ScheduleRecorder {
   }
 
   /** Finishes the run. The steps include the rounds of the recovery in which an actor made progress. */
-  async finish(): Promise<FinalCheckResult & { readonly steps: ScheduledStep[] }> {
+  async finish(work?: WorkLog): Promise<FinalCheckResult & { readonly steps: ScheduledStep[] }> {
     const steps = this.steps();
     const { events } = this.run.world.recorder;
     let unrecordedMilliseconds = 0;
@@ -114,7 +119,7 @@ export class ScheduleRecorder {
       hasProgressed = false;
     };
     this.#arrivals = [];
-    const result = await finishAndCheck(this.run, {
+    const result = await finishAndCheck(this.run, work, {
       onAdvance: (milliseconds) => {
         endRound();
         unrecordedMilliseconds += milliseconds;
@@ -138,7 +143,7 @@ export class ScheduleRecorder {
     return this.run.processes.flatMap((process) => {
       const { unit, request, next } = this.run.statusOf(process);
       if (!request || !next || this.#startedUnits.has(JSON.stringify([process, unit]))) return [];
-      return [{ run: process, until: { operation: next, occurrence: 1 }, request }];
+      return [{ run: process, until: { ...this.#toPause(process, next), occurrence: 1 }, request }];
     });
   }
 
@@ -173,7 +178,8 @@ export class ScheduleRecorder {
     } else this.#add({ step, part: 'commit', ...(!concludes && { interrupted: true }) });
   }
 
-  #addOperation(process: string, operation: Operation, kind: Move['fault']): void {
+  #addOperation(process: string, site: OperationSite, kind: FaultKind | null): void {
+    const { operation } = site;
     const { unit, request } = this.run.statusOf(process);
     const last = this.#steps.at(-1);
     const unitKey = JSON.stringify([process, unit]);
@@ -184,21 +190,29 @@ export class ScheduleRecorder {
     const continuesTurn = isSameUnit && this.#arrivals.length === 0 && !last.hasWaited;
     const turn = continuesTurn ? last : newTurn({ process, unit, resumesUnit, request: resumesUnit ? null : request });
     if (turn !== last) this.#add(turn);
-    turn.operations.push(operation);
+    turn.operations.push(site);
     turn.next = undefined;
     const sender = present(this.run.world.processes.get(process), 'process');
     if (sender.isAutocommitWrite(sender.nextCall)) turn.autocommitWrites++;
     if (kind === null) return;
-    const occurrence = turn.operations.filter((name) => name === operation).length;
+    const occurrence = countAtSite({ operation }, turn.operations);
     const fault = { operation, occurrence, fault: createFault(kind, operation) };
     turn.faults.push(fault);
     if (isDelay(kind)) this.#inFlight.set(process, { faults: turn.faults, index: turn.faults.length - 1, kind });
   }
 
-  #nextOperation({ process, unit }: Turn): Operation | null | undefined {
+  #nextOperation({ process, unit }: Turn): OperationSite | null | undefined {
     const status = this.run.statusOf(process);
     if (status.isWaiting) return undefined;
-    return status.unit === unit ? status.next : null;
+    return status.unit === unit && status.next ? this.#toPause(process, status.next) : null;
+  }
+
+  /** Names a statement of inline code by its line, because all of them are called `sql`. */
+  #toPause(name: string, operation: Operation): OperationSite {
+    const { spec, codeLine, host } = present(this.run.world.processes.get(name), 'process');
+    const instruction = listProcessInstructions(spec).find(({ line }) => line === codeLine);
+    const isStatement = operation === 'sql' && instruction?.kind === 'sql' && !host;
+    return isStatement ? { operation, codeLine: instruction.line } : { operation };
   }
 }
 
@@ -219,11 +233,11 @@ function toStep({
 }: Turn): ScheduledStep {
   // When a step resumes a paused unit of work, `until` does not count the step's first operation.
   const countedOperations = resumesUnit ? operations.slice(1) : operations;
-  const earlierOccurrences = countedOperations.filter((name) => name === next).length;
-  const occurrence = next === IMPLICIT_COMMIT ? autocommitWrites : earlierOccurrences + 1;
+  const earlierOccurrences = next ? countAtSite(next, countedOperations) : 0;
+  const occurrence = next?.operation === IMPLICIT_COMMIT ? autocommitWrites : earlierOccurrences + 1;
   return {
     run: process,
-    ...(next ? { until: { operation: next, occurrence } } : {}),
+    ...(next ? { until: { ...next, occurrence } } : {}),
     ...(request ? { request } : {}),
     ...(faults.length > 0 ? { faults } : {}),
     ...(firstPartition === undefined ? {} : { firstPartition }),

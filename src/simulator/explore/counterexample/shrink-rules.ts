@@ -1,7 +1,7 @@
 // A shorter schedule must show the same bug. These rules reject one that causes the violation by what it leaves out.
 
 import type { Run } from '../../engine/run.js';
-import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { findRecoveryStart } from '../../trace/recovery-events.js';
 import { eventsOf, groupBySteps } from '../../trace/steps.js';
 import type { RunSetup } from '../free-run/setup.js';
@@ -9,6 +9,10 @@ import type { RunSetup } from '../free-run/setup.js';
 export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
   if ('yaml' in step) return step.yaml.startsWith('advance:');
   return 'step' in step && script.advances.some(({ index }) => index === step.step);
+}
+
+export function isShutdown(step: ScheduledStep | undefined): boolean {
+  return step !== undefined && 'restart' in step && step.isShutdown === true;
 }
 
 /** For a scenario without a correct variant to compare with: whether `shorter` lacks a request, or time that an actor needs. */
@@ -34,15 +38,15 @@ export function omitsInput(
  * Whether a step has the effect of a fault that the schedule does not show: it restarts a process that has not crashed,
  * or hands a request to a process that is busy, and may therefore drop it.
  */
-export function hidesFault({ trace, branch }: Run): boolean {
+export function hidesFault({ trace, branch }: Run, { steps }: Schedule): boolean {
   const lastUnits = new Map<string, number>();
   for (const { began, events } of groupBySteps(trace)) {
     const step = branch.steps[began.step - 1];
     const operations = eventsOf(events, 'operation');
     const lastUnit = lastUnits.get(began.actor ?? '');
+    const isPlainRestart = step?.action === 'restart' && !isShutdown(steps[began.step - 1]);
     // An actor's unit is always 0.
-    if (lastUnit && step?.action === 'restart' && eventsOf(events, 'process').some(({ state }) => state === 'stopped'))
-      return true;
+    if (lastUnit && isPlainRestart && eventsOf(events, 'process').some(({ state }) => state === 'stopped')) return true;
     if (
       step?.action === 'run' &&
       step.request &&

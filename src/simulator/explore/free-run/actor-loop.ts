@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import { isDelay } from '../../../common/model/fault.js';
+import { type FaultKind, isDelay } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { FaultPlan } from '../../engine/operations/fault-plan.js';
 import type { Actor } from '../../engine/participants/actor.js';
@@ -105,7 +105,7 @@ export class ActorLoop {
   }
 
   /** Takes the next step. Returns the faults that fire in it; see {@link StepFault.fired}. */
-  async step({ fault: kind, site, occurrence = 1, firstPartition }: Move): Promise<ScheduledFault[]> {
+  async step({ site, occurrence = 1, firstPartition }: Move, kind: FaultKind | null): Promise<ScheduledFault[]> {
     const { actor, executor } = this;
     const scripted = present(this.nextStep, `step of ${actor.name}`);
     const step = { ...scripted.step, firstPartition: firstPartition ?? null };
@@ -144,6 +144,11 @@ export class ActorLoop {
   async restart(): Promise<void> {
     this.#mustRestart = false;
     await this.actor.restart();
+  }
+
+  async shutDown(): Promise<void> {
+    this.#recover();
+    await this.restart();
   }
 
   /** Chooses the next step once the current one has finished. Call after every move: any move can end a lock wait. */
@@ -231,7 +236,7 @@ export class ActorLoop {
     if (step.action === 'thaw') return actor.state === 'frozen';
     if (step.action === 'freeze' || step.action === 'kill-session') return actor.state !== 'dead';
     // A service waits for each reply. Only a script that interleaves several sessions continues without waiting.
-    const isSequential = this.plan.role !== null && (this.plan.role !== 'writer' || actor.databases.size === 1);
+    const isSequential = actor.databases.size === 1 || (this.plan.role !== null && this.plan.role !== 'writer');
     const state = isActorStep(step) && !isSequential ? actor.stateFor(step) : actor.state;
     return state === 'ready';
   }

@@ -16,14 +16,28 @@ import type { TimeDependence } from './time-use.js';
 export class ClockLoop {
   #advancesTaken = 0;
   #hasEnded = false;
+  #time: TimeDependence;
+  #hasAdvancedLate = false;
   /** For each `advance` so far, the timed clients that were frozen. The trace does not show a freeze. */
   readonly #frozenClients: (readonly string[])[] = [];
 
   constructor(
     readonly world: World,
     readonly advances: readonly ClockAdvance[],
-    readonly time: TimeDependence,
-  ) {}
+    time: TimeDependence,
+    /** Replaces `time` after a late advance. Until then, a scenario does not pay for time that may never pass. */
+    readonly lateTime: TimeDependence,
+  ) {
+    this.#time = time;
+  }
+
+  get time(): TimeDependence {
+    return this.#time;
+  }
+
+  get #standsStill(): boolean {
+    return this.advances.length === 0 && !this.#hasAdvancedLate;
+  }
 
   get hasEnded(): boolean {
     return this.#hasEnded;
@@ -55,6 +69,12 @@ export class ClockLoop {
     await this.world.advance(milliseconds);
   }
 
+  async advanceLate(milliseconds: number): Promise<void> {
+    this.#hasAdvancedLate = true;
+    this.#time = this.lateTime;
+    await this.world.advance(milliseconds);
+  }
+
   end(): void {
     this.#hasEnded = true;
   }
@@ -63,7 +83,7 @@ export class ClockLoop {
    * The clients that were frozen while time passed, and the records that retention or compaction removed from the logs.
    */
   get sharedFingerprint(): unknown {
-    if (this.advances.length === 0) return null;
+    if (this.#standsStill) return null;
     if (!this.time.kafkaDataExpires && !this.time.mayCompact) return this.#frozenClients;
     const { events, monitor } = this.world.recorder;
     const deleted = events.flatMap((event) => {
@@ -78,7 +98,7 @@ export class ClockLoop {
    * themselves are private to the clients.
    */
   fingerprintOf(name: string): unknown {
-    if (this.advances.length === 0) return null;
+    if (this.#standsStill) return null;
     const isTimed = this.time.timedClients.includes(name);
     let history: string[] = [];
     let now: Instant = 0;

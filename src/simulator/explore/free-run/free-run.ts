@@ -1,7 +1,7 @@
 import { present } from '../../../common/base/assert.js';
+import { type FaultKind, SHUTDOWN } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import { sessionName } from '../../../common/model/session-name.js';
-import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
 import { invariantSessionName } from '../../engine/expectations/custom-invariants.js';
 import type { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
@@ -42,6 +42,8 @@ export interface RunPlan {
   readonly script: Script;
   readonly plans: ReadonlyMap<string, ActorPlan>;
   readonly time: TimeDependence;
+  /** What depends on time after a `late-advance`. */
+  readonly lateTime: TimeDependence;
   /** The processes that may get a failed record again without a restart. */
   readonly redeliverableProcesses: readonly string[];
   /** Makes the errors that no fault caused part of the state. */
@@ -79,9 +81,8 @@ export class FreeRun {
   readonly errors: ErrorTracker | null;
   /** Actors first, then processes, then the clock if it has moves. */
   readonly participants: readonly ParticipantSessions[];
-  readonly #brokerScope: FingerprintScope;
+  readonly #script: Script;
   readonly #executor: StepExecutor;
-  readonly #originalSteps: readonly Step[];
   readonly #processLoops = new Map<string, ProcessLoop>();
   readonly #actorLoops = new Map<string, ActorLoop>();
   readonly #replies = new RepliesSeen();
@@ -93,12 +94,11 @@ export class FreeRun {
     readonly world: World,
     expectations: ExpectationChecker,
     readonly losses: KafkaLosses,
-    { script, plans, time, redeliverableProcesses, tracksErrors }: RunPlan,
+    { script, plans, time, lateTime, redeliverableProcesses, tracksErrors }: RunPlan,
   ) {
     this.errors = tracksErrors ? new ErrorTracker(world) : null;
-    this.clock = new ClockLoop(world, time.isClockRead ? script.advances : [], time);
-    this.#brokerScope = computeBrokerScope(script, time);
-    this.#originalSteps = script.originalSteps;
+    this.clock = new ClockLoop(world, time.isClockRead ? script.advances : [], time, lateTime);
+    this.#script = script;
     this.#executor = new StepExecutor(world, expectations);
     for (const [name, plan] of plans) {
       const actor = world.participant(name);
@@ -144,7 +144,7 @@ export class FreeRun {
     const dependsOnTime = time.inSql || time.timedClients.some((name) => processes.has(name));
     return {
       fingerprint: [
-        this.world.broker.fingerprint(this.#brokerScope),
+        this.world.broker.fingerprint(computeBrokerScope(this.#script, time)),
         world.fingerprint(),
         idCount,
         slotBacklogs,
@@ -165,7 +165,7 @@ export class FreeRun {
     const actor = this.#actorLoops.get(name);
     const isGroupMember = state.processes.get(name)?.partitions === null;
     const { isIdle } = actor ?? this.#loopOf(name);
-    const { waiting, consumer } = this.world.participant(name);
+    const { waiting, consumer, closesGracefully } = this.world.participant(name);
     let changedBy: LocalState['changedBy'] = canUnblockMembers(state, name) ? 'anything' : 'nothing';
     if (isGroupMember) changedBy = 'anything';
     else if (isIdle) changedBy = 'wake-up';
@@ -178,7 +178,7 @@ export class FreeRun {
       const mayStartElsewhere =
         !this.#replies.hasPolled(name) && (clock.time.kafkaDataExpires || mayStartAtOtherOffset(state, name));
       const fingerprint = [actor.fingerprint, commonFingerprint, mayStartElsewhere];
-      return { fingerprint, ...actor.nextMove, occurrence: 1, changedBy, hasTimer, errors };
+      return { fingerprint, ...actor.nextMove, closesGracefully, occurrence: 1, changedBy, hasTimer, errors };
     }
     const loop = this.#loopOf(name);
     const next = nextActionOf(loop.process);
@@ -189,6 +189,7 @@ export class FreeRun {
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
       occurrence: this.#replies.count(name, loop.process.unit, next) + 1,
       codeLine: loop.process.codeLine,
+      closesGracefully,
       fetchPositions: next === 'fetch' ? consumerPositions(state, name) : null,
       fetchesAnyPartition: true,
       changedBy,
@@ -203,7 +204,9 @@ export class FreeRun {
     const firstEventIndex = this.world.recorder.events.length;
     if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
     let stepFaults: ScheduledFault[] = [];
-    if (action === 'step') stepFaults = await this.#step(move);
+    if (fault === SHUTDOWN) await (this.#actorLoops.get(actor) ?? this.#loopOf(actor)).shutDown();
+    else if (action === 'step') stepFaults = await this.#step(move, fault);
+    else if (action === 'late-advance') await this.#advanceLate(present(move.milliseconds, 'duration'));
     else if (action === 'advance') await this.clock.advance();
     else if (action === 'end') this.clock.end();
     else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
@@ -259,7 +262,11 @@ export class FreeRun {
    */
   checkSql(): void {
     const { world } = this;
-    const [invalid] = findInvalidSql(world.recorder.events.slice(this.#settledEventCount), world, this.#originalSteps);
+    const [invalid] = findInvalidSql(
+      world.recorder.events.slice(this.#settledEventCount),
+      world,
+      this.#script.originalSteps,
+    );
     if (invalid) throw new InvalidSqlFound(invalid, world.options.scenario);
   }
 
@@ -310,9 +317,14 @@ export class FreeRun {
     return present(this.#processLoops.get(name), `process ${name}`);
   }
 
-  async #step(move: Move): Promise<ScheduledFault[]> {
+  async #advanceLate(milliseconds: number): Promise<void> {
+    await this.clock.advanceLate(milliseconds);
+    for (const loop of this.#processLoops.values()) loop.retry();
+  }
+
+  async #step(move: Move, fault: FaultKind | null): Promise<ScheduledFault[]> {
     try {
-      return await present(this.#actorLoops.get(move.actor), `actor ${move.actor}`).step(move);
+      return await present(this.#actorLoops.get(move.actor), `actor ${move.actor}`).step(move, fault);
     } catch (error) {
       if (error instanceof NoValue || error instanceof KafkaRefusal) throw new StepNotReady(error.message);
       throw error;

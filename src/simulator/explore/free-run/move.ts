@@ -1,4 +1,4 @@
-import { type Fault, type FaultKind, isDelay, isError } from '../../../common/model/fault.js';
+import { type Fault, type FaultKind, isDelay, isError, type SearchFault } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 
 /**
@@ -9,15 +9,15 @@ export type MoveAction = Operation | 'step' | 'restart' | 'arrival' | 'advance' 
 
 /**
  * An action that is offered only when nothing but the clock can move. `redeliver` redelivers a process's failed record,
- * and `end` ends the schedule even though moves remain.
+ * and `end` ends the schedule even though moves remain. `late-advance` continues a finished schedule; see `late-work.ts`.
  */
-export type OptionalAction = 'redeliver' | 'end';
+export type OptionalAction = 'redeliver' | 'end' | 'late-advance';
 
 /** The name of the participant that performs `advance` and `end`. It is not a valid name in a scenario. */
 export const clockName = '(clock)';
 
 export function isOptional({ action }: Move): boolean {
-  return action === 'redeliver' || action === 'end';
+  return action === 'redeliver' || action === 'end' || action === 'late-advance';
 }
 
 /** An actor's step that faults can hit. */
@@ -34,7 +34,7 @@ export interface Move {
   readonly actor: string;
   readonly action: MoveAction;
   /** The fault injected into the operation, if any. */
-  readonly fault: FaultKind | null;
+  readonly fault: SearchFault | null;
   /** Present if the fault is in an actor's step. */
   readonly site?: StepFaultPoint;
   /** Counts operations of this name within the unit of work, or within an actor's step; absent for the first. */
@@ -43,6 +43,8 @@ export interface Move {
   readonly codeLine?: number;
   /** The partition that a fetch reads first; absent unless several have a record. */
   readonly firstPartition?: number;
+  /** The time that passes in a `late-advance`. */
+  readonly milliseconds?: number;
 }
 
 /** One representative error per operation. Other codes would give the program no more information. */

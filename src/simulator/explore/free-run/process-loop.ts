@@ -103,6 +103,18 @@ export class ProcessLoop {
     if (this.#failedRecords) this.#failedRecords = [];
   }
 
+  async shutDown(): Promise<void> {
+    await this.process.end('stopped');
+    this.restart();
+  }
+
+  /** Lets a process that gave up try again, because time has passed. */
+  retry(): void {
+    this.#isStopped = false;
+    this.#failedAttempts = noAttempts;
+    this.process.keepPolling();
+  }
+
   /** Sends the next operation, with the fault if one is given. */
   async sendNextOperation(kind: FaultKind | null): Promise<void> {
     const { process } = this;

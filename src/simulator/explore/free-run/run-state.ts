@@ -42,6 +42,8 @@ export interface LocalState {
   readonly isWaiting?: boolean;
   /** Present if `next` is a step that faults can hit. */
   readonly sends?: StepFaultPoint;
+  /** Whether a graceful shutdown differs from a crash. It is implied by `fingerprint`. */
+  readonly closesGracefully?: boolean;
   /** The 1-based occurrence of `next` within the unit of work. It is implied by `fingerprint`, so it adds no states. */
   readonly occurrence: number;
   /** The line of inline code that sends `next`. It is implied by `fingerprint` too. */

@@ -30,33 +30,38 @@ export interface Script {
   /** The client requests to each process, in order. */
   readonly requests: ReadonlyMap<string, readonly Request[]>;
   readonly advances: readonly ClockAdvance[];
-  /** Steps that belong to no participant, such as `broker`. A free run does not take them. */
+  /** The steps that a free run does not take. */
   readonly omitted: readonly Step[];
   /** The branch's steps as written. */
   readonly originalSteps: readonly Step[];
 }
 
 /**
- * Whether a free run reports a world step as omitted if it belongs to no actor. It does not if the step changes nothing,
- * or controls a process or the clock, which the search does itself.
+ * What a search does with a world step that belongs to no actor. It omits a `replaced` step, because it has faults and
+ * checks of its own. Nothing stands in for an `unsupported` one.
  */
-const isReportedAsOmitted: Readonly<Record<WorldStep, boolean>> = {
-  run: false,
-  crash: false,
-  restart: false,
-  freeze: false,
-  thaw: false,
-  'kill-session': false,
-  'recreate-slot': true,
-  advance: false,
-  replay: true,
-  rebalance: true,
-  'add-partitions': true,
-  'delete-records': true,
-  broker: true,
-  check: false,
-  say: false,
+const stepTreatments: Readonly<Record<WorldStep, 'covered' | 'replaced' | 'unsupported'>> = {
+  run: 'covered',
+  crash: 'replaced',
+  restart: 'replaced',
+  freeze: 'replaced',
+  thaw: 'replaced',
+  'kill-session': 'replaced',
+  'recreate-slot': 'unsupported',
+  advance: 'covered',
+  replay: 'unsupported',
+  rebalance: 'unsupported',
+  'add-partitions': 'unsupported',
+  'delete-records': 'unsupported',
+  broker: 'unsupported',
+  check: 'replaced',
+  say: 'covered',
 };
+
+/** Whether the search has nothing in place of this omitted step. */
+export function isUnsupported(step: Step): boolean {
+  return isActorStep(step) || stepTreatments[step.action] === 'unsupported';
+}
 
 /** Groups a branch's steps by participant. */
 export function buildScript({ actors }: Scenario, { steps }: BranchSpec): Script {
@@ -73,7 +78,7 @@ export function buildScript({ actors }: Scenario, { steps }: BranchSpec): Script
     } else if (step.action === 'advance') advances.push({ index, milliseconds: step.milliseconds });
     else if (step.action === 'run' && step.request) {
       requests.set(step.actor, [...(requests.get(step.actor) ?? []), step.request]);
-    } else if (isActorStep(step) || isReportedAsOmitted[step.action]) omitted.push(step);
+    } else if (isActorStep(step) || stepTreatments[step.action] !== 'covered') omitted.push(step);
   }
   return { steps: scripts, requests, advances, omitted, originalSteps: steps };
 }

@@ -89,6 +89,7 @@ export function prepareSetup(base: BaseScenario): RunSetup {
   );
   const script = { ...originalScript, requests: reloadedScript.requests, steps: stepsWithOriginalIndexes };
   const time = analyzeTimeDependence(scenario, branch, script.advances, text);
+  const recovery = { milliseconds: branch.recoveryMilliseconds ?? 0 };
   return {
     base,
     scenario,
@@ -96,6 +97,7 @@ export function prepareSetup(base: BaseScenario): RunSetup {
     script,
     plans: planActors(scenario, branch, script),
     time,
+    lateTime: analyzeTimeDependence(scenario, branch, [...script.advances, recovery], text),
     redeliverableProcesses: [],
   };
 }

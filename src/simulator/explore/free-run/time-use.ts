@@ -6,7 +6,6 @@ import { configure } from '../../../servers/kafka/config/settings.js';
 import { hasBuiltInClock, mayReadClock } from '../../scenario/clock-use.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
-import type { ClockAdvance } from './script.js';
 
 export interface TimeDependence {
   /** Whether anything reads the clock. If not, an `advance` step gives the same result wherever it is scheduled. */
@@ -33,7 +32,7 @@ const timestampKeyPattern = /\btimestamp["']?\s*:/;
 export function analyzeTimeDependence(
   scenario: Scenario,
   { groups }: BranchSpec,
-  advances: readonly ClockAdvance[],
+  advances: readonly { readonly milliseconds: number }[],
   text: string,
 ): TimeDependence {
   const hasAdvances = advances.length > 0;

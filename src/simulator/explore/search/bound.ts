@@ -1,12 +1,13 @@
-import { type FaultKind, isCrash, isDelay } from '../../../common/model/fault.js';
+import { isCrash, isDelay, type SearchFault, SHUTDOWN } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { allOperations } from '../../programs/operations.js';
 import { whyImpossible } from '../../scenario/grammar/fault.js';
-import { createFault, type Move, type StepFaultPoint } from '../free-run/move.js';
+import { createFault, type Move } from '../free-run/move.js';
+import type { LocalState } from '../free-run/run-state.js';
 
 /** Limits the faults in a schedule. An exploration is exhaustive only within its bound. */
 export interface FaultBound {
-  readonly faults: readonly FaultKind[];
+  readonly faults: readonly SearchFault[];
   /** The maximum number of faults per schedule, including crashes. */
   readonly maxFaults: number;
   readonly crashes: number;
@@ -31,12 +32,13 @@ export function withFaults(
   move: Move,
   used: FaultsUsed,
   { faults, maxFaults, crashes }: FaultBound,
-  site?: StepFaultPoint,
+  { sends: site, closesGracefully }: Partial<LocalState> = {},
 ): Move[] {
   const operation = site?.operation ?? allOperations.find((name) => name === move.action);
   if (!operation || used.faults >= maxFaults) return [move];
   const mayCrash = used.crashes < crashes;
   const possibleFaults = faults.filter((kind) => {
+    if (kind === SHUTDOWN) return closesGracefully;
     if (isCrash(kind) && !mayCrash) return false;
     return whyImpossible(operation, createFault(kind, operation)) === null;
   });
@@ -44,8 +46,9 @@ export function withFaults(
   const movesWithFault = Array.from({ length: site.count }, (_, index) => index + 1).flatMap((occurrence) => {
     // Within a step, an actor waits only for SQL. Its next request would overtake any other delayed one.
     const canWait = occurrence === site.count || isSqlOperation(operation);
+    // A scenario can restart an actor only between its steps.
     return possibleFaults
-      .filter((fault) => canWait || !isDelay(fault))
+      .filter((fault) => (fault === SHUTDOWN ? occurrence === 1 : canWait || !isDelay(fault)))
       .map((fault) => ({ ...move, fault, site, occurrence }));
   });
   return [move, ...movesWithFault];

@@ -57,9 +57,10 @@ export class EnabledMoves {
     actor: string,
     action: MoveAction,
     faultsUsed: FaultsUsed,
-    { occurrence = 1, sends: site, codeLine }: Partial<LocalState> = {},
+    state: Partial<LocalState> = {},
   ): readonly Move[] {
-    const key = `${actor} ${action} ${occurrence} ${codeLine} ${site?.step} ${site?.count} ${faultsUsed.faults} ${faultsUsed.crashes}`;
+    const { occurrence = 1, sends: site, codeLine, closesGracefully } = state;
+    const key = `${actor} ${action} ${occurrence} ${codeLine} ${site?.step} ${site?.count} ${closesGracefully} ${faultsUsed.faults} ${faultsUsed.crashes}`;
     const cached = this.#moveLists.get(key);
     if (cached) return cached;
     const move = {
@@ -69,7 +70,7 @@ export class EnabledMoves {
       ...(occurrence > 1 ? { occurrence } : {}),
       ...(codeLine ? { codeLine } : {}),
     };
-    const moves = withFaults(move, faultsUsed, this.bound, site);
+    const moves = withFaults(move, faultsUsed, this.bound, state);
     this.#moveLists.set(key, moves);
     return moves;
   }

@@ -3,6 +3,7 @@ import { isProgress, recover } from '../../engine/recovery.js';
 import type { NamedVerdict } from '../../invariants/registry.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import type { Move } from '../free-run/move.js';
+import type { RecoveryRound, WorkLog } from '../free-run/work-log.js';
 import { noFaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
 
@@ -14,6 +15,8 @@ export interface FinalCheckResult {
   readonly unavoidable: readonly string[];
   /** The invariants that had something to check. */
   readonly exercised: readonly string[];
+  /** See `State.recovery`. Empty without a work log. */
+  readonly recovery: readonly RecoveryRound[];
   /** The verdicts of `violated`. */
   readonly verdicts: readonly NamedVerdict[];
 }
@@ -25,10 +28,22 @@ export interface RecoveryDriver {
 }
 
 /** Drains the run, gives missing work time to finish, and checks the invariants. The run cannot continue afterwards. */
-export async function finishAndCheck(run: FreeRun, driver: RecoveryDriver = run): Promise<FinalCheckResult> {
+export async function finishAndCheck(
+  run: FreeRun,
+  work?: WorkLog,
+  driver: RecoveryDriver = run,
+): Promise<FinalCheckResult> {
   const { world } = run;
   const { monitor } = world.recorder;
+  const endedAt = world.now();
+  const recovery: RecoveryRound[] = [];
+  const afterRound = (hasFinishedWork: boolean) => {
+    const round = work?.addRecoveryRound(run, world.now() - endedAt, hasFinishedWork);
+    if (round && round.milliseconds > 0 && (round.finishesWork || round.newWork.length > 0)) recovery.push(round);
+  };
+  work?.addMoves(run);
   await run.drain();
+  afterRound(false);
   await world.queryInvariants('recovery');
   const isUnavoidable = (verdict: NamedVerdict) =>
     verdict.verdict === 'violated' && run.losses.explains(verdict, monitor.world);
@@ -36,7 +51,7 @@ export async function finishAndCheck(run: FreeRun, driver: RecoveryDriver = run)
   let allVerdicts = monitor.verdicts();
   const failures = () => allVerdicts.filter((verdict) => verdict.verdict === 'violated' && !isExcused(verdict));
   if (failures().length > 0) {
-    await recover(world, (milliseconds) => runActors(run, driver, milliseconds));
+    await recover(world, { afterAdvance: (milliseconds) => runActors(run, driver, milliseconds), afterRound });
     run.checkSql();
     allVerdicts = monitor.verdicts();
   }
@@ -48,6 +63,7 @@ export async function finishAndCheck(run: FreeRun, driver: RecoveryDriver = run)
     exercised: namesOf(
       allVerdicts.filter(({ verdict }) => verdict === 'violated' || (verdict === 'holds' && hasInput(run))),
     ),
+    recovery,
     verdicts,
   };
 }

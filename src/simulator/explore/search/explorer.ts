@@ -5,6 +5,7 @@ import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-ru
 import { type Move, moveText } from '../free-run/move.js';
 import { isDatabaseOnly } from '../free-run/run-state.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
+import { WorkLog } from '../free-run/work-log.js';
 import { hasIndependentDatabases } from '../reply-cache/database-parts.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
 import { findSqlTraits } from '../reply-cache/sql-traits.js';
@@ -13,6 +14,7 @@ import type { Chooser } from './chooser.js';
 import { finishAndCheck } from './end-check.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
 import { InnerRaceDetector } from './inner-races.js';
+import { LateWorkPlanner } from './late-work.js';
 import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';
 import { type MoveFailure, TransitionCache } from './transition-cache.js';
 
@@ -27,6 +29,8 @@ export class Explorer {
   readonly root: SearchState;
   readonly innerRaces: InnerRaceDetector;
   readonly interner: StateInterner;
+  readonly work: WorkLog;
+  readonly #lateWork: LateWorkPlanner;
   /** The run that supplied the root state. The first schedule reuses it. */
   #unusedRun: FreeRun | null;
 
@@ -37,6 +41,8 @@ export class Explorer {
     run: FreeRun,
   ) {
     this.innerRaces = new InnerRaceDetector(setup.scenario);
+    this.work = new WorkLog(setup.scenario);
+    this.#lateWork = new LateWorkPlanner(setup, this.work);
     this.interner = new StateInterner(server);
     this.space = new StateSpace(new TransitionCache(run.participants, server), bound);
     this.root = this.space.internState(this.interner.capture(run), noFaultsUsed);
@@ -78,6 +84,13 @@ export class Explorer {
       path = space.findPathToUnexplored(state, depth);
     }
     return true;
+  }
+
+  /** Call it when the search is complete. Returns true if some schedules now continue at a later time. */
+  continueWithLateWork(): boolean {
+    const moves = this.#lateWork.plan(this.root);
+    if (moves.size > 0) this.space.continueEnds(this.root, moves);
+    return moves.size > 0;
   }
 
   async #runPendingQueries(): Promise<void> {
@@ -131,6 +144,7 @@ export class Explorer {
     this.server.takeQueries();
     const result = await tryMove(run, move);
     const queries = this.server.takeQueries();
+    this.work.addMoves(run);
     const { events, wakesIdle } = typeof result === 'string' ? emptyResult : result;
     this.space.recordMove(state, edge, {
       to: typeof result === 'string' ? result : this.interner.capture(run),
@@ -145,8 +159,8 @@ export class Explorer {
   async #checkEndState(run: FreeRun, state: SearchState): Promise<void> {
     this.innerRaces.inspect(run.world);
     try {
-      const { violated, unavoidable, exercised } = await finishAndCheck(run);
-      this.space.recordVerdict(state, { violated, unavoidable, exercised });
+      const { violated, unavoidable, exercised, recovery } = await finishAndCheck(run, this.work);
+      this.space.recordVerdict(state, { violated, unavoidable, exercised, recovery });
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
       this.space.recordVerdict(state, error.reason);

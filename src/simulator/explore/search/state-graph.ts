@@ -1,10 +1,11 @@
 // The state graph, and the results computed from it: schedule counts and the fault matrix.
 
 import { present } from '../../../common/base/assert.js';
-import type { FaultKind } from '../../../common/model/fault.js';
+import type { SearchFault } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import type { UninjectedError } from '../free-run/error-tracker.js';
 import type { Move } from '../free-run/move.js';
+import type { RecoveryRound } from '../free-run/work-log.js';
 
 export interface Edge {
   readonly move: Move;
@@ -14,7 +15,10 @@ export interface Edge {
   pruned: boolean;
 }
 
-/** A node of the graph. Schedules that reach equal states share one node. A state without edges is an end state. */
+/**
+ * A node of the graph. Schedules that reach equal states share one node. An end state has no edge, or only a
+ * `late-advance`.
+ */
 export interface State {
   /** The outgoing edges, in a fixed order; null until the state is expanded. */
   edges: Edge[] | null;
@@ -24,6 +28,8 @@ export interface State {
   unavoidable?: readonly string[];
   /** The invariants that had something to check at an end state. */
   exercised?: readonly string[];
+  /** The rounds in which an end state's recovery did new work or finished some, after time had passed. */
+  recovery?: readonly RecoveryRound[];
   /** The errors so far that no fault caused; absent if there are none. */
   errors?: readonly UninjectedError[];
   /** Whether everything reachable from this state is explored. */
@@ -54,6 +60,13 @@ export function postOrder(root: State): State[] {
     }
   }
   return ordered;
+}
+
+export function listFaultFreeStates(root: State): ReadonlySet<State> {
+  const states = new Set([root]);
+  for (const state of states)
+    for (const { move, to } of state.edges ?? []) if (to && move.fault === null) states.add(to);
+  return states;
 }
 
 /**
@@ -101,7 +114,7 @@ export function collectUnavoidable(root: State, states: readonly State[]): Unavo
 /** A cell of the fault matrix: the verdict over all schedules in which this is the only fault. */
 export interface Cell {
   readonly operation: Operation;
-  readonly fault: FaultKind;
+  readonly fault: SearchFault;
   /** `masked`: the same invariants are also violated without a fault. `unknown`: not fully explored. */
   readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
   /** Set for `unknown` in a stateless search if some schedules with this fault ran and none had a violation. */

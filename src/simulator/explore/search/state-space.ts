@@ -1,11 +1,12 @@
 import { limits } from '../../../common/base/limits.js';
 import type { EngineRefusal } from '../../../servers/postgres/database.js';
+import type { Move } from '../free-run/move.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
 import { countFault, type FaultBound, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
 import type { FinalCheckResult } from './end-check.js';
 import type { GlobalState } from './global-state.js';
-import type { Edge, State } from './state-graph.js';
+import { type Edge, postOrder, type State } from './state-graph.js';
 import type { ExecutedMove, MoveFailure, TransitionCache } from './transition-cache.js';
 
 /** A node of the graph, identified by its global state and the faults used to reach it. */
@@ -114,6 +115,12 @@ export class StateSpace {
     return state.edges;
   }
 
+  /** Gives each of these end states a move, and reopens the states that lead to it. */
+  continueEnds(root: SearchState, moves: ReadonlyMap<SearchState, Move>): void {
+    for (const [state, move] of moves) state.edges = [{ move, to: null, pruned: false }];
+    for (const state of postOrder(root)) state.done &&= state.edges?.every(isExplored) ?? false;
+  }
+
   markEndless(edge: SearchEdge): void {
     edge.pruned = true;
     this.endlessPaths++;
@@ -177,7 +184,7 @@ export class StateSpace {
   }
 }
 
-function isExplored({ to, pruned }: SearchEdge): boolean {
+function isExplored({ to, pruned }: Edge): boolean {
   return pruned || to?.done === true;
 }
 

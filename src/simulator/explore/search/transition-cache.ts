@@ -56,6 +56,7 @@ export class TransitionCache {
 
   /** Returns the next state, a cached failure, a query that must run first, or null if the move must be run. */
   lookUp(from: GlobalState, move: Move): GlobalState | MoveFailure | PendingQuery | null {
+    if (move.action === 'late-advance') return null;
     const mover = this.#moverIndex(move);
     let pending: PendingQuery | null = null;
     for (const key of mayBeLocal(from, mover) ? localKeys(from, mover, move) : []) {
@@ -75,7 +76,7 @@ export class TransitionCache {
 
   record(from: GlobalState, move: Move, executed: ExecutedMove): void {
     // Not cacheable: the result depends on more than the global state.
-    if (executed.queries === null) return;
+    if (executed.queries === null || move.action === 'late-advance') return;
     const mover = this.#moverIndex(move);
     const transition = this.#recordLocal(from, mover, move, executed, executed.queries);
     const { to } = executed;

@@ -59,10 +59,10 @@ export async function exploreStateless(
       ? runSchedule(setup, schedule, programs, server)
       : toScenario(setup.base, schedule, server);
   });
-  const summary = summarizeGraph(setup, bound, tree.root, states, countSchedules(tree.root, states), counterexample);
+  const summary = summarizeGraph(search, bound, tree.root, states, countSchedules(tree.root, states), counterexample);
   // Prune the branches that reach no end state, so that the tree yields only the cells for which a schedule ran.
   for (const state of states) state.edges = state.edges?.filter(({ to }) => to?.violated || to?.edges?.length) ?? null;
-  const executed = summarizeGraph(setup, bound, tree.root, states, summary.ends, counterexample).callSites;
+  const executed = summarizeGraph(search, bound, tree.root, states, summary.ends, counterexample).callSites;
   const executedCells = new Set(executed.map((cell) => JSON.stringify(cell)));
   const markIfHeldSoFar = (cell: CallSiteCell): CallSiteCell =>
     cell.verdict === 'unknown' && executedCells.has(JSON.stringify(cell)) ? { ...cell, heldSoFar: true } : cell;

@@ -1,6 +1,7 @@
 // What a move reads and writes. Two moves are independent if neither writes what the other uses: both orders then give
 // the same state and the same verdicts. A move that this file does not understand depends on every other move.
 
+import { SHUTDOWN } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { hasTrait } from '../free-run/event-traits.js';
@@ -95,6 +96,7 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
   if (positions.some(({ offset }) => offset === null)) return 'everything';
   const looksUpStartOffset =
     action === 'restart' ||
+    move.fault === SHUTDOWN ||
     positions.some(({ topic, partition }) => consumer?.client.position(partition, topic) === null);
   const startOffsetLookup = group?.reset === 'earliest' ? readFootprint('offsets') : readFootprint('offsets', 'log');
   // With several topics, which record is next also depends on the rotation between topics.

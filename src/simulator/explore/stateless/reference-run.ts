@@ -2,7 +2,7 @@
 // schedule. The two send different statements, so their moves are matched by transaction stage.
 
 import { limits } from '../../../common/base/limits.js';
-import { withoutExecution } from '../../../common/model/fault.js';
+import { SHUTDOWN, withoutExecution } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT, isSqlOperation } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { listExternalHandlers, withBuiltInHandlers } from '../../scenario/external-handlers.js';
@@ -80,7 +80,8 @@ class ReferenceRun {
     if (next === null) return;
     if (isInHandler(next) && stageOf(next) === stage) await this.takeIfEnabled({ actor, action: next, fault });
     // A fault in a statement that only the external handler sends hits the next operation, which must not be executed.
-    else if (fault) await this.takeIfEnabled({ actor, action: next, fault: withoutExecution(fault) });
+    else if (fault && fault !== SHUTDOWN)
+      await this.takeIfEnabled({ actor, action: next, fault: withoutExecution(fault) });
   }
 
   async takeIfEnabled(wanted: Move): Promise<void> {
@@ -90,7 +91,8 @@ class ReferenceRun {
 
   async takeWhenQuiescent(wanted: Move): Promise<void> {
     await this.takeWhile((move) => move.actor !== clockName && !isOptional(move));
-    await this.takeIfEnabled(wanted);
+    if (wanted.action === 'late-advance') await this.run.take(wanted);
+    else await this.takeIfEnabled(wanted);
   }
 
   /** Runs fault-free moves for as long as `accepts` matches one. */

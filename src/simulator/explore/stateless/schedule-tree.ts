@@ -76,6 +76,14 @@ export class ScheduleTree {
     return best;
   }
 
+  /** Gives each of these end nodes a move, and queues it. */
+  continueEnds(moves: ReadonlyMap<TreeNode, Move>): void {
+    for (const [node, move] of moves) {
+      node.moves = [move];
+      this.#enqueue(node, () => true, 0);
+    }
+  }
+
   getOrAddEdge(from: TreeNode, move: Move): TreeEdge {
     const existingEdge = from.edges.find((edge) => edge.move === move);
     if (existingEdge) return existingEdge;

@@ -98,7 +98,7 @@ class Shortener {
     if (!(await this.#passesWithCorrectVariants(schedule))) return false;
     const executed = await runSchedule(this.setup, schedule, this.#programs, this.server);
     if (!executed?.violated.includes(this.invariant) || !followsSchedule(executed.run)) return false;
-    if (executed.unavoidable.includes(this.invariant) || hidesFault(executed.run)) return false;
+    if (executed.unavoidable.includes(this.invariant) || hidesFault(executed.run, schedule)) return false;
     const hasControlRun = this.#programs.size > 0 || runsBuggyVariant(this.setup);
     if (!hasControlRun && omitsInput(this.setup, this.#steps, steps, executed.run)) return false;
     if (this.#reasonOf(executed) !== this.#reasonOf(this.best)) return false;
@@ -154,7 +154,8 @@ function withoutStep(steps: readonly ScheduledStep[], index: number): ScheduledS
   const removedPause = step.until;
   const nextPause = next.until;
   if (typeof removedPause !== 'object' || typeof nextPause !== 'object') return remainingSteps;
-  if (removedPause.operation !== nextPause.operation) return remainingSteps;
+  if (removedPause.operation !== nextPause.operation || removedPause.codeLine !== nextPause.codeLine)
+    return remainingSteps;
   const occurrence = removedPause.occurrence + nextPause.occurrence;
   return remainingSteps.with(index, { ...next, until: { ...nextPause, occurrence } });
 }
@@ -170,7 +171,7 @@ function followsSchedule({ trace }: Run): boolean {
 
 /** Runs a schedule as a scenario. Returns null if the scenario is invalid or PostgreSQL rejects a step. */
 export async function runSchedule(
-  { base, time }: RunSetup,
+  { base, time }: Pick<RunSetup, 'base' | 'time'>,
   schedule: Schedule,
   programs: ExternalHandlers,
   server: DatabaseServer,

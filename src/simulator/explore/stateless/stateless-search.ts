@@ -9,11 +9,13 @@ import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
+import { WorkLog } from '../free-run/work-log.js';
 import { countFault, type FaultBound, noFaultsUsed } from '../search/bound.js';
 import type { Chooser } from '../search/chooser.js';
 import { EnabledMoves } from '../search/enabled-moves.js';
 import type { FinalCheckResult } from '../search/end-check.js';
 import { InnerRaceDetector } from '../search/inner-races.js';
+import { LateWorkPlanner } from '../search/late-work.js';
 import { type Divergence, findDivergence, observe, statementsWithOtherValues } from './divergence.js';
 import { measureFootprint } from './footprint.js';
 import { violatedByReference } from './reference-run.js';
@@ -68,6 +70,8 @@ export class StatelessSearch {
    */
   readonly unavoidable = { schedules: 0, violated: new Set<string>() };
   readonly innerRaces: InnerRaceDetector;
+  readonly work: WorkLog;
+  readonly #lateWork: LateWorkPlanner;
   readonly #enabled: EnabledMoves;
 
   constructor(
@@ -80,6 +84,8 @@ export class StatelessSearch {
       [programs.get(actor), action, fault, site?.step, occurrence].join(),
     );
     this.innerRaces = new InnerRaceDetector(setup.scenario);
+    this.work = new WorkLog(setup.scenario);
+    this.#lateWork = new LateWorkPlanner(setup, this.work);
     this.#enabled = new EnabledMoves(options.bound);
   }
 
@@ -99,6 +105,7 @@ export class StatelessSearch {
       await run.world.close();
     }
     if (!options.chooser) tree.reverseRaces(attempt.node, plan);
+    if (tree.queued === 0) tree.continueEnds(this.#lateWork.plan(tree.root));
     return tree.queued > 0;
   }
 
@@ -120,7 +127,7 @@ export class StatelessSearch {
     this.innerRaces.inspect(run.world);
     this.sawDifferentRecords ||= hasDifferentRecords(run);
     try {
-      const evaluation = await attempt.recorder.finish();
+      const evaluation = await attempt.recorder.finish(this.work);
       this.#recordEnd(attempt, evaluation.steps, await this.#checkEndState(attempt, evaluation));
     } catch (error) {
       if (!(error instanceof ProgramStopped)) throw error;
@@ -134,6 +141,7 @@ export class StatelessSearch {
   ): Promise<readonly string[]> {
     const { setup, unavoidable } = this;
     node.exercised = evaluation.exercised;
+    node.recovery = evaluation.recovery;
     node.unavoidable = evaluation.unavoidable;
     if (!setup.scenario.processes.some(({ externalHandler }) => externalHandler)) return evaluation.violated;
     await run.world.close();

@@ -30,7 +30,8 @@ export type ScheduledStep = {
       /** The last outcome that the process is expected to reach in this step. */
       readonly outcome?: Outcome;
     }
-  | { readonly restart: string }
+  /** `isShutdown` marks a graceful shutdown that the search injected as a fault. */
+  | { readonly restart: string; readonly isShutdown?: true }
   | { readonly crash: string }
   /** Any step as YAML. `faults` replace those in its text. */
   | { readonly yaml: string; readonly errors?: readonly string[]; readonly faults?: readonly ScheduledFault[] }

@@ -36,6 +36,7 @@ export function stepNode(
     const node = present(parseYaml(step.yaml).document?.contents, 'step') as Node;
     if (step.faults && isMap(node)) setFaults(node, step.faults, document);
     if (step.errors && isMap(node)) node.set('expect', errorNode(step.errors, document));
+    if (step.label !== undefined && isMap(node)) node.set('label', document.createNode(step.label));
     return node;
   }
   if ('crash' in step) return document.createNode({ crash: step.crash, ...label });

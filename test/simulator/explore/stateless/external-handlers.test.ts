@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { FaultKind } from '../../../../src/common/model/fault.js';
 import { renderExplorationMarkdown } from '../../../../src/output/report/explore/markdown.js';
-import { evaluateExploration } from '../../../../src/output/report/explore/summary.js';
 import { renderExploration } from '../../../../src/output/report/explore/text.js';
+import { evaluateExploration } from '../../../../src/output/report/explore/verdict.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
 import type { FreeRun } from '../../../../src/simulator/explore/free-run/free-run.js';
 import { createSeededChooser } from '../../../../src/simulator/explore/search/seeded-chooser.js';

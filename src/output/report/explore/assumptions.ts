@@ -1,0 +1,44 @@
+// A counterexample can rest on something that the search assumes and the user's system rules out.
+
+import { SHUTDOWN } from '../../../common/model/fault.js';
+import { recordName } from '../../../common/model/record.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
+import { isShutdown } from '../../../simulator/explore/counterexample/shrink-rules.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import type { Wording } from '../../wording/wordings.js';
+
+/** Names each assumption, and says how to search without it. */
+export function assumptionTexts(
+  { run, schedule, isWritten }: Counterexample,
+  { bound }: Exploration,
+  { exploration: texts }: Wording,
+): string[] {
+  if (isWritten) return [];
+  const sentences: string[] = [];
+  if (schedule.steps.some(isShutdown)) {
+    const otherFaults = bound.faults.filter((kind) => kind !== SHUTDOWN).join(',');
+    sentences.push(`${texts.shutdown.assumption} ${texts.shutdown.exclude(otherFaults || 'none')}`);
+  }
+  const readers = findSharedReaders(run);
+  if (readers) sentences.push(texts.missedRebalance(...readers));
+  return sentences;
+}
+
+/** Finds two processes of one group that read the same record, although the first one was still running. */
+export function findSharedReaders({ trace, world }: Run): readonly [string, string] | null {
+  const readers = new Map<string, string>();
+  for (const event of trace) {
+    if (event.kind === 'process') for (const [key, reader] of readers) if (reader === event.name) readers.delete(key);
+    // An actor's unit is always 0.
+    if (event.kind !== 'operation' || event.unit === 0 || event.client !== 'ok') continue;
+    for (const record of fetchedRecords(event)) {
+      const key = `${world.groupOf(event.actor)?.name} ${recordName(record)}`;
+      const reader = readers.get(key) ?? event.actor;
+      if (reader !== event.actor) return [reader, event.actor];
+      readers.set(key, reader);
+    }
+  }
+  return null;
+}

@@ -1,0 +1,48 @@
+import { exercisedNothing } from '../../../simulator/explore/coverage.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
+
+/**
+ * Whether the result is as expected: correct variants satisfy the invariants, and buggy variants violate at least one.
+ */
+export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusive';
+
+export function evaluateExploration(exploration: Exploration): ExplorationVerdict {
+  const { ends, expected, coverage } = exploration;
+  const hasViolation = violatedInvariants(exploration).length > 0;
+  const testedNothing = ends.length === 0 || exercisedNothing(coverage) || coverage.ranNoWrite;
+  if (!hasViolation && (testedNothing || exploration.stateless?.divergence)) return 'inconclusive';
+  if (expected === null) return 'as-expected';
+  if (expected === 'breaks') return hasViolation ? 'as-expected' : 'not-as-expected';
+  const hasUndeclared = violatedOnlyAsWritten(exploration).some(({ isDeclared }) => !isDeclared);
+  if (hasUndeclared || violatedInSchedules(exploration).length > 0) return 'not-as-expected';
+  return ends.length === 0 ? 'inconclusive' : 'as-expected';
+}
+
+/** Whether a search without a violation tested enough to say that the invariants hold. */
+export function isConclusive({ complete, coverage }: Exploration): boolean {
+  const isExercised = coverage.invariants.some(({ isDeclared, isExercised }) => isDeclared && isExercised);
+  return complete && isExercised && !coverage.ranNoWrite;
+}
+
+/** The invariants that a schedule or the written steps violate. For a correct variant, only the guaranteed ones count. */
+export function violatedInvariants(exploration: Exploration): string[] {
+  return [...violatedInSchedules(exploration), ...violatedOnlyAsWritten(exploration).map(({ invariant }) => invariant)];
+}
+
+export function violatedInSchedules(exploration: Exploration): string[] {
+  const allViolated = new Set(exploration.ends.flatMap(({ violated }) => violated));
+  return [...allViolated].filter((name) => isGuaranteed(name, exploration));
+}
+
+/** The violations of the written steps that count, and that no schedule has. */
+export function violatedOnlyAsWritten(exploration: Exploration): WrittenViolation[] {
+  const inSchedules = violatedInSchedules(exploration);
+  return (exploration.written?.violations ?? []).filter(
+    ({ invariant, excuse }) => !excuse && isGuaranteed(invariant, exploration) && !inSchedules.includes(invariant),
+  );
+}
+
+export function isGuaranteed(name: string, { expected, notGuaranteed }: Exploration): boolean {
+  return expected !== 'holds' || !notGuaranteed.some((invariant) => invariant === name);
+}

@@ -1,0 +1,100 @@
+// Records which work the schedules do, and which only the recovery after them does. A piece of work is a string, so that
+// it is the same in every run and for every instance of a program.
+
+import { parseRowCount, type RowChange } from '../../../common/model/sql.js';
+import { groupInstances } from '../../scenario/generate/instances.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { OperationDone } from '../../trace/event.js';
+import type { FreeRun } from './free-run.js';
+
+/** What happened at one point in time during a recovery. */
+export interface RecoveryRound {
+  /** The time since the end of the schedule. */
+  readonly milliseconds: number;
+  /** The work that no schedule had done when this round ran. */
+  readonly newWork: readonly string[];
+  /** Whether a participant finished some of the missing work. */
+  readonly finishesWork: boolean;
+}
+
+export function reachedWork(program: string, codeLine: number): string {
+  return `reached ${program} ${codeLine}`;
+}
+
+/** The site, a line of inline code or else an operation, changed a row, sent a record or made an external call. */
+export function writtenWork(program: string, site: number | string): string {
+  return `wrote ${program} ${site}`;
+}
+
+/** A commit of the program changed the table. This also shows the writes of a function, a trigger or a WITH clause. */
+export function committedWork(program: string, table: string, kind: RowChange['kind']): string {
+  return `committed ${program} ${table.split('.').at(-1)} ${kind}`;
+}
+
+export class WorkLog {
+  readonly inSchedules = new Set<string>();
+  readonly inRecovery = new Set<string>();
+  /** Maps each process to the first instance of its program. */
+  readonly #programs = new Map<string, string>();
+  readonly #readEventCounts = new WeakMap<FreeRun, number>();
+
+  constructor({ processes }: Scenario) {
+    for (const instances of groupInstances(processes))
+      for (const { name } of instances) this.#programs.set(name, instances[0]?.name ?? name);
+  }
+
+  /** Whether the program changed any row, in a schedule or after it. */
+  hasCommittedRows(program: string): boolean {
+    return [...this.inSchedules, ...this.inRecovery].some((work) => work.startsWith(`committed ${program} `));
+  }
+
+  addMoves(run: FreeRun): void {
+    for (const work of this.#readWork(run)) this.inSchedules.add(work);
+  }
+
+  addRecoveryRound(run: FreeRun, milliseconds: number, hasFinishedWork: boolean): RecoveryRound {
+    const roundWork = [...this.#readWork(run)];
+    for (const work of roundWork) this.inRecovery.add(work);
+    return {
+      milliseconds,
+      newWork: roundWork.filter((work) => !this.inSchedules.has(work)),
+      // A timer, such as that of auto-commit, finishes work without an operation that a fault could hit.
+      finishesWork: hasFinishedWork && roundWork.some((work) => !work.startsWith('reached ')),
+    };
+  }
+
+  /** Returns the run's work since the last call. */
+  #readWork(run: FreeRun): Set<string> {
+    const { processes, recorder } = run.world;
+    const work = new Set<string>();
+    for (const { name, reachedLines } of processes.values()) {
+      for (const line of reachedLines) work.add(reachedWork(this.#programOf(name), line));
+      reachedLines.clear();
+    }
+    // An operation follows its commit in the trace. The initial rows precede the start of the participants.
+    let changes: readonly RowChange[] = [];
+    for (const event of recorder.events.slice(this.#readEventCounts.get(run) ?? 0)) {
+      if (event.kind === 'rows-committed') changes = event.changes;
+      else if (event.kind === 'process') changes = [];
+      if (event.kind !== 'operation') continue;
+      const program = this.#programOf(event.actor);
+      for (const { table, kind } of changes) work.add(committedWork(program, table, kind));
+      changes = [];
+      if (hasWritten(event)) work.add(writtenWork(program, event.codeLine ?? event.name));
+    }
+    this.#readEventCounts.set(run, recorder.events.length);
+    return work;
+  }
+
+  #programOf(participant: string): string {
+    return this.#programs.get(participant) ?? participant;
+  }
+}
+
+const writeTagPattern = /^(?:INSERT|UPDATE|DELETE|MERGE) /;
+
+function hasWritten({ name, server, result }: OperationDone): boolean {
+  if (server !== 'done') return false;
+  if (name === 'produce' || name === 'effect') return true;
+  return result?.kind === 'sql' && writeTagPattern.test(result.tag) && parseRowCount(result.tag) !== 0;
+}

@@ -1,0 +1,77 @@
+// Finds the lines of inline code that a search did not test, so that a pass does not seem to cover them.
+
+import { isOperator, isWord } from '../../servers/postgres/sql/split.js';
+import type { SqlInstruction } from '../programs/written/code.js';
+import { summarizeSql, withoutComments } from '../scenario/sql-summary.js';
+import type { CodeSite } from './code-sites.js';
+import { committedWork, reachedWork, type WorkLog, writtenWork } from './free-run/work-log.js';
+
+export interface UntestedLine {
+  readonly process: string;
+  /** The line in the scenario file. */
+  readonly line: number | null;
+  readonly label: string;
+  /** `only-in-recovery`: it ran, or changed a row, only after the schedules, without faults or races. */
+  readonly reason: 'never-ran' | 'changed-no-row' | 'only-in-recovery';
+  /** `warning` for a statement that writes rows, a `send` or an `effect`. */
+  readonly severity: 'warning' | 'note';
+}
+
+export function findUntestedLines(sites: readonly CodeSite[], work: WorkLog): UntestedLine[] {
+  return sites.flatMap((site) => {
+    const reason = findReason(site, work);
+    return reason ? { ...site.code, reason, severity: isWrite(site) ? 'warning' : 'note' } : [];
+  });
+}
+
+/** Whether the code has writes, and none of them ran. A function that the code calls may have written instead. */
+export function ranNoWrite(sites: readonly CodeSite[], work: WorkLog): boolean {
+  const writes = sites.filter(isWrite);
+  const mayCallWriter = (site: CodeSite) =>
+    site.instruction.kind === 'sql' &&
+    findReason(site, work) !== 'never-ran' &&
+    work.hasCommittedRows(site.code.process);
+  return (
+    writes.length > 0 && writes.every((site) => findReason(site, work) === 'never-ran') && !sites.some(mayCallWriter)
+  );
+}
+
+function findReason(site: CodeSite, { inSchedules, inRecovery }: WorkLog): UntestedLine['reason'] | null {
+  const reached = reachedWork(site.code.process, site.instruction.line);
+  if (!inSchedules.has(reached)) return inRecovery.has(reached) ? 'only-in-recovery' : 'never-ran';
+  const changes = listPossibleChanges(site);
+  if (changes.length === 0 || changes.some((change) => inSchedules.has(change))) return null;
+  return changes.some((change) => inRecovery.has(change)) ? 'only-in-recovery' : 'changed-no-row';
+}
+
+function isWrite(site: CodeSite): boolean {
+  const { kind } = site.instruction;
+  return kind === 'send' || kind === 'effect' || listPossibleChanges(site).length > 0;
+}
+
+/** Lists the work that shows that a statement changed a row. Empty if the instruction is not such a statement. */
+function listPossibleChanges({ instruction, code }: CodeSite): string[] {
+  if (instruction.kind !== 'sql') return [];
+  const writes = listWrites(instruction);
+  if (writes.length === 0) return [];
+  // PostgreSQL reports no row count for a write inside WITH.
+  const committed = writes.slice(writes[0] === instruction.text ? 1 : 0).flatMap((text) => {
+    const { verb, table } = summarizeSql(text);
+    const kinds = (['insert', 'update', 'delete'] as const).filter(
+      (kind) => kind === verb || (kind === 'update' && verb === 'insert'),
+    );
+    return kinds.map((kind) => committedWork(code.process, table ?? '', kind));
+  });
+  return [writtenWork(code.process, instruction.line), ...committed];
+}
+
+/** Returns the statement's text from each write on: the statement itself, or a query in or after its WITH clause. */
+function listWrites({ text }: SqlInstruction): string[] {
+  const tokens = withoutComments(text);
+  return tokens.flatMap((token, index) => {
+    if (!isWord(token, 'insert', 'update', 'delete', 'merge')) return [];
+    if (index === 0) return text;
+    const followsParenthesis = isOperator(tokens[index - 1], '(') || isOperator(tokens[index - 1], ')');
+    return followsParenthesis && isWord(tokens[0], 'with') ? text.slice(token.start) : [];
+  });
+}
