@@ -28,6 +28,7 @@ const projects: TestUserConfig[] = [
     testTimeout: 60 * minute,
   },
   { name: 'mutants', include: ['test/mutants/matrix.ts'], testTimeout: 120 * minute },
+  { name: 'agreement', include: ['test/agreement/every-scenario.ts'], testTimeout: 10 * minute },
   // This generator needs vitest to load the TypeScript test helpers.
   { name: 'races', include: ['scripts/record-races.ts'] },
 ];
