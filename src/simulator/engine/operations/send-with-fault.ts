@@ -65,16 +65,15 @@ export async function sendWithFault(
   switch (fault?.kind) {
     case 'crash-before':
       return crashSender(operation, null);
-    case 'crash-after':
-      return crashSender(operation, await call.apply());
+    case 'crash-after': {
+      const result = await call.apply();
+      traceWhenReleased(operation, 'crashed', result);
+      return crashSender(operation, result);
+    }
     case 'lost-request':
     case 'lost-reply': {
       const result = requestEffect === 'executed' ? await call.apply() : null;
-      // A blocked statement may still finish before the server notices the loss. Only the trace shows its result.
-      result?.blocked?.whenReleased((finalResult) => {
-        recordOperation(operation, 'after-waiting', 'no-reply', finalResult);
-        return async () => {};
-      });
+      traceWhenReleased(operation, 'no-reply', result);
       if (fault.connection !== 'kept' || result?.blocked) await call.loseConnection(fault.noticed);
       return receiveNothing(operation, 'at-once', result);
     }
@@ -97,6 +96,14 @@ export async function sendWithFault(
       return result.blocked ? waitForLock(operation, 'at-once', result) : receiveReply(operation, 'at-once', result);
     }
   }
+}
+
+/** A blocked statement may still finish before the server ends its session. Only the trace shows its result. */
+function traceWhenReleased(operation: PendingOperation, client: ClientView, result: ServerResult | null): void {
+  result?.blocked?.whenReleased((finalResult) => {
+    recordOperation(operation, 'after-waiting', client, finalResult);
+    return async () => {};
+  });
 }
 
 async function crashSender(

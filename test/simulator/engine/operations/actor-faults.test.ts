@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
-import { play } from '../../../support/play.js';
+import { operationLines, play } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 import { actions, actorWorld, finalStores, unmet } from '../../../support/story.js';
 
@@ -233,4 +233,23 @@ describe('a scripted operation', () => {
       'inconclusive',
     ]);
   });
+});
+
+test('a crash ends a statement that waits for another session of the same actor', async () => {
+  const run = await play(
+    server,
+    `id: own-lock
+databases: { d: { schema: CREATE TABLE t (n int PRIMARY KEY) } }
+actors: { P: { sessions: { one: d, two: d } } }
+steps:
+  - P.one: BEGIN
+  - P.one: INSERT INTO t VALUES (1)
+  - P.two: BEGIN
+  - { P.two: INSERT INTO t VALUES (1), fault: { sql: crash-after } }
+end: { tables: { d.t: [] } }`,
+  );
+  expect([run.verdict, operationLines(run.trace).slice(3)]).toEqual([
+    'as-announced',
+    ['sql crashed/blocked', 'sql crashed/done late'],
+  ]);
 });
