@@ -25,7 +25,7 @@ test('finds the duplicate after a cleanup, and saves it with its timing', { tags
   const explore = ['explore', 'a.yaml', ...crash, '--save', 'b.yaml'];
   const [found, played] = await inFile(inbox(['advance: 3h', clean]), explore, ['run', 'b.yaml']);
   expect(firstLines(found?.out)).toBe(
-    "Violation found when a fault is injected into an actor's step. Violated: one-row-per-event.",
+    "Violation found when a fault is injected into an actor's step. Violated: one-row-per-event. The exit code is still 0, because a scenario with only actors has no program to check.",
   );
   expect(found?.out).toMatch(/C crashes before the reply arrives\.\n6 +3h later\n7 +Cleaner deletes from inbox\n/);
   expect([played?.code, played?.out]).toEqual([0, expect.stringContaining('e1 has 2 rows')]);
@@ -55,7 +55,7 @@ withSlowRows(test, { except: ['a skipped step'] }).each([
   [
     'members without faults',
     zombie(true, '1m'),
-    'No violations in the schedules that were tried. No faults were injected into the steps of A, B. The drained invariant ignores the lag of groups with scripted members (A, B).',
+    'No violations in the schedules that were tried. The written steps do not end as expected; run the scenario to see why. No faults were injected into the steps of A, B. The drained invariant ignores the lag of groups with scripted members (A, B).',
   ],
   [
     'replicas',
@@ -78,7 +78,7 @@ test('the no-inbox counterexample has two rows, and is not followed by a table o
 }, async () => {
   const { code, out } = await cli(['explore', 'duplicate-900', '--variant', 'no-inbox']);
   expect(code).toBe(0);
-  expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){3} +✗ event-ticket-900 has 2 rows in history.history_events/);
+  expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){5} +✗ event-ticket-900 has 2 rows in history.history_events/);
   expect(out).toContain('An invariant is violated even without an injected fault');
   expect(out).not.toContain('masked');
 });

@@ -37,7 +37,7 @@ export async function explored(source: string, bound: FaultBound, on: DatabaseSe
   const [branch] = scenario.branches;
   const world = { source, scenario, branch: branch?.name ?? null, variant: null, processes };
   const explorer = await Explorer.open(prepareSetup(world), on, bound);
-  while (await explorer.explore());
+  while ((await explorer.explore()) || explorer.continueWithLateWork());
   const { size: states, refused, endlessPaths } = explorer.space;
   const unavoidable = collectUnavoidable(explorer.root, postOrder(explorer.root));
   return {

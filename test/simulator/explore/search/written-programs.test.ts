@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
+import { FAULT_KINDS, SEARCH_FAULTS } from '../../../../src/common/model/fault.js';
 import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
 import { openServer } from '../../../support/server.js';
 import { explored, naively, noFaults } from './exhaustive.js';
@@ -90,6 +90,28 @@ test.each([
   const { ends } = await explored(text, bound, new CachingServer(server));
   expect(ends).toEqual(naive.ends);
   expect(ends.flatMap((end) => end.violated)).toEqual(violated);
+});
+
+/** A job becomes due after a minute. A consumer with auto-commit then stores the event that the job sends. */
+const delayedEvent = `id: delayed
+databases:
+  d:
+    schema: CREATE TABLE jobs (event_id text, run_at timestamptz); INSERT INTO jobs VALUES ('e1', now() + interval '2 minutes')
+  sink: { schema: CREATE TABLE t (event_id text PRIMARY KEY) }
+topics: { out: { partitions: 1 } }
+groups: { g: { topic: out, reset: earliest, committed: { 0: 0 } } }
+processes:
+  relay: { program: poller, database: d, topic: out, code: "DELETE FROM jobs WHERE run_at < now() RETURNING event_id; if row; send; end" }
+  sink: { program: handler, database: sink, group: g, consumer: { enable.auto.commit: true }, code: "INSERT INTO t VALUES (:event_id) ON CONFLICT DO NOTHING" }
+invariants: [{ name: stored, database: sink, sql: SELECT 1 WHERE NOT EXISTS (TABLE t), message: Missing., when: eventually }]
+steps: [{ run: relay }]`;
+
+test('the search agrees with an exhaustive run on late work and a shutdown', { tags: 'slow' }, async () => {
+  const bound = { ...oneFault, faults: SEARCH_FAULTS };
+  const naive = await explored(delayedEvent, bound, naively(server));
+  const { ends } = await explored(delayedEvent, bound, new CachingServer(server));
+  expect(ends).toEqual(naive.ends);
+  expect(ends.map(({ violated }) => violated)).toEqual([[], ['stored']]);
 });
 
 test('the search accepts invalid SQL that a step declares', async () => {
