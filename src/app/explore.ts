@@ -7,7 +7,7 @@ import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.js
 import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
 import type { Exploration } from '../simulator/explore/explore.js';
-import { selectedBranch } from '../simulator/explore/free-run/setup.js';
+import { AddedPartitionUsed, selectedBranch } from '../simulator/explore/free-run/setup.js';
 import type { FaultBound } from '../simulator/explore/search/bound.js';
 import {
   type ChosenBound,
@@ -78,6 +78,8 @@ async function withOriginalLineNumbers<T>(search: Promise<T>, base: BaseScenario
   try {
     return await search;
   } catch (error) {
+    if (error instanceof AddedPartitionUsed)
+      throw new UsageError(cliMessages().addedPartitionNotExplored(base.scenario.id));
     if (error instanceof InvalidSqlFound)
       throw new InvalidSqlFound(error.found, withBranchCode(base.scenario, selectedBranch(base)));
     if (error instanceof ScenarioFailed)

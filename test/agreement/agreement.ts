@@ -14,6 +14,7 @@ import type { DatabaseServer } from '../../src/servers/postgres/database.js';
 import { runBranch } from '../../src/simulator/engine/run.js';
 import { ScenarioFailed } from '../../src/simulator/engine/scenario-failed.js';
 import { StepRefused } from '../../src/simulator/engine/step-runner.js';
+import type { Exploration } from '../../src/simulator/explore/explore.js';
 import type { BranchSpec } from '../../src/simulator/scenario/scenario.js';
 import { root } from '../project/docs/pages.js';
 
@@ -63,16 +64,13 @@ async function findPassedViolations(
 ): Promise<string[]> {
   const branches = loaded.scenario.branches.map((other) => (other.name === branch.name ? branch : other));
   const scenario = { ...loaded.scenario, branches };
-  // `explore` refuses a database replica.
-  if (scenario.databases.some(({ replica }) => replica !== null)) return [];
   const run = await runBranch(scenario, branch, server).catch((error: unknown) => {
     if (error instanceof StepRefused || error instanceof ScenarioFailed) return null;
     throw error;
   });
   if (!run || run.trace.some(({ kind }) => kind === 'run-stopped')) return [];
-  const base = baseToExplore({ ...loaded, scenario }, { branch: branch.name ?? undefined, processes: 1 });
-  const { signal } = new AbortController();
-  const { exploration } = await searchSchedules(base, server, { budget: { schedules }, signal });
+  const exploration = await exploreOrNull({ ...loaded, scenario }, branch, server, schedules);
+  if (!exploration) return [];
   const text = verdictText(exploration, wordings.en);
   const isNamed = (name: string) => text.includes(name) && !text.startsWith(wordings.en.exploration.outcome.holds);
   const isExcused = (name: string) =>
@@ -85,4 +83,21 @@ async function findPassedViolations(
     if (isExcused(name)) return [];
     return violatedInvariants(exploration).includes(name) && (announced || !exitsWithZero) ? [] : name;
   });
+}
+
+/** Returns null if `explore` refuses the scenario, as it does one with a database replica. */
+async function exploreOrNull(
+  loaded: LoadedScenario,
+  { name }: BranchSpec,
+  server: DatabaseServer,
+  schedules: number,
+): Promise<Exploration | null> {
+  try {
+    const base = baseToExplore(loaded, { branch: name ?? undefined, processes: 1 });
+    const { signal } = new AbortController();
+    return (await searchSchedules(base, server, { budget: { schedules }, signal })).exploration;
+  } catch (error) {
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
 }

@@ -94,6 +94,8 @@ export const en = {
     if (knownNames === '') return `there is no branch "${name}"; this scenario has none.`;
     return `there is no branch "${name}"; this scenario has ${knownNames}.`;
   },
+  addedPartitionNotExplored: (id: string) =>
+    `${id} cannot be explored: a step uses a partition that "add-partitions" creates, and "explore" skips that step`,
   replicaNotExplored: (scenario: string, replica: string) =>
     `${scenario} cannot be explored: its database ${replica} is a replica, and "explore" does not vary replication lag`,
   tooManyCrashes: (crashes: number, faults: number) =>

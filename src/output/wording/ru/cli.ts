@@ -73,6 +73,8 @@ export const ru = {
     if (knownNames === '') return `ветки "${name}" нет; в этом сценарии веток нет.`;
     return `ветки "${name}" нет; в этом сценарии есть ${knownNames}.`;
   },
+  addedPartitionNotExplored: (id) =>
+    `${id} не подходит для explore: один из шагов обращается к партиции, которую создаёт "add-partitions", а такие шаги перебор пропускает`,
   replicaNotExplored: (scenario, replica) =>
     `${scenario} не подходит для explore: база ${replica} — реплика, а её отставание перебор не моделирует`,
   tooManyCrashes: (crashes, faults) =>

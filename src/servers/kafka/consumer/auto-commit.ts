@@ -28,6 +28,12 @@ export class AutoCommit {
     readonly host: AutoCommitHost,
   ) {}
 
+  /** What closing the consumer would commit. The trace does not show which positions it has looked up. */
+  get fingerprint(): readonly unknown[] {
+    if (!this.config['enable.auto.commit']) return [];
+    return this.host.positions().map(({ topic, partition, offset }) => [topic, partition, offset]);
+  }
+
   /** Called on each commit and on assignment (`ConsumerCoordinator.onJoinComplete`). */
   restartInterval(now: Instant): void {
     this.#dueAt = now + this.config['auto.commit.interval.ms'];

@@ -85,7 +85,11 @@ export class Consumer extends RecordReader implements BackgroundClient {
 
   /** The state that can affect later steps but is not in the trace, as plain data; null if there is none. */
   get fingerprint(): unknown {
-    const parts = [...this.readerFingerprint, ...(this.#membership?.fingerprint ?? [])];
+    const parts = [
+      ...this.readerFingerprint,
+      ...this.#autoCommit.fingerprint,
+      ...(this.#membership?.fingerprint ?? []),
+    ];
     return parts.length > 0 ? parts : null;
   }
 

@@ -269,7 +269,10 @@ function findStepOutcome({ trace }: Run, step: number): Outcome | null {
 function findStepErrors({ trace, branch }: Run, number: number): readonly string[] | null {
   const step = branch.steps[number - 1];
   if (!step || !('actor' in step)) return null;
-  const events = trace.slice(trace.findIndex((event) => event.kind === 'step-began' && event.step === number));
+  const start = trace.findIndex((event) => event.kind === 'step-began' && event.step === number);
+  // A step's expectations are checked before the drain, even if it still waits.
+  const drainStart = trace.findIndex(({ kind }) => kind === 'drain-began');
+  const events = trace.slice(start, drainStart < 0 ? undefined : drainStart);
   const sentIds = step.action === 'sql' ? findStatementIds(step, events.slice(1), branch.steps) : new Set<number>();
   const operations = findStepOperations(step, events, sentIds);
   return unexpectedErrors(step, operations).length === 0 ? null : operations.map(({ error }) => error?.code ?? noError);

@@ -3,6 +3,7 @@ import { type FaultKind, isDelay } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { FaultPlan } from '../../engine/operations/fault-plan.js';
 import type { Actor } from '../../engine/participants/actor.js';
+import { NoValue } from '../../engine/participants/memory.js';
 import { isActorStep } from '../../engine/steps/actor-steps.js';
 import type { StepExecutor } from '../../engine/steps/step-executor.js';
 import type { ScheduledFault } from '../../scenario/generate/schedule.js';
@@ -134,7 +135,15 @@ export class ActorLoop {
   async #writeWithoutCommit(step: SqlStep): Promise<void> {
     this.uncommittedWrite = step;
     await this.executor.execute(transactionStep(step, 'begin'), new FaultPlan([]));
-    await this.executor.execute({ ...step, concludes: null }, new FaultPlan([]));
+    try {
+      await this.executor.execute({ ...step, concludes: null }, new FaultPlan([]));
+    } catch (error) {
+      if (!(error instanceof NoValue)) throw error;
+      // A recovery continues after a step that is not ready, so that step must leave no transaction open.
+      await this.executor.execute(transactionStep({ ...step, concludes: null }, 'commit'), new FaultPlan([]));
+      this.uncommittedWrite = null;
+      throw error;
+    }
   }
 
   async commit(): Promise<void> {

@@ -141,7 +141,7 @@ export class FreeRun {
     const { world } = recorder.monitor;
     const slotBacklogs = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
     const { time } = this.clock;
-    const dependsOnTime = time.inSql || time.timedClients.some((name) => processes.has(name));
+    const dependsOnTime = time.inSql || time.timedClients.length > 0;
     return {
       fingerprint: [
         this.world.broker.fingerprint(computeBrokerScope(this.#script, time)),

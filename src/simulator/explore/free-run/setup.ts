@@ -24,6 +24,11 @@ export interface RunSetup extends RunPlan {
   readonly branch: BranchSpec;
 }
 
+/** A step names a partition that exists only after an `add-partitions` step, which a free run omits. */
+export class AddedPartitionUsed extends Error {
+  override readonly name = 'AddedPartitionUsed';
+}
+
 /** The selected branch of the original scenario. */
 export function selectedBranch({ scenario, branch, variant }: BaseScenario): BranchSpec {
   const declaredBranch = present(
@@ -73,6 +78,8 @@ export function prepareSetup(base: BaseScenario): RunSetup {
     withoutComments: true,
   });
   const loaded = loadScenario(text);
+  const addsPartitions = originalScript.omitted.some(({ action }) => action === 'add-partitions');
+  if (loaded.kind !== 'scenario' && addsPartitions) throw new AddedPartitionUsed();
   assert(loaded.kind === 'scenario', `the scenario generated for a free run of ${id} is invalid`);
   const { scenario } = loaded;
   const branch = present(scenario.branches[0], 'branch');
