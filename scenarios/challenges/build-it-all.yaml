@@ -16,16 +16,18 @@ challenge:
       Write all three programs, and add the tables that they need. shop stores an order and responds with 2xx, relay
       publishes it, and billing subtracts its amount from the balance exactly once. A client that gets no response may
       give up, or repeat its request with the same event_id, even a day later. Ids can arrive out of order, and shop and
-      billing each run in two instances. Records go to different partitions unless they have the same key. Kafka or the
-      accounts table can be down for 20 attempts or an hour, and a thousand orders can pile up.
+      billing each run in two instances. Records go to different partitions unless they have the same key. Kafka can
+      deliver all records again for up to 25 hours. Kafka or the accounts table can be down for 20 attempts or an hour,
+      and a thousand orders can pile up.
     ru: >-
       Напишите все три программы и добавьте нужные им таблицы. shop сохраняет заказ и отвечает 2xx, relay публикует его,
       а billing ровно один раз списывает сумму с баланса. Не получив ответа, клиент может сдаться, а может повторить
       запрос с тем же event_id, даже через сутки. Id приходят не по порядку, а shop и billing работают в двух инстансах.
-      Записи без общего ключа попадают в разные партиции. Kafka или таблица accounts могут быть недоступны 20 попыток
-      или час, а заказов может накопиться тысяча.
+      Записи без общего ключа попадают в разные партиции. В течение 25 часов Kafka может доставить все записи заново.
+      Kafka или таблица accounts могут быть недоступны 20 попыток или час, а заказов может накопиться тысяча.
   outage: [orders, billing.accounts]
   backlog: { event_id: "order-${n}", amount: 1 }
+  replay: { event_id: order-9 }
   runs-last: billing
   searches:
     two-consumers: { instances: { billing: 2 } }

@@ -22,12 +22,13 @@ import type { LoadedScenario } from '../load.js';
 import { explainStuckRun, findCodeError, openTransactionRemark, StudentCodeError, toCodeError } from './code-errors.js';
 import { Backlog } from './conditions/backlog.js';
 import { runOutage } from './conditions/outage.js';
-import { loadScript, type SingleRun } from './conditions/single-run.js';
+import { chooseBacklogLength, runReplays } from './conditions/replay.js';
+import { hasFailed, loadScript, type SingleRun } from './conditions/single-run.js';
 import { applyPartTexts, type EditedChallenge, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { explainLoss, type LossFeedback, sendsForever } from './feedback/loss.js';
 import { describeCoverage } from './feedback/win.js';
 import { planSearches, type SearchLimits, withNeededTime } from './searches.js';
-import { challengeTexts } from './texts.js';
+import { challengeTexts, joinSentences } from './texts.js';
 
 /** The result of an attack. It is plain data, so that a worker can send it to the page. */
 export type AttackResult =
@@ -113,12 +114,6 @@ async function attackWithBlockingLocks(
 const cannotRunResult: AttackResult = { kind: 'undecided', why: challengeTexts.cannotRun };
 const endlessResult: AttackResult = { kind: 'undecided', why: challengeTexts.endless };
 
-function hasFailed({ trace, invariants }: Run): boolean {
-  return (
-    eventsOf(trace, 'expectation').some(({ met }) => !met) || invariants.some(({ verdict }) => verdict === 'violated')
-  );
-}
-
 function undecidedIfUnexercised({ invariants }: Run): AttackResult | null {
   const unexercised = invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
   return unexercised ? { kind: 'undecided', why: challengeTexts.unchecked(unexercised.name) } : null;
@@ -162,6 +157,9 @@ class Attacker {
       maxFaults: this.#challenge.maxFaults,
       hasOutage: this.#challenge.outages.length > 0,
       hasBacklog: this.#challenge.backlog !== null,
+      replay: this.#challenge.replay && {
+        backlog: this.#challenge.backlog && chooseBacklogLength(this.edited.scenario),
+      },
       skipsInnerRaces: this.skipsInnerRaces,
       concurrencyLesson: this.options.concurrencyLesson ?? null,
     });
@@ -169,7 +167,7 @@ class Attacker {
     return { kind: 'won', schedules: String(this.#schedules), tried, ...(remark && { remark }) };
   }
 
-  /** Runs the outages and the backlog. Returns null if the code survives them. */
+  /** Runs the outages, the backlog and the replays. Returns null if the code survives them. */
   async #attackConditions(): Promise<AttackResult | null> {
     const firstBranch = present(this.edited.scenario.branches[0], 'branch');
     for await (const { run, toSource, situation, faults } of this.#runConditions(firstBranch)) {
@@ -181,17 +179,19 @@ class Attacker {
       const { scenario, branch } = loadScript(source);
       const replay = await this.#run(scenario, branch);
       const loss = await this.#toLoss(firstBranch, { source, branch: null }, replay.run, replay.whyStuck);
-      return { ...loss, faults, why: { en: `${situation.en} ${loss.why.en}`, ru: `${situation.ru} ${loss.why.ru}` } };
+      return { ...loss, faults, why: joinSentences(...situation, loss.why) };
     }
     return this.options.signal?.aborted ? { kind: 'undecided', why: challengeTexts.stopped } : null;
   }
 
   async *#runConditions({ name: branch }: BranchSpec): AsyncGenerator<SingleRun> {
-    const { outages, backlog } = this.#challenge;
-    if (this.options.signal?.aborted || (outages.length === 0 && !backlog)) return;
+    const { outages, backlog: backlogFields, replay } = this.#challenge;
+    if (this.options.signal?.aborted || (outages.length === 0 && !backlogFields && !replay)) return;
     const base = await planRecovery({ ...this.edited, branch, variant: null, processes: 1 }, this.server);
     for (const target of outages) yield await runOutage(base, target, this.server);
-    if (backlog) yield* new Backlog(base, this.#challenge, this.server, () => this.#reportProgress(0)).runs();
+    const backlog = backlogFields && new Backlog(base, this.#challenge, this.server, () => this.#reportProgress(0));
+    if (backlog) yield* backlog.runs();
+    if (replay) yield* runReplays(base, replay, backlog, this.server);
   }
 
   /** Attacks one branch. Returns null if no attack succeeds. */

@@ -1,5 +1,11 @@
 // Messages that explain why a challenge was not won, shared by the terminal, the page and `test`.
 
+import type { LocalText } from '../../common/model/text.js';
+
+export function joinSentences(...sentences: readonly LocalText[]): LocalText {
+  return { en: sentences.map(({ en }) => en).join(' '), ru: sentences.map(({ ru }) => ru).join(' ') };
+}
+
 export const challengeTexts = {
   cannotRun: {
     en: 'The simulator cannot run one of your statements here. The solution may be correct on a real server. Try another approach.',

@@ -57,6 +57,8 @@ export const limits = {
   },
   /** A challenge's outage ends at either limit. */
   outage: { attempts: 20, milliseconds: 3_600_000 },
+  /** A challenge's replay returns no record later than this after its first delivery. */
+  replayMilliseconds: 25 * 3_600_000,
   backlog: {
     /** The minimum number of inputs. */
     inputs: 25,

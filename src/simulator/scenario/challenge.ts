@@ -94,6 +94,8 @@ export type Challenge = {
       readonly outages: readonly OutageTarget[];
       /** The fields in which the inputs of a backlog differ from the first input; null if there is no backlog. */
       readonly backlog: Readonly<Record<string, string>> | null;
+      /** The fields in which the new input of a replay differs from the first input; null if there is no replay. */
+      readonly replay: Readonly<Record<string, string>> | null;
       readonly losses: readonly LossMessage[];
     }
 );

@@ -2,7 +2,7 @@ import type { Request } from '../programs/ports.js';
 import { constantPayload } from './grammar/values.js';
 import type { Scenario } from './scenario.js';
 
-/** The input that a challenge's outage and backlog use: a request, or a record whose value is a JSON object. */
+/** The input that a challenge's outage, backlog and replay use: a request, or a record whose value is a JSON object. */
 export type FirstInput = { readonly actor: string } & (
   | { readonly request: Request }
   | { readonly topic: string; readonly key: string | null; readonly value: Readonly<Record<string, unknown>> }

@@ -1,35 +1,23 @@
 // Time, outages, backlogs and partitions decide the grade of designs that differ from the reference solution.
 
 import { afterAll, expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { attack } from '../../../src/app/challenge/attack.js';
 import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { solutionTexts } from '../../../src/app/challenge/soundness.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
-import { withKeys } from '../../../src/common/yaml/rewrite.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
+import { attackPart } from './attack-part.js';
 
 const server = openServer();
 afterAll(() => server.close());
 
 const lines = (...all: string[]) => all.join('\n');
 
-/** Grades with only the named branches of a bundled challenge, because the other searches take most of the time. */
 async function grade(id: string, texts: PartTexts, branches = ['main'], changes: object = {}): Promise<string> {
-  const file = await readScenario(id);
-  const original = parse(file.text);
-  const keep = (entries = {}) =>
-    Object.fromEntries(Object.entries(entries).filter(([name]) => branches.includes(name)));
-  const scripted = original.challenge.scripted.filter((name: string) => branches.includes(name));
-  const challenge = { ...original.challenge, searches: keep(original.challenge.searches), scripted, ...changes };
-  const loaded = loadFile(
-    { ...file, text: withKeys(file.text, { challenge, branches: keep(original.branches) }) },
-    'en',
-  );
-  const result = await attack(loaded, { ...solutionTexts(present(loaded.scenario.challenge, id)), ...texts }, server);
+  const result = await attackPart(server, id, texts, branches, { replay: undefined, ...changes });
   return result.kind === 'won' ? 'won' : `${result.kind}: ${result.why.en}`;
 }
 

@@ -9,11 +9,11 @@ import { ExpectationChecker } from '../../../simulator/engine/expectations/expec
 import { FaultPlan } from '../../../simulator/engine/operations/fault-plan.js';
 import type { Process } from '../../../simulator/engine/participants/process.js';
 import { Recorder } from '../../../simulator/engine/recorder.js';
-import { type Run, runBranch } from '../../../simulator/engine/run.js';
+import type { Run } from '../../../simulator/engine/run.js';
 import { StepRunner } from '../../../simulator/engine/step-runner.js';
 import { runUnits } from '../../../simulator/engine/steps/run-process.js';
 import { World } from '../../../simulator/engine/world/world.js';
-import { type FixChallenge, numberPlaceholder } from '../../../simulator/scenario/challenge.js';
+import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import { type FirstInput, findFirstInput } from '../../../simulator/scenario/first-input.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
@@ -22,7 +22,8 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { listEditable } from '../feedback/loss.js';
 import { listCodeProcesses } from '../feedback/passes.js';
 import { buildBulkStatement } from './bulk-requests.js';
-import { loadScript, type SingleRun, writeScript } from './single-run.js';
+import { copyInput } from './copy-input.js';
+import { loadScript, runScript, type SingleRun, writeScript } from './single-run.js';
 
 const { inputs: minInputs, batchRows: maxBatchRows } = limits.backlog;
 
@@ -34,6 +35,7 @@ const describeBacklog = (count: number) => ({
 export class Backlog {
   readonly #input: FirstInput;
   readonly #pollers: readonly string[];
+  readonly #runs = new Map<number, SingleRun>();
 
   constructor(
     readonly base: BaseScenario,
@@ -49,18 +51,22 @@ export class Backlog {
 
   /** Runs a short backlog, and then a longer one if the batch needs it. */
   async *runs(): AsyncGenerator<SingleRun> {
-    const shortRun = await this.#run(minInputs);
+    const shortRun = await this.run(minInputs);
     yield shortRun;
     if (!this.#listRowCounts(shortRun.run.trace).some((count) => count >= minInputs)) return;
     const batch = await this.#measureBatch(shortRun.run);
-    if (batch >= minInputs) yield await this.#run(batch + 1);
+    if (batch >= minInputs) yield await this.run(batch + 1);
   }
 
-  async #run(count: number): Promise<SingleRun> {
-    const source = writeScript(this.base, this.#listInputs(count));
-    const { scenario, branch } = loadScript(source);
-    const run = await runBranch(scenario, branch, this.server);
-    return { run, toSource: () => source, situation: describeBacklog(count), faults: 0 };
+  /** Each length runs only once. */
+  async run(count: number): Promise<SingleRun> {
+    const singleRun = this.#runs.get(count) ?? {
+      ...(await runScript(this.base, this.listInputs(count), this.server)),
+      situation: [describeBacklog(count)],
+      faults: 0,
+    };
+    this.#runs.set(count, singleRun);
+    return singleRun;
   }
 
   /** Stores more inputs than the largest batch, and polls until the first send. Returns 0 if no statement is limited. */
@@ -106,7 +112,7 @@ export class Backlog {
 
   /** The world checks no invariant. */
   #createWorld(inputCount: number): Promise<World> {
-    const { scenario, branch } = loadScript(writeScript(this.base, this.#listInputs(inputCount)));
+    const { scenario, branch } = loadScript(writeScript(this.base, this.listInputs(inputCount)));
     return World.create({
       scenario,
       branch: { ...branch, customInvariants: [] },
@@ -122,7 +128,7 @@ export class Backlog {
     );
   }
 
-  #listInputs(count: number): ScheduledStep[] {
+  listInputs(count: number): ScheduledStep[] {
     return Array.from({ length: count }, (_, index) => copyInput(this.#input, this.challenge.backlog ?? {}, index + 1));
   }
 }
@@ -135,24 +141,4 @@ async function pollUntilSend(poller: Process, world: World): Promise<void> {
     if ((await poller.runUnit(new FaultPlan([]), { operation: 'produce', occurrence: 1 })) === 'paused') return;
     await world.advance(step);
   }
-}
-
-const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
-
-/** A field stays a number if it is one in the original. A key that equals a field changes with it. */
-function copyInput(input: FirstInput, fields: Readonly<Record<string, string>>, number: number): ScheduledStep {
-  const copyFields = <Value>(original: Readonly<Record<string, Value>>, toNumber: (text: string) => Value) => {
-    const changed = Object.entries(fields).map(([name, template]) => {
-      const text = template.replaceAll(numberPlaceholder, String(number));
-      return [name, typeof original[name] !== 'string' && numberPattern.test(text) ? toNumber(text) : text] as const;
-    });
-    return { ...original, ...Object.fromEntries(changed) };
-  };
-  if ('request' in input) return { run: input.actor, request: copyFields(input.request, (literal) => ({ literal })) };
-  const { actor, topic, key, value } = input;
-  const copy = copyFields(value, Number);
-  const keyField = Object.keys(fields).find((name) => String(value[name]) === key);
-  const record = { topic, ...(key !== null && { key: keyField ? String(copy[keyField]) : key }), value: copy };
-  const escapedRecord = JSON.stringify(record).replaceAll('${', () => '$${');
-  return { yaml: `${actor}: { produce: ${escapedRecord} }` };
 }

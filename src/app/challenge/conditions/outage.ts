@@ -2,12 +2,11 @@
 // loses whether it gives up after a number of attempts or after some time.
 import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
-import { formatDuration, isoInstant, scenarioStart } from '../../../common/base/time.js';
+import { isoInstant, scenarioStart } from '../../../common/base/time.js';
 import { readScalar, withBlocks } from '../../../common/yaml/rewrite.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { quoteTable } from '../../../servers/postgres/table.js';
 import { isProgress } from '../../../simulator/engine/recovery.js';
-import { runBranch } from '../../../simulator/engine/run.js';
 import type { OutageTarget } from '../../../simulator/scenario/challenge.js';
 import { findFirstInput } from '../../../simulator/scenario/first-input.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
@@ -15,7 +14,7 @@ import type { ScheduledStep } from '../../../simulator/scenario/generate/schedul
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
-import { listWorkers, loadScript, type SingleRun, writeScript } from './single-run.js';
+import { listWorkers, loadScript, runScript, type ScriptAction, type SingleRun, writeScript } from './single-run.js';
 
 const { attempts: maxAttempts, milliseconds: outageMilliseconds } = limits.outage;
 const topicError = 'NOT_ENOUGH_REPLICAS';
@@ -38,7 +37,6 @@ const situations = {
 interface OutageScript {
   readonly start: readonly ScheduledStep[];
   readonly work: readonly ScheduledStep[];
-  readonly wait: ScheduledStep;
   readonly end: readonly ScheduledStep[];
 }
 
@@ -49,43 +47,28 @@ export async function runOutage(
 ): Promise<SingleRun> {
   const base = 'table' in target ? withFailingTable(original, target) : original;
   const script = planScript(base.scenario, target);
-  const distinctSteps = [...script.start, ...script.work, script.wait, ...script.end];
-  const { scenario, branch } = loadScript(writeScript(base, distinctSteps));
-  const takenSteps: ScheduledStep[] = [];
-  const run = await runBranch(scenario, branch, server, {
-    *chooseSteps({ recorder }) {
-      for (const step of followScript(script, recorder.events)) {
-        takenSteps.push(step);
-        yield present(branch.steps[distinctSteps.indexOf(step)], 'step');
-      }
-    },
-  });
-  return {
-    run,
-    toSource: () => writeScript(base, takenSteps),
-    situation:
-      'topic' in target ? situations.topic(target.topic, countAttempts(run.trace)) : situations.table(target.table),
-    faults: 1,
-  };
+  const steps = [...script.start, ...script.work, ...script.end];
+  const { run, toSource } = await runScript(base, steps, server, ({ recorder }) =>
+    followScript(script, recorder.events),
+  );
+  const situation =
+    'topic' in target ? situations.topic(target.topic, countAttempts(run.trace)) : situations.table(target.table);
+  return { run, toSource, situation: [situation], faults: 1 };
 }
 
 function planScript(scenario: Scenario, target: OutageTarget): OutageScript {
   const input = present(findFirstInput(scenario), 'input');
   const inputStep = { step: input.step };
   const work = listWorkers(scenario).map(({ name }) => ({ run: name }));
-  const wait = { yaml: `advance: ${formatDuration(outageMilliseconds / maxAttempts)}` };
-  if ('table' in target) return { start: [{ yaml: 'advance: 1s' }, inputStep], work, wait, end: [] };
+  if ('table' in target) return { start: [{ yaml: 'advance: 1s' }, inputStep], work, end: [] };
   const topic = JSON.stringify(target.topic);
   const refuse = { yaml: `broker: { refuse: { topic: ${topic}, error: ${topicError} } }` };
   const accept = { yaml: `broker: { accept: { topic: ${topic} } }` };
-  return { start: 'request' in input ? [refuse, inputStep] : [inputStep, refuse], work, wait, end: [accept] };
+  return { start: 'request' in input ? [refuse, inputStep] : [inputStep, refuse], work, end: [accept] };
 }
 
 /** `events` is the live trace. */
-function* followScript(
-  { start, work, wait, end }: OutageScript,
-  events: readonly TraceEvent[],
-): Generator<ScheduledStep> {
+function* followScript({ start, work, end }: OutageScript, events: readonly TraceEvent[]): Generator<ScriptAction> {
   yield* start;
   for (let round = 0; round < maxAttempts; round++) {
     for (const step of work) {
@@ -96,7 +79,7 @@ function* followScript(
         if (countAttempts(stepEvents) > 0 || !stepEvents.some(isProgress)) break;
       }
     }
-    yield wait;
+    yield outageMilliseconds / maxAttempts;
   }
   yield* end;
 }

@@ -1,6 +1,7 @@
 // Tells a student what a winning solution was tested with, and what it was not.
 
 import { defaultFaults, type FaultKind, isCrash, isError, isLoss } from '../../../common/model/fault.js';
+import { recordName } from '../../../common/model/record.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { localText } from '../../../output/report/picture/local-text.js';
 import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
@@ -9,6 +10,8 @@ import { listTestedPrograms } from '../../../simulator/course/catalog-entry.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { requestTexts } from '../../../simulator/programs/request.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 
 export interface Coverage {
   /** The fault-free run of each branch. */
@@ -18,6 +21,8 @@ export interface Coverage {
   readonly maxFaults: number;
   readonly hasOutage: boolean;
   readonly hasBacklog: boolean;
+  /** Null if no record was replayed. `backlog` is the length of the replayed backlog. */
+  readonly replay: { readonly backlog: number | null } | null;
   /** See `Exploration.skipsInnerRaces`. */
   readonly skipsInnerRaces: boolean;
   /** The number of a later lesson whose challenge runs several instances. */
@@ -25,17 +30,16 @@ export interface Coverage {
 }
 
 export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalText {
-  const { runs, faults, maxFaults, skipsInnerRaces, concurrencyLesson } = coverage;
+  const { runs, faults, maxFaults, replay, skipsInnerRaces, concurrencyLesson } = coverage;
   const programs = listTestedPrograms(scenario);
   const instances = Math.max(1, ...programs.map((program) => program.instances));
-  const pairs = runs.map(listInputs).flatMap(listOrderedPairs);
-  const isOutOfOrder = pairs.some(
-    ({ earlier, later }) => later.isNew && later.id.localeCompare(earlier.id, 'en', { numeric: true }) < 0,
-  );
-  const duplicateDelays = pairs.flatMap(({ earlier, later }) =>
-    earlier.id === later.id ? later.clock - earlier.clock : [],
-  );
-  const advancesClock = runs.some(({ branch }) => branch.steps.some(({ action }) => action === 'advance'));
+  const requests = runs.map(listRequests);
+  const records = runs.map(listRecords);
+  // What the student's code sends is not input.
+  const inputs = requests.map((arrivals, index) => (arrivals.length > 0 ? arrivals : (records[index] ?? [])));
+  const isOutOfOrder = inputs.some(hasLowerIdLater);
+  const requestDelays = requests.flatMap(listRepeatDelays);
+  const duplicateDelays = records.flatMap(listRepeatDelays);
   const hasConsumer = programs.some(({ program }) => program === 'handler');
   const unusedFaults = defaultFaults.filter((kind) => !faults.includes(kind));
   return localText(({ language }) => {
@@ -46,14 +50,16 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
       coverage.hasOutage && texts.outage,
       coverage.hasBacklog && texts.backlog,
       isOutOfOrder && texts.outOfOrder,
+      requestDelays.length > 0 && texts.repeatedRequest(Math.max(...requestDelays)),
       duplicateDelays.length > 0 && texts.duplicate(Math.max(...duplicateDelays)),
+      replay !== null && texts.replay(replay.backlog),
     ];
     const untried = [
       ...(faults.length > 0
         ? [...nameFaults(unusedFaults, texts), texts.moreFaults(maxFaults + 1)]
         : [texts.anyFaults]),
       !isOutOfOrder && texts.outOfOrder,
-      hasConsumer && !advancesClock && texts.lateDuplicate,
+      hasConsumer && !duplicateDelays.some((delay) => delay > 0) && (replay ? texts.lateResend : texts.lateDuplicate),
       skipsInnerRaces && texts.innerRaces,
       instances === 1 && texts.secondInstance(concurrencyLesson),
     ];
@@ -64,8 +70,22 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
   });
 }
 
-function listOrderedPairs<T>(items: readonly T[]): { earlier: T; later: T }[] {
-  return items.flatMap((later, index) => items.slice(0, index).map((earlier) => ({ earlier, later })));
+interface Arrival {
+  readonly id: string;
+  readonly clock: number;
+}
+
+function hasLowerIdLater(arrivals: readonly Arrival[]): boolean {
+  const ids = [...new Set(arrivals.map(({ id }) => id))];
+  return ids.some((id, index) => id.localeCompare(ids[index - 1] ?? id, 'en', { numeric: true }) < 0);
+}
+
+/** For each repeated id, the time since its first arrival. */
+function listRepeatDelays(arrivals: readonly Arrival[]): number[] {
+  return arrivals.flatMap((arrival) => {
+    const first = arrivals.find(({ id }) => id === arrival.id);
+    return first && first !== arrival ? arrival.clock - first.clock : [];
+  });
 }
 
 function nameFaults(kinds: readonly FaultKind[], { faultNames }: FeedbackWording['win']): string[] {
@@ -78,18 +98,26 @@ function nameFaults(kinds: readonly FaultKind[], { faultNames }: FeedbackWording
   ];
 }
 
-/** Lists the ids of the requests or, if there are none, of the records. What the student's code sends is not input. */
-function listInputs({ trace, branch: { steps } }: Run) {
+function listRequests({ trace, branch: { steps } }: Run): Arrival[] {
   const requests = steps.map((step) => (step.action === 'run' && step.request ? requestTexts(step.request) : null));
-  const hasRequests = requests.some(Boolean);
-  const inputs: { id: string; clock: number; isNew: boolean }[] = [];
+  return listArrivals(trace, (event) => (event.kind === 'step-began' ? [requests[event.step - 1]?.event_id] : []));
+}
+
+/** Lists each record once, when a consumer first gets it. A repeated request that the endpoint absorbs has no record. */
+function listRecords({ trace }: Run): Arrival[] {
+  const seen = new Set<string>();
+  return listArrivals(trace, (event) => {
+    const records = event.kind === 'operation' ? fetchedRecords(event) : [];
+    const newRecords = records.filter((record) => !seen.has(recordName(record)));
+    for (const record of newRecords) seen.add(recordName(record));
+    return newRecords.map((record) => record.event);
+  });
+}
+
+function listArrivals(trace: Run['trace'], listIds: (event: TraceEvent) => (string | null | undefined)[]): Arrival[] {
   let clock = 0;
-  for (const event of trace) {
+  return trace.flatMap((event) => {
     if (event.kind === 'world-began' || event.kind === 'clock-advanced') clock = event.clock;
-    const id = hasRequests
-      ? event.kind === 'step-began' && requests[event.step - 1]?.event_id
-      : event.kind === 'record-appended' && event.event;
-    if (id) inputs.push({ id, clock, isNew: inputs.every((input) => input.id !== id) });
-  }
-  return inputs;
+    return listIds(event).flatMap((id) => (id ? { id, clock } : []));
+  });
 }

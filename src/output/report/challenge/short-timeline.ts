@@ -42,9 +42,7 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
       entry.unit !== '' || interruptsWork(entry, index) || isFollowedByWork(entry, shown.slice(index + 1)),
   );
   const { keepsRetrying, timePasses } = challengeWordings[format.language].narration;
-  const visibleEntries = (
-    relevantEntries.length > maxMoments ? withoutRoutine(relevantEntries) : relevantEntries
-  ).slice(0, maxMoments);
+  const visibleEntries = shorten(relevantEntries, scenario);
   const renderNote = (text: string) => format.item(text, 2).map(format.paint.warning);
   const renderGap = (count: number) => (count > 0 ? renderNote(format.wording.furtherOperations(count)) : []);
   const lines: string[] = [];
@@ -62,6 +60,17 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
     ...renderGap(relevantEntries.length - previousIndex - 1),
     ...[...repeatingActors].map(keepsRetrying).flatMap(renderNote),
   ];
+}
+
+/** A run with an offset reset goes wrong after the last one, so that part is never cut off. */
+function shorten(entries: readonly TimelineEntry[], { actors }: Scenario): readonly TimelineEntry[] {
+  if (entries.length <= maxMoments) return entries;
+  const resetIndex = entries.findLastIndex(
+    ({ operation }) => operation?.name === 'commit-offset' && actors.some(({ name }) => name === operation.actor),
+  );
+  if (resetIndex < 0) return withoutRoutine(entries).slice(0, maxMoments);
+  const afterReset = withoutRoutine(entries.slice(resetIndex)).slice(0, maxMoments / 2);
+  return [...withoutRoutine(entries.slice(0, resetIndex)).slice(0, maxMoments - afterReset.length), ...afterReset];
 }
 
 /** In a backlog or an outage, an operation repeats many times. Keeps the first of those with the same result. */

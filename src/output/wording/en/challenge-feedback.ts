@@ -181,6 +181,11 @@ export const challengeFeedback = {
     outOfOrder: 'ids out of order',
     duplicate: (gapMilliseconds: number) =>
       `a duplicate${gapMilliseconds > 0 ? ` ${delayText(gapMilliseconds)} later` : ''}`,
+    repeatedRequest: (gapMilliseconds: number) =>
+      `a repeated request${gapMilliseconds > 0 ? ` ${delayText(gapMilliseconds)} later` : ''}`,
+    replay: (backlog: number | null) =>
+      `a replay of all records (at once and up to 25 hours later${backlog ? `, also after a backlog of ${backlog}` : ''})`,
+    lateResend: 'a late duplicate in a new record',
     innerRaces: 'races inside a single statement or function',
     lateDuplicate: 'a late duplicate',
   },

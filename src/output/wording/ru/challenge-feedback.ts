@@ -177,6 +177,11 @@ export const challengeFeedback: FeedbackWording = {
     backlog: 'накопившуюся очередь',
     outOfOrder: 'id не по порядку',
     duplicate: (gapMilliseconds) => `дубль${gapMilliseconds > 0 ? ` через ${delayText(gapMilliseconds)}` : ''}`,
+    repeatedRequest: (gapMilliseconds) =>
+      `повторный запрос${gapMilliseconds > 0 ? ` через ${delayText(gapMilliseconds)}` : ''}`,
+    replay: (backlog) =>
+      `повторную доставку всех записей (сразу и в пределах 25 часов${backlog ? `, в том числе после очереди из ${pluralize(backlog, 'события', 'событий', 'событий')}` : ''})`,
+    lateResend: 'поздний дубль в новой записи',
     innerRaces: 'гонки внутри одного запроса или функции',
     lateDuplicate: 'поздний дубль',
   },

@@ -46,6 +46,8 @@ export interface BaseScenario extends InstanceCounts {
   readonly guest?: string | undefined;
   /** The group in which `guest` fetches and commits offsets. */
   readonly guestGroup?: string | undefined;
+  /** For each of these groups, the name of an actor to add to it. */
+  readonly groupActors?: ReadonlyMap<string, string>;
   readonly partitioning?: Partitioning | undefined;
   /** The `recovery` to set, and the custom invariants that get `when: eventually`. Null removes the author's key. Replay tokens store these keys. */
   readonly recovery?: { readonly milliseconds: number; readonly eventually: readonly string[] } | null | undefined;
@@ -84,11 +86,14 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   setTopLevelKey('id', script.id);
   setTopLevelKey('title', document.createNode(script.title));
   if (script.teaches) setTopLevelKey('teaches', document.createNode(script.teaches));
-  if (base.guest !== undefined || base.guestGroup !== undefined) {
+  const addActor = (name: string, definition: object) => {
     const actors = asMap(root.get('actors'));
-    actors.set(guestName, document.createNode({ database: base.guest, group: base.guestGroup }));
+    actors.set(name, document.createNode(definition));
     root.set('actors', actors);
-  }
+  };
+  if (base.guest !== undefined || base.guestGroup !== undefined)
+    addActor(guestName, { database: base.guest, group: base.guestGroup });
+  for (const [group, name] of base.groupActors ?? []) addActor(name, { group });
   if (base.partitioning) spreadRecords(root, base.scenario, base.partitioning, document);
   const expectsDrain = [script.end.violates].flat().includes('drained');
   const addsDrain = !base.asWritten || expectsDrain;

@@ -109,6 +109,10 @@ export const challenge = mapping({
     `Adds a run in which copies of the first input pile up. List the fields that differ; \${n} is the number of the copy.`,
     withSpan(entries(text, text)),
   ),
+  replay: optionalKey(
+    'Adds runs in which each group gets all its records again: at once, and 25 hours later, after one new input. List the fields in which that input differs from the first one.',
+    withSpan(entries(text, text)),
+  ),
   losses: optionalKey(
     'The first sentence of a loss, by invariant and by what went wrong.',
     entries(text, lossMessages),

@@ -1,5 +1,6 @@
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
+import { requestTexts } from '../../programs/request.js';
 import { type FixChallenge, numberPlaceholder, type OutageTarget } from '../challenge.js';
 import { type FirstInput, findFirstInput } from '../first-input.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
@@ -7,8 +8,8 @@ import type { Scenario } from '../scenario.js';
 
 const problemTexts = {
   noInput: {
-    en: '"outage" and "backlog" need a step with a "request" or a "produce" in the first branch',
-    ru: 'для "outage" и "backlog" в первой ветке нужен шаг с "request" или "produce"',
+    en: '"outage", "backlog" and "replay" need a step with a "request" or a "produce" in the first branch',
+    ru: 'для "outage", "backlog" и "replay" в первой ветке нужен шаг с "request" или "produce"',
   },
   noTarget: (name: string, knownNames: string) => ({
     en: `"${name}" is neither a topic that a process sends to nor a table; "outage" accepts: ${knownNames || '-'}`,
@@ -18,19 +19,30 @@ const problemTexts = {
     en: `the inputs of a backlog must differ; use ${numberPlaceholder} in a field, as in {event_id: "order-${numberPlaceholder}"}`,
     ru: `запросы или записи в "backlog" должны отличаться; добавьте ${numberPlaceholder} в одно из полей, например {event_id: "order-${numberPlaceholder}"}`,
   },
+  noConsumer: {
+    en: '"replay" needs a process that reads a topic in a "group"',
+    ru: 'для "replay" нужен процесс, который читает топик в составе группы ("group")',
+  },
+  notNew: {
+    en: 'the new input of a replay must differ from the first input; give it another id, as in {event_id: order-9}',
+    ru: 'новый запрос или запись в "replay" должны отличаться от первых; задайте другой id, например {event_id: order-9}',
+  },
 };
 
+type ParsedFields = NonNullable<ParsedChallenge['backlog']>;
+
 export function linkConditions(
-  { outage = [], backlog }: ParsedChallenge,
+  { outage = [], backlog, replay }: ParsedChallenge,
   scenario: Scenario,
   reader: Reader,
-): Pick<FixChallenge, 'outages' | 'backlog'> {
+): Pick<FixChallenge, 'outages' | 'backlog' | 'replay'> {
   const input = findFirstInput(scenario);
-  const span = backlog?.span ?? outage[0]?.span;
+  const span = backlog?.span ?? replay?.span ?? outage[0]?.span;
   if (span && !input) reader.report('wrong-challenge', span, { why: problemTexts.noInput });
   return {
     outages: outage.flatMap((name) => linkOutage(name, scenario, reader) ?? []),
     backlog: backlog && input ? linkBacklog(backlog, input, reader) : null,
+    replay: replay && input ? linkReplay(replay, input, scenario, reader) : null,
   };
 }
 
@@ -53,14 +65,34 @@ function linkOutage(
   return reader.report('wrong-challenge', span, { why: problemTexts.noTarget(value, knownNames.join(', ')) });
 }
 
-function linkBacklog(
-  { value: fields, span }: NonNullable<ParsedChallenge['backlog']>,
+function linkBacklog(parsed: ParsedFields, input: FirstInput, reader: Reader): Record<string, string> {
+  const fields = linkFields(parsed, input, reader);
+  if (!Object.values(fields).some((text) => text.includes(numberPlaceholder)))
+    reader.report('wrong-challenge', parsed.span, { why: problemTexts.equalInputs });
+  return fields;
+}
+
+function linkReplay(
+  parsed: ParsedFields,
   input: FirstInput,
+  { processes }: Scenario,
   reader: Reader,
 ): Record<string, string> {
-  const knownNames = Object.keys('request' in input ? input.request : input.value);
+  const fields = linkFields(parsed, input, reader);
+  const original = listFields(input);
+  if (!processes.some(({ consumer }) => consumer))
+    reader.report('wrong-challenge', parsed.span, { why: problemTexts.noConsumer });
+  if (Object.entries(fields).every(([name, text]) => text === String(original[name])))
+    reader.report('wrong-challenge', parsed.span, { why: problemTexts.notNew });
+  return fields;
+}
+
+function linkFields({ value: fields }: ParsedFields, input: FirstInput, reader: Reader): Record<string, string> {
+  const knownNames = Object.keys(listFields(input));
   for (const { name } of fields) if (!knownNames.includes(name.value)) reader.unknownKey(name, knownNames);
-  if (!fields.some(({ value }) => value.value.includes(numberPlaceholder)))
-    reader.report('wrong-challenge', span, { why: problemTexts.equalInputs });
   return Object.fromEntries(fields.map(({ name, value }) => [name.value, value.value]));
+}
+
+function listFields(input: FirstInput): Readonly<Record<string, unknown>> {
+  return 'request' in input ? requestTexts(input.request) : input.value;
 }

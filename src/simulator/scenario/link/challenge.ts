@@ -34,8 +34,8 @@ const problemTexts = {
     ru: 'студент видит одну схему и один код, поэтому в ветках задачи не может быть "databases" и "processes"',
   },
   onlyForFix: {
-    en: 'a challenge with "break" cannot have "scripted", "losses", "outage" or "backlog"',
-    ru: 'в задаче с "break" не может быть "scripted", "losses", "outage" и "backlog"',
+    en: 'a challenge with "break" cannot have "scripted", "losses", "outage", "backlog" or "replay"',
+    ru: 'в задаче с "break" не может быть "scripted", "losses", "outage", "backlog" и "replay"',
   },
   notLaterBranch: (knownNames: string) => ({
     en: `"scripted" accepts only the branches after the first one: ${knownNames || '-'}`,
@@ -92,7 +92,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
   }
   if (kind === 'break' && (hasTexts || moves.length === 0 || moves.length > maxMoves))
     reportProblem(firstCharacterOf(solution.span), problemTexts.needsMoves);
-  if (parsed.scripted || parsed.losses || parsed.outage || parsed.backlog)
+  if (parsed.scripted || parsed.losses || parsed.outage || parsed.backlog || parsed.replay)
     reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyForFix);
   const names = scenario.branches.slice(0, 1).flatMap(listInvariants);
   if (!names.includes(parsed.break.value)) reader.unknownName('invariant', parsed.break, names);

@@ -89,6 +89,7 @@ challenge:
     ${t({ en: 'Credit the points for every purchase exactly once, even if loyalty crashes,', ru: 'Начислите бонусы за каждую покупку ровно один раз, даже если loyalty падает,' })}
     ${t({ en: 'ids arrive out of order, or a duplicate arrives a day later.', ru: 'id приходят не по порядку, а дубль — через сутки.' })}
     ${t({ en: 'A write to bonuses can fail 20 times in a row, and purchases can pile up.', ru: 'Запись в bonuses может упасть 20 раз подряд, а покупки — копиться.' })}
+    ${t({ en: 'Kafka can deliver all records again for up to 25 hours.', ru: 'В течение 25 часов Kafka может доставить все записи заново.' })}
   hints:
     - ${t({ en: 'What happens if loyalty crashes right after the INSERT?', ru: 'Что будет, если loyalty упадёт сразу после INSERT?' })}
     - ${t({ en: 'Store the event id in inbox, in the same transaction as the bonus.', ru: 'Сохраните id события в inbox в одной транзакции с бонусами.' })}
@@ -99,6 +100,8 @@ challenge:
   # ${t({ en: 'Two more runs: a table or a topic rejects writes, and copies of the first input pile up.', ru: 'Ещё два прогона: таблица или топик отклоняет запись, и копятся копии первого события.' })}
   outage: loyalty.bonuses
   backlog: { event_id: "purchase-\${n}" }
+  # ${t({ en: 'The group gets all its records again: at once, and 25 hours later, after this new input.', ru: 'Группа заново получает все записи: сразу и через 25 часов, после этого нового события.' })}
+  replay: { event_id: purchase-9 }
   # ${t({ en: 'The first sentence of a loss. inbox-sim adds the reason.', ru: 'Первая фраза о неверном решении. Причину inbox-sim допишет сам.' })}
   losses:
     one-bonus-per-purchase:

@@ -1,0 +1,23 @@
+import { numberPlaceholder } from '../../../simulator/scenario/challenge.js';
+import type { FirstInput } from '../../../simulator/scenario/first-input.js';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
+
+const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
+
+/** A field stays a number if it is one in the original. A key that equals a field changes with it. */
+export function copyInput(input: FirstInput, fields: Readonly<Record<string, string>>, number: number): ScheduledStep {
+  const copyFields = <Value>(original: Readonly<Record<string, Value>>, toNumber: (text: string) => Value) => {
+    const changed = Object.entries(fields).map(([name, template]) => {
+      const text = template.replaceAll(numberPlaceholder, String(number));
+      return [name, typeof original[name] !== 'string' && numberPattern.test(text) ? toNumber(text) : text] as const;
+    });
+    return { ...original, ...Object.fromEntries(changed) };
+  };
+  if ('request' in input) return { run: input.actor, request: copyFields(input.request, (literal) => ({ literal })) };
+  const { actor, topic, key, value } = input;
+  const copy = copyFields(value, Number);
+  const keyField = Object.keys(fields).find((name) => String(value[name]) === key);
+  const record = { topic, ...(key !== null && { key: keyField ? String(copy[keyField]) : key }), value: copy };
+  const escapedRecord = JSON.stringify(record).replaceAll('${', () => '$${');
+  return { yaml: `${actor}: { produce: ${escapedRecord} }` };
+}

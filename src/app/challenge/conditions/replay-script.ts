@@ -1,0 +1,178 @@
+// The steps of a replay. An actor resets each group's offsets with an ordinary commit, as kafka-consumer-groups does.
+// A seek would not do: the final restart would undo it, and rescue a consumer that is stuck on a replayed record.
+
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import { scenarioStart } from '../../../common/base/time.js';
+import { declaredName } from '../../../common/model/instance-name.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { World } from '../../../simulator/engine/world/world.js';
+import { groupLogs } from '../../../simulator/invariants/read-offsets.js';
+import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { listWorkers, type ScriptAction } from './single-run.js';
+
+/** The most time to spare for a new input that takes longer to deliver than the first ones did. */
+const maxSpareMilliseconds = 1_800_000;
+
+export type ReplayTimes = 'at-once' | 'day-later' | 'both';
+
+interface OffsetReset {
+  readonly group: string;
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+}
+
+/** The pauses after which a run without `advance` steps had done its work. */
+export function listWaits({ trace }: Run): number[] {
+  const clocks = eventsOf(trace, 'clock-advanced').map(({ clock }) => clock);
+  return clocks.map((clock, index) => clock - (clocks[index - 1] ?? scenarioStart));
+}
+
+export class ReplayScript {
+  /** The challenge with an actor for each group. */
+  readonly base: BaseScenario;
+  readonly steps: readonly ScheduledStep[];
+  readonly #waits: readonly number[];
+  readonly #work: readonly ScheduledStep[];
+  readonly #crashes: readonly ScheduledStep[];
+  readonly #restarts: readonly ScheduledStep[];
+  readonly #resets: readonly (OffsetReset & { readonly step: ScheduledStep })[];
+
+  /** `plainRun` ran `inputs` alone. */
+  constructor(
+    base: BaseScenario,
+    plainRun: Run,
+    readonly inputs: readonly ScheduledStep[],
+    readonly newInput: { readonly step: ScheduledStep; readonly waits: readonly number[] },
+  ) {
+    const workers = listWorkers(base.scenario);
+    const groups = [...new Set(workers.flatMap(({ consumer }) => consumer?.group ?? []))];
+    const admins = nameAdmins(groups, base.scenario);
+    this.base = { ...base, groupActors: admins };
+    this.#waits = listWaits(plainRun);
+    this.#work = workers.map(({ name }) => ({ run: name, until: 'idle' }));
+    // A clean shutdown with auto-commit would overwrite the reset.
+    this.#crashes = workers.flatMap(({ name, consumer }) =>
+      consumer?.config['enable.auto.commit'] ? { crash: name } : [],
+    );
+    this.#restarts = workers.flatMap(({ name, consumer }) => (consumer ? { restart: name } : []));
+    this.#resets = listResets(plainRun, groups).map((reset) => {
+      const { group, ...position } = reset;
+      return { ...reset, step: { yaml: `${admins.get(group)}: { commit-offset: ${JSON.stringify(position)} }` } };
+    });
+    this.steps = [
+      ...inputs,
+      newInput.step,
+      ...this.#work,
+      ...this.#crashes,
+      ...this.#restarts,
+      ...this.#resets.map(({ step }) => step),
+    ];
+  }
+
+  /** Shortens any wait that would end too long after the first delivery. */
+  *follow(world: World, times: ReplayTimes): Generator<ScriptAction> {
+    let deadline = Number.POSITIVE_INFINITY;
+    const findDeadline = () => deadline;
+    for (const action of this.#plan(world, times, findDeadline)) {
+      const startedAt = world.now();
+      const firstEventIndex = world.recorder.events.length;
+      if (typeof action !== 'number') yield action;
+      else if (Math.min(action, deadline - startedAt) > 0) yield Math.min(action, deadline - startedAt);
+      if (listDeliveries(world.recorder.events.slice(firstEventIndex)).length > 0)
+        deadline = Math.min(deadline, startedAt + limits.replayMilliseconds);
+    }
+  }
+
+  *#plan(world: World, times: ReplayTimes, findDeadline: () => number): Generator<ScriptAction> {
+    yield* this.inputs;
+    yield* this.#deliver(world, this.#waits);
+    const firstReplayAt = world.now();
+    if (times !== 'day-later') yield* this.#replay(world);
+    if (times === 'at-once' || !Number.isFinite(findDeadline())) return;
+    // The last replay must also end by the deadline, and it has more records.
+    const lastReplayAt = findDeadline() - 2 * (world.now() - firstReplayAt);
+    const delay = this.newInput.waits.reduce((sum, wait) => sum + wait, 0);
+    // The new input arrives as late as possible, because code may clean its inbox when it handles a record.
+    yield lastReplayAt - delay - Math.min(delay, maxSpareMilliseconds) - world.now();
+    yield this.newInput.step;
+    yield* this.#deliver(world, this.newInput.waits);
+    yield lastReplayAt - world.now();
+    yield* this.#replay(world);
+  }
+
+  *#replay(world: World): Generator<ScriptAction> {
+    yield* this.#crashes;
+    for (const reset of this.#resets) if (findLogEnd(world, reset) > reset.offset) yield reset.step;
+    yield* this.#restarts;
+    yield* this.#deliver(world, this.#waits, () => this.#isBehind(world));
+  }
+
+  *#deliver(world: World, waits: readonly number[], needsTime = () => true): Generator<ScriptAction> {
+    yield* this.#runWorkers(world);
+    for (const wait of waits) {
+      if (!needsTime()) return;
+      yield wait;
+      // Only a restart redelivers a record that a consumer left uncommitted.
+      if (this.#isBehind(world)) yield* this.#restarts;
+      yield* this.#runWorkers(world);
+    }
+  }
+
+  /** One round is not enough if a poller stops at its limit of passes, or a consumer makes work for another process. */
+  *#runWorkers({ recorder: { events } }: World): Generator<ScriptAction> {
+    const movesRecord = ({ kind }: TraceEvent) => kind === 'record-appended' || kind === 'offset-committed';
+    for (let round = 0; round < limits.drainRounds; round++) {
+      const firstEventIndex = events.length;
+      yield* this.#work;
+      if (this.#work.length === 1 || !events.slice(firstEventIndex).some(movesRecord)) return;
+    }
+  }
+
+  #isBehind(world: World): boolean {
+    const state = world.recorder.monitor.world;
+    return this.#resets.some(
+      (reset) =>
+        (state.committed(reset.group, reset.topic, reset.partition) ?? reset.offset) < findLogEnd(world, reset),
+    );
+  }
+}
+
+function nameAdmins(groups: readonly string[], { processes, actors }: Scenario): Map<string, string> {
+  const takenNames = new Set([...processes, ...actors].flatMap((spec) => [spec.name, declaredName(spec)]));
+  const freeNames = Array.from({ length: takenNames.size + groups.length }, (_, index) =>
+    index === 0 ? 'admin' : `admin${index + 1}`,
+  ).filter((name) => !takenNames.has(name));
+  return new Map(groups.map((group, index) => [group, present(freeNames[index], 'name')]));
+}
+
+/** A group returns to the first record that it got. It may have started after the records that a topic begins with. */
+function listResets({ trace, world }: Run, groups: readonly string[]): OffsetReset[] {
+  const deliveries = listDeliveries(trace);
+  return [...world.groups.values()]
+    .filter(({ name }) => groups.includes(name))
+    .flatMap((group) =>
+      groupLogs(world, group).map(({ topic, partition, end }) => {
+        const first = deliveries.find(
+          (record) => world.groupOf(record.actor) === group && record.topic === topic && record.partition === partition,
+        );
+        return { group: group.name, topic, partition, offset: first?.offset ?? end };
+      }),
+    );
+}
+
+function listDeliveries(events: readonly TraceEvent[]) {
+  return eventsOf(events, 'operation').flatMap((operation) =>
+    fetchedRecords(operation).map((record) => ({ ...record, actor: operation.actor })),
+  );
+}
+
+function findLogEnd({ recorder }: World, { topic, partition }: OffsetReset): number {
+  return recorder.monitor.world.partitions.get(topic)?.[partition]?.end ?? 0;
+}
