@@ -2,18 +2,19 @@
 
 import { platform } from '#platform';
 import { present } from '../../common/base/assert.js';
+import { limits } from '../../common/base/limits.js';
 import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
 import { withKeys } from '../../common/yaml/rewrite.js';
-import { type DatabaseServer, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { withBlockingLocks } from '../../servers/postgres/sql/nonblocking-locks.js';
 import { findConcurrencyLesson } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
 import { type Run, runBranch } from '../../simulator/engine/run.js';
 import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
-import { StepRefused } from '../../simulator/engine/step-runner.js';
 import { explore, type Progress } from '../../simulator/explore/explore.js';
 import { planRecovery } from '../../simulator/explore/plan-recovery.js';
+import type { State } from '../../simulator/explore/search/state-graph.js';
 import type { FixChallenge } from '../../simulator/scenario/challenge.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
@@ -29,6 +30,19 @@ import { explainLoss, type LossFeedback, sendsForever } from './feedback/loss.js
 import { describeCoverage } from './feedback/win.js';
 import { planSearches, type SearchLimits, withNeededTime } from './searches.js';
 import { challengeTexts, joinSentences } from './texts.js';
+import {
+  explainSearch,
+  explainStop,
+  findBusiestLine,
+  findErrorStop,
+  findRunStop,
+  listMoves,
+  locateInSchema,
+  type Place,
+  type Stop,
+  type Undecided,
+  undecided,
+} from './undecided.js';
 
 /** The result of an attack. It is plain data, so that a worker can send it to the page. */
 export type AttackResult =
@@ -49,19 +63,18 @@ export type AttackResult =
     })
   /** The student's code has an error and cannot run. `line` is 1-based within the part. */
   | { readonly kind: 'mistake'; readonly part: string | null; readonly line: number | null; readonly why: LocalText }
-  /** Neither won nor lost. */
-  | { readonly kind: 'undecided'; readonly why: LocalText };
+  | Undecided;
 
 export interface AttackOptions {
   readonly signal?: AbortSignal;
+  /** What the result says if `signal` stops the attack. */
+  readonly whyStopped?: LocalText;
   /** The later lesson that adds a second instance. By default, it is looked up in the current course. */
   readonly concurrencyLesson?: number | null;
   /** Called with the number of schedules run so far. */
   onProgress?(executed: number): void;
 }
 
-/** Limits on the number of schedules. After an attack succeeds, the search only looks for a shorter one. */
-const searchLimits = { total: 30_000, afterViolation: 150 };
 const progressMilliseconds = 80;
 
 /** Runs each branch without faults, and then explores it. Each branch has different input. */
@@ -71,22 +84,20 @@ export async function attack(
   server: DatabaseServer,
   options: AttackOptions = {},
 ): Promise<AttackResult> {
-  let edited: EditedChallenge | null = null;
+  // The default limit suits one short run. A search would reach it or not, depending on the machine.
+  server.setDefaultScenarioLimit?.(limits.grading.milliseconds);
   try {
-    edited = applyPartTexts(loaded, texts);
     const { concurrencyLesson = findConcurrencyLesson(currentCourse(), loaded.file.target) } = options;
-    const attacker = new Attacker(edited, server, { ...options, concurrencyLesson });
-    const result = await attacker.attackAllBranches();
+    const attacker = new Attacker(applyPartTexts(loaded, texts), server, { ...options, concurrencyLesson });
+    const result = await attacker.attack();
     if (result.kind !== 'won' || !attacker.skipsInnerRaces) return result;
     const onProgress = (executed: number) => options.onProgress?.(attacker.runCount + executed);
     return (await attackWithBlockingLocks(loaded, texts, server, { ...options, onProgress })) ?? result;
-  } catch (thrown) {
-    const error = thrown instanceof ScenarioFailed && edited ? toCodeError(thrown, edited.scenario) : thrown;
-    if (error instanceof StudentCodeError)
-      return { kind: 'mistake', part: error.part, line: error.line, why: error.why };
-    if (error instanceof StepRefused || error instanceof EngineRefusal) return cannotRunResult;
-    if (error instanceof SetupStopped || error instanceof LimitExceeded) return endlessResult;
-    throw error;
+  } catch (error) {
+    if (!(error instanceof StudentCodeError)) throw error;
+    return { kind: 'mistake', part: error.part, line: error.line, why: error.why };
+  } finally {
+    server.setDefaultScenarioLimit?.(limits.engine.scenarioMilliseconds);
   }
 }
 
@@ -108,15 +119,17 @@ async function attackWithBlockingLocks(
   // Unfinished work alone may be caused by the added waits.
   if (result.kind === 'lost' && result.violations.some(({ invariant }) => invariant !== 'drained'))
     return { ...result, why: challengeTexts.lateLock(result.why) };
-  return options.signal?.aborted ? { kind: 'undecided', why: challengeTexts.stopped } : null;
+  // A win must not depend on whether a timeout cut this attack short.
+  return result.kind === 'undecided' && result.isInterrupted ? result : null;
 }
 
-const cannotRunResult: AttackResult = { kind: 'undecided', why: challengeTexts.cannotRun };
-const endlessResult: AttackResult = { kind: 'undecided', why: challengeTexts.endless };
+function isFinal(result: AttackResult | null): result is AttackResult & { readonly kind: 'lost' | 'undecided' } {
+  return result?.kind === 'lost' || (result?.kind === 'undecided' && result.isInterrupted === true);
+}
 
 function undecidedIfUnexercised({ invariants }: Run): AttackResult | null {
   const unexercised = invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
-  return unexercised ? { kind: 'undecided', why: challengeTexts.unchecked(unexercised.name) } : null;
+  return unexercised ? undecided(challengeTexts.unchecked(unexercised.name)) : null;
 }
 
 class Attacker {
@@ -128,6 +141,8 @@ class Attacker {
   readonly #firedFaults = new Set<FaultKind>();
   #schedules = 0n;
   #reportedAt = 0;
+  /** Of the latest run or search. It stands in for the line at which the attack stopped, if that is unknown. */
+  #busiestLine: Place | undefined;
 
   constructor(
     readonly edited: EditedChallenge,
@@ -139,16 +154,32 @@ class Attacker {
     this.#challenge = present(challenge?.kind === 'mend' ? challenge : null, 'fix challenge');
   }
 
-  /** A loss in a later branch counts even if an earlier one is undecided. */
-  async attackAllBranches(): Promise<AttackResult> {
+  /** @throws StudentCodeError */
+  async attack(): Promise<AttackResult> {
+    const { scenario } = this.edited;
+    try {
+      return await this.#attackAllBranches();
+    } catch (error) {
+      if (error instanceof ScenarioFailed) throw toCodeError(error, scenario);
+      const stop = findErrorStop(error, scenario);
+      if (!stop) throw error;
+      const isInSchema = error instanceof SetupStopped && !this.options.signal?.aborted;
+      return this.#toUndecided(
+        isInSchema ? { ...stop, place: await locateInSchema(error, scenario, this.server) } : stop,
+      );
+    }
+  }
+
+  /** A loss in a later branch counts even if an earlier one is undecided, unless time or memory ran out there. */
+  async #attackAllBranches(): Promise<AttackResult> {
     let firstUndecided: AttackResult | null = null;
     for (const branch of this.edited.scenario.branches) {
       const result = await this.#attackBranch(branch);
-      if (result?.kind === 'lost') return result;
+      if (isFinal(result)) return result;
       firstUndecided ??= result;
     }
     const conditionResult = await this.#attackConditions();
-    if (conditionResult?.kind === 'lost') return conditionResult;
+    if (isFinal(conditionResult)) return conditionResult;
     firstUndecided ??= conditionResult;
     if (firstUndecided) return firstUndecided;
     const tried = describeCoverage(this.edited.scenario, {
@@ -172,16 +203,17 @@ class Attacker {
     const firstBranch = present(this.edited.scenario.branches[0], 'branch');
     for await (const { run, toSource, situation, faults } of this.#runConditions(firstBranch)) {
       this.runCount++;
+      const stop = this.#explainStoppedRun(run);
+      if (stop) return stop;
       if (!(await this.#reportProgress(0))) break;
-      if (eventsOf(run.trace, 'run-stopped').length > 0) return endlessResult;
       if (!hasFailed(run)) continue;
       const source = toSource();
       const { scenario, branch } = loadScript(source);
       const replay = await this.#run(scenario, branch);
       const loss = await this.#toLoss(firstBranch, { source, branch: null }, replay.run, replay.whyStuck);
-      return { ...loss, faults, why: joinSentences(...situation, loss.why) };
+      return loss.kind === 'lost' ? { ...loss, faults, why: joinSentences(...situation, loss.why) } : loss;
     }
-    return this.options.signal?.aborted ? { kind: 'undecided', why: challengeTexts.stopped } : null;
+    return this.options.signal?.aborted ? this.#toUndecided(null) : null;
   }
 
   async *#runConditions({ name: branch }: BranchSpec): AsyncGenerator<SingleRun> {
@@ -202,15 +234,16 @@ class Attacker {
       ...branch,
       end: { ...branch.end, violates: null },
     });
-    if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return endlessResult;
+    const stop = this.#explainStoppedRun(withoutFaults);
+    if (stop) return stop;
     if (hasFailed(withoutFaults) || (await sendsForever(withoutFaults, scenario, this.#challenge)))
       return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, whyStuck);
     this.#faultFreeRuns.push(withoutFaults);
     if (this.#challenge.scripted.some((name) => name === branch.name)) return undecidedIfUnexercised(withoutFaults);
     let firstUndecided: AttackResult | null = null;
-    for (const limits of planSearches(this.#challenge, scenario, withoutFaults)) {
-      const result = await this.#search(withNeededTime(this.edited, withoutFaults), branch, limits);
-      if (result?.kind === 'lost') return result;
+    for (const searchLimits of planSearches(this.#challenge, scenario, withoutFaults)) {
+      const result = await this.#search(withNeededTime(this.edited, withoutFaults), branch, searchLimits);
+      if (isFinal(result)) return result;
       firstUndecided ??= result;
     }
     return firstUndecided ?? undecidedIfUnexercised(withoutFaults);
@@ -225,10 +258,14 @@ class Attacker {
     const { faults } = this.#challenge;
     const base = { source, scenario, branch: branch.name, variant: null, ...instanceLimits };
     const { signal } = this.options;
+    let states: readonly State[] = [];
     const search = await explore(base, this.server, {
       bound: { ...resolveBound({ faults, maxFaults }), runsLast },
       shouldStop: this.#createStopCheck(),
       signal,
+      onGraph: (graph) => {
+        states = graph;
+      },
       findsStall: true,
       ignoresErrors: true,
     });
@@ -241,10 +278,24 @@ class Attacker {
       const { run, whyStuck } = await this.#run(failure.scenario, failure.run.branch);
       return this.#toLoss(branch, { source: failure.text, branch: null }, run, whyStuck);
     }
-    const [refusal] = search.refused.keys();
-    if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };
-    if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotRunResult;
-    return search.complete ? null : { kind: 'undecided', why: challengeTexts.tooLarge };
+    if (!signal?.aborted) return explainSearch(search, states, this.edited.scenario);
+    this.#busiestLine = findBusiestLine(listMoves(states), this.edited.scenario) ?? this.#busiestLine;
+    return this.#toUndecided(null);
+  }
+
+  /** Returns null if the run reached its end. */
+  #explainStoppedRun(run: Run): Undecided | null {
+    const { scenario } = this.edited;
+    this.#busiestLine = findBusiestLine(eventsOf(run.trace, 'operation'), scenario) ?? this.#busiestLine;
+    const stop = findRunStop(run, scenario);
+    return stop && this.#toUndecided(stop);
+  }
+
+  /** The caller that stops an attack may also stop PostgreSQL, so its reason comes first. */
+  #toUndecided(stop: Stop | null): Undecided {
+    const { signal, whyStopped = challengeTexts.stopped } = this.options;
+    if (stop && !signal?.aborted) return explainStop(stop, this.#busiestLine);
+    return { ...undecided(whyStopped, stop?.place ?? this.#busiestLine), isInterrupted: true };
   }
 
   async #toLoss(
@@ -252,8 +303,10 @@ class Attacker {
     replay: { readonly source: string; readonly branch: string | null },
     run: Run,
     whyStuck: LocalText | null,
-  ): Promise<AttackResult & { readonly kind: 'lost' }> {
+  ): Promise<AttackResult> {
     const { scenario } = this.edited;
+    const stop = this.#explainStoppedRun(run);
+    if (stop) return stop;
     return {
       kind: 'lost',
       source: this.#asPlainScenario(replay.source),
@@ -277,10 +330,11 @@ class Attacker {
   }
 
   #createStopCheck(): (progress: Progress) => Promise<boolean> {
+    const { schedules, schedulesAfterViolation } = limits.grading;
     let schedulesAtFirstViolation = Number.POSITIVE_INFINITY;
     return async ({ executedSchedules: scheduleCount, foundViolation }) => {
       if (foundViolation) schedulesAtFirstViolation = Math.min(schedulesAtFirstViolation, scheduleCount);
-      const maxSchedules = Math.min(searchLimits.total, schedulesAtFirstViolation + searchLimits.afterViolation);
+      const maxSchedules = Math.min(schedules, schedulesAtFirstViolation + schedulesAfterViolation);
       return !(await this.#reportProgress(scheduleCount)) || scheduleCount >= maxSchedules;
     };
   }

@@ -16,7 +16,8 @@ import { originalSchedule, runManually, toEditable, withoutNarration } from '../
 import { eventsOf, groupBySteps, operationsSentByStep } from '../../simulator/trace/steps.js';
 import type { LoadedScenario } from '../load.js';
 import { violatesGoal } from './moves.js';
-import { challengeTexts } from './texts.js';
+import { challengeTexts, joinSentences } from './texts.js';
+import { explainStop, findErrorStop, findRunStop } from './undecided.js';
 
 export interface ScheduleAttempt {
   /** `open` if the goal is not reached yet, and some process can still run. */
@@ -68,9 +69,14 @@ export async function gradeSchedule(
   };
   const withPicture = true;
   const executed = await runManually(base, steps, server, afterLastTurn, withPicture);
-  if ('problems' in executed) return { kind: 'undecided', why: challengeTexts.orderRefused };
+  if ('problems' in executed) {
+    const refusal = findErrorStop(executed.refused, loaded.scenario);
+    const details = refusal ? [explainStop(refusal).why] : [];
+    return { kind: 'undecided', why: joinSentences(challengeTexts.orderRefused, ...details) };
+  }
   const { scenario, run } = executed;
-  if (eventsOf(run.trace, 'run-stopped').length > 0) return { kind: 'undecided', why: challengeTexts.endless };
+  const stop = findRunStop(run, loaded.scenario);
+  if (stop) return { kind: 'undecided', why: explainStop(stop).why };
   const setup = steps.length - schedule.length;
   const turns = groupBySteps(run.trace).slice(setup, steps.length);
   // A blocked process sends nothing, and a finished one at most fetches its next record.

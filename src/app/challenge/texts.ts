@@ -7,21 +7,9 @@ export function joinSentences(...sentences: readonly LocalText[]): LocalText {
 }
 
 export const challengeTexts = {
-  cannotRun: {
-    en: 'The simulator cannot run one of your statements here. The solution may be correct on a real server. Try another approach.',
-    ru: 'Симулятор не может выполнить здесь один из ваших запросов. На настоящем сервере решение вполне может быть верным. Попробуйте другой способ.',
-  },
   orderRefused: {
     en: 'The simulator cannot run the statements in this order, so there is no verdict. Try another order.',
     ru: 'Симулятор не может выполнить запросы в таком порядке, поэтому вердикта нет. Попробуйте другой порядок.',
-  },
-  endless: {
-    en: 'A statement or a loop does not terminate, or produces too much data, so there is no verdict.',
-    ru: 'Какой-то запрос или цикл не заканчивается или создаёт слишком много данных, поэтому вердикта нет.',
-  },
-  tooLarge: {
-    en: 'No attack has succeeded so far, but there are too many to try them all. Make the code shorter.',
-    ru: 'Пока ни одна атака не удалась, но их слишком много, чтобы перебрать все. Сократите код.',
   },
   lateLock: (why: { readonly en: string; readonly ru: string }) => ({
     en: `${why.en} A statement can get a lock just after its holder commits, and still use what it read before. To show this timing, the replay makes your lock wait.`,

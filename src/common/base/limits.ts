@@ -124,8 +124,14 @@ export const limits = {
     rowsPerAnswer: 10_000,
     answerBytes: 16 * 1024 * 1024,
   },
-  /** Real time for each solution when a class is graded. */
-  solutionMilliseconds: 120_000,
+  grading: {
+    /** Schedules per search. */
+    schedules: 30_000,
+    /** After a violation, the search only looks for a shorter one. */
+    schedulesAfterViolation: 150,
+    /** The last resort for one solution of a class, and for the SQL of one search. Time spent waiting for a CPU is free. */
+    milliseconds: 600_000,
+  },
   /** A solution file that is loaded into the page or the menu, which display and store all of it. */
   loadedSolutionBytes: 64 * 1024,
   /** How many errors of such a file are shown. */

@@ -275,6 +275,8 @@ export interface DatabaseServer {
   restore(state: SavedState): Promise<void>;
   /** Stops even a running statement. Every call then fails with `reason` until the next reset. Embedded engine only. */
   abort?(reason: LimitExceeded): void;
+  /** Replaces the default of the scenario's time limit, but not a limit that the user set. Embedded engine only. */
+  setDefaultScenarioLimit?(milliseconds: number): void;
   /** Closes every session and drops every database. */
   reset(): Promise<void>;
   close(): Promise<void>;

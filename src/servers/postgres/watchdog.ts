@@ -118,6 +118,6 @@ function difference(later: TimeSample, earlier: TimeSample): TimeSample {
  * Checks both clocks: on a busy machine, wall-clock time passes while PostgreSQL gets no CPU, and CPU time includes
  * other threads.
  */
-function exceeds({ wall, cpu }: TimeSample, limit: number): boolean {
+export function exceeds({ wall, cpu }: TimeSample, limit: number): boolean {
   return wall > limit && (cpu > limit || wall > wallClockFactor * limit);
 }

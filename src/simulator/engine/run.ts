@@ -1,5 +1,6 @@
 import type { InvariantVerdict } from '../../common/model/names.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
+import type { ErrorSite } from '../../servers/postgres/error-site.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import { matchesBuiltIn } from '../invariants/matches-built-in.js';
 import type { NamedVerdict } from '../invariants/registry.js';
@@ -55,6 +56,8 @@ export interface Run {
   readonly verdict: RunVerdict;
   readonly notes: readonly ErrorNote[];
   readonly hints?: readonly Hint[];
+  /** What was running when the run stopped early. */
+  readonly stopSite?: ErrorSite;
   /** The history of open transactions. Recorded only with `withPicture`. */
   readonly sessions?: SessionHistory;
   /**
@@ -170,6 +173,7 @@ export async function runBranch(
     verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
     hints: recorder.hints,
+    ...(runner.stopSite && { stopSite: runner.stopSite }),
     ...(sessions && { sessions: sessions.history }),
     ...(forReport && {
       code: await traceCode(findListings(scenario, branch, variant), recorder.events, recorder.monitor.world),

@@ -1,6 +1,7 @@
 import { yieldIfDue } from '../../common/base/event-loop.js';
 import { KafkaRefusal } from '../../servers/kafka/errors.js';
 import { EngineBroken, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
+import { type ErrorSite, findSite, withSite } from '../../servers/postgres/error-site.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import type { Step } from '../scenario/scenario.js';
 import { toStepSubject } from '../scenario/steps/registry.js';
@@ -46,6 +47,8 @@ interface OpenStep {
 
 /** Runs a scenario's steps in order and checks their expectations. */
 export class StepRunner {
+  /** Set by `stop`, if the error has a site. */
+  stopSite: ErrorSite | undefined;
   readonly #executor: StepExecutor;
   #stepNumber = 0;
   #openSteps: OpenStep[] = [];
@@ -121,6 +124,7 @@ export class StepRunner {
   /** Records why and where PostgreSQL or an external handler became unusable, and ends the current step. */
   stop(error: StoppingError): void {
     const { recorder } = this.world;
+    this.stopSite = findSite(error);
     if (error instanceof ProgramStopped) recorder.emit(error.event);
     if (error instanceof EngineBroken && error.statement !== null)
       recorder.hints.push({ kind: 'engine-crash', line: this.#currentStep?.line ?? 1, statement: error.statement });
@@ -197,7 +201,7 @@ export class StepRunner {
       driverSessions.throwRefusal();
     } catch (error) {
       if (error instanceof EngineRefusal)
-        throw new StepRefused(this.#stepNumber, line, driverSessions.withTracedNames(error));
+        throw withSite(new StepRefused(this.#stepNumber, line, driverSessions.withTracedNames(error)), findSite(error));
       const { recorder } = this.world;
       if (error instanceof NoValue) recorder.emit(error.skipEvent);
       else if (error instanceof KafkaRefusal)

@@ -56,6 +56,8 @@ export interface ExploreOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called when the search has ended and a violating schedule is about to be shortened. */
   readonly onShorten?: () => void;
+  /** Called with the state graph when the search has ended. */
+  readonly onGraph?: (states: readonly State[]) => void;
   /** Whether to look for {@link Exploration.stall} if no invariant is violated. */
   readonly findsStall?: boolean;
   /** Leaves {@link Exploration.errors} empty, which lets more states merge. */
@@ -143,7 +145,7 @@ export interface StatelessFacts {
 export async function explore(
   base: BaseScenario,
   server: DatabaseServer,
-  { bound, shouldStop, chooser, signal, onShorten, findsStall, ignoresErrors }: ExploreOptions,
+  { bound, shouldStop, chooser, signal, onShorten, onGraph, findsStall, ignoresErrors }: ExploreOptions,
 ): Promise<Exploration> {
   const setup = { ...prepareSetup(await planRecovery(base, server)), tracksErrors: !ignoresErrors };
   const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
@@ -162,6 +164,7 @@ export async function explore(
     hasMore = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
   }
   const states = postOrder(root);
+  onGraph?.(states);
   const ends = countSchedules(root, states);
   const foundViolation = ends.some(({ violated }) => violated.length > 0);
   if (foundViolation) onShorten?.();

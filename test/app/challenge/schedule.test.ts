@@ -1,7 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { gradeSchedule } from '../../../src/app/challenge/schedule.js';
 import { validateChallenge } from '../../../src/app/challenge/soundness.js';
-import { challengeTexts } from '../../../src/app/challenge/texts.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { describeNextTurn, scheduleWordings } from '../../../src/output/wording/schedule-wordings.js';
@@ -110,7 +109,7 @@ test.each<[string, Change[], string, string]>([
     'a stopped run has no verdict',
     [withCode('SELECT generate_series(1, 200000)')],
     '12',
-    `undecided | ${challengeTexts.endless.en}`,
+    'undecided | The check ended early: a statement returned more than 10000 rows (--max-rows raises the limit). It stopped at line 1 of the billing code.',
   ],
   ['endpoints get their requests', endpoints, '1122111222', `won | finished | finished | ${twice}`],
 ])('%s', async (_, changes, digits, expected) => {

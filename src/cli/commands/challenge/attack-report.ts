@@ -4,6 +4,7 @@ import { present } from '../../../common/base/assert.js';
 import { finalTableLines } from '../../../output/report/challenge/ending.js';
 import { numberedLines, partLines } from '../../../output/report/challenge/parts.js';
 import { shortTimelineLines } from '../../../output/report/challenge/short-timeline.js';
+import type { Formatter } from '../../../output/report/formatter.js';
 import { runBranch } from '../../../simulator/engine/run.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Draft } from './draft.js';
@@ -11,7 +12,7 @@ import type { GameContext } from './game.js';
 
 export type Loss = AttackResult & { readonly kind: 'lost' };
 
-export function blamedLines(loss: Loss | null, partId: string): number[] {
+export function blamedLines(loss: Pick<Loss, 'lines'> | null, partId: string): number[] {
   return (loss?.lines ?? []).flatMap(({ part, line }) => (part === partId ? line : []));
 }
 
@@ -26,7 +27,11 @@ export async function showAttack(
   const { paint, language } = format;
   const texts = screen.texts.attack;
   if (result.kind === 'lost') await showLoss(result, challenge, draft, context);
-  else if (result.kind === 'undecided') screen.say(`○ ${texts.undecided} ${result.why[language]}`, paint.warning);
+  else if (result.kind === 'undecided')
+    screen.show([
+      ...format.item(`○ ${texts.undecided} ${result.why[language]}`, 0).map(paint.warning),
+      ...quoteLines(result, challenge, draft, format),
+    ]);
   else if (result.kind === 'won')
     screen.show([
       ...format.item(`✓ ${texts.won}`, 0).map(paint.good),
@@ -47,7 +52,7 @@ export async function showAttack(
 
 async function showLoss(
   loss: Loss,
-  { parts }: FixChallenge,
+  challenge: FixChallenge,
   draft: Draft,
   { screen, loaded, server }: GameContext,
 ): Promise<void> {
@@ -60,16 +65,21 @@ async function showLoss(
   const run = await runBranch(scenario, branchToRun, await server(), { withPicture: true });
   screen.show([format.paint.heading(lost(loss.faults)), ...shortTimelineLines(scenario, run, 'start', format)]);
   screen.show(finalTableLines(run, format));
-  const excerpt = parts.flatMap((part) => {
-    const markedLines = blamedLines(loss, part.id);
-    return numberedLines(draft.textOf(part), markedLines, format).filter((_, index) => markedLines.includes(index + 1));
-  });
   screen.show([
     ...format.item(`✗ ${loss.what[format.language]}`, 0).map(format.paint.bad),
     ...format.prose(loss.why[format.language], 2),
-    ...excerpt.flat(),
+    ...quoteLines(loss, challenge, draft, format),
     ...(loss.isOtherInput ? format.prose(otherInput, 2).map(format.paint.quiet) : []),
   ]);
+}
+
+function quoteLines(result: Pick<Loss, 'lines'>, { parts }: FixChallenge, draft: Draft, format: Formatter): string[] {
+  return parts.flatMap((part) => {
+    const markedLines = blamedLines(result, part.id);
+    return numberedLines(draft.textOf(part), markedLines, format)
+      .filter((_, index) => markedLines.includes(index + 1))
+      .flat();
+  });
 }
 
 export function showViolations({ violations }: Loss, { screen }: GameContext): undefined {

@@ -25,7 +25,7 @@ export function FixTask({ game }: { game: Game }) {
     const isTextUnchanged = textOf(part) === textOf(part, result?.texts);
     return isTextUnchanged ? { line: codeError.line, why: codeError.why[lang] } : null;
   };
-  const faultyLines = result?.end.kind === 'lost' && !isOutdated ? result.end.lines : [];
+  const faultyLines = result && 'lines' in result.end && !isOutdated ? result.end.lines : [];
   const isErrorInEditor = editableParts.some(({ id }) => codeError?.part === id);
   const replaceTexts = (texts: ChallengeWork['texts']) => {
     attack.cancel();
@@ -146,9 +146,9 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
   );
 }
 
-/** Quotes the lines that a loss's explanation names, as they were at the time of the attack. */
+/** Quotes the lines that the explanation names, as they were at the time of the attack. */
 function QuotedLines({ game: { challenge }, result: { end, texts } }: { game: Game; result: AttackResult }) {
-  if (end.kind !== 'lost') return null;
+  if (!('lines' in end)) return null;
   const hasSeveralPrograms = challenge.parts.filter(({ kind }) => kind === 'code').length > 1;
   return challenge.parts.flatMap(({ id, start, of: owner }) =>
     highlight(texts[id] ?? start).map(

@@ -22,7 +22,7 @@ export function useAttack({ challenge, client, source, lang, start: startPicture
     setResult(null);
   };
   const undecided = (en: string, ru = en): FixAttemptResult => ({
-    end: { kind: 'undecided', why: { en, ru } },
+    end: { kind: 'undecided', why: { en, ru }, lines: [] },
     picture: null,
   });
   const start = async () => {

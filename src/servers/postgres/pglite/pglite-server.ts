@@ -66,6 +66,8 @@ export class PgliteServer implements DatabaseServer {
     this.#request('describe', database, statement),
   );
   #startOptions: { readonly useArchive: boolean; readonly limits: EngineLimits };
+  #overrides: Partial<EngineLimits>;
+  #defaults: EngineLimits = defaultLimits.engine;
   #worker: Thread;
   #started: Promise<WorkerStarted>;
   #lastRequestId = 0;
@@ -77,10 +79,11 @@ export class PgliteServer implements DatabaseServer {
   #mayBeTooLarge = false;
 
   /** Starts PostgreSQL in the background; the first request waits for it. */
-  constructor({ worker, useArchive = true, host, limits: overrides, onFailure }: PgliteOptions = {}) {
+  constructor({ worker, useArchive = true, host, limits: overrides = {}, onFailure }: PgliteOptions = {}) {
     const limits: EngineLimits = { ...defaultLimits.engine, ...overrides };
     this.#file = worker ?? new URL('./worker.js', import.meta.url);
     this.#startOptions = { useArchive, limits };
+    this.#overrides = overrides;
     this.#onFailure = onFailure;
     this.#watchdog = host ? new Watchdog(host, limits, (error) => this.abort(error)) : null;
     this.#worker = this.#startWorker();
@@ -131,11 +134,17 @@ export class PgliteServer implements DatabaseServer {
   /** Applies to later requests. Omitted limits are reset to their defaults. */
   setLimits(overrides: Partial<EngineLimits>): void {
     const previousLimits = this.#startOptions.limits;
-    const limits = { ...defaultLimits.engine, ...overrides };
+    const limits = { ...this.#defaults, ...overrides };
+    this.#overrides = overrides;
     this.#mayBeTooLarge ||= limits.residentBytes < previousLimits.residentBytes;
     this.#startOptions = { ...this.#startOptions, limits };
     this.#watchdog?.setLimits(limits);
     this.#request('setLimits', limits).catch(() => {});
+  }
+
+  setDefaultScenarioLimit(scenarioMilliseconds: number): void {
+    this.#defaults = { ...defaultLimits.engine, scenarioMilliseconds };
+    this.setLimits(this.#overrides);
   }
 
   async inspect(requests: readonly InspectedSession[]): Promise<Inspection> {

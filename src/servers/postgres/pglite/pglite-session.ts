@@ -10,6 +10,7 @@ import {
 } from '../database.js';
 import type { Conversion } from '../driver/binary-format.js';
 import type { DriverSql } from '../driver/driver-sql.js';
+import { withSite } from '../error-site.js';
 import type { SessionCall } from '../session-call.js';
 import type { ResumedCall } from './scheduler.js';
 import type { WorkerArguments, WorkerMethod, WorkerValue } from './worker-messages.js';
@@ -54,7 +55,7 @@ export class PgliteSession extends BaseSession implements DriverSession {
   protected async call(call: SessionCall): Promise<SessionResult> {
     const { resumed, deliveries, ...result } = await this.#request('call', this.id, call).catch((error: unknown) => {
       if (error instanceof EngineBroken && call.kind === 'execute') error.statement ??= call.text;
-      throw error;
+      throw call.kind === 'execute' ? withSite(error, { session: this.name, text: call.text }) : error;
     });
     this.#deliver(deliveries);
     return { ...result, resumed: this.#resolveSessions(resumed) };

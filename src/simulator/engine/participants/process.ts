@@ -3,6 +3,7 @@ import { yieldIfDue } from '../../../common/base/event-loop.js';
 import { BUILT_IN_OPERATIONS, IMPLICIT_COMMIT, type Operation, type Outcome } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
 import type { Database } from '../../../servers/postgres/database.js';
+import { withSite } from '../../../servers/postgres/error-site.js';
 import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
 import type { WorkResult } from '../../programs/program.js';
 import { programOf } from '../../programs/registry.js';
@@ -198,7 +199,8 @@ export class Process extends Participant<ProcessIncarnation> {
     const { pause } = incarnation;
     for (;;) {
       const signal: ProgramSignal = incarnation.pausedCall ?? (await unit.next());
-      if (signal.kind === 'failed') throw signal.error;
+      if (signal.kind === 'failed')
+        throw withSite(signal.error, { session: this.name, line: incarnation.codeLine ?? 0 });
       if (signal.kind === 'ended') {
         this.world.driverSessions.throwRefusal();
         incarnation.unit = null;

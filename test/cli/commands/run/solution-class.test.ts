@@ -1,8 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { limits } from '../../../../src/common/base/limits.js';
+import { platform } from '../../../../src/common/platform/node/platform.js';
 import { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
 import { cli, inFolder } from '../../../support/cli.js';
+import { withLimits } from '../../../support/limits.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 import { writeFiles } from '../../../support/write-files.js';
 
@@ -108,13 +111,33 @@ test('an endless solution affects only its own line', { tags: 'slow', timeout: 1
     'b.yaml': code('SELECT generate_series(1, 9000)', ...Array(3).fill('for each row'), ...Array(3).fill('end')),
     'c.yaml': code('commit offset'),
   };
-  const limits = '--solution-timeout 10s --statement-timeout 10m --scenario-timeout 10m';
-  const { results, solutions, err } = await resultsOf(files, `${fix} --solution . ${limits}`);
+  const timeouts = '--solution-timeout 10s --statement-timeout 10m --scenario-timeout 10m';
+  const { results, solutions, err } = await resultsOf(files, `${fix} --solution . ${timeouts}`);
   expect(results).toEqual(['a.yaml undecided', 'b.yaml undecided', 'c.yaml lost']);
   expect(err.match(/Grading 1.*/g)).toEqual(['Grading 1 of 3: a.yaml']);
   expect(solutions.slice(0, 2).map(({ message }) => message)).toEqual([
-    'Grading took longer than 10s; --solution-timeout allows more.',
-    expect.stringContaining('a loop does not terminate'),
+    'Grading took longer than 10s; --solution-timeout allows more. It stopped at line 3 of the billing code.',
+    'The check ended early: the loops in the code ran more than 30000 lines. It stopped at line 6 of the billing code.',
+  ]);
+});
+
+test('the default time limit counts CPU time, so waiting for a busy machine changes no grade', async () => {
+  withLimits(limits.grading, { milliseconds: 1 });
+  // Time passes, but the process gets no CPU.
+  const clocks = [
+    vi.spyOn(platform.host, 'milliseconds').mockImplementation(() => Math.round(performance.now()) % 9),
+    vi.spyOn(platform.host, 'cpuMilliseconds').mockReturnValue(0),
+  ];
+  const restoreClocks = () => {
+    for (const clock of clocks) clock.mockRestore();
+  };
+  onTestFinished(restoreClocks);
+  const files = { 'a.yaml': code('INSERT INTO payments VALUES (:event_id, :customer, :amount)', 'commit offset') };
+  const command = `${fix} --solution . --scenario-timeout 10m`;
+  expect((await resultsOf(files, command)).results).toEqual(['a.yaml lost']);
+  restoreClocks();
+  expect((await resultsOf(files, command)).solutions).toMatchObject([
+    { result: 'undecided', message: expect.stringContaining('Grading took longer than 1ms') },
   ]);
 });
 

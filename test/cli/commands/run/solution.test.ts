@@ -103,8 +103,28 @@ test('a solution that exceeds a limit is undecided', async () => {
   expect(await gradeAsJson(fix, code('SELECT generate_series(1, 20000)'))).toEqual({
     exitCode: 3,
     result: 'undecided',
-    message: expect.stringContaining('no verdict'),
+    message:
+      'The check ended early: a statement returned more than 10000 rows (--max-rows raises the limit). It stopped at line 4 of the billing code.',
+    lines: [4],
   });
+});
+
+test('a loss in a replay shows both deliveries', { tags: 'slow', timeout: 60_000 }, async () => {
+  const keepsTen = code(
+    'BEGIN',
+    'INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING',
+    'if row',
+    insert,
+    'end',
+    'DELETE FROM inbox WHERE seq <= (SELECT max(seq) - 10 FROM inbox)',
+    'COMMIT',
+    'commit offset',
+  );
+  const tables =
+    'CREATE TABLE payments (event_id text, customer text, amount integer); CREATE TABLE inbox (event_id text UNIQUE, seq serial);';
+  const { code: exitCode, out } = await grade(fix, `${keepsTen}schema: { billing: "${tables}" }`);
+  expect(exitCode).toBe(1);
+  expect(out).toMatchSnapshot();
 });
 
 test('moves win or lose a break challenge', async () => {

@@ -1,5 +1,6 @@
 // Grades the solutions of a whole class, one after another, on one PostgreSQL.
 
+import { platform } from '#platform';
 import { type AttackResult, attack } from '../../../../app/challenge/attack.js';
 import type { PartTexts } from '../../../../app/challenge/edited-challenge.js';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
@@ -14,6 +15,7 @@ import { escapeControlChars } from '../../../../common/text/visible.js';
 import { unlessAborted } from '../../../../library/abort.js';
 import { pathArgument, suggestCommand } from '../../../../library/suggest-command.js';
 import { LimitExceeded } from '../../../../servers/postgres/database.js';
+import { exceeds } from '../../../../servers/postgres/watchdog.js';
 import { exitCodes } from '../../../exit-codes.js';
 import { resolveTableFormat, type TableFormat } from '../../../files/table-format.js';
 import { interruptSignal, onInterrupt, withoutSignalHandlers } from '../../../interrupt.js';
@@ -92,7 +94,6 @@ async function gradeInOrder(
 ): Promise<GradeRecord[]> {
   const signal = interruptSignal();
   const records: GradeRecord[] = [];
-  const milliseconds = flags.solutionTimeout ?? limits.solutionMilliseconds;
   const describeProgress = () => {
     // A screen reader would announce every redraw.
     if (flags.plain && hasStatusLine()) return null;
@@ -108,7 +109,7 @@ async function gradeInOrder(
     for (const path of paths) {
       if (signal.aborted) break;
       // An interrupted attack is not stopped, because the process is about to exit.
-      const record = await unlessAborted(gradeWithoutThrowing(path, context, milliseconds), signal);
+      const record = await unlessAborted(gradeWithoutThrowing(path, context, flags.solutionTimeout), signal);
       if (record === null) break;
       status.clear();
       records.push(record);
@@ -121,10 +122,14 @@ async function gradeInOrder(
 }
 
 /** Turns any failure into this file's result. The next solution resets PostgreSQL, which replaces a broken one. */
-async function gradeWithoutThrowing(path: string, context: GameContext, milliseconds: number): Promise<GradeRecord> {
+async function gradeWithoutThrowing(
+  path: string,
+  context: GameContext,
+  timeout: number | undefined,
+): Promise<GradeRecord> {
   const { file, lang } = context.loaded;
   try {
-    const grade = await gradeFile(path, context, (texts) => attackWithin(milliseconds, texts, context));
+    const grade = await gradeFile(path, context, (texts) => attackWithin(timeout, texts, context));
     return toGradeRecord(grade, path, lang);
   } catch (thrown) {
     const error = explainError(thrown, file.name, lang);
@@ -133,21 +138,31 @@ async function gradeWithoutThrowing(path: string, context: GameContext, millisec
   }
 }
 
-/** The search stops only between runs, and one run can take very long, so the time limit also stops PostgreSQL. */
-async function attackWithin(milliseconds: number, texts: PartTexts, context: GameContext): Promise<AttackResult> {
+/**
+ * The user's `timeout` is wall-clock time. The default limit counts CPU time, so that a busy machine changes no grade.
+ * The search stops only between runs, and one run can take very long, so the limit then also stops PostgreSQL.
+ */
+async function attackWithin(
+  timeout: number | undefined,
+  texts: PartTexts,
+  context: GameContext,
+): Promise<AttackResult> {
   const server = await context.server();
+  const milliseconds = timeout ?? limits.grading.milliseconds;
+  const { host } = platform;
+  const start = { wall: host.milliseconds(), cpu: host.cpuMilliseconds() };
   const deadline = new AbortController();
-  const stop = () => {
-    deadline.abort();
-    server.abort?.(new LimitExceeded('scenario-time', milliseconds, 'ms'));
-    // The attack may go on with its next branch, which restarts PostgreSQL.
-    timer = setTimeout(stop, repeatStopMilliseconds);
+  const stopIfLate = () => {
+    const spent = { wall: host.milliseconds() - start.wall, cpu: host.cpuMilliseconds() - start.cpu };
+    // The attack may begin another run, which restarts PostgreSQL.
+    if (deadline.signal.aborted) server.abort?.(new LimitExceeded('scenario-time', milliseconds, 'ms'));
+    else if (timeout !== undefined || exceeds(spent, milliseconds)) deadline.abort();
+    timer = setTimeout(stopIfLate, repeatStopMilliseconds);
   };
-  let timer = setTimeout(stop, milliseconds);
+  let timer = setTimeout(stopIfLate, milliseconds);
   try {
-    const result = await attack(context.loaded, texts, server, { signal: deadline.signal });
-    if (!deadline.signal.aborted) return result;
-    return { kind: 'undecided', why: solutionMessages.timedOut(formatDuration(milliseconds)) };
+    const whyStopped = solutionMessages.timedOut(formatDuration(milliseconds));
+    return await attack(context.loaded, texts, server, { signal: deadline.signal, whyStopped });
   } finally {
     clearTimeout(timer);
   }
