@@ -68,6 +68,7 @@ test.each<[PartTexts, string]>([
     billing([...usual.slice(0, 4), 'else', 'SELECT 1 FROM inbx', ...usual.slice(4)]),
     'code:billing 6 PostgreSQL says: relation "inbx" does not exist',
   ],
+  [billing([mark, 'send']), 'code:billing 2 this process has no default topic; write "send to orders"'],
   [billing(["COPY payments TO PROGRAM 'x'"]), 'code:billing 1 the simulator does not run'],
   [billing(usual, 'CREATE TABLE payments (event_id text);\nCREATE TABLE inbox (event_id txet);'), 'schema:billing 2 '],
   [billing(usual, ''), 'null null keep the tables that the challenge checks'],

@@ -41,9 +41,14 @@ export const codeTexts = {
     en: `"${word}" starts neither a command nor an SQL statement; commands start with: ${commands}`,
     ru: `с "${word}" не начинается ни команда, ни SQL-запрос; команды начинаются со слов: ${commands}`,
   }),
-  noTopic: {
-    en: 'this process has no "topic" to send to; add that key, or write "send to TOPIC"',
-    ru: 'у этого процесса нет "topic", куда отправлять; добавьте этот ключ или напишите "send to ТОПИК"',
+  noTopic: (topics: readonly string[]) => {
+    const commands = topics.map((topic) => `"send to ${topic}"`);
+    if (topics.length === 0)
+      return { en: 'there is no topic to send to', ru: 'здесь нет топика, куда можно отправлять' };
+    return {
+      en: `this process has no default topic; write ${commands.join(' or ')}`,
+      ru: `у этого процесса нет топика по умолчанию; напишите ${commands.join(' или ')}`,
+    };
   },
   unknownTopic: (topic: string, topicNames: string) => ({
     en: `there is no topic "${topic}"; the topics are: ${topicNames}`,

@@ -47,7 +47,7 @@ export function linkCode(text: Located<string>, process: ParsedProcess, symbols:
     if (instruction.kind !== 'send') continue;
     const { line, topic: explicitTopic } = instruction;
     const topic = explicitTopic ?? process.topic?.value;
-    if (topic === undefined) reportLine(text, line, codeTexts.noTopic, reader);
+    if (topic === undefined) reportLine(text, line, codeTexts.noTopic(topics), reader);
     else if (explicitTopic === null || topics.includes(explicitTopic) || reader.isBroken(explicitTopic))
       sendsTo.add(topic);
     else reportLine(text, line, codeTexts.unknownTopic(explicitTopic, topics.join(', ') || '-'), reader);

@@ -89,7 +89,7 @@ describe('send in a handler', () => {
   });
 
   test.each([
-    ['send', 'this process has no "topic" to send to; add that key, or write "send to TOPIC"'],
+    ['send', 'this process has no default topic; write "send to in" or "send to out" or "send to Bad.orders-v1"'],
     ['send to nowhere', 'there is no topic "nowhere"; the topics are: in, out, Bad.orders-v1'],
     ['send out', 'write only this on the line: "send", "send to TOPIC", "send to TOPIC key :name"'],
     ['respond 200', 'only an endpoint has a client to respond to'],
