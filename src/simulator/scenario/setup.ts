@@ -70,6 +70,8 @@ export interface TopicSpec {
   readonly partitions: number;
   /** The replication factor. Replication rules apply only to topics that set it. */
   readonly replicas?: number;
+  /** Set if the topic's contents, not the producers' partitioners, decide where a record goes. */
+  readonly spread?: true;
   readonly config: ConfigValues;
   /** Where records store the event id; absent for the default, a string in `value.event_id`. */
   readonly eventId?: EventIdPaths;

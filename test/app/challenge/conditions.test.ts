@@ -205,11 +205,15 @@ test.each(designs)('the final challenge grades %s', { tags: 'slow' }, async (_, 
   expect(await grade('build-it-all', texts, branches, onlySearches)).toMatchSnapshot();
 });
 
-/** Grades a handler that loses an update if two instances overlap. `records` are the keys of `produce` steps. */
+/** Grades a handler that loses an update if two instances overlap. `records` are the keys of `produce` steps, after an optional `actor/`. */
 async function gradeCounter(records: string[], condition: string, id = ':id', partitions = 1): Promise<string> {
   const code = JSON.stringify(
     lines(`INSERT INTO seen VALUES (${id})`, 'SELECT n FROM total', 'UPDATE total SET n = :n + 1', 'commit offset'),
   );
+  const toStep = (record: string) => {
+    const [keys, actor = 'shop'] = record.split('/').reverse();
+    return `{ ${actor}: { produce: { topic: t, ${keys} } } }`;
+  };
   const text = `id: counter
 databases: { d: { schema: "CREATE TABLE seen (id bigint CHECK (id % 100 > 0)); CREATE TABLE total AS SELECT 0 AS n" } }
 topics: { t: { partitions: ${partitions} } }
@@ -222,7 +226,7 @@ invariants:
 challenge: { goal: Count., max-faults: 0, solution: { code: { h: ${code} } }, ${condition} }
 branches:
   main:
-    steps: [${records.map((record) => `{ shop: { produce: { topic: t, ${record} } } }`)}, { run: h }]
+    steps: [${records.map((record) => toStep(record))}, { run: h }]
 `;
   const loaded = loadFile({ ...(await readScenario('mend-the-relay')), text }, 'en');
   return (await attack(loaded, solutionTexts(present(loaded.scenario.challenge, 'challenge')), server)).kind;
@@ -234,6 +238,17 @@ const keyed = (...keys: string[]) => keys.map((key, index) => `key: ${key}, valu
 
 test.each<[string, Parameters<typeof gradeCounter>, string]>([
   ['separates two keys although one repeats', [keyed('a', 'b', 'a'), twoPartitions], 'lost'],
+  ['separates the records of two producers', [['web/value: { id: 1 }', 'app/value: { id: 2 }'], twoPartitions], 'lost'],
+  [
+    'separates the keys of two producers',
+    [['web/key: a, value: { id: 1 }', 'app/key: b, value: { id: 2 }'], twoPartitions],
+    'lost',
+  ],
+  [
+    'keeps together one key of two producers',
+    [['web/key: a, value: { id: 1 }', 'app/key: a, value: { id: 2 }'], twoPartitions],
+    'won',
+  ],
   ['keeps a partition that a step names', [['partition: 2, value: { id: 1 }'], twoPartitions, ':id', 3], 'won'],
   ['copies an escaped expression into a backlog', [[`value: { id: 1, note: "$\${x}" }`], backlog], 'won'],
   ['changes a key together with its field', [keyed('1'), backlog, ':key'], 'won'],

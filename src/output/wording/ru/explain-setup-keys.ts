@@ -87,6 +87,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'topics.partitions': 'Сколько партиций у топика в начале.',
   'topics.replicas':
     'Сколько брокеров хранят каждую партицию; номера идут с 1. Включает для топика ISR и выборы лидера.',
+  'topics.spread':
+    'Заменяет partitioner всех продюсеров: запись попадает в партицию, где уже есть её ключ, а иначе — туда, где записей меньше всего.',
   'topics.event-id':
     'Где у записи id события: value.eventId, value.meta.id, header.ce_id или key. По умолчанию — value.event_id.',
   'topics.config': 'Настройки топика. Называются так же, как в Kafka.',

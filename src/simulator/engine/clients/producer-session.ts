@@ -8,6 +8,7 @@ import type { ConfigValues } from '../../scenario/setup.js';
 import type { ProducerState } from '../../trace/transaction-event.js';
 import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../participants/memory.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
+import { withSpreadPartition } from './spread.js';
 
 export interface PreparedRecord {
   readonly record: NewRecord;
@@ -79,7 +80,12 @@ export class ProducerSession {
    * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION, ConfigException
    */
   enqueue({ record, timestamp }: PreparedRecord): EnqueuedRecord {
-    return this.client.enqueue(record, timestamp);
+    const { world } = this;
+    const isSpread = world.isSpread(record.topic);
+    return this.client.enqueue(
+      isSpread ? withSpreadPartition(record, world.recorder.monitor.world) : record,
+      timestamp,
+    );
   }
 
   recordQueued(actor: string, { record }: EnqueuedRecord): void {

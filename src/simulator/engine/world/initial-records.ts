@@ -1,6 +1,7 @@
 import { numberedRecord } from '../../../common/model/numbered-record.js';
 import { Producer } from '../../../servers/kafka/producer/producer.js';
 import type { TopicSpec } from '../../scenario/setup.js';
+import { withSpreadPartition } from '../clients/spread.js';
 import { takeBrokerEvents } from './broker-events.js';
 import type { KafkaWorld } from './kafka-world.js';
 
@@ -9,12 +10,14 @@ import type { KafkaWorld } from './kafka-world.js';
  * recorded: `key-order` ranks events by their first appearance, and a published event is older than a pending row.
  */
 export function appendInitialRecords({ broker, network, recorder }: KafkaWorld, topics: readonly TopicSpec[]): void {
-  for (const { records, eventId } of topics) {
+  for (const { records, eventId, spread } of topics) {
     if (!records) continue;
     const producer = new Producer(network, { 'enable.idempotence': false });
     for (const initial of records) {
       for (let number = 1; number <= initial.count; number++) {
-        const enqueued = producer.enqueue(numberedRecord(initial, number, initial.count, eventId), initial.timestamp);
+        const record = numberedRecord(initial, number, initial.count, eventId);
+        const placedRecord = spread ? withSpreadPartition(record, recorder.monitor.world) : record;
+        const enqueued = producer.enqueue(placedRecord, initial.timestamp);
         producer.deliverRecord(enqueued, network.now);
         for (const event of takeBrokerEvents(broker, recorder.monitor.world))
           recorder.emit(event.kind === 'record-appended' ? { ...event, initial: true } : event);

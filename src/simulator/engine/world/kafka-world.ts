@@ -9,6 +9,8 @@ export interface KafkaWorld {
   readonly network: Network;
   readonly recorder: Recorder;
   now(): number;
+  /** Whether the topic has `spread`. */
+  isSpread(topic: string): boolean;
   /** Moves the new events of the broker and of all consumers into the trace. */
   recordKafkaEvents(): void;
 }

@@ -79,6 +79,10 @@ export class Servers implements ProcessWorld {
     return present(this.#databases.get(name), `database ${name}`);
   }
 
+  isSpread(topic: string): boolean {
+    return this.#setup.topics?.some(({ name, spread }) => name === topic && spread) ?? false;
+  }
+
   now(): Instant {
     return this.#clock;
   }

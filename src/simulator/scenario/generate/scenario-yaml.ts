@@ -22,7 +22,7 @@ import type { ProcessSpec, SchemaFile } from '../setup.js';
 import { expandedSteps } from './expanded-steps.js';
 import { joinInstances, splitInstances } from './instance-entries.js';
 import { type InstanceCounts, nameExtraInstances } from './instances.js';
-import { assignPartitions, type Partitioning, spreadRecords } from './partitioning.js';
+import { assignPartitions, spreadRecords } from './partitioning.js';
 import type { Schedule } from './schedule.js';
 import { asMap, requestLiteralTag, stepNode } from './step-node.js';
 
@@ -48,7 +48,8 @@ export interface BaseScenario extends InstanceCounts {
   readonly guestGroup?: string | undefined;
   /** For each of these groups, the name of an actor to add to it. */
   readonly groupActors?: ReadonlyMap<string, string>;
-  readonly partitioning?: Partitioning | undefined;
+  /** Spreads the records of each topic over this many partitions, and deals those to the instances of each consumer. */
+  readonly partitions?: number | undefined;
   /** The `recovery` to set, and the custom invariants that get `when: eventually`. Null removes the author's key. Replay tokens store these keys. */
   readonly recovery?: { readonly milliseconds: number; readonly eventually: readonly string[] } | null | undefined;
 }
@@ -94,7 +95,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   if (base.guest !== undefined || base.guestGroup !== undefined)
     addActor(guestName, { database: base.guest, group: base.guestGroup });
   for (const [group, name] of base.groupActors ?? []) addActor(name, { group });
-  if (base.partitioning) spreadRecords(root, base.scenario, base.partitioning, document);
+  if (base.partitions) spreadRecords(root, base.partitions, document);
   const expectsDrain = [script.end.violates].flat().includes('drained');
   const addsDrain = !base.asWritten || expectsDrain;
   for (const key of setupKeys) {
@@ -236,10 +237,10 @@ function setProcesses(
         .map((name) => document.createPair(name, asMap(processes.get(spec.name)).clone())),
     );
     const instances = [...specs.flatMap(({ name }) => pairByName.get(name) ?? []), ...extraInstances];
-    if (consumer && base.partitioning)
+    if (consumer && base.partitions)
       assignPartitions(
         instances.map(({ value }) => asMap(value)),
-        base.partitioning,
+        base.partitions,
         document,
       );
     return instanceOf ? joinInstances(instanceOf, instances) : instances;

@@ -187,6 +187,12 @@ export const scenario = mapping({
             brokerId,
           ),
         ),
+        spread: optional(
+          described(
+            'Replaces the partitioners of all producers: a record goes to the partition that already has its key, or else to the one with the fewest records.',
+            trueOrFalse,
+          ),
+        ),
         'event-id': optional(eventIdPlace),
         config: optional(config),
         records: optional(initialRecords),

@@ -21,6 +21,7 @@ export function linkTopics(parsed: ParsedScenario, reader: Reader): TopicSpec[] 
       name: name.value,
       partitions: value.partitions.value,
       ...(value.replicas && { replicas: value.replicas.value }),
+      ...(value.spread?.value && { spread: true }),
       config: linkConfig('topic', value.config, reader),
       ...(eventId && { eventId }),
     };
