@@ -30,10 +30,13 @@ challenge:
   replay: { event_id: order-9 }
   runs-last: billing
   searches:
+    two-customers: { max-faults: 0 }
     two-consumers: { instances: { billing: 2 } }
     concurrent-repeat: { instances: { shop: 2 }, runs-last: [relay, billing] }
     concurrent-orders: { instances: { shop: 2 }, max-faults: 0 }
+    concurrent-orders-one-customer: { instances: { shop: 2 }, max-faults: 0 }
     two-partitions: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }
+    two-partitions-two-customers: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }
   scripted: [many-orders]
   losses:
     order-stored-once:
@@ -269,6 +272,30 @@ branches:
     title: { en: One customer in two partitions, ru: Один клиент в двух партициях }
     steps:
       - run: { process: shop, request: { event_id: order-7, customer: Boris, amount: 200 } }
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [every-order-is-charged]
+  two-customers:
+    title: { en: Orders of two customers, ru: Заказы двух клиентов }
+    steps:
+      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [every-order-is-charged]
+  concurrent-orders-one-customer:
+    title: { en: Two orders of one customer at once, ru: Два заказа одного клиента одновременно }
+    steps:
+      - run: { process: shop, request: { event_id: order-7, customer: Boris, amount: 200 } }
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [every-order-is-charged]
+  two-partitions-two-customers:
+    title: { en: Two customers in two partitions, ru: Два клиента в двух партициях }
+    steps:
+      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
       - do: boris-orders
       - do: deliver
     end:

@@ -22,7 +22,7 @@ challenge:
       час, а заказы — копиться.
   outage: orders
   backlog: { event_id: "order-${n}" }
-  scripted: [more-orders, slow-relay]
+  scripted: [more-orders, slow-relay, slow-relay-one-customer]
   losses:
     every-order-is-paid:
       missing:
@@ -158,6 +158,14 @@ branches:
     title: { en: Two orders before the relay polls, ru: "Два заказа, пока relay спит" }
     steps:
       - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
+      - run: relay
+      - run: billing
+      - run: billing
+  slow-relay-one-customer:
+    title: { en: Two orders of one customer before the relay polls, ru: "Два заказа одного клиента, пока relay спит" }
+    steps:
+      - run: { process: shop, request: { event_id: order-7, customer: Boris, amount: 200 } }
       - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
       - run: relay
       - run: billing

@@ -22,6 +22,8 @@ challenge:
       outbox может накопиться тысяча заказов.
   outage: orders
   backlog: { event_id: "order-${n}" }
+  searches:
+    two-customers: { max-faults: 0 }
   scripted: [more-orders]
   losses:
     every-order-is-paid:
@@ -152,3 +154,11 @@ branches:
           - { event_id: order-1, customer: Anna, amount: 500 }
           - { event_id: order-7, customer: Vera, amount: 200 }
           - { event_id: order-2, customer: Boris, amount: 300 }
+  two-customers:
+    title: { en: Two customers, ru: Два клиента }
+    steps:
+      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
+      - run: relay
+      - run: billing
+      - run: billing

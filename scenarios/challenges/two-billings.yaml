@@ -25,6 +25,8 @@ challenge:
   backlog: { event_id: "order-${n}" }
   replay: { event_id: order-9 }
   instances: 2
+  searches:
+    two-customers: { max-faults: 0 }
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:
@@ -225,4 +227,11 @@ branches:
       - shop: { produce: vera-1 }
       - run: billing
       - shop: { produce: order-2 }
+      - run: billing
+  two-customers:
+    title: { en: Two customers, ru: Два клиента }
+    steps:
+      - shop: { produce: vera-1 }
+      - shop: { produce: order-2 }
+      - run: billing
       - run: billing

@@ -54,7 +54,7 @@ invariants:
   - one-row-per-event
   - drained
 
-# ${t({ en: 'Each branch is one input. The later ones rule out shortcuts.', ru: 'Каждая ветка — отдельный набор входных данных. Вторая и третья отсекают обходные пути.' })}
+# ${t({ en: 'Each branch is one input. The later ones rule out shortcuts.', ru: 'Каждая ветка — отдельный набор входных данных. Все, кроме первой, отсекают обходные пути.' })}
 events:
   anna: { topic: purchases, value: { event_id: purchase-1, customer: Anna, points: 50 } }
   vera-7: { topic: purchases, value: { event_id: purchase-7, customer: Vera, points: 20 } }
@@ -68,6 +68,12 @@ branches:
     steps:
       - shop: { produce: vera-7 }
       - shop: { produce: vera-1 }
+      - run: loyalty
+      - run: loyalty
+  two-customers:
+    steps:
+      - shop: { produce: anna }
+      - shop: { produce: vera-7 }
       - run: loyalty
       - run: loyalty
   late-duplicate:
