@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { openEngine } from '../../../src/app/engine.js';
 import { attackCode, playMoves } from '../../../src/app/playground/challenge.js';
+import { usual } from '../challenge/solutions.js';
 
 const context = {
   lang: 'en',
@@ -38,6 +39,19 @@ test('a loss includes a diagram of the attack, and a code error does not', async
     end: { kind: 'mistake', part: 'code:billing' },
     picture: null,
   });
+});
+
+test('a loss in a replay includes a diagram of the offset reset', { tags: 'slow' }, async () => {
+  const texts = {
+    'schema:billing': `CREATE TABLE payments (event_id text, customer text, amount integer);
+      CREATE TABLE inbox (event_id text PRIMARY KEY, seq serial);`,
+    'code:billing': [...usual, 'DELETE FROM inbox WHERE seq <= (SELECT max(seq) - 10 FROM inbox)'].join('\n'),
+  };
+  const { end, picture } = await attackCode({ source: { lesson: 'save-boris' }, texts }, context);
+  expect(end).toMatchObject({ kind: 'lost', why: { en: expect.stringContaining('the offsets were reset') } });
+  expect(picture?.moments.filter(({ actor }) => actor === 'admin').map(({ text }) => text.en)).toEqual([
+    'admin commits offset 0: after a restart, reading resumes there.',
+  ]);
 });
 
 test('reports what is missing if the code does nothing', async () => {
