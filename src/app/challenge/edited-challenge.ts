@@ -62,7 +62,11 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
     if (problemStart < start || problemStart >= end) continue;
     // Line 0 is the `|` that opens the block.
     const lineInPart = lineAt(source, problemStart) - lineAt(source, start);
-    throw new StudentCodeError(part.id, lineInPart === 0 ? null : lineInPart, why);
+    throw new StudentCodeError(
+      part.id,
+      lineInPart === 0 ? null : lineInPart,
+      problem.code === 'wrong-code' ? problem.args.why : why,
+    );
   }
   throw new StudentCodeError(null, null, asSchemaMessage(why));
 }

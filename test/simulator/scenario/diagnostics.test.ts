@@ -71,7 +71,7 @@ const cases: Case[] = [
     'wrong-type',
     'topics: {t: {partitions: 2}}',
     'topics: {t: 2}',
-    '5:13 error wrong-type: expected a mapping with partitions, replicas, event-id, config, records; found "2"',
+    '5:13 error wrong-type: expected a mapping with partitions, replicas, spread, event-id, config, records; found "2"',
   ],
   [
     'wrong-type',
