@@ -59,6 +59,16 @@ function slowRelay(condition: string, rows = 'ALL'): PartTexts {
   };
 }
 const delayedRelay = slowRelay("created < now() - interval '3 hours'");
+const sleepingRelay = {
+  'code:relay': lines(
+    'SELECT * FROM outbox LIMIT 24',
+    'for each row',
+    'send',
+    'DELETE FROM outbox WHERE event_id = :event_id',
+    'end',
+    'wait for notification or 5s',
+  ),
+};
 const pacedRelay = slowRelay("sent < now() - interval '10 minutes'", '1');
 
 const atOnce = 'Right after the first delivery, the offsets were reset, so Kafka delivered all records again.';
@@ -105,6 +115,13 @@ withSlowRows(test, { except: ['keeps a day', 'keeps 25 hours'] }).each<[string, 
   ],
   ['keeps a day behind a relay with a delay', { ...keeping('1 day'), ...delayedRelay }, lost(dayLater)],
   ['keeps 25 hours behind a relay with a delay', { ...keeping('25 hours'), ...delayedRelay }, 'won'],
+  ['keeps a day behind a relay that sleeps', { ...keeping('1 day'), ...sleepingRelay }, lost(dayLater)],
+  ['keeps 25 hours behind a relay that sleeps', { ...keeping('25 hours'), ...sleepingRelay }, 'won'],
+  [
+    'keeps 24 ids behind a relay that sleeps after 24',
+    { ...keepingLast(24), ...sleepingRelay },
+    lost('This run began with a backlog of 25 events.', atOnce),
+  ],
   ['keeps 25 hours behind a rate-limited relay', { ...keeping('25 hours'), ...pacedRelay }, 'won'],
   [
     'keeps ten ids behind a relay that sends one row per poll',

@@ -40,6 +40,9 @@ export class ReplayScript {
   readonly steps: readonly ScheduledStep[];
   readonly #waits: readonly number[];
   readonly #work: readonly ScheduledStep[];
+  /** The number of records that the plain run ended with. */
+  readonly #recordCount: number;
+  readonly #pollerRestarts: readonly ScheduledStep[];
   readonly #crashes: readonly ScheduledStep[];
   readonly #restarts: readonly ScheduledStep[];
   readonly #resets: readonly (OffsetReset & { readonly step: ScheduledStep })[];
@@ -57,6 +60,8 @@ export class ReplayScript {
     this.base = { ...base, groupActors: admins };
     this.#waits = listWaits(plainRun);
     this.#work = workers.map(({ name }) => ({ run: name, until: 'idle' }));
+    this.#recordCount = eventsOf(plainRun.trace, 'record-appended').length;
+    this.#pollerRestarts = workers.flatMap(({ name, consumer }) => (consumer ? [] : { restart: name }));
     // A clean shutdown with auto-commit would overwrite the reset.
     this.#crashes = workers.flatMap(({ name, consumer }) =>
       consumer?.config['enable.auto.commit'] ? { crash: name } : [],
@@ -70,6 +75,7 @@ export class ReplayScript {
       ...inputs,
       newInput.step,
       ...this.#work,
+      ...this.#pollerRestarts,
       ...this.#crashes,
       ...this.#restarts,
       ...this.#resets.map(({ step }) => step),
@@ -92,7 +98,13 @@ export class ReplayScript {
 
   *#plan(world: World, times: ReplayTimes, findDeadline: () => number): Generator<ScriptAction> {
     yield* this.inputs;
-    yield* this.#deliver(world, this.#waits);
+    yield* this.#runWorkers(world);
+    // The drain of the plain run restarted the pollers, which wakes one that sleeps between batches.
+    if (eventsOf(world.recorder.events, 'record-appended').length < this.#recordCount) {
+      yield* this.#pollerRestarts;
+      yield* this.#runWorkers(world);
+    }
+    yield* this.#waitForWork(world, this.#waits);
     const firstReplayAt = world.now();
     if (times !== 'day-later') yield* this.#replay(world);
     if (times === 'at-once' || !Number.isFinite(findDeadline())) return;
@@ -102,7 +114,8 @@ export class ReplayScript {
     // The new input arrives as late as possible, because code may clean its inbox when it handles a record.
     yield lastReplayAt - delay - Math.min(delay, maxSpareMilliseconds) - world.now();
     yield this.newInput.step;
-    yield* this.#deliver(world, this.newInput.waits);
+    yield* this.#runWorkers(world);
+    yield* this.#waitForWork(world, this.newInput.waits);
     yield lastReplayAt - world.now();
     yield* this.#replay(world);
   }
@@ -111,11 +124,11 @@ export class ReplayScript {
     yield* this.#crashes;
     for (const reset of this.#resets) if (findLogEnd(world, reset) > reset.offset) yield reset.step;
     yield* this.#restarts;
-    yield* this.#deliver(world, this.#waits, () => this.#isBehind(world));
+    yield* this.#runWorkers(world);
+    yield* this.#waitForWork(world, this.#waits, () => this.#isBehind(world));
   }
 
-  *#deliver(world: World, waits: readonly number[], needsTime = () => true): Generator<ScriptAction> {
-    yield* this.#runWorkers(world);
+  *#waitForWork(world: World, waits: readonly number[], needsTime = () => true): Generator<ScriptAction> {
     for (const wait of waits) {
       if (!needsTime()) return;
       yield wait;

@@ -31,9 +31,12 @@ export async function gradeFixSolution(
   };
 }
 
-function describeResult(result: AttackResult, { locations }: SolutionFile, lang: Language): Grade['details'] {
+function describeResult(
+  result: Exclude<AttackResult, { kind: 'mistake' }>,
+  { locations }: SolutionFile,
+  lang: Language,
+): Grade['details'] {
   if (result.kind === 'won') return { message: result.tried[lang], warning: result.remark?.[lang] ?? null };
-  if (result.kind === 'mistake') return { message: result.why[lang] };
   const lines = result.lines.flatMap(({ part, line }) => (locations.get(part)?.lines === 'same' ? line : []));
   if (result.kind === 'undecided') return { message: result.why[lang], lines };
   return {
