@@ -16,22 +16,27 @@ challenge:
       Write all three programs, and add the tables that they need. shop stores an order and responds with 2xx, relay
       publishes it, and billing subtracts its amount from the balance exactly once. A client that gets no response may
       give up, or repeat its request with the same event_id, even a day later. Ids can arrive out of order, and shop and
-      billing each run in two instances. Records go to different partitions unless they have the same key. Kafka or the
-      accounts table can be down for 20 attempts or an hour, and a thousand orders can pile up.
+      billing each run in two instances. Records go to different partitions unless they have the same key. Kafka can
+      deliver all records again for up to 25 hours. Kafka or the accounts table can be down for 20 attempts or an hour,
+      and a thousand orders can pile up.
     ru: >-
       Напишите все три программы и добавьте нужные им таблицы. shop сохраняет заказ и отвечает 2xx, relay публикует его,
       а billing ровно один раз списывает сумму с баланса. Не получив ответа, клиент может сдаться, а может повторить
       запрос с тем же event_id, даже через сутки. Id приходят не по порядку, а shop и billing работают в двух инстансах.
-      Записи без общего ключа попадают в разные партиции. Kafka или таблица accounts могут быть недоступны 20 попыток
-      или час, а заказов может накопиться тысяча.
+      Записи без общего ключа попадают в разные партиции. В течение 25 часов Kafka может доставить все записи заново.
+      Kafka или таблица accounts могут быть недоступны 20 попыток или час, а заказов может накопиться тысяча.
   outage: [orders, billing.accounts]
   backlog: { event_id: "order-${n}", amount: 1 }
+  replay: { event_id: order-9 }
   runs-last: billing
   searches:
+    two-customers: { max-faults: 0 }
     two-consumers: { instances: { billing: 2 } }
     concurrent-repeat: { instances: { shop: 2 }, runs-last: [relay, billing] }
     concurrent-orders: { instances: { shop: 2 }, max-faults: 0 }
+    concurrent-orders-one-customer: { instances: { shop: 2 }, max-faults: 0 }
     two-partitions: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }
+    two-partitions-two-customers: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }
   scripted: [many-orders]
   losses:
     order-stored-once:
@@ -267,6 +272,30 @@ branches:
     title: { en: One customer in two partitions, ru: Один клиент в двух партициях }
     steps:
       - run: { process: shop, request: { event_id: order-7, customer: Boris, amount: 200 } }
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [every-order-is-charged]
+  two-customers:
+    title: { en: Orders of two customers, ru: Заказы двух клиентов }
+    steps:
+      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [every-order-is-charged]
+  concurrent-orders-one-customer:
+    title: { en: Two orders of one customer at once, ru: Два заказа одного клиента одновременно }
+    steps:
+      - run: { process: shop, request: { event_id: order-7, customer: Boris, amount: 200 } }
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [every-order-is-charged]
+  two-partitions-two-customers:
+    title: { en: Two customers in two partitions, ru: Два клиента в двух партициях }
+    steps:
+      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
       - do: boris-orders
       - do: deliver
     end:

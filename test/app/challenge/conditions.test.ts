@@ -1,35 +1,23 @@
 // Time, outages, backlogs and partitions decide the grade of designs that differ from the reference solution.
 
 import { afterAll, expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { attack } from '../../../src/app/challenge/attack.js';
 import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { solutionTexts } from '../../../src/app/challenge/soundness.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
-import { withKeys } from '../../../src/common/yaml/rewrite.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
+import { attackPart } from './attack-part.js';
 
 const server = openServer();
 afterAll(() => server.close());
 
 const lines = (...all: string[]) => all.join('\n');
 
-/** Grades with only the named branches of a bundled challenge, because the other searches take most of the time. */
 async function grade(id: string, texts: PartTexts, branches = ['main'], changes: object = {}): Promise<string> {
-  const file = await readScenario(id);
-  const original = parse(file.text);
-  const keep = (entries = {}) =>
-    Object.fromEntries(Object.entries(entries).filter(([name]) => branches.includes(name)));
-  const scripted = original.challenge.scripted.filter((name: string) => branches.includes(name));
-  const challenge = { ...original.challenge, searches: keep(original.challenge.searches), scripted, ...changes };
-  const loaded = loadFile(
-    { ...file, text: withKeys(file.text, { challenge, branches: keep(original.branches) }) },
-    'en',
-  );
-  const result = await attack(loaded, { ...solutionTexts(present(loaded.scenario.challenge, id)), ...texts }, server);
+  const result = await attackPart(server, id, texts, branches, { replay: undefined, ...changes });
   return result.kind === 'won' ? 'won' : `${result.kind}: ${result.why.en}`;
 }
 
@@ -217,11 +205,15 @@ test.each(designs)('the final challenge grades %s', { tags: 'slow' }, async (_, 
   expect(await grade('build-it-all', texts, branches, onlySearches)).toMatchSnapshot();
 });
 
-/** Grades a handler that loses an update if two instances overlap. `records` are the keys of `produce` steps. */
+/** Grades a handler that loses an update if two instances overlap. `records` are the keys of `produce` steps, after an optional `actor/`. */
 async function gradeCounter(records: string[], condition: string, id = ':id', partitions = 1): Promise<string> {
   const code = JSON.stringify(
     lines(`INSERT INTO seen VALUES (${id})`, 'SELECT n FROM total', 'UPDATE total SET n = :n + 1', 'commit offset'),
   );
+  const toStep = (record: string) => {
+    const [keys, actor = 'shop'] = record.split('/').reverse();
+    return `{ ${actor}: { produce: { topic: t, ${keys} } } }`;
+  };
   const text = `id: counter
 databases: { d: { schema: "CREATE TABLE seen (id bigint CHECK (id % 100 > 0)); CREATE TABLE total AS SELECT 0 AS n" } }
 topics: { t: { partitions: ${partitions} } }
@@ -234,7 +226,7 @@ invariants:
 challenge: { goal: Count., max-faults: 0, solution: { code: { h: ${code} } }, ${condition} }
 branches:
   main:
-    steps: [${records.map((record) => `{ shop: { produce: { topic: t, ${record} } } }`)}, { run: h }]
+    steps: [${records.map((record) => toStep(record))}, { run: h }]
 `;
   const loaded = loadFile({ ...(await readScenario('mend-the-relay')), text }, 'en');
   return (await attack(loaded, solutionTexts(present(loaded.scenario.challenge, 'challenge')), server)).kind;
@@ -246,6 +238,17 @@ const keyed = (...keys: string[]) => keys.map((key, index) => `key: ${key}, valu
 
 test.each<[string, Parameters<typeof gradeCounter>, string]>([
   ['separates two keys although one repeats', [keyed('a', 'b', 'a'), twoPartitions], 'lost'],
+  ['separates the records of two producers', [['web/value: { id: 1 }', 'app/value: { id: 2 }'], twoPartitions], 'lost'],
+  [
+    'separates the keys of two producers',
+    [['web/key: a, value: { id: 1 }', 'app/key: b, value: { id: 2 }'], twoPartitions],
+    'lost',
+  ],
+  [
+    'keeps together one key of two producers',
+    [['web/key: a, value: { id: 1 }', 'app/key: a, value: { id: 2 }'], twoPartitions],
+    'won',
+  ],
   ['keeps a partition that a step names', [['partition: 2, value: { id: 1 }'], twoPartitions, ':id', 3], 'won'],
   ['copies an escaped expression into a backlog', [[`value: { id: 1, note: "$\${x}" }`], backlog], 'won'],
   ['changes a key together with its field', [keyed('1'), backlog, ':key'], 'won'],
