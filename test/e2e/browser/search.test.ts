@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { searchLabels } from '../../../src/page/playground/search/labels.js';
 import { packRun, unpackRun } from '../../../src/page/playground/state/link.js';
+import { consumer, idempotentInsert, jobQueue } from '../../cli/commands/explore/explore-file.js';
 import { cli } from '../../support/cli.js';
 import { historyWorld } from '../../support/explore.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
@@ -103,6 +104,29 @@ it('fits a dark phone in Russian', async () => {
   await see(page, 'Кратчайший контрпример');
   await press(page, 'Настройки');
   expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
+});
+
+async function searchText(text: string): Promise<Page> {
+  const own = await packRun({ source: { text }, variant: null, branch: null, edits: [] });
+  const page = await open(`${await servePlayground('duplicate-900')}#panel=search&own=${own}`);
+  await press(page, 'Find a way to break it');
+  return page;
+}
+
+it('shows nothing in green if no invariant was checked', async () => {
+  const page = await searchText(jobQueue("('j1', now())", 'DELETE FROM jobs WHERE false', ''));
+  await see(page, 'No invariant was checked');
+  await see(page, 'Warning: line 12 (DELETE jobs) never changed a row.');
+  expect(await page.locator('.search [data-kind=done], .search [data-verdict=held]').count()).toBe(0);
+});
+
+it('injects a shutdown, until the user clears it', async () => {
+  const page = await searchText(consumer(idempotentInsert, { settings: '{ enable.auto.commit: true }' }));
+  await see(page, 'clear "shutdown" under Options');
+  await press(page, 'Options');
+  await page.getByLabel('Graceful shutdown').uncheck();
+  await page.locator('.search-start').click();
+  await see(page, 'No schedule within the limits');
 });
 
 it('says why a scenario cannot be explored', async () => {

@@ -14,7 +14,7 @@ export interface Matrix {
     readonly cells: readonly string[];
     /** Null in a row that only names the program of the rows below. */
     readonly isViolated: boolean | null;
-    /** Whether the line never ran, or never changed a row. */
+    /** Whether `ok` means little here: the line never ran or never changed a row, or no invariant was checked. */
     readonly isUntested: boolean;
     /** One verdict per fault; null if the search did not inject that fault here. */
     readonly verdicts: readonly (Cell['verdict'] | null)[];
@@ -79,7 +79,7 @@ export function buildMatrix(
         return {
           cells: [index === 0 ? label : '', ...(hasSeveralVariants ? [name] : []), ...byFault.map(cellText)],
           isViolated: cells.some(({ verdict }) => verdict === 'violated'),
-          isUntested: reason !== undefined,
+          isUntested: reason !== undefined || exploration.coverage.invariants.every(({ isExercised }) => !isExercised),
           verdicts: byFault.map((cell) => cell?.verdict ?? null),
         };
       }),
