@@ -217,6 +217,8 @@ export interface SavedState {
   readonly sequences: readonly { readonly name: string; readonly lastValue: string; readonly called: boolean }[];
   /** The stable numbers assigned to transaction ids and OIDs so far. */
   readonly numbers: { readonly [kind: string]: readonly (readonly [id: string, number: string])[] };
+  /** Present if transaction ids are relocated. */
+  readonly nextTransactionId?: number;
 }
 
 /** What a session has in the server, beyond the rows that it changed. */
@@ -247,6 +249,8 @@ export interface Inspection<Named = Session> {
     /** Their conflicts and their order. It refers to the list by index, and has no real id. */
     readonly description: string;
   } | null;
+  /** Present if transaction ids are relocated. */
+  readonly nextTransactionId?: number;
 }
 
 export interface InspectedSession<Named = Session> {
@@ -268,6 +272,11 @@ export interface DatabaseServer {
    * cost of preparing for it, and a wait is an {@link EngineBroken}.
    */
   allowWaits?(isAllowed: boolean): void;
+  /**
+   * Until the next reset, makes transaction ids repeat after {@link restore}, in replies and in parameters. They are
+   * then not renumbered. Call it before the first database is created. Embedded engine only.
+   */
+  relocateTransactionIds?(): void;
   /** Takes no snapshot, and changes no session. */
   inspect(sessions: readonly InspectedSession[]): Promise<Inspection>;
   save(): Promise<SavedState>;

@@ -1,4 +1,5 @@
 import type { Row, SqlResult } from '../../common/model/sql.js';
+import type { RelocatedIds } from './relocated-ids.js';
 
 /** The types whose values come from server-wide counters, by type OID. Each is followed by its array type. */
 const kindOfType = new Map<number, 'transaction' | 'object'>([
@@ -23,6 +24,8 @@ export interface TypedResult extends SqlResult {
  * kept too. Any other transaction id gets the first free number above the numbers of all smaller ids seen so far.
  */
 export class ServerIds {
+  /** If set, transaction ids are relocated instead, in columns of any type. */
+  relocated: RelocatedIds | null = null;
   readonly #numbers = { transaction: new Map<string, string>(), object: new Map<string, string>() };
   /** The scenario's transaction ids: `first` inclusive, `readNextId()` exclusive. */
   #idRange = { first: 0, readNextId: () => Number.POSITIVE_INFINITY };
@@ -45,6 +48,7 @@ export class ServerIds {
     this.#numbers.transaction.clear();
     this.#numbers.object.clear();
     this.#literals.clear();
+    this.relocated = null;
   }
 
   /** The numbers assigned so far, as plain data. */
@@ -62,12 +66,22 @@ export class ServerIds {
 
   /** If the result has id columns, `rawRows` keeps the original rows, for values that are sent back to PostgreSQL. */
   renumberResult({ tag, columns, rows, types }: TypedResult): SqlResult {
+    const rawRows = this.relocated ? rows.map((row) => this.#relocateRow(row)) : rows;
     return holdsIds(types)
-      ? { tag, columns, rows: rows.map((row) => this.renumberRow(row, types)), rawRows: rows }
-      : { tag, columns, rows };
+      ? { tag, columns, rows: rawRows.map((row) => this.#renumberColumns(row, types)), rawRows }
+      : { tag, columns, rows: rawRows };
   }
 
   renumberRow(row: Row, types: readonly number[]): Row {
+    return this.#renumberColumns(this.#relocateRow(row), types);
+  }
+
+  #relocateRow(row: Row): Row {
+    const { relocated } = this;
+    return relocated ? row.map((value) => value && relocated.toStable(value)) : row;
+  }
+
+  #renumberColumns(row: Row, types: readonly number[]): Row {
     if (!holdsIds(types)) return row;
     return row.map((value, index) => {
       const kind = kindOfType.get(types[index] ?? 0);
@@ -76,6 +90,7 @@ export class ServerIds {
   }
 
   #renumberText(text: string, kind: 'transaction' | 'object'): string {
+    if (kind === 'transaction' && this.relocated) return text;
     const numbers = this.#numbers[kind];
     const [bounds = ''] = arrayBounds.exec(text) ?? [];
     const renumbered = text.slice(bounds.length).replaceAll(/\d+/g, (id) => {

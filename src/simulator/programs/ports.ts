@@ -52,9 +52,10 @@ export class EffectError extends Error {
   }
 }
 
-/** The text that PostgreSQL gets in place of the traced statement. */
+/** The text and the parameters that PostgreSQL gets in place of the traced ones. */
 export interface TypedStatement {
   readonly text: string;
+  readonly parameters: readonly SqlValue[];
   /** Makes an error refer to the traced statement. */
   restoreFailure(failure: SqlFailure): SqlFailure;
 }

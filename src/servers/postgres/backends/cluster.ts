@@ -112,6 +112,12 @@ export class Cluster {
     return memory.read(memory.get('TransamVariables') + offsets.TransamVariablesData.nextXid);
   }
 
+  /** Skips ids. No transaction may be open, and `id` must start a page of the commit log, which PostgreSQL then creates. */
+  skipToTransactionId(id: number): void {
+    const { memory } = this.#kernel;
+    memory.write(memory.get('TransamVariables') + offsets.TransamVariablesData.nextXid, id);
+  }
+
   readSerializableState(): SerializableState {
     return readSerializableState(this.#kernel.memory);
   }

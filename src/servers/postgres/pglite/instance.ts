@@ -17,6 +17,7 @@ import {
   type TableRows,
 } from '../database.js';
 import { type Conversion, toConversionResult } from '../driver/binary-format.js';
+import { firstStableId, RelocatedIds } from '../relocated-ids.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import { SchemaMap, SchemaRegistry } from '../schemas/schema-map.js';
 import { SessionSql } from '../schemas/session-sql.js';
@@ -166,7 +167,9 @@ export class Instance {
     if (session.database.usesTransactionIds || usesTransactionIds(call.text))
       this.#ids.recordLiterals(call.text, ...call.parameters);
     this.#reusableDatabases.drop();
-    const result = this.#scheduler.call(session, call);
+    const { relocated } = this.#ids;
+    const parameters = relocated ? call.parameters.map((value) => value && relocated.toReal(value)) : call.parameters;
+    const result = this.#scheduler.call(session, { ...call, parameters });
     if (session.connection?.backend.facts.isSerializable) this.#savedRows.keepIndexesSmall();
     this.#savedRows.recordWrites(session.database.name, session.connection?.captured.takeWrittenSize() ?? 0);
     return result;
@@ -193,6 +196,7 @@ export class Instance {
     return {
       sessions: requests.map(({ session, asksForState }) => inspectSession(this.#session(session), asksForState)),
       serializable: inspectSerializable(this.cluster, [...this.#scheduler.sessions.values()]),
+      ...(this.#ids.relocated && { nextTransactionId: this.#ids.relocated.next }),
     };
   }
 
@@ -210,6 +214,18 @@ export class Instance {
     this.#scheduler.allowsWaits = isAllowed;
   }
 
+  relocateTransactionIds(): void {
+    // Otherwise the first call would drop them, and use up an id that its replay does not.
+    this.#reusableDatabases.drop();
+    if (this.cluster.nextTransactionId < firstStableId) {
+      this.cluster.skipToTransactionId(firstStableId);
+      // Snapshots end at the last finished transaction.
+      this.#admin.backend.useTransactionId();
+    }
+    this.#ids.relocated = new RelocatedIds(() => this.cluster.nextTransactionId);
+    this.#hasBeenUsed = true;
+  }
+
   setLimits(limits: ReplyLimits): void {
     // All parts of the instance share this object.
     Object.assign(this.#limits, limits);
@@ -217,12 +233,12 @@ export class Instance {
 
   save(): SavedState {
     for (const database of this.#databases.keys()) this.#checkReadable(database);
-    return { ...this.#savedRows.save(), numbers: this.#ids.save() };
+    return { ...this.#savedRows.save(this.#ids.relocated), numbers: this.#ids.save() };
   }
 
   restore(state: SavedState): void {
     this.#scheduler.disconnectAll();
-    this.#savedRows.restore(state);
+    this.#savedRows.restore(state, this.#ids.relocated);
     this.#ids.restore(state.numbers);
   }
 

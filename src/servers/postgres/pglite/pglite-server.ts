@@ -128,6 +128,10 @@ export class PgliteServer implements DatabaseServer {
     this.#request('allowWaits', isAllowed).catch(() => {});
   }
 
+  relocateTransactionIds(): void {
+    this.#request('relocateTransactionIds').catch(() => {});
+  }
+
   /** Applies to later requests. Omitted limits are reset to their defaults. */
   setLimits(overrides: Partial<EngineLimits>): void {
     const previousLimits = this.#startOptions.limits;
@@ -143,13 +147,13 @@ export class PgliteServer implements DatabaseServer {
       assert(session instanceof PgliteSession, `${session.name} belongs to another server`);
       return { session: session.id, asksForState };
     });
-    const { sessions, serializable } = await this.#request('inspect', requestsWithIds);
-    if (!serializable) return { sessions, serializable };
+    const { serializable, ...facts } = await this.#request('inspect', requestsWithIds);
+    if (!serializable) return { ...facts, serializable };
     const transactions = serializable.transactions.map(({ id, session }) => ({
       id,
       session: session === null ? null : this.#sessionOf(session),
     }));
-    return { sessions, serializable: { ...serializable, transactions } };
+    return { ...facts, serializable: { ...serializable, transactions } };
   }
 
   save(): Promise<SavedState> {

@@ -2,6 +2,7 @@ import { present } from '../../../common/base/assert.js';
 import { rowOverhead } from '../changes/capture-log.js';
 import { rowTextSql } from '../changes/row-text.js';
 import type { SavedState } from '../database.js';
+import type { RelocatedIds } from '../relocated-ids.js';
 import { identifier, literal } from '../sql/quote.js';
 import { schemaOidsSql } from '../table.js';
 import type { Connection } from './connection.js';
@@ -53,7 +54,7 @@ export class SavedRows {
   }
 
   /** Saves each row as text, and all sequences, including the one that generates UUIDs. */
-  save(): Omit<SavedState, 'numbers'> {
+  save(ids: RelocatedIds | null): Omit<SavedState, 'numbers'> {
     const tables = [...this.databases].flatMap(([database, { tables }]) =>
       tables.map(({ name, source }) => ({ database, table: name, source })),
     );
@@ -68,23 +69,27 @@ export class SavedRows {
     for (const database of this.databases.keys()) {
       if (!this.#versions.has(database)) this.#versions.set(database, ++this.#lastVersion);
     }
+    const toStable = (row: string) => ids?.toStable(row) ?? row;
     return {
       tables: tables.map(({ database, table }, index) => ({
         database,
         table,
-        rows: present(results[index], 'rows').rows.map(([row]) => present(row, 'row')),
+        rows: present(results[index], 'rows').rows.map(([row]) => toStable(present(row, 'row'))),
       })),
       sequences: sequenceNames.map((name, index) => {
         const [lastValue, called] = present(results[tables.length + index]?.rows[0], 'state');
         return { name, lastValue: present(lastValue, 'last value'), called: called === 't' };
       }),
-      versions: Object.fromEntries(this.#versions),
+      // A restore relocates the ids, so it must rewrite every database.
+      ...(ids ? { nextTransactionId: ids.next } : { versions: Object.fromEntries(this.#versions) }),
     };
   }
 
   /** Triggers and foreign keys are disabled during a restore: the rows have already passed them. */
-  restore({ tables, sequences, versions = {} }: Omit<SavedState, 'numbers'>): void {
+  restore(state: Omit<SavedState, 'numbers'>, ids: RelocatedIds | null): void {
+    const { tables, sequences, versions = {}, nextTransactionId } = state;
     const calls = sequences.map(({ name, lastValue, called }) => `setval(${literal(name)}, ${lastValue}, ${called})`);
+    if (ids) calls.push('pg_catalog.pg_current_xact_id()');
     const statements = calls.length > 0 ? [`SELECT ${calls.join(', ')}`] : [];
     for (const [database, bytes] of this.#writtenBytes) {
       if (!this.#keepsIndexesSmall || bytes < pageBytes / 2) continue;
@@ -94,18 +99,23 @@ export class SavedRows {
     const staleDatabases = [...new Set(tables.map(({ database }) => database))].filter(
       (database) => versions[database] === undefined || versions[database] !== this.#versions.get(database),
     );
-    const rewriteStatements = [
-      'SET LOCAL session_replication_role = replica',
-      ...staleDatabases.flatMap((database) => this.#deleteSql(database)),
-      ...tables.flatMap((table) => (staleDatabases.includes(table.database) ? this.#insertSql(table) : [])),
-    ];
+    // Each attempt is one transaction, which takes the place of the last one before the save.
+    const prepareRewrite = () => {
+      ids?.continueAt(present(nextTransactionId, 'next transaction id') - 1);
+      return [
+        'SET LOCAL session_replication_role = replica',
+        ...staleDatabases.flatMap((database) => this.#deleteSql(database)),
+        ...tables.flatMap((table) => (staleDatabases.includes(table.database) ? this.#insertSql(table, ids) : [])),
+      ];
+    };
+    const rewriteStatements = prepareRewrite();
     if (staleDatabases.length > 0) statements.push('BEGIN', ...rewriteStatements, 'COMMIT');
     const failure = statements.length > 0 ? this.admin.script(statements.join(';\n')).failure : null;
     if (failure) {
       // A CHECK that reads the clock may reject a row that it once accepted. PostgreSQL skips a table's checks unless
       // `relchecks` is positive. Toggling it is slow, so this is done only if the first attempt fails.
       const toggleChecks = 'UPDATE pg_catalog.pg_class SET relchecks = -relchecks WHERE relchecks <> 0';
-      this.admin.runInternalBatch(['ROLLBACK', 'BEGIN', toggleChecks, ...rewriteStatements, toggleChecks, 'COMMIT']);
+      this.admin.runInternalBatch(['ROLLBACK', 'BEGIN', toggleChecks, ...prepareRewrite(), toggleChecks, 'COMMIT']);
     }
     for (const database of staleDatabases) {
       const version = versions[database];
@@ -141,7 +151,7 @@ export class SavedRows {
       : sources.map((source) => `DELETE FROM ${source}`);
   }
 
-  #insertSql({ database, table, rows }: SavedState['tables'][number]): string[] {
+  #insertSql({ database, table, rows }: SavedState['tables'][number], ids: RelocatedIds | null): string[] {
     if (rows.length === 0) return [];
     const { target } = present(
       this.databases.get(database)?.tables.find(({ name }) => name === table),
@@ -151,7 +161,7 @@ export class SavedRows {
     // A table with only generated columns has no column list.
     const columnList = columns.length > 0 ? `(${columns.map(identifier).join(', ')})` : '';
     const values = columns.map((column) => `(r::${target}).${identifier(column)}`).join(', ');
-    const rowsArrayText = `{${rows.map(quoteArrayElement).join(',')}}`;
+    const rowsArrayText = `{${rows.map((row) => quoteArrayElement(ids?.toReal(row) ?? row)).join(',')}}`;
     return [
       `INSERT INTO ${target} ${columnList} OVERRIDING SYSTEM VALUE SELECT ${values} FROM unnest(${literal(rowsArrayText)}::text[]) r`,
     ];

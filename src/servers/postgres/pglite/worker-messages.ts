@@ -34,6 +34,7 @@ export type WorkerMethod =
   | 'setClock'
   | 'allowWaits'
   | 'setLimits'
+  | 'relocateTransactionIds'
   | 'inspect'
   | 'save'
   | 'restore'

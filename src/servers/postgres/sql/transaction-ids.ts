@@ -35,6 +35,14 @@ export function usesTransactionIds(text: string): boolean {
   );
 }
 
+/** Whether `text` may read what became of earlier transactions: their status, or which of them wrote or locked a row. */
+export function readsTransactionHistory(text: string): boolean {
+  return someCodeToken(
+    text,
+    (tokens, index) => isWord(tokens[index], 'xmin', 'xmax') || functionNameAt(tokens, index) === 'pg_xact_status',
+  );
+}
+
 /** Distinguishes a type from a column of the same name: `1::xid`, `xid '1'`, `CAST(1 AS xid)`, `(id int, seen xid)`. */
 function isTypeAt(tokens: readonly Token[], index: number): boolean {
   const typeStart = tokens[index - 2]?.value === 'pg_catalog' ? index - 2 : index;

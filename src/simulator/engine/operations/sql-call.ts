@@ -96,9 +96,13 @@ export class SqlCall implements ServerCall {
   protected execute(): Promise<SessionResult> {
     const { connection } = this;
     const { statement, parameters, typed } = this.request;
-    const sentText = typed?.text ?? statement;
+    const sent = typed ?? { text: statement, parameters };
     this.world.recorder.onStatement({ session: this.session, text: statement, parameters });
-    return connection.execute(statement, () => connection.session.execute(sentText, parameters), this.world.now());
+    return connection.execute(
+      statement,
+      () => connection.session.execute(sent.text, sent.parameters),
+      this.world.now(),
+    );
   }
 
   isServerDown(): boolean {

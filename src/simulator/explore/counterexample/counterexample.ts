@@ -14,6 +14,7 @@ import { eventsOf } from '../../trace/steps.js';
 import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
 import type { TimeDependence } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
+import { findSqlTraits } from '../reply-cache/sql-traits.js';
 import { type Description, describeRun } from './description.js';
 import { describeFinalState } from './final-state.js';
 import { type GeneratedRun, runGenerated } from './generated-run.js';
@@ -229,9 +230,12 @@ export async function toScenario(
   const steps = schedule.steps.map((step, index) => withObservedResults(step, index, firstRun.run));
   // If only some items of `each` fail, `concludes` stays and now applies to all of them.
   const hasPartialFailure = steps.some(({ errors }) => errors?.includes(noError));
-  const { run } = hasPartialFailure ? await rerun(scheduleToYaml(base, { steps, without }), server) : firstRun;
+  const { run } =
+    hasPartialFailure || findSqlTraits(firstRun.scenario).transactionIds
+      ? await rerun(scheduleToYaml(base, { steps, without }), server)
+      : firstRun;
   const violated = run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
-  const end = { ...describeFinalState(firstRun.run.world), violates: violated };
+  const end = { ...describeFinalState(firstRun.run.world, run.world), violates: violated };
   const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, firstRun.scenario, run));
   const confirmationRun = await rerun(text, server);
   const isAsExpected = confirmationRun.run.verdict === 'as-announced';

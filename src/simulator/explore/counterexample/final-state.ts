@@ -2,10 +2,17 @@ import type { StoredMarker, StoredRecord } from '../../trace/partition-state.js'
 import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 
-/** Tables, offsets, logs and effects, in the form of a scenario's final expectations. */
-export function describeFinalState(world: WorldState): Readonly<Record<string, unknown>> {
+/**
+ * Tables, offsets, logs and effects, in the form of a scenario's final expectations. It omits the tables that differ in
+ * `rerun`, such as one that stores a transaction id as a number.
+ */
+export function describeFinalState(world: WorldState, rerun = world): Readonly<Record<string, unknown>> {
+  const rerunTables = describeTables(rerun);
+  const repeatableTables = Object.entries(describeTables(world)).filter(
+    ([name, rows]) => JSON.stringify(rows) === JSON.stringify(rerunTables[name]),
+  );
   return {
-    tables: describeTables(world),
+    tables: Object.fromEntries(repeatableTables),
     offsets: describeOffsets(world),
     log: describeLogs(world),
     ledger: world.ledger.map(({ effect, event }) => [effect, event]),

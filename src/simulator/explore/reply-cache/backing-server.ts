@@ -34,8 +34,8 @@ interface DefinedDatabase {
   database: Database;
 }
 
-/** Generated UUIDs and transaction ids come from counters in the server. */
-const counterPattern = /uuid|xid|snapshot/i;
+/** Generated UUIDs come from a counter in the server. */
+const counterPattern = /uuid/i;
 
 /** Whether the query only ends a wait and has no reply of its own. */
 function isInterruption({ kind }: Query): boolean {
@@ -67,14 +67,17 @@ export class BackingServer {
   }
 
   async define(name: string, definition: string): Promise<Database> {
-    if (this.#definedDatabases.length === 0) await this.server.reset();
+    if (this.#definedDatabases.length === 0) await this.#resetServer();
     const database = await this.server.createDatabase(name, definition);
     // Initial rows reach the trace with their real keys.
     const hasHiddenKey = (table: string) => this.hiddenKeys.some((key) => key.table === table);
-    if (database.initial.some(({ table, rows }) => rows.length > 0 && hasHiddenKey(table))) this.hiddenKeys = [];
+    const hasInitialKeys = database.initial.some(({ table, rows }) => rows.length > 0 && hasHiddenKey(table));
+    if (hasInitialKeys || this.traits.transactionIds) this.hiddenKeys = [];
     // A description depends only on the schema, so the server can be in any state.
     const describe = cacheDescriptions(async (statement) => {
       if (this.#isReleased) await this.#recreateDatabases();
+      // While a table is locked, a description uses up a transaction id.
+      if (this.traits.transactionIds) this.forgetState();
       return this.database(name).describe(statement);
     });
     this.#definedDatabases.push({ name, definition, hasCode: definesCode(definition), describe, database });
@@ -96,8 +99,13 @@ export class BackingServer {
     this.forgetState();
   }
 
-  async #recreateDatabases(): Promise<void> {
+  async #resetServer(): Promise<void> {
     await this.server.reset();
+    if (this.traits.transactionIds) this.server.relocateTransactionIds?.();
+  }
+
+  async #recreateDatabases(): Promise<void> {
+    await this.#resetServer();
     for (const defined of this.#definedDatabases)
       defined.database = await this.server.createDatabase(defined.name, defined.definition);
     this.#isReleased = false;
@@ -111,13 +119,16 @@ export class BackingServer {
     this.hasCounters ||=
       saved.sequences.length > 1 ||
       this.traits.generatesValues ||
+      this.traits.transactionIds !== undefined ||
       this.#definedDatabases.some(({ definition }) => counterPattern.test(definition));
     return saved;
   }
 
   /** Records that the server is now in `state`. */
   markAt(state: ServerState): void {
-    this.#current = state;
+    // The first `nextval()` after a restore takes a transaction id. To make replays exact, always start with a restore.
+    const needsRestore = this.traits.transactionIds && this.#current?.baseline.saved !== state.baseline.saved;
+    this.#current = needsRestore ? null : state;
   }
 
   /** Forces a restore before the next query. */
@@ -142,7 +153,7 @@ export class BackingServer {
       else inFlight.push(...this.#execute(query, { mayWait: contendedQueries.includes(query) }));
     }
     await Promise.all(inFlight);
-    this.markAt(state);
+    this.#current = state;
   }
 
   /** The route from the current state; null if there is none. */

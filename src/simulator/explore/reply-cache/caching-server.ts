@@ -285,6 +285,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       conflicts: null,
       history: null,
       counterUses: [],
+      nextTransactionId: saved.nextTransactionId ?? 0,
+      writeLog: this.#backing.traits.transactionIds === 'history' ? [] : null,
     });
     if (this.#separatesDatabases) this.#cache.separateDatabases(start);
     this.#backing.markAt(start);

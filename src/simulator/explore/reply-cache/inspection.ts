@@ -15,7 +15,10 @@ export interface InspectedServer {
   readonly hasListeners: boolean;
 }
 
-export type QueryEffects = Pick<QueryResult, 'sessions' | 'conflicts' | 'usesCounter' | 'localSettings' | 'mayNotify'>;
+export type QueryEffects = Pick<
+  QueryResult,
+  'sessions' | 'conflicts' | 'usesCounter' | 'usedIds' | 'localSettings' | 'mayNotify'
+>;
 
 /** `state` and `earlier` are from before the query. `earlier` is needed only if that state has conflicts. */
 export async function inspectAfter(
@@ -53,6 +56,7 @@ export async function inspectAfter(
     conflicts: reportConflicts(facts, earlier, sessions),
     mayNotify: hasListeners && effects.some(({ mayNotify }) => mayNotify),
     usesCounter: runsCode || effects.some(({ mayUseCounter }) => mayUseCounter),
+    usedIds: (facts.nextTransactionId ?? 0) - state.nextTransactionId,
     localSettings: effects.flatMap(({ localSettings }) => localSettings),
   };
 }

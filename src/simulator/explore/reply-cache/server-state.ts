@@ -27,6 +27,8 @@ export interface SqlTraits {
   readonly generatesValues?: boolean;
   /** Whether the committed rows and the clock determine the result of each invariant query. */
   readonly checksOnlyRows?: boolean;
+  /** Whether SQL may read transaction ids. With `history`, it may also read the status of one, or a row's `xmin`. */
+  readonly transactionIds?: 'values' | 'history';
 }
 
 export interface CachedReply {
@@ -175,6 +177,8 @@ export interface QueryResult {
   readonly uncommitted: readonly (readonly RowChange[])[];
   /** Whether it may have advanced a counter, such as a sequence. */
   readonly usesCounter: boolean;
+  /** The number of transaction ids that it used up; 0 if no SQL reads them. */
+  readonly usedIds: number;
   /** The custom settings that it may have defined for its transaction. */
   readonly localSettings: readonly string[];
   /** The query's session unless it was closed, and each session that was waiting. */
@@ -204,6 +208,8 @@ export interface OpenTransaction {
   readonly database: string;
   readonly statements: readonly ExecutedStatement[];
   readonly firstQuery: Query;
+  /** The transaction ids that were assigned during its statements; empty if no SQL reads them. */
+  readonly ids: readonly number[];
   readonly hasSavepoint: boolean;
   readonly mayNotify: boolean;
   /** Null at READ COMMITTED. */
@@ -235,6 +241,13 @@ export interface ServerState {
   readonly history: History | null;
   /** Statements since the baseline that may have advanced a counter, such as a sequence, in order. */
   readonly counterUses: readonly string[];
+  /** 0 if no SQL reads transaction ids. */
+  readonly nextTransactionId: number;
+  /**
+   * Every query of a transaction with an id, in order; null unless SQL reads the history of transactions. A restore
+   * loses that history, so such a state is always reached from the initial one.
+   */
+  readonly writeLog: readonly string[] | null;
   /** The cache entries of this state, by query. */
   readonly replies: Map<string, CacheEntry>;
   /** Cached table contents, by database. */

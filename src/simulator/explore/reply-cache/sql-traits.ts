@@ -1,4 +1,5 @@
 import { mentionsListen } from '../../../servers/postgres/notifications.js';
+import { readsTransactionHistory, usesTransactionIds } from '../../../servers/postgres/sql/transaction-ids.js';
 import { buildDefinitions } from '../../engine/world/databases.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { SqlTraits } from './server-state.js';
@@ -10,10 +11,14 @@ const cachedSequence = /\bcache\s+(?!1\b)\d/i;
 const generatorCall = /(?:uuid|seeded_)\w*\s*\(/i;
 const counterReader = /xid|xact_(?:id|status)|xmin|xmax|snapshot|last_value|pg_sequence|materialized/i;
 const tableLock = /\b(?:lock|truncate)\s/i;
+/** `xmax = 0` tells an upsert whether it has inserted its row, whatever the ids are. */
+const insertTest = /\bxmax(?:\s*::\s*\w+)*\s*(?:=|<>|!=|>)\s*(?:0\b|'0')/gi;
 
 export function findSqlTraits(scenario: Scenario): SqlTraits {
   const queries = scenario.branches.flatMap(({ customInvariants }) => customInvariants.map(({ sql }) => sql));
-  const sql = [...listSqlByDatabase(scenario), ...queries].join('\n');
+  const texts = [...listSqlByDatabase(scenario), ...queries];
+  const sql = texts.join('\n');
+  const idReaders = texts.map((text) => text.replace(insertTest, 'true')).filter(usesTransactionIds);
   const observesSessions = sessionObservers.test(sql) || cachedSequence.test(sql);
   const locksTables = tableLock.test(sql);
   return {
@@ -22,6 +27,7 @@ export function findSqlTraits(scenario: Scenario): SqlTraits {
     listens: mentionsListen(sql),
     generatesValues: generatorCall.test(sql),
     checksOnlyRows: !observesSessions && !locksTables && !counterReader.test(sql) && !/advisory/i.test(queries.join()),
+    ...(idReaders.length > 0 && { transactionIds: idReaders.some(readsTransactionHistory) ? 'history' : 'values' }),
   };
 }
 

@@ -18,7 +18,7 @@ import type {
   SessionState,
 } from './server-state.js';
 import { databaseOfKey } from './session-key.js';
-import { describeTransaction, observablePart } from './state-key.js';
+import { describeTransaction, fingerprintReply, observablePart } from './state-key.js';
 import { effectsOf } from './statement-effects.js';
 
 export function collectInitialRows(
@@ -31,8 +31,8 @@ export function collectInitialRows(
   );
 }
 
-export function isAtRest({ open, sessions }: NewState): boolean {
-  return open.length === 0 && [...sessions.values()].every(isRestorable);
+export function isAtRest({ open, sessions, writeLog }: NewState): boolean {
+  return open.length === 0 && writeLog === null && [...sessions.values()].every(isRestorable);
 }
 
 function isRestorable({ hidden, lockCalls, settings }: SessionState): boolean {
@@ -80,7 +80,17 @@ export function stateAfter(before: ServerState, query: Query, result: QueryResul
     waiting,
     history: historyAfter(before, query, modeledState),
     counterUses: [...before.counterUses, ...counterUse],
+    nextTransactionId: before.nextTransactionId + result.usedIds,
+    writeLog: writeLogAfter(before, query, result),
   };
+}
+
+function writeLogAfter({ writeLog, open }: ServerState, query: Query, result: QueryResult): NewState['writeLog'] {
+  const { session, kind, text, parameters, begin, clock } = query;
+  const ids = open.find((transaction) => transaction.session === session)?.ids ?? [];
+  const affectsWrites = ids.length > 0 || result.usedIds > 0 || result.reply.resumed.length > 0;
+  if (!writeLog || !affectsWrites) return writeLog;
+  return [...writeLog, JSON.stringify([ids, kind, text, parameters, begin, clock, fingerprintReply(result.reply)])];
 }
 
 type Outcome = Omit<Reply, 'resumed'>;
@@ -124,6 +134,7 @@ class StateChange {
       // After COMMIT AND CHAIN, closing the session no longer undoes the earlier queries.
       firstQuery: earlierTransaction && reply.changes.length === 0 ? earlierTransaction.firstQuery : query,
       statements: earlierTransaction?.statements ?? [],
+      ids: earlierTransaction?.ids ?? [],
       hasSavepoint: earlierTransaction?.hasSavepoint || (effectsOf(text).setsSavepoint && reply.answer.kind === 'done'),
       snapshot: earlierTransaction?.snapshot ?? (keepsSnapshot ? { rowsId, commits: [], isTaken: false } : null),
       isAborted: false,
@@ -196,19 +207,28 @@ class StateChange {
     const { answer, changes } = outcome;
     const { takesSnapshot, isLoneLockCall } = effectsOf(kind === 'execute' ? text : '');
     const commitsSeen = snapshot?.isTaken === false ? snapshot.commits.length : null;
+    const { nextTransactionId, open } = this.before;
+    // A snapshot that outlasts this query tells which ids were in use when it was taken.
+    const keepsNewSnapshot = snapshot?.isTaken === false || answer.kind === 'blocked';
+    const idsSeen = keepsNewSnapshot ? [nextTransactionId, open.flatMap(({ ids }) => ids)] : null;
+    const inputs = [kind, text, parameters, begin, clock, context, commitsSeen, idsSeen];
     const statement = {
-      text: JSON.stringify([kind, text, parameters, begin, clock, context, commitsSeen, observablePart(answer)]),
+      text: JSON.stringify([...inputs, observablePart(answer)]),
       blockedBy: answer.kind === 'blocked' ? answer.by.toSorted() : [],
     };
     const updated = {
       ...transaction,
       statements: [...transaction.statements, statement],
+      ids: [
+        ...transaction.ids,
+        ...Array.from({ length: this.result.usedIds }, (_, index) => nextTransactionId + index),
+      ],
       snapshot: snapshot && { ...snapshot, isTaken: snapshot.isTaken || (takesSnapshot && answer.kind === 'done') },
     };
     if (answer.kind === 'blocked') this.#replace({ ...updated, blockedQuery: query });
     else if (outcome.transaction === 'none') this.#end(updated);
     else if (outcome.transaction === 'open' || transaction.hasSavepoint) this.#replace(updated);
-    else this.#replace({ ...updated, statements: [], snapshot: null, isAborted: true });
+    else this.#replace({ ...updated, statements: [], ids: [], snapshot: null, isAborted: true });
     if (isLoneLockCall && answer.kind !== 'blocked') {
       const state = this.#sessions.get(session) ?? noSessionState;
       const call = JSON.stringify([text, parameters, observablePart(answer)]);

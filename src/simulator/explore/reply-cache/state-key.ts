@@ -9,7 +9,7 @@ import type { NewState, OpenTransaction, Reply } from './server-state.js';
  * matters only within a database.
  */
 export function serverStateKey(state: NewState, hasCounters: boolean): string {
-  const { baseline, rows, open, waiting, history, conflicts, counterUses } = state;
+  const { baseline, rows, open, waiting, history, conflicts, counterUses, nextTransactionId, writeLog } = state;
   const sessions = [...state.sessions].sort(([one], [other]) => compareStrings(one, other));
   if (history) {
     const aborted = open.filter(({ isAborted }) => isAborted).map(({ session }) => session);
@@ -18,17 +18,19 @@ export function serverStateKey(state: NewState, hasCounters: boolean): string {
   const orderedTransactions = hasCounters
     ? open
     : open.toSorted((one, other) => compareStrings(one.database, other.database));
-  const transactions = orderedTransactions.map(({ session, statements, snapshot }) => [session, statements, snapshot]);
-  const counters = hasCounters ? [baseline.saved.sequences, counterUses] : null;
+  const transactions = orderedTransactions.map(({ session, statements, snapshot, ids }) => [
+    session,
+    statements,
+    snapshot,
+    ids,
+  ]);
+  const counters = hasCounters ? [baseline.saved.sequences, counterUses, nextTransactionId, writeLog] : null;
   return JSON.stringify([[...rows], transactions, waiting, sessions, conflicts, counters]);
 }
 
 /** What a transaction has read, written and locked. It omits who blocks it, which follows from the others. */
-export function describeTransaction({
-  statements,
-  snapshot,
-}: Pick<OpenTransaction, 'statements' | 'snapshot'>): string {
-  return JSON.stringify([statements.map(({ text }) => text), snapshot]);
+export function describeTransaction({ statements, snapshot, ids }: OpenTransaction): string {
+  return JSON.stringify([statements.map(({ text }) => text), snapshot, ids]);
 }
 
 /** The part of a reply that a program acts on. An error's message and position are ignored. */

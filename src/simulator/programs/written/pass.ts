@@ -18,7 +18,7 @@ import {
 } from './code.js';
 import { addNullColumns } from './null-columns.js';
 import { applyCasts, type BoundStatement, bindValues, nameParameters } from './parameters.js';
-import { findRowId, fromRow, toTexts, type Values } from './values.js';
+import { findRowId, fromRow, toParameter, toTexts, type Values } from './values.js';
 
 const nullValueNotAllowed = '22004';
 const uniqueViolation = '23505';
@@ -268,10 +268,13 @@ export class CodeExecution {
     );
     const result = await sql.query('sql', statement.text, values, {
       text,
+      parameters: statement.parameters.map(({ value }) => toParameter(value)),
       restoreFailure: (failure) => nameParameters(restorePosition(failure), instruction, statement),
     });
     if (!setsRows(instruction)) return;
-    this.#lastRows = result.rows.map((resultRow) => fromRow(text, result.columns, resultRow));
+    this.#lastRows = result.rows.map((resultRow, index) =>
+      fromRow(text, result.columns, resultRow, result.rawRows?.[index]),
+    );
     this.#lastRowCount = rowCount(result);
     this.#columns = { ...this.#columns, ...this.#lastRows[0] };
     this.#jobId ??= findRowId(this.#columns);

@@ -1,6 +1,6 @@
 // The values of `:name` parameters, and the types that they can take if PostgreSQL infers none.
 
-import type { SqlResult, SqlValue } from '../../../common/model/sql.js';
+import type { Row, SqlResult, SqlValue } from '../../../common/model/sql.js';
 import type { Describer } from '../../../servers/postgres/database.js';
 import type { Request } from '../ports.js';
 
@@ -8,8 +8,14 @@ export type Value =
   | { readonly kind: 'string'; readonly text: SqlValue }
   /** Any JSON value except a string or null. */
   | { readonly kind: 'json'; readonly text: string }
-  /** `statement` returned the column. It includes its casts. */
-  | { readonly kind: 'column'; readonly text: SqlValue; readonly statement: string; readonly index: number };
+  /** `statement` returned the column. It includes its casts. `rawText` is from `SqlResult.rawRows`. */
+  | {
+      readonly kind: 'column';
+      readonly text: SqlValue;
+      readonly rawText: SqlValue;
+      readonly statement: string;
+      readonly index: number;
+    };
 
 export type Values = Readonly<Record<string, Value>>;
 
@@ -26,10 +32,18 @@ export function fromRequest(request: Request): Values {
   return Object.fromEntries(values);
 }
 
-export function fromRow(statement: string, columns: SqlResult['columns'], row: readonly SqlValue[]): Values {
+export function fromRow(statement: string, columns: SqlResult['columns'], row: Row, rawRow = row): Values {
   return Object.fromEntries(
-    columns.map((name, index) => [name, { kind: 'column', text: row[index] ?? null, statement, index }]),
+    columns.map((name, index) => [
+      name,
+      { kind: 'column', text: row[index] ?? null, rawText: rawRow[index] ?? null, statement, index },
+    ]),
   );
+}
+
+/** The value to send to PostgreSQL, which knows a transaction id only by its real number. */
+export function toParameter(value: Value): SqlValue {
+  return value.kind === 'column' ? value.rawText : value.text;
 }
 
 export function findRowId(values: Values): string | null {

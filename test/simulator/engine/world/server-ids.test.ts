@@ -76,6 +76,24 @@ describe('ids that the server assigns', () => {
     expect(said(await play(server, scenario))).toEqual(said(await play(server, scenario)));
   });
 
+  it('are translated back in the parameters of inline code', async () => {
+    const code = `id: inline
+databases:
+  shop:
+    schema: CREATE TABLE outbox (written xid8 DEFAULT pg_current_xact_id()); CREATE TABLE found (written xid8)
+processes:
+  api:
+    program: endpoint
+    database: shop
+    code: |
+      INSERT INTO outbox DEFAULT VALUES RETURNING written
+      INSERT INTO found SELECT written FROM outbox WHERE written = :written
+steps: [{ run: api, request: { id: a } }]
+end: { tables: { shop.outbox: [[1]], shop.found: [[1]] } }`;
+    const run = await play(server, code);
+    expect([run.verdict, said(run)]).toEqual(['as-announced', said(await play(server, code))]);
+  });
+
   it("keep their real order in SQL if an older transaction's id appears last", async () => {
     const steps = `id: late
 title: late

@@ -11,7 +11,8 @@ export const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
 /** A server whose states never merge, so every schedule is run separately to its end. */
 export function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
   let states = 0;
-  const told: StateTracker = {
+  let readsIds = false;
+  const told: StateTracker & Pick<DatabaseServer, 'reset'> = {
     get state() {
       return ++states;
     },
@@ -19,7 +20,14 @@ export function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
     takeQueries: () => null,
     cachedReply: () => null,
     loadReplies: async () => {},
-    setSqlTraits: () => {},
+    setSqlTraits: ({ transactionIds }) => {
+      readsIds = transactionIds !== undefined;
+    },
+    // Nothing is restored, so the ids are the real ones, counted from the start of the schedule.
+    reset: async () => {
+      await plain.reset();
+      if (readsIds) plain.relocateTransactionIds?.();
+    },
     stopClock: () => {},
     separateDatabases: () => {},
     rowsIdOf: () => ++states,
