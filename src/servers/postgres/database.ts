@@ -73,7 +73,19 @@ export class EngineRefusal extends Error {
   ) {
     super(`${reason}: ${sessions.join(', ')}`);
   }
+
+  get key(): RefusalKey {
+    return `[${JSON.stringify(this.reason)},${JSON.stringify(this.sessions)}]`;
+  }
+
+  static fromKey(key: RefusalKey): EngineRefusal {
+    const [reason, sessions] = JSON.parse(key);
+    return new EngineRefusal(reason, sessions);
+  }
 }
+
+/** A refusal with its details, as a JSON array. A search caches and counts refusals in this form. */
+export type RefusalKey = `[${string}]`;
 
 /**
  * A limit was exceeded. After a time or memory limit, every call fails with the same error until the next reset. After

@@ -5,7 +5,7 @@
 import { limits } from '../../common/base/limits.js';
 import type { FaultKind } from '../../common/model/fault.js';
 import type { InvariantName } from '../../common/model/names.js';
-import type { DatabaseServer, EngineRefusal } from '../../servers/postgres/database.js';
+import type { DatabaseServer, RefusalKey } from '../../servers/postgres/database.js';
 import type { NamedVerdict } from '../invariants/registry.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
@@ -87,7 +87,7 @@ export interface Exploration {
   /** The kinds of fault that hit at least one operation. */
   readonly fired: readonly FaultKind[];
   /** The number of refusals by the embedded PostgreSQL, by reason. */
-  readonly refused: ReadonlyMap<EngineRefusal['reason'], number>;
+  readonly refused: ReadonlyMap<RefusalKey, number>;
   /** Whether another session could affect a statement between its inner steps, where the search cannot pause it. */
   readonly skipsInnerRaces: boolean;
   /** The number of paths abandoned because they loop or exceed the limit on moves. */

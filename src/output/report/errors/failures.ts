@@ -79,7 +79,10 @@ export function refusalText(refused: StepRefused, file: string, wording: Wording
 }
 
 /** Says what the engine does not support, and what to do instead. */
-export function refusalSentence({ refusal }: StepRefused, { failure, programReport }: Wording): string {
+export function refusalSentence(
+  { refusal }: Pick<StepRefused, 'refusal'>,
+  { failure, programReport }: Wording,
+): string {
   const [session = '', otherSession = ''] = refusal.sessions.map(escapeControlChars);
   // For `refused-sql`, the refusal code follows the two names.
   const [, , refusalCode] = refusal.sessions;

@@ -1,10 +1,12 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { EngineRefusal } from '../../../servers/postgres/database.js';
 import { exercisedNothing } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
 import type { Wording } from '../../wording/wordings.js';
+import { refusalSentence } from '../errors/failures.js';
 import { stepText } from '../listing/step-text.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 
@@ -19,6 +21,7 @@ export function evaluateExploration(exploration: Exploration): ExplorationVerdic
   const hasViolation = violatedInvariants(exploration).length > 0;
   if (!hasViolation && (exploration.stateless?.divergence || exercisedNothing(exploration.coverage)))
     return 'inconclusive';
+  if (!hasViolation && exploration.refused.size > 0) return 'inconclusive';
   if (expected === null) return 'as-expected';
   const expectsViolation = expected === 'breaks';
   return hasViolation === expectsViolation ? 'as-expected' : 'not-as-expected';
@@ -108,6 +111,7 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     const headline = hasActorFault && expected !== 'breaks' ? outcome.violatedByActorFault : result;
     return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
   }
+  if (exploration.refused.size > 0) return [outcome.refused];
   const { coverage } = exploration;
   const whyIncomplete = exploration.hitStateLimit ? outcome.tooManyStates : outcome.incomplete;
   const budgetHint = complete ? [] : [whyIncomplete];
@@ -242,7 +246,8 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   if (hitStateLimit) sentences.push(texts.stateLimitReached(formatCount(limits.explore.states, language)));
   if (complete && hasFaults && untriggeredFaults.length > 0)
     sentences.push(texts.inapplicableFaults(untriggeredFaults.join(', ')));
-  if (refused.size > 0) sentences.push(texts.refused(refusedCount, [...refused.keys()]));
+  const refusals = [...refused.keys()].map((key) => refusalSentence({ refusal: EngineRefusal.fromKey(key) }, wording));
+  if (refused.size > 0) sentences.push(texts.refused(refusedCount, refusals));
   if (exploration.skipsInnerRaces) sentences.push(texts.innerRaces);
   if (exploration.endless > 0) sentences.push(texts.endless(exploration.endless));
   if (unavoidable.schedules > 0n) sentences.push(texts.unavoidableIn(format(unavoidable.schedules)));

@@ -1,4 +1,3 @@
-import type { EngineRefusal } from '../../../servers/postgres/database.js';
 import { pluralize } from './pluralize.js';
 import { statelessSearch } from './stateless-search.js';
 
@@ -16,8 +15,9 @@ export const exploration = {
     `Incomplete. Schedules so far: ${schedules}; states: ${states}; schedules run: ${executedCount}; queries: ${queries}.`,
   stateLimitReached: (states: string) =>
     `The search stopped at its limit of ${states} states. Try fewer faults, processes or events.`,
-  refused: (count: number, reasons: readonly EngineRefusal['reason'][]) =>
-    `In ${pluralize(count, 'case')} the embedded PostgreSQL could not continue like a real server (${reasons.join(', ')}), so the result there is unknown. Run it on a real server: --postgres local.`,
+  /** Each reason is a sentence that says what to do. */
+  refused: (count: number, reasons: readonly string[]) =>
+    `In ${pluralize(count, 'case')} the search could not continue, so the result there is unknown. ${reasons.join(' ')}`,
   innerRaces:
     'Not tried: another session running in the middle of a statement that is not blocked. This can matter here, because a statement runs a function or a trigger, or reads rows and takes a lock without waiting.',
   endless: (count: number) =>
@@ -143,6 +143,7 @@ export const exploration = {
     violatedByActorFault: "Violation found when a fault is injected into an actor's step.",
     /** This message and the next are appended to one of the messages above. */
     violated: (invariants: string) => `Violated: ${invariants}.`,
+    refused: 'No verdict: some schedules could not run to their end. The statistics give the reason.',
     tooManyStates: 'The search is incomplete, because it reached its limit of states.',
     incomplete: 'The search is incomplete; a larger --budget may find more.',
   },

@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import { EngineRefusal } from '../../../servers/postgres/database.js';
+import { EngineRefusal, type RefusalKey } from '../../../servers/postgres/database.js';
 import type { BackingServer } from './backing-server.js';
 import { DatabaseParts } from './database-parts.js';
 import { EquivalentReplies, type RecordedReply } from './equivalent-replies.js';
@@ -99,10 +99,10 @@ export class ReplyCache {
   }
 
   /** Like `find`, but by state id and reduced to the data that the search needs. */
-  cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null {
+  cachedReply(state: number, query: Query): CachedReply | RefusalKey | null {
     const cacheEntry = this.find(this.#stateById(state), query);
     if (!cacheEntry) return null;
-    if ('refusal' in cacheEntry) return cacheEntry.refusal.reason;
+    if ('refusal' in cacheEntry) return cacheEntry.refusal.key;
     const { reply, deliveries, to, holdsNothing } = cacheEntry;
     return {
       fingerprint: `${fingerprintReply(reply)} ${holdsNothing} ${isListening(to, query.session)}`,

@@ -7,6 +7,7 @@ import type { Instant } from '../../../common/base/time.js';
 import type { RowChange, SqlValue } from '../../../common/model/sql.js';
 import type {
   EngineRefusal,
+  RefusalKey,
   SavedState,
   SessionFacts,
   SessionResult,
@@ -70,7 +71,7 @@ export interface StateTracker {
   /** The queries since the last call; null turns the transition cache off. */
   takeQueries(): readonly Query[] | null;
   /** The cached reply or refusal; null on a miss. */
-  cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
+  cachedReply(state: number, query: Query): CachedReply | RefusalKey | null;
   /** Runs each query in its state and caches the reply. */
   loadReplies(pending: readonly PendingQuery[]): Promise<void>;
   /** Call this before the first query. */

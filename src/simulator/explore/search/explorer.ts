@@ -149,7 +149,7 @@ export class Explorer {
       this.space.recordVerdict(state, { violated, unavoidable, exercised });
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
-      this.space.recordVerdict(state, error.reason);
+      this.space.recordVerdict(state, error.key);
     }
   }
 }
@@ -161,7 +161,7 @@ async function tryMove(run: FreeRun, move: Move): Promise<MoveResult | MoveFailu
     return await run.take(move);
   } catch (error) {
     if (error instanceof StepNotReady) return 'impossible';
-    if (error instanceof EngineRefusal) return error.reason;
+    if (error instanceof EngineRefusal) return error.key;
     throw error;
   }
 }

@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import type { EngineRefusal } from '../../../servers/postgres/database.js';
+import type { RefusalKey } from '../../../servers/postgres/database.js';
 import type { Interest } from '../../invariants/invariant.js';
 import type { CachedReply, Query } from '../reply-cache/server-state.js';
 import { nameOfKey, numberOfKey, sessionKey } from '../reply-cache/session-key.js';
@@ -18,14 +18,14 @@ export interface LocalTransition {
 }
 
 export interface ReplySource {
-  cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
+  cachedReply(state: number, query: Query): CachedReply | RefusalKey | null;
 }
 
 /** `pending`: the lookup needs the reply to `query` before it can continue. */
 export type LookupResult =
   | { readonly kind: 'hit'; readonly transition: LocalTransition; readonly serverStateId: number }
   | { readonly kind: 'pending'; readonly serverStateId: number; readonly query: Query }
-  | { readonly kind: 'refused'; readonly reason: EngineRefusal['reason'] }
+  | { readonly kind: 'refused'; readonly reason: RefusalKey }
   | { readonly kind: 'miss' };
 
 /** A query that names its session by index among the participant's sessions, so any participant can reuse it. */

@@ -1,5 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
-import type { EngineRefusal } from '../../../servers/postgres/database.js';
+import type { RefusalKey } from '../../../servers/postgres/database.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
 import { countFault, type FaultBound, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
@@ -22,7 +22,7 @@ export interface SearchEdge extends Edge {
 }
 
 /** The invariants violated at an end state after the drain, or the reason why PostgreSQL refused to finish the run. */
-export type EndVerdict = Omit<FinalCheckResult, 'verdicts'> | EngineRefusal['reason'];
+export type EndVerdict = Omit<FinalCheckResult, 'verdicts'> | RefusalKey;
 
 /** The state graph found so far. It runs nothing itself: it grows from cached transitions and reported moves. */
 export class StateSpace {
@@ -36,7 +36,7 @@ export class StateSpace {
   /** The number of paths abandoned because they loop or exceed the limit on moves. */
   endlessPaths = 0;
   /** The number of refusals by PostgreSQL, by reason. Everything after a refusal stays unexplored. */
-  readonly refused = new Map<EngineRefusal['reason'], number>();
+  readonly refused = new Map<RefusalKey, number>();
 
   constructor(
     readonly transitions: TransitionCache,
@@ -172,7 +172,7 @@ export class StateSpace {
     } else edge.to = this.internState(target, countFault(state.faultsUsed, edge.move));
   }
 
-  #countRefusal(reason: EngineRefusal['reason']): void {
+  #countRefusal(reason: RefusalKey): void {
     this.refused.set(reason, (this.refused.get(reason) ?? 0) + 1);
   }
 }

@@ -1,6 +1,6 @@
 import { assert, present } from '../../../common/base/assert.js';
 import { isDelay } from '../../../common/model/fault.js';
-import type { EngineRefusal } from '../../../servers/postgres/database.js';
+import type { RefusalKey } from '../../../servers/postgres/database.js';
 import type { Interest } from '../../invariants/invariant.js';
 import { type Move, moveText } from '../free-run/move.js';
 import type { ParticipantSessions } from '../free-run/run-state.js';
@@ -9,7 +9,7 @@ import type { GlobalState, StatePart } from './global-state.js';
 import { type LocalTransition, LocalTransitionCache } from './local-transition-cache.js';
 
 /** Why a move has no next state: PostgreSQL rejected it, or its step cannot be taken yet. */
-export type MoveFailure = EngineRefusal['reason'] | 'impossible';
+export type MoveFailure = RefusalKey | 'impossible';
 
 /** The observed result of running a move. */
 export interface ExecutedMove {
