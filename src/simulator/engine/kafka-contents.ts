@@ -30,7 +30,7 @@ export interface KafkaContents {
  */
 export async function buildInitialContents(
   scenario: Scenario,
-  { groups, steps }: BranchSpec,
+  { groups, steps, actors: actorSpecs = scenario.actors }: BranchSpec,
   now: Instant,
   onRecord: (count: number) => void = () => {},
 ): Promise<{ readonly contents: KafkaContents; readonly executedSteps: number }> {
@@ -49,7 +49,7 @@ export async function buildInitialContents(
     groups,
     clients: describeParticipants(scenario, undefined),
   });
-  const actors = new Map(scenario.actors.map((spec) => [spec.name, new Actor(servers, spec, new Map(), null)]));
+  const actors = new Map(actorSpecs.map((spec) => [spec.name, new Actor(servers, spec, new Map(), null)]));
   for (const actor of actors.values()) actor.start();
   let executedSteps = 0;
   for (const step of steps) {

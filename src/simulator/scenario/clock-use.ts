@@ -41,12 +41,12 @@ function listSql(scenario: Scenario, branch: BranchSpec): string[] {
 
 /** Whether waiting can finish work, for example because a lease expires or a timer fires. */
 export function mayProgressWithTime(scenario: Scenario, branch: BranchSpec): boolean {
-  const { databases = scenario.databases, processes = scenario.processes } = branch;
+  const { databases = scenario.databases, processes = scenario.processes, actors = scenario.actors } = branch;
   const hasKafkaTimer = ({ consumer, producer }: ActorSpec | ProcessSpec) =>
     consumer?.partitions === null || consumer?.config['enable.auto.commit'] === true || 'transactional.id' in producer;
   return (
-    processes.some((spec) => hasBuiltInClock(spec) || spec.externalHandler) ||
-    [...processes, ...scenario.actors].some(hasKafkaTimer) ||
+    scenario.processes.some((spec) => hasBuiltInClock(spec) || spec.externalHandler) ||
+    [...processes, ...actors].some(hasKafkaTimer) ||
     databases.some(({ replica }) => replica !== null) ||
     sqlMayReadClock(scenario, branch)
   );

@@ -56,9 +56,9 @@ export interface BranchSpec {
   readonly isAlwaysShown?: true;
   /** All databases. Present only if the branch overrides a schema. */
   readonly databases?: readonly DatabaseSpec[];
-  /** All processes. Present only if the branch overrides code. */
+  /** All processes. Present only if the branch overrides one. */
   readonly processes?: readonly ProcessSpec[];
-  /** All actors. Present only if the branch overrides a listing. */
+  /** All actors. Present only if the branch overrides one. */
   readonly actors?: readonly ActorSpec[];
   readonly groups: readonly GroupSpec[];
   /** The scenario's invariants plus those of this branch. */
@@ -130,9 +130,16 @@ export type Step = StepAction & {
   readonly expect: StepExpectation | null;
 };
 
-/** The scenario with the code that runs in one of its branches. */
+/** The scenario with the code and the Kafka settings of one of its branches. External handlers stay in place. */
 export function withBranchCode(scenario: Scenario, branch: BranchSpec | undefined): Scenario {
-  return branch?.processes ? { ...scenario, processes: branch.processes } : scenario;
+  if (!branch?.processes && !branch?.actors) return scenario;
+  const processes = scenario.processes.map((spec) => {
+    const { programOptions, sendsTo, codeLines, consumer, producer } =
+      branch.processes?.find(({ name }) => name === spec.name) ?? spec;
+    return { ...spec, consumer, producer, ...(!spec.externalHandler && { programOptions, sendsTo, codeLines }) };
+  });
+  const actors = scenario.actors.map((spec) => branch.actors?.find(({ name }) => name === spec.name) ?? spec);
+  return { ...scenario, processes, actors };
 }
 
 export function listInvariants({ invariants, dataInvariants, customInvariants }: BranchSpec): string[] {

@@ -165,8 +165,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'branches.always-shown':
     'Если true, ветка показывается по умолчанию, как и первая. Подходит для ветки с исправлением бага.',
   'branches.databases': 'Переопределяет "schema" базы в этой ветке.',
-  'branches.actors': 'Переопределяет "listing" актора в этой ветке.',
-  'branches.processes': 'Переопределяет "code" процесса в этой ветке.',
+  'branches.actors': 'Переопределяет "listing" или настройки Kafka у актора в этой ветке.',
+  'branches.processes': 'Переопределяет "code" или настройки Kafka у процесса в этой ветке.',
   'branches.groups': 'Переопределяет "reset" и "committed" группы в этой ветке.',
   'branches.invariants': 'Инварианты ветки, в дополнение к общим.',
   'branches.steps': 'Шаги ветки. Выполняются после общих.',

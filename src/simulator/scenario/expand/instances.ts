@@ -3,7 +3,7 @@ import type { Entry } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
 import { actorNamePattern } from '../grammar/names.js';
 import type { ParsedProcess } from '../grammar/process.js';
-import type { ParsedScenario } from '../grammar/scenario.js';
+import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
 
 /** Replaces each process that has `instances` with one entry per instance, in the setup and in the branches. */
 export function expandInstances(parsed: ParsedScenario, reader: Reader): ParsedScenario {
@@ -11,7 +11,6 @@ export function expandInstances(parsed: ParsedScenario, reader: Reader): ParsedS
   if (!processes.some(({ value }) => value.instances)) return parsed;
   const processNames = new Set(processes.map(({ name }) => name.value));
   const actorNames = new Set(actors.map(({ name }) => name.value));
-  const instancesWithCode = new Map<string, string[]>();
   const expanded = processes.flatMap(({ name, value }): Entry<ParsedProcess>[] => {
     if (!value.instances) return [{ name, value }];
     const names = nameInstances(name.value, value.instances.value);
@@ -19,7 +18,6 @@ export function expandInstances(parsed: ParsedScenario, reader: Reader): ParsedS
     if (clash) reader.report('duplicate-name', name.span, { what: 'process-or-actor', name: clash });
     const tooLong = names.find((instance) => !actorNamePattern.test(instance));
     if (tooLong) reader.wrongValue(name.span, 'actor-name', tooLong);
-    if (value.programOptions.some((option) => option.name.value === 'code')) instancesWithCode.set(name.value, names);
     return repeatEntry({ name, value: { ...value, instanceOf: name.value } }, names);
   });
   return {
@@ -27,18 +25,25 @@ export function expandInstances(parsed: ParsedScenario, reader: Reader): ParsedS
     processes: expanded,
     branches: branches.map(({ name, value }) => ({
       name,
-      value: value.processes ? { ...value, processes: expandOverrides(value.processes, instancesWithCode) } : value,
+      value: value.processes ? { ...value, processes: expandOverrides(value.processes, expanded) } : value,
     })),
   };
 }
 
-/** An override for one instance takes precedence over the override for its process. */
-function expandOverrides<T>(overrides: readonly Entry<T>[], instances: ReadonlyMap<string, string[]>): Entry<T>[] {
-  const overriddenNames = new Set(overrides.map(({ name }) => name.value));
-  return overrides.flatMap((override) => {
-    const names = instances.get(override.name.value)?.filter((name) => !overriddenNames.has(name));
-    return names ? repeatEntry(override, names) : [override];
-  });
+type Overrides = NonNullable<ParsedBranch['processes']>;
+
+/** An override for one instance comes last, so that it takes precedence over the override for its process. */
+function expandOverrides(overrides: Overrides, processes: readonly Entry<ParsedProcess>[]): Overrides {
+  // Code for a built-in program is an error, which should name the process as it is written.
+  const listInstances = ({ name, value: { code } }: Overrides[number]) =>
+    processes
+      .filter(({ value }) => value.instanceOf === name.value)
+      .filter(({ value }) => !code || value.programOptions.some((option) => option.name.value === 'code'))
+      .map((instance) => instance.name.value);
+  return [
+    ...overrides.flatMap((override) => repeatEntry(override, listInstances(override))),
+    ...overrides.filter((override) => listInstances(override).length === 0),
+  ];
 }
 
 function repeatEntry<T>({ name: { span }, value }: Entry<T>, names: readonly string[]): Entry<T>[] {

@@ -20,7 +20,7 @@ import { invariantNameOf } from '../expand/shared-setup.js';
 import type { Scenario } from '../scenario.js';
 import type { ProcessSpec, SchemaFile } from '../setup.js';
 import { expandedSteps } from './expanded-steps.js';
-import { joinInstances, splitInstances } from './instance-entries.js';
+import { joinInstances, overrideKeys, splitInstances } from './instance-entries.js';
 import { type InstanceCounts, nameExtraInstances } from './instances.js';
 import { assignPartitions, type Partitioning, spreadRecords } from './partitioning.js';
 import type { Schedule } from './schedule.js';
@@ -196,9 +196,8 @@ function readableSql(sql: string, files: readonly SchemaFile[]): string {
 }
 
 function overrideEntries(entries: YAMLMap, changes: YAMLMap): void {
-  for (const change of changes.items as Pair<Node, Node>[]) {
-    for (const part of asMap(change.value).items) asMap(entries.get(change.key)).set(part.key, part.value);
-  }
+  for (const change of changes.items as Pair<Node, Node>[])
+    overrideKeys(asMap(entries.get(change.key)), asMap(change.value));
 }
 
 function setProcesses(

@@ -140,6 +140,11 @@ const customInvariant = mapping({
 
 const invariants = list(orDataInvariant(scalarOr({ ...text, schema: { enum: INVARIANTS } }, customInvariant)));
 
+const branchSettings = {
+  consumer: optional(described('Consumer settings to add or change in this branch.', config)),
+  producer: optional(described('Producer settings to add or change in this branch.', config)),
+};
+
 export const branch = mapping({
   title: optional(localText),
   'always-shown': optional(trueOrFalse),
@@ -151,14 +156,20 @@ export const branch = mapping({
   ),
   processes: optional(
     described(
-      'Overrides the "code" of a process in this branch.',
-      entries(name, mapping({ code: required(described('The lines that the program runs in this branch.', text)) })),
+      'Overrides the "code" or the Kafka settings of a process in this branch.',
+      entries(
+        name,
+        mapping({
+          code: optional(described('The lines that the program runs in this branch.', text)),
+          ...branchSettings,
+        }),
+      ),
     ),
   ),
   actors: optional(
     described(
-      'Overrides the "listing" of an actor in this branch.',
-      entries(actorName, mapping({ listing: required(text) })),
+      'Overrides the "listing" or the Kafka settings of an actor in this branch.',
+      entries(actorName, mapping({ listing: optional(text), ...branchSettings })),
     ),
   ),
   groups: optional(entries(name, mapping(groupStart))),

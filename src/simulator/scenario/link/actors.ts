@@ -3,7 +3,7 @@ import type { Located } from '../../../common/yaml/reader.js';
 import { eachName } from '../../../common/yaml/template.js';
 import { topicsOf } from '../../trace/world-event.js';
 import type { ParsedProcess } from '../grammar/process.js';
-import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import type { ActorSpec, ConfigValues, ConsumerSpec } from '../setup.js';
 import { readCode } from './code.js';
 import { allowsSessionTimeout, linkConfig } from './config.js';
@@ -30,7 +30,7 @@ export function checkFormerNames({ actors = [] }: ParsedScenario, symbols: Symbo
   }
 }
 
-function linkActor({ name, value }: ParsedActor, symbols: SymbolTable): ActorSpec | undefined {
+export function linkActor({ name, value }: ParsedActor, symbols: SymbolTable): ActorSpec | undefined {
   const { reader } = symbols;
   checkReserved(name, symbols);
   const defaultSession = '';
@@ -73,21 +73,6 @@ function linkListing(
   { reader }: SymbolTable,
 ): Pick<ActorSpec, 'listing'> {
   return text && readCode(text, consumer ? 'handler' : 'poller', reader) ? { listing: text.value } : {};
-}
-
-/** Returns all actors, with the listings that a branch gives to some of them. */
-export function overrideListings(
-  overrides: NonNullable<ParsedBranch['actors']>,
-  { actors = [] }: ParsedScenario,
-  symbols: SymbolTable,
-): ActorSpec[] {
-  const names = actors.map(({ name }) => name.value);
-  for (const { name } of overrides)
-    if (!names.includes(name.value)) symbols.reader.unknownName('process-or-actor', name, names);
-  return symbols.actors.map((spec) => {
-    const text = overrides.find(({ name }) => name.value === spec.name)?.value.listing;
-    return text ? { ...spec, ...linkListing(text, spec.consumer, symbols) } : spec;
-  });
 }
 
 type ParsedConsumer = Pick<ParsedProcess, 'partitions' | 'subscribe' | 'discover-partitions' | 'consumer'> & {

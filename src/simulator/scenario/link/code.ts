@@ -13,7 +13,6 @@ import {
 } from '../../programs/written/code.js';
 import { codeTexts } from '../../programs/written/code-texts.js';
 import type { ParsedProcess } from '../grammar/process.js';
-import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import type { SymbolTable } from './symbol-table.js';
 
@@ -53,29 +52,6 @@ export function linkCode(text: Located<string>, process: ParsedProcess, symbols:
     else reportLine(text, line, codeTexts.unknownTopic(explicitTopic, topics.join(', ') || '-'), reader);
   }
   return { sendsTo: [...sendsTo], codeLines: locateLines(text, reader).map(({ start }) => reader.lineAt(start)) };
-}
-
-/** Returns all processes, with the code that a branch gives to some of them. */
-export function overrideCode(
-  { processes: parsed = [] }: ParsedScenario,
-  overrides: NonNullable<ParsedBranch['processes']>,
-  symbols: SymbolTable,
-): ProcessSpec[] {
-  const processesWithCode = symbols.processes
-    .filter(({ programOptions }) => 'code' in programOptions)
-    .map(({ name }) => name);
-  for (const { name } of overrides)
-    if (!processesWithCode.includes(name.value)) symbols.reader.unknownName('process', name, processesWithCode);
-  return symbols.processes.map((spec) => {
-    const code = overrides.find(({ name }) => name.value === spec.name)?.value.code;
-    const process = parsed.find(({ name }) => name.value === spec.name)?.value;
-    if (!code || !process || !processesWithCode.includes(spec.name)) return spec;
-    return {
-      ...spec,
-      ...linkCode(code, process, symbols),
-      programOptions: { ...spec.programOptions, code: code.value },
-    };
-  });
 }
 
 const blockHeaderPattern = /^[|>].*/;

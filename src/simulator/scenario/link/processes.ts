@@ -50,7 +50,7 @@ function checkStartValues(
   }
 }
 
-function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: SymbolTable): ProcessSpec | undefined {
+export function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: SymbolTable): ProcessSpec | undefined {
   const { reader } = symbols;
   checkReserved(name, symbols);
   const program = programs.find((candidate) => candidate.name === value.program.value);

@@ -18,9 +18,9 @@ import { constantPayload, type Payload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
 import type { ActorSpec, CustomInvariantSpec, DatabaseSpec, EventSpec } from '../setup.js';
 import { defaultVariantName } from '../variants.js';
-import { checkFormerNames, linkActors, overrideListings } from './actors.js';
+import { checkFormerNames, linkActors } from './actors.js';
+import { overrideActors, overrideProcesses } from './branch-overrides.js';
 import { linkChallenge } from './challenge.js';
-import { overrideCode } from './code.js';
 import { linkConfig } from './config.js';
 import { linkDataInvariant } from './data-invariants.js';
 import { linkDatabases, type ReadFile } from './databases.js';
@@ -126,8 +126,10 @@ export class Linker {
     const sharedDatabases = symbols.databases;
     const databases = branch.databases && this.#overrideSchemas(parsed, branch.databases);
     const sharedProcesses = symbols.processes;
-    if (branch.processes) symbols.processes = overrideCode(parsed, branch.processes, symbols);
-    const { processes } = symbols;
+    if (branch.processes) symbols.processes = overrideProcesses(parsed, branch.processes, symbols);
+    const sharedActors = symbols.actors;
+    if (branch.actors) symbols.actors = overrideActors(parsed, branch.actors, symbols);
+    const { processes, actors } = symbols;
     const groups = overrideGroups(branch.groups ?? [], symbols);
     const invariants = this.#linkInvariants([...(parsed.invariants ?? []), ...(branch.invariants ?? [])]);
     const waitsForWork = invariants.customInvariants.some(({ when }) => when === 'eventually');
@@ -139,13 +141,14 @@ export class Linker {
     const linkedEnd = end ? linkState(end, symbols) : emptyStateExpectation;
     symbols.databases = sharedDatabases;
     symbols.processes = sharedProcesses;
+    symbols.actors = sharedActors;
     return {
       name,
       title: branch.title ? toLocalText(branch.title) : null,
       ...(branch['always-shown']?.value && { isAlwaysShown: true }),
       ...(databases && { databases }),
       ...(branch.processes && { processes }),
-      ...(branch.actors && { actors: overrideListings(branch.actors, parsed, symbols) }),
+      ...(branch.actors && { actors }),
       groups,
       ...invariants,
       ...(recoveryMilliseconds !== null && { recoveryMilliseconds }),

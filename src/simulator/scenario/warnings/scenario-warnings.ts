@@ -5,7 +5,7 @@ import type { ParsedScenario } from '../grammar/scenario.js';
 import type { ParsedStep } from '../grammar/step.js';
 import { constantPayload } from '../grammar/values.js';
 import { findByName } from '../link/symbol-table.js';
-import type { BranchSpec, Scenario, Step } from '../scenario.js';
+import { type BranchSpec, type Scenario, type Step, withBranchCode } from '../scenario.js';
 import { branchInVariant } from '../variants.js';
 import { warnOfIdleCleaner, warnOfTransactionOrder } from './kafka-warnings.js';
 import { warnOfKeylessOutbox } from './keyless-outbox.js';
@@ -21,8 +21,10 @@ export function addWarnings(scenario: Scenario, { parsed, variants }: ExpandedSc
     ...branchSteps(scenario, parsed),
     ...variants.flatMap((variant) => branchSteps(scenario, variant.parsed, variant.name.value)),
   ];
-  for (const steps of branches) addStepWarnings(steps, scenario.processes, reader);
-  for (const steps of branches) warnOfTransactionOrder(steps, scenario, reader);
+  // `branches` repeats the scenario's branches for each variant.
+  const setupOf = (index: number) => withBranchCode(scenario, scenario.branches[index % scenario.branches.length]);
+  for (const [index, steps] of branches.entries()) addStepWarnings(steps, setupOf(index).processes, reader);
+  for (const [index, steps] of branches.entries()) warnOfTransactionOrder(steps, setupOf(index), reader);
   warnOfIdleCleaner(scenario, parsed, reader);
   const initial = initialSends(scenario.topics, parsed, reader);
   for (const steps of branches) {

@@ -1,0 +1,99 @@
+// Links a process or an actor again, with the keys that a branch overrides.
+
+import type { Entry } from '../../../common/yaml/collections.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { type ParsedProcess, ruleByProgram } from '../grammar/process.js';
+import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
+import type { ActorSpec, ProcessSpec } from '../setup.js';
+import { linkActor } from './actors.js';
+import { linkProcess } from './processes.js';
+import type { SymbolTable } from './symbol-table.js';
+
+type ProcessOverride = NonNullable<ParsedBranch['processes']>[number];
+type KafkaSettings = Pick<ParsedProcess, 'consumer' | 'producer'>;
+type Settings = Entry<Located<string>>[];
+
+const processKeys = ['code', 'consumer', 'producer'] as const;
+const actorKeys = ['listing', 'consumer', 'producer'] as const;
+
+/** Returns all processes. If several overrides name one process, the later ones take precedence. */
+export function overrideProcesses(
+  { processes: declared = [] }: ParsedScenario,
+  overrides: readonly ProcessOverride[],
+  symbols: SymbolTable,
+): ProcessSpec[] {
+  const validOverrides = overrides.filter((override) => checkProcessOverride(override, symbols));
+  return symbols.processes.map((spec) => {
+    const entry = declared.find(({ name }) => name.value === spec.name);
+    const changes = validOverrides.filter(({ name }) => name.value === spec.name);
+    if (!entry || changes.length === 0) return spec;
+    return linkProcess({ ...entry, value: changes.reduce(applyProcessOverride, entry.value) }, symbols) ?? spec;
+  });
+}
+
+function checkProcessOverride({ name, value }: ProcessOverride, { processes, reader }: SymbolTable): boolean {
+  const candidates = value.code ? processes.filter(({ programOptions }) => 'code' in programOptions) : processes;
+  const spec = candidates.find((candidate) => candidate.name === name.value);
+  if (!spec) {
+    reader.unknownName(
+      'process',
+      name,
+      candidates.map((candidate) => candidate.name),
+    );
+    return false;
+  }
+  const programKeys = ruleByProgram.get(spec.program)?.fields ?? {};
+  const known = processKeys.filter((key) => key in programKeys);
+  const unknownKey = processKeys.find((key) => value[key] && !known.includes(key));
+  if (unknownKey) reader.report('unknown-key', value.span, { key: unknownKey, step: false, nearest: [], known });
+  else requireAnyKey(name, value, known, reader);
+  return !unknownKey;
+}
+
+function applyProcessOverride(process: ParsedProcess, { value }: ProcessOverride): ParsedProcess {
+  const { code } = value;
+  const programOptions = process.programOptions.map((option) =>
+    code && option.name.value === 'code' ? { ...option, value: code } : option,
+  );
+  return { ...process, ...mergeKafkaSettings(process, value), programOptions };
+}
+
+/** Returns all actors. */
+export function overrideActors(
+  { actors: declared = [] }: ParsedScenario,
+  overrides: NonNullable<ParsedBranch['actors']>,
+  symbols: SymbolTable,
+): ActorSpec[] {
+  const names = declared.map(({ name }) => name.value);
+  for (const { name, value } of overrides) {
+    if (names.includes(name.value)) requireAnyKey(name, value, actorKeys, symbols.reader);
+    else symbols.reader.unknownName('process-or-actor', name, names);
+  }
+  return symbols.actors.map((spec) => {
+    const entry = declared.find(({ name }) => name.value === spec.name);
+    const change = overrides.find(({ name }) => name.value === spec.name)?.value;
+    if (!entry || !change) return spec;
+    const listing = change.listing ?? entry.value.listing;
+    const value = { ...entry.value, ...mergeKafkaSettings(entry.value, change), listing };
+    return linkActor({ ...entry, value }, symbols) ?? spec;
+  });
+}
+
+function requireAnyKey(name: Located<string>, override: object, keys: readonly string[], reader: Reader): void {
+  const hasKey = Object.entries(override).some(([key, value]) => keys.includes(key) && value !== undefined);
+  if (!hasKey) reader.report('missing-key', name.span, { keys });
+}
+
+function mergeKafkaSettings(declared: KafkaSettings, changes: KafkaSettings) {
+  return {
+    consumer: mergeSettings(declared.consumer, changes.consumer),
+    producer: mergeSettings(declared.producer, changes.producer),
+  };
+}
+
+/** The changes come first, because a conflict between settings is reported at the first one. */
+function mergeSettings(declared: Settings | undefined, changes: Settings | undefined): Settings | undefined {
+  if (!changes) return declared;
+  const changedNames = changes.map(({ name }) => name.value);
+  return [...changes, ...(declared ?? []).filter(({ name }) => !changedNames.includes(name.value))];
+}
