@@ -291,6 +291,8 @@ export interface DatabaseServer {
   relocateTransactionIds?(): void;
   /** Takes no snapshot, and changes no session. */
   inspect(sessions: readonly InspectedSession[]): Promise<Inspection>;
+  /** Transactions may be open, unless one has restarted a sequence. Embedded engine only. */
+  readSequences?(): Promise<SavedState['sequences']>;
   save(): Promise<SavedState>;
   /** Rolls back every open transaction, clears all session state, and restores a state from {@link save}. */
   restore(state: SavedState): Promise<void>;

@@ -231,6 +231,10 @@ export class Instance {
     Object.assign(this.#limits, limits);
   }
 
+  readSequences(): SavedState['sequences'] {
+    return this.#savedRows.readSequences();
+  }
+
   save(): SavedState {
     for (const database of this.#databases.keys()) this.#checkReadable(database);
     return { ...this.#savedRows.save(this.#ids.relocated), numbers: this.#ids.save() };

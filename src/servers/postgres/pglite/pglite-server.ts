@@ -156,6 +156,10 @@ export class PgliteServer implements DatabaseServer {
     return { ...facts, serializable: { ...serializable, transactions } };
   }
 
+  readSequences(): Promise<SavedState['sequences']> {
+    return this.#request('readSequences');
+  }
+
   save(): Promise<SavedState> {
     return this.#request('save');
   }

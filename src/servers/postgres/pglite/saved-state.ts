@@ -58,14 +58,9 @@ export class SavedRows {
     const tables = [...this.databases].flatMap(([database, { tables }]) =>
       tables.map(({ name, source }) => ({ database, table: name, source })),
     );
-    const sequenceNames = [
-      ...[...this.databases.values()].flatMap(({ schemas }) => this.#listSequences(schemas.all)),
-      'inbox_sim.uuid',
-    ];
-    const results = this.admin.runInternalBatch([
-      ...tables.map(({ source }) => `SELECT ${rowTextSql('t')} FROM ${source} t`),
-      ...sequenceNames.map((name) => `SELECT last_value, is_called FROM ${name}`),
-    ]);
+    const results = this.admin.runInternalBatch(
+      tables.map(({ source }) => `SELECT ${rowTextSql('t')} FROM ${source} t`),
+    );
     for (const database of this.databases.keys()) {
       if (!this.#versions.has(database)) this.#versions.set(database, ++this.#lastVersion);
     }
@@ -76,13 +71,22 @@ export class SavedRows {
         table,
         rows: present(results[index], 'rows').rows.map(([row]) => toStable(present(row, 'row'))),
       })),
-      sequences: sequenceNames.map((name, index) => {
-        const [lastValue, called] = present(results[tables.length + index]?.rows[0], 'state');
-        return { name, lastValue: present(lastValue, 'last value'), called: called === 't' };
-      }),
+      sequences: this.readSequences(),
       // A restore relocates the ids, so it must rewrite every database.
       ...(ids ? { nextTransactionId: ids.next } : { versions: Object.fromEntries(this.#versions) }),
     };
+  }
+
+  readSequences(): SavedState['sequences'] {
+    const names = [
+      ...[...this.databases.values()].flatMap(({ schemas }) => this.#listSequences(schemas.all)),
+      'inbox_sim.uuid',
+    ];
+    const results = this.admin.runInternalBatch(names.map((name) => `SELECT last_value, is_called FROM ${name}`));
+    return names.map((name, index) => {
+      const [lastValue, called] = present(results[index]?.rows[0], 'state');
+      return { name, lastValue: present(lastValue, 'last value'), called: called === 't' };
+    });
   }
 
   /** Triggers and foreign keys are disabled during a restore: the rows have already passed them. */

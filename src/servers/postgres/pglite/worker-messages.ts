@@ -36,6 +36,7 @@ export type WorkerMethod =
   | 'setLimits'
   | 'relocateTransactionIds'
   | 'inspect'
+  | 'readSequences'
   | 'save'
   | 'restore'
   | 'reset';

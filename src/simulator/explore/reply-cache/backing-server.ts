@@ -195,7 +195,18 @@ export class BackingServer {
     const isEmpty = report !== undefined && !report.hidden && !report.holdsLocks && !report.keepsSnapshot;
     const holdsNothing = isEmpty && this.#mayHoldNothing(query, reply);
     if (holdsNothing) await this.#sessionOf(query).rollback();
-    return { reply, deliveries, uncommitted, holdsNothing, ...effects };
+    const sequences = effects.usesCounter || reply.resumed.length > 0 ? await this.#readSequences() : null;
+    return { reply, deliveries, uncommitted, holdsNothing, sequences, ...effects };
+  }
+
+  /**
+   * Null if the values do not matter, or do not describe the sequences: TRUNCATE can restart one within a transaction,
+   * and earlier calls decide whether `nextval()` takes a transaction id.
+   */
+  async #readSequences(): Promise<string | null> {
+    const { locksTables, transactionIds } = this.traits;
+    if (!this.hasCounters || locksTables || transactionIds || !this.server.readSequences) return null;
+    return JSON.stringify(await this.server.readSequences());
   }
 
   #takeDeliveries(): QueryResult['deliveries'] {

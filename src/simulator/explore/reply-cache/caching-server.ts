@@ -284,7 +284,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       sessions: new Map(),
       conflicts: null,
       history: null,
-      counterUses: [],
+      counters: JSON.stringify(saved.sequences),
       nextTransactionId: saved.nextTransactionId ?? 0,
       writeLog: this.#backing.traits.transactionIds === 'history' ? [] : null,
     });

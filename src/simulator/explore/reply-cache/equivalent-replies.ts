@@ -94,7 +94,7 @@ function anonymizeState(state: ServerState): AnonymousKey {
 
 /** An aborted transaction matters only if a later event of the history belongs to it, or if it holds back notifications. */
 function anonymizeModel(state: ServerState, { keepsAborted }: { readonly keepsAborted: boolean }): AnonymousKey {
-  const { rowsId, waiting, conflicts, counterUses, baseline, nextTransactionId, writeLog } = state;
+  const { rowsId, waiting, conflicts, counters, nextTransactionId, writeLog } = state;
   const open = state.open.filter(({ isAborted, session }) => keepsAborted || !isAborted || isListening(state, session));
   const sessions = [...new Set([...open.map(({ session }) => session), ...waiting])];
   const parts = [
@@ -105,7 +105,7 @@ function anonymizeModel(state: ServerState, { keepsAborted }: { readonly keepsAb
       conflicts.description,
     ],
     waiting.map((session) => sessions.indexOf(session)),
-    [counterUses, baseline.saved.sequences, nextTransactionId, writeLog],
+    [counters, nextTransactionId, writeLog],
     sessions.map(databaseOfKey),
   ];
   return withSessionStates({ text: JSON.stringify(parts), sessions }, state);

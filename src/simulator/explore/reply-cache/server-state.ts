@@ -178,6 +178,8 @@ export interface QueryResult {
   readonly uncommitted: readonly (readonly RowChange[])[];
   /** Whether it may have advanced a counter, such as a sequence. */
   readonly usesCounter: boolean;
+  /** The JSON of all sequences afterwards; null if they were not read. */
+  readonly sequences: string | null;
   /** The number of transaction ids that it used up; 0 if no SQL reads them. */
   readonly usedIds: number;
   /** The custom settings that it may have defined for its transaction. */
@@ -240,8 +242,8 @@ export interface ServerState {
   readonly conflicts: Conflicts | null;
   /** Null if the other fields describe the state. */
   readonly history: History | null;
-  /** Statements since the baseline that may have advanced a counter, such as a sequence, in order. */
-  readonly counterUses: readonly string[];
+  /** The JSON of all sequences when they were last read, followed by the statements that may have advanced one since. */
+  readonly counters: string;
   /** 0 if no SQL reads transaction ids. */
   readonly nextTransactionId: number;
   /**

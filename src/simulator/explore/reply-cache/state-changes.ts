@@ -54,7 +54,7 @@ export function withBaseline(state: NewState, baseline: NewState['baseline']): N
       }),
     ),
   );
-  return { ...state, baseline: { ...baseline, queriesSince }, counterUses: [] };
+  return { ...state, baseline: { ...baseline, queriesSince }, counters: JSON.stringify(baseline.saved.sequences) };
 }
 
 export function stateAfter(before: ServerState, query: Query, result: QueryResult): NewState {
@@ -66,7 +66,7 @@ export function stateAfter(before: ServerState, query: Query, result: QueryResul
   for (const [index, resumed] of reply.resumed.entries()) change.resume(resumed, query, resumedWrites[index]);
   const { rows, open, waiting } = change;
   const modeledState = { open, sessions: change.sessionsAfter(query), conflicts: change.conflictsAfter() };
-  const counterUse = result.usesCounter ? [JSON.stringify([query.text, query.parameters])] : [];
+  const counterUse = result.usesCounter ? JSON.stringify([query.text, query.parameters]) : '';
   const { saved, queriesSince, contendedQueries } = before.baseline;
   const isContended = before.waiting.length > 0 || waiting.length > 0;
   return {
@@ -79,7 +79,7 @@ export function stateAfter(before: ServerState, query: Query, result: QueryResul
     rows,
     waiting,
     history: historyAfter(before, query, modeledState),
-    counterUses: [...before.counterUses, ...counterUse],
+    counters: result.sequences ?? before.counters + counterUse,
     nextTransactionId: before.nextTransactionId + result.usedIds,
     writeLog: writeLogAfter(before, query, result),
   };
@@ -207,11 +207,14 @@ class StateChange {
     const { answer, changes } = outcome;
     const { takesSnapshot, isLoneLockCall } = effectsOf(kind === 'execute' ? text : '');
     const commitsSeen = snapshot?.isTaken === false ? snapshot.commits.length : null;
-    const { nextTransactionId, open } = this.before;
+    const { nextTransactionId, open, counters } = this.before;
+    const { sequences } = this.result;
+    // A statement may keep a value that no reply or row shows yet, as when it waits.
+    const drawnFrom = sequences === null || sequences === counters ? null : counters;
     // A snapshot that outlasts this query tells which ids were in use when it was taken.
     const keepsNewSnapshot = snapshot?.isTaken === false || answer.kind === 'blocked';
     const idsSeen = keepsNewSnapshot ? [nextTransactionId, open.flatMap(({ ids }) => ids)] : null;
-    const inputs = [kind, text, parameters, begin, clock, context, commitsSeen, idsSeen];
+    const inputs = [kind, text, parameters, begin, clock, context, commitsSeen, idsSeen, drawnFrom];
     const statement = {
       text: JSON.stringify([...inputs, observablePart(answer)]),
       blockedBy: answer.kind === 'blocked' ? answer.by.toSorted() : [],

@@ -9,7 +9,7 @@ import type { NewState, OpenTransaction, Reply } from './server-state.js';
  * matters only within a database.
  */
 export function serverStateKey(state: NewState, hasCounters: boolean): string {
-  const { baseline, rows, open, waiting, history, conflicts, counterUses, nextTransactionId, writeLog } = state;
+  const { rows, open, waiting, history, conflicts, nextTransactionId, writeLog } = state;
   const sessions = [...state.sessions].sort(([one], [other]) => compareStrings(one, other));
   if (history) {
     const aborted = open.filter(({ isAborted }) => isAborted).map(({ session }) => session);
@@ -24,7 +24,7 @@ export function serverStateKey(state: NewState, hasCounters: boolean): string {
     snapshot,
     ids,
   ]);
-  const counters = hasCounters ? [baseline.saved.sequences, counterUses, nextTransactionId, writeLog] : null;
+  const counters = hasCounters ? [state.counters, nextTransactionId, writeLog] : null;
   return JSON.stringify([[...rows], transactions, waiting, sessions, conflicts, counters]);
 }
 

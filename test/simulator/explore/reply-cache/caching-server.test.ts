@@ -49,6 +49,27 @@ describe('the reply cache', () => {
     },
   );
 
+  it('merges states with the same sequence values, whichever statements led to them', async () => {
+    const caching = new CachingServer(asked);
+    const stateAfter = async (steps: readonly (readonly [session: number, text: string])[]) => {
+      await caching.reset();
+      const database = await caching.createDatabase('d', 'CREATE TABLE a (n int); CREATE TABLE b (id serial)');
+      const sessions = [database.session('S0'), database.session('S1')];
+      for (const [index, text] of steps) await sessions[index]!.execute(text);
+      return caching.state;
+    };
+    const open = [
+      [0, 'BEGIN'],
+      [0, 'INSERT INTO a VALUES (1)'],
+    ] as const;
+    const commit = [1, 'INSERT INTO b DEFAULT VALUES'] as const;
+    const skipValue = [1, "SELECT nextval('b_id_seq')"] as const;
+    const commitFirst = await stateAfter([commit, ...open]);
+    const others = [await stateAfter([...open, commit]), await stateAfter([...open, commit, skipValue])];
+    remembered.release();
+    expect(others.map((state) => state === commitFirst)).toEqual([true, false]);
+  });
+
   it('still works after other code has used the server', async () => {
     const schedule: Schedule = [
       { session: 0, text: 'BEGIN' },
