@@ -112,7 +112,7 @@ export function explainSearch(search: Exploration, states: readonly State[], sce
   const [refusal] = search.refused.keys();
   if (refusal) {
     const place = findLine(({ pruned, to }) => pruned && !to);
-    return undecided(texts.refused(refusal), place && { ...place, isBusiest: false });
+    return undecided(texts.refused(EngineRefusal.fromKey(refusal).reason), place && { ...place, isBusiest: false });
   }
   const [invariant] = search.ends.flatMap(({ violated }) => violated);
   if (invariant) return undecided(texts.unconfirmed(invariant), findLine());

@@ -73,7 +73,19 @@ export class EngineRefusal extends Error {
   ) {
     super(`${reason}: ${sessions.join(', ')}`);
   }
+
+  get key(): RefusalKey {
+    return `[${JSON.stringify(this.reason)},${JSON.stringify(this.sessions)}]`;
+  }
+
+  static fromKey(key: RefusalKey): EngineRefusal {
+    const [reason, sessions] = JSON.parse(key);
+    return new EngineRefusal(reason, sessions);
+  }
 }
+
+/** A refusal with its details, as a JSON array. A search caches and counts refusals in this form. */
+export type RefusalKey = `[${string}]`;
 
 /**
  * A limit was exceeded. After a time or memory limit, every call fails with the same error until the next reset. After
@@ -217,6 +229,8 @@ export interface SavedState {
   readonly sequences: readonly { readonly name: string; readonly lastValue: string; readonly called: boolean }[];
   /** The stable numbers assigned to transaction ids and OIDs so far. */
   readonly numbers: { readonly [kind: string]: readonly (readonly [id: string, number: string])[] };
+  /** Present if transaction ids are relocated. */
+  readonly nextTransactionId?: number;
 }
 
 /** What a session has in the server, beyond the rows that it changed. */
@@ -247,6 +261,8 @@ export interface Inspection<Named = Session> {
     /** Their conflicts and their order. It refers to the list by index, and has no real id. */
     readonly description: string;
   } | null;
+  /** Present if transaction ids are relocated. */
+  readonly nextTransactionId?: number;
 }
 
 export interface InspectedSession<Named = Session> {
@@ -268,8 +284,15 @@ export interface DatabaseServer {
    * cost of preparing for it, and a wait is an {@link EngineBroken}.
    */
   allowWaits?(isAllowed: boolean): void;
+  /**
+   * Until the next reset, makes transaction ids repeat after {@link restore}, in replies and in parameters. They are
+   * then not renumbered. Call it before the first database is created. Embedded engine only.
+   */
+  relocateTransactionIds?(): void;
   /** Takes no snapshot, and changes no session. */
   inspect(sessions: readonly InspectedSession[]): Promise<Inspection>;
+  /** Transactions may be open, unless one has restarted a sequence. Embedded engine only. */
+  readSequences?(): Promise<SavedState['sequences']>;
   save(): Promise<SavedState>;
   /** Rolls back every open transaction, clears all session state, and restores a state from {@link save}. */
   restore(state: SavedState): Promise<void>;

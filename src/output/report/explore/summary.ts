@@ -2,6 +2,7 @@ import { limits } from '../../../common/base/limits.js';
 import { SHUTDOWN } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { EngineRefusal } from '../../../servers/postgres/database.js';
 import { exercisedNothing } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { isUnsupported } from '../../../simulator/explore/free-run/script.js';
@@ -9,6 +10,7 @@ import { programFailed } from '../../../simulator/explore/stateless/stateless-se
 import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
 import type { Step } from '../../../simulator/scenario/scenario.js';
 import type { Wording } from '../../wording/wordings.js';
+import { refusalSentence } from '../errors/failures.js';
 import { stepText } from '../listing/step-text.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { isGuaranteed, violatedInSchedules, violatedInvariants, violatedOnlyAsWritten } from './verdict.js';
@@ -127,6 +129,7 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     const headline = hasActorFault && expected !== 'breaks' ? outcome.violatedByActorFault : result;
     return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : []), ...exitNote];
   }
+  if (exploration.refused.size > 0) return [outcome.refused];
   const { coverage } = exploration;
   const whyIncomplete = exploration.hitStateLimit ? outcome.tooManyStates : outcome.incomplete;
   const budgetHint = complete ? [] : [whyIncomplete];
@@ -271,7 +274,8 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   if (hitStateLimit) sentences.push(texts.stateLimitReached(formatCount(limits.explore.states, language)));
   if (complete && hasFaults && untriggeredFaults.length > 0)
     sentences.push(texts.inapplicableFaults(untriggeredFaults.join(', ')));
-  if (refused.size > 0) sentences.push(texts.refused(refusedCount, [...refused.keys()]));
+  const refusals = [...refused.keys()].map((key) => refusalSentence({ refusal: EngineRefusal.fromKey(key) }, wording));
+  if (refused.size > 0) sentences.push(texts.refused(refusedCount, refusals));
   if (exploration.skipsInnerRaces) sentences.push(texts.innerRaces);
   if (exploration.endless > 0) sentences.push(texts.endless(exploration.endless));
   if (unavoidable.schedules > 0n) sentences.push(texts.unavoidableIn(format(unavoidable.schedules)));

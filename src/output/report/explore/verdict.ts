@@ -11,7 +11,8 @@ export function evaluateExploration(exploration: Exploration): ExplorationVerdic
   const { ends, expected, coverage } = exploration;
   const hasViolation = violatedInvariants(exploration).length > 0;
   const testedNothing = ends.length === 0 || exercisedNothing(coverage) || coverage.ranNoWrite;
-  if (!hasViolation && (testedNothing || exploration.stateless?.divergence)) return 'inconclusive';
+  const hasUnknownEnds = exploration.refused.size > 0 || Boolean(exploration.stateless?.divergence);
+  if (!hasViolation && (testedNothing || hasUnknownEnds)) return 'inconclusive';
   if (expected === null) return 'as-expected';
   if (expected === 'breaks') return hasViolation ? 'as-expected' : 'not-as-expected';
   const hasUndeclared = violatedOnlyAsWritten(exploration).some(({ isDeclared }) => !isDeclared);

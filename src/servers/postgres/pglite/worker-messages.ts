@@ -34,7 +34,9 @@ export type WorkerMethod =
   | 'setClock'
   | 'allowWaits'
   | 'setLimits'
+  | 'relocateTransactionIds'
   | 'inspect'
+  | 'readSequences'
   | 'save'
   | 'restore'
   | 'reset';

@@ -7,6 +7,7 @@ import type { Instant } from '../../../common/base/time.js';
 import type { RowChange, SqlValue } from '../../../common/model/sql.js';
 import type {
   EngineRefusal,
+  RefusalKey,
   SavedState,
   SessionFacts,
   SessionResult,
@@ -27,6 +28,8 @@ export interface SqlTraits {
   readonly generatesValues?: boolean;
   /** Whether the committed rows and the clock determine the result of each invariant query. */
   readonly checksOnlyRows?: boolean;
+  /** Whether SQL may read transaction ids. With `history`, it may also read the status of one, or a row's `xmin`. */
+  readonly transactionIds?: 'values' | 'history';
 }
 
 export interface CachedReply {
@@ -68,7 +71,7 @@ export interface StateTracker {
   /** The queries since the last call; null turns the transition cache off. */
   takeQueries(): readonly Query[] | null;
   /** The cached reply or refusal; null on a miss. */
-  cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
+  cachedReply(state: number, query: Query): CachedReply | RefusalKey | null;
   /** Runs each query in its state and caches the reply. */
   loadReplies(pending: readonly PendingQuery[]): Promise<void>;
   /** Call this before the first query. */
@@ -175,6 +178,10 @@ export interface QueryResult {
   readonly uncommitted: readonly (readonly RowChange[])[];
   /** Whether it may have advanced a counter, such as a sequence. */
   readonly usesCounter: boolean;
+  /** The JSON of all sequences afterwards; null if they were not read. */
+  readonly sequences: string | null;
+  /** The number of transaction ids that it used up; 0 if no SQL reads them. */
+  readonly usedIds: number;
   /** The custom settings that it may have defined for its transaction. */
   readonly localSettings: readonly string[];
   /** The query's session unless it was closed, and each session that was waiting. */
@@ -204,6 +211,8 @@ export interface OpenTransaction {
   readonly database: string;
   readonly statements: readonly ExecutedStatement[];
   readonly firstQuery: Query;
+  /** The transaction ids that were assigned during its statements; empty if no SQL reads them. */
+  readonly ids: readonly number[];
   readonly hasSavepoint: boolean;
   readonly mayNotify: boolean;
   /** Null at READ COMMITTED. */
@@ -233,8 +242,15 @@ export interface ServerState {
   readonly conflicts: Conflicts | null;
   /** Null if the other fields describe the state. */
   readonly history: History | null;
-  /** Statements since the baseline that may have advanced a counter, such as a sequence, in order. */
-  readonly counterUses: readonly string[];
+  /** The JSON of all sequences when they were last read, followed by the statements that may have advanced one since. */
+  readonly counters: string;
+  /** 0 if no SQL reads transaction ids. */
+  readonly nextTransactionId: number;
+  /**
+   * Every query of a transaction with an id, in order; null unless SQL reads the history of transactions. A restore
+   * loses that history, so such a state is always reached from the initial one.
+   */
+  readonly writeLog: readonly string[] | null;
   /** The cache entries of this state, by query. */
   readonly replies: Map<string, CacheEntry>;
   /** Cached table contents, by database. */

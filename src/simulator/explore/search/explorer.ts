@@ -163,7 +163,7 @@ export class Explorer {
       this.space.recordVerdict(state, { violated, unavoidable, exercised, recovery });
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
-      this.space.recordVerdict(state, error.reason);
+      this.space.recordVerdict(state, error.key);
     }
   }
 }
@@ -175,7 +175,7 @@ async function tryMove(run: FreeRun, move: Move): Promise<MoveResult | MoveFailu
     return await run.take(move);
   } catch (error) {
     if (error instanceof StepNotReady) return 'impossible';
-    if (error instanceof EngineRefusal) return error.reason;
+    if (error instanceof EngineRefusal) return error.key;
     throw error;
   }
 }
