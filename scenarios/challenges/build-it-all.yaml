@@ -280,6 +280,8 @@ branches:
     title: { en: Orders of two customers, ru: Заказы двух клиентов }
     steps:
       - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      # The id of the last order lies between those that the relay may be sending.
+      - run: { process: shop, request: { event_id: order-3, customer: Anna, amount: 100 } }
       - do: boris-orders
       - do: deliver
     end:

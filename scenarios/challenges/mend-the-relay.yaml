@@ -158,7 +158,10 @@ branches:
     title: { en: Two customers, ru: Два клиента }
     steps:
       - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      # The id of the last order lies between those that the relay may be sending.
+      - run: { process: shop, request: { event_id: order-3, customer: Anna, amount: 100 } }
       - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
       - run: relay
+      - run: billing
       - run: billing
       - run: billing

@@ -77,6 +77,7 @@ withSlowRows(test, { except: ['inbox-ttl-30m', 'outbox-seq-watermark'] }).each([
   ['cursor-on-serial', 'build-it-all', 'concurrent-orders', noConditions, 'every-order-is-charged'],
   ['key-instead-of-unique', 'build-it-all', 'two-consumers', noConditions, 'never-overcharged'],
   ['optimistic-without-retry', 'build-it-all', 'two-partitions', noConditions, 'every-order-is-charged'],
+  ['range-acknowledge', 'mend-the-relay', 'two-customers', noConditions, 'every-order-is-paid'],
   ['quarantine-first-then-delete', 'get-past-the-bad-order', 'main', noConditions, 'only-bad-orders-are-set-aside'],
 ])('%s loses %s in %s', async (name, id, branch, changes, invariant) => {
   expect(await attackPart(server, id, readSolution(name), [branch], changes)).toMatchObject({

@@ -172,7 +172,7 @@ test('a win claims only the duplicates that the consumer saw', { tags: 'slow' },
 test.each<[string, PartTexts, number]>([
   ['no number', {}, 25],
   ['a limit in the code', keepingLast(500), 501],
-  ['a limit beyond the longest backlog', keepingLast(1001), 25],
+  ['a limit beyond the longest backlog', keepingLast(4096), 1000],
   ['a column length and a default', billing([debit], 'CREATE TABLE t (id varchar(255), n int DEFAULT 900);'), 25],
   [
     'a limit in a function',

@@ -76,8 +76,8 @@ async function runReplay(script: ReplayScript, { situation }: SingleRun, server:
 }
 
 /**
- * A consumer that remembers only its last N events has N in its code or in a function. A number that means something
- * else only makes the run longer.
+ * A consumer with room for only N events has N in its code or in a function. It may forget one long before it is full, as
+ * a hash table does. A number that means something else only makes the run longer.
  */
 export function chooseBacklogLength({ processes, databases }: Scenario): number {
   const consumers = processes.filter(({ consumer }) => consumer);
@@ -91,5 +91,5 @@ export function chooseBacklogLength({ processes, databases }: Scenario): number 
   ];
   const numbers = texts.flatMap(tokenize).flatMap(({ text }) => (/^\d+$/.test(text) ? Number(text) : []));
   const { inputs, batchRows } = limits.backlog;
-  return Math.max(inputs, ...numbers.filter((number) => number <= batchRows).map((number) => number + 1));
+  return Math.max(inputs, ...numbers.map((number) => (number <= batchRows ? number + 1 : batchRows)));
 }
