@@ -133,3 +133,11 @@ export const faultTexts: Readonly<Record<FaultKind, FaultTexts>> = {
     }),
   },
 };
+
+export const shutdownTexts: Pick<FaultTexts, 'explanation' | 'example'> = {
+  explanation: {
+    en: 'The process shuts down gracefully before an operation, and closes its Kafka clients. Unlike a crash, this commits the offsets of a consumer with auto-commit, even for a record that is not processed yet. Only "explore" injects this fault. In a scenario, pause the process and restart it.',
+    ru: 'Процесс штатно останавливается перед операцией и закрывает клиенты Kafka. В отличие от падения, консьюмер с автокоммитом при этом коммитит offset, даже если запись ещё не обработана. Этот сбой вносит только "explore". В сценарии поставьте процесс на паузу и перезапустите его.',
+  },
+  example: 'steps:\n  - run: {process: history, until: begin}\n  - restart: history',
+};

@@ -1,6 +1,6 @@
 import { DIAGNOSTIC_CODES, isWarning, SERVICE_CODES } from '../../common/model/diagnostic.js';
-import { FAULT_KINDS } from '../../common/model/fault.js';
-import { faultTexts } from '../../common/model/fault-descriptions.js';
+import { FAULT_KINDS, SHUTDOWN } from '../../common/model/fault.js';
+import { faultTexts, shutdownTexts } from '../../common/model/fault-descriptions.js';
 import { INVARIANTS, OUTCOMES } from '../../common/model/names.js';
 import { REFUSAL_CODES } from '../../common/model/refusal.js';
 import { LANGUAGES, type Language } from '../../common/model/text.js';
@@ -60,6 +60,7 @@ function createTerms(language: Language): readonly Term[] {
     ...FAULT_KINDS.map((name) =>
       basicTerm('fault', name, faultTexts[name].explanation[language], faultTexts[name].example),
     ),
+    basicTerm('fault', SHUTDOWN, shutdownTexts.explanation[language], shutdownTexts.example),
     ...INVARIANTS.map((name): Term => {
       const { explanation, lesson } = invariantTexts(name);
       return {

@@ -25,10 +25,13 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
   const otherBranches = base.scenario.branches.flatMap(({ name }) =>
     name === null || name === base.branch ? [] : name,
   );
+  const hidesViolation = exploration.expected === null && violated.length > 0;
+  const { actorsExitCode } = wording.outcome;
   const onlyUnavoidable = unavoidable.violated.filter((name) => !violated.includes(name));
   return [
     ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, wording)),
     ...writtenTexts(exploration, wording),
+    ...(hidesViolation && actorsExitCode !== '' ? [actorsExitCode] : []),
     ...(onlyUnavoidable.length > 0 ? [wording.unavoidable(onlyUnavoidable.join(', '))] : []),
     ...skippedTexts,
     ...(stateless?.notCompared
@@ -115,8 +118,7 @@ function actorsMissingFaults({ actors, bound }: Exploration): string[] {
 function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wording['exploration']): string[] {
   const { ends, complete, expected, notGuaranteed } = exploration;
   const violated = violatedInvariants(exploration).join(', ');
-  const exitNote = expected === null && outcome.actorsExitCode !== '' ? [outcome.actorsExitCode] : [];
-  if (violated !== '' && violatedInSchedules(exploration).length === 0) return [outcome.violatedAsWritten, ...exitNote];
+  if (violated !== '' && violatedInSchedules(exploration).length === 0) return [outcome.violatedAsWritten];
   if (violated !== '') {
     const hasOnlyCode = exploration.scenario.processes.every(({ program }) => isInlineProgram(program));
     const results = {
@@ -127,7 +129,7 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     const hasActorFault = exploration.counterexample?.schedule.steps.some((step) => 'step' in step && step.faults);
     const hints = exploration.actors.flatMap(({ hints }) => hints.map(({ kind, line }) => hintTexts[kind](line)));
     const headline = hasActorFault && expected !== 'breaks' ? outcome.violatedByActorFault : result;
-    return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : []), ...exitNote];
+    return [headline, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
   }
   if (exploration.refused.size > 0) return [outcome.refused];
   const { coverage } = exploration;
