@@ -18,7 +18,7 @@ import { findSqlTraits } from '../reply-cache/sql-traits.js';
 import { type Description, describeRun } from './description.js';
 import { describeFinalState } from './final-state.js';
 import { type GeneratedRun, runGenerated } from './generated-run.js';
-import { hidesFault, isAdvance, omitsInput } from './shrink-rules.js';
+import { hidesFault, isAdvance, jumpsOverWork, omitsInput } from './shrink-rules.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
 export interface Counterexample extends GeneratedRun {
@@ -76,6 +76,9 @@ export async function shrink(
   const pool = new CachingServerPool(server);
   const serverFor: ServerFor = (scenario) => pool.serverFor(scenario);
   let schedule: Schedule = { steps, without: {} };
+  const firstRun = await loadAndRun(scheduleToYaml(base, schedule), serverFor, setup.time);
+  if (firstRun === 'refused') return null;
+  const original = firstRun && { schedule, run: firstRun.run };
   const triedTexts = new Set<string>();
   const isCounterexample = async (smaller: Schedule) => {
     const text = scheduleToYaml(base, smaller);
@@ -89,11 +92,10 @@ export async function shrink(
       (commitsInDrain(executed.run) || fallsAsleepInDrain(executed.run) || hidesFault(executed.run, smaller))
     )
       return false;
+    if (original && jumpsOverWork(original, { schedule: smaller, run: executed.run })) return false;
     if (hasBuggyVariant) return isCausedByVariant(base, smaller, violation, serverFor);
     return !omitsInput(setup, schedule.steps, smaller.steps, executed.run);
   };
-  const firstRun = await loadAndRun(scheduleToYaml(base, schedule), serverFor, setup.time);
-  if (firstRun === 'refused') return null;
   // In the search, actors and processes recover together. A scenario runs the actors' part first.
   const hasRecoverySteps = steps.some((step) => 'yaml' in step);
   assert(

@@ -77,7 +77,7 @@ export class ScheduleRecorder {
     const operation = [...allOperations, IMPLICIT_COMMIT].find((name) => name === action);
     const uncommittedWrite = run.uncommittedStep(actor);
     if (fault === SHUTDOWN) this.#add({ restart: actor, isShutdown: true });
-    else if (milliseconds) this.#add({ yaml: `advance: ${formatDuration(milliseconds)}` });
+    else if (milliseconds) this.#add({ yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true });
     else if (action === 'step' || action === 'advance') this.#add({ step: present(run.nextStep(actor), 'next step') });
     else if (action === 'restart') this.#add({ restart: actor });
     else if (action === 'redeliver') {

@@ -1,5 +1,6 @@
 // A shorter schedule must show the same bug. These rules reject one that causes the violation by what it leaves out.
 
+import { isProgress } from '../../engine/recovery.js';
 import type { Run } from '../../engine/run.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { findRecoveryStart } from '../../trace/recovery-events.js';
@@ -32,6 +33,29 @@ export function omitsInput(
     findRecoveryStart(run.trace) >= 0 ||
     run.invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated');
   return hasWorkingActor && lacksWork && omitsAny((step) => isAdvance(setup, step));
+}
+
+interface ExecutedSchedule {
+  readonly schedule: Schedule;
+  readonly run: Run;
+}
+
+/** Whether `shorter` lets the clock jump over work. The search moves it late only when all earlier work is done. */
+export function jumpsOverWork(original: ExecutedSchedule, shorter: ExecutedSchedule): boolean {
+  const expected = describeLateAdvances(original);
+  return describeLateAdvances(shorter).some((advance, index) => advance !== expected[index]);
+}
+
+/** Describes each late advance by its duration, and by the amount of work before it. */
+function describeLateAdvances({ schedule, run }: ExecutedSchedule): string[] {
+  const advances: string[] = [];
+  let progressCount = 0;
+  for (const event of run.trace) {
+    const step = event.kind === 'step-began' ? schedule.steps[event.step - 1] : undefined;
+    if (step && 'yaml' in step && step.isLateAdvance) advances.push(`${step.yaml} ${progressCount}`);
+    if (isProgress(event)) progressCount++;
+  }
+  return advances;
 }
 
 /**

@@ -13,6 +13,8 @@ export interface RecoveryRound {
   readonly milliseconds: number;
   /** The work that no schedule had done when this round ran. */
   readonly newWork: readonly string[];
+  /** The work that changed something. */
+  readonly changes: readonly string[];
   /** Whether a participant finished some of the missing work. */
   readonly finishesWork: boolean;
 }
@@ -55,11 +57,13 @@ export class WorkLog {
   addRecoveryRound(run: FreeRun, milliseconds: number, hasFinishedWork: boolean): RecoveryRound {
     const roundWork = [...this.#readWork(run)];
     for (const work of roundWork) this.inRecovery.add(work);
+    const changes = roundWork.filter((work) => !work.startsWith('reached '));
     return {
       milliseconds,
+      changes,
       newWork: roundWork.filter((work) => !this.inSchedules.has(work)),
       // A timer, such as that of auto-commit, finishes work without an operation that a fault could hit.
-      finishesWork: hasFinishedWork && roundWork.some((work) => !work.startsWith('reached ')),
+      finishesWork: hasFinishedWork && changes.length > 0,
     };
   }
 

@@ -6,6 +6,7 @@ import type { Move } from '../free-run/move.js';
 import type { RecoveryRound, WorkLog } from '../free-run/work-log.js';
 import { noFaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
+import { selectStops } from './late-work.js';
 
 /** The result at the end of a schedule. */
 export interface FinalCheckResult {
@@ -36,10 +37,10 @@ export async function finishAndCheck(
   const { world } = run;
   const { monitor } = world.recorder;
   const endedAt = world.now();
-  const recovery: RecoveryRound[] = [];
+  const rounds: RecoveryRound[] = [];
   const afterRound = (hasFinishedWork: boolean) => {
     const round = work?.addRecoveryRound(run, world.now() - endedAt, hasFinishedWork);
-    if (round && round.milliseconds > 0 && (round.finishesWork || round.newWork.length > 0)) recovery.push(round);
+    if (round) rounds.push(round);
   };
   work?.addMoves(run);
   await run.drain();
@@ -63,7 +64,7 @@ export async function finishAndCheck(
     exercised: namesOf(
       allVerdicts.filter(({ verdict }) => verdict === 'violated' || (verdict === 'holds' && hasInput(run))),
     ),
-    recovery,
+    recovery: selectStops(rounds),
     verdicts,
   };
 }

@@ -27,20 +27,36 @@ export class LateWorkPlanner {
     if (hasFailed || this.#roundCount++ >= limits.explore.lateAdvances) return moves;
     const waitingEnds = findAlwaysWaitingEnds(root);
     const isUnreached = (work: string) => !this.work.inSchedules.has(work) && !this.#attempted.has(work);
-    const hasUnreachedWork = ({ newWork }: RecoveryRound) => newWork.some(isUnreached);
+    const hasUnreachedWork = ({ milliseconds, newWork }: RecoveryRound) =>
+      milliseconds > 0 && newWork.some(isUnreached);
     const targets: RecoveryRound[] = [];
     for (const end of ends) {
       const { recovery = [] } = end;
       if (!waitingEnds.has(end) && !recovery.some(hasUnreachedWork)) continue;
-      // Jumping over earlier work could make it miss a deadline that it meets in the recovery.
-      const round = recovery.find((candidate) => candidate.finishesWork || hasUnreachedWork(candidate));
+      const [round] = recovery;
       if (!round) continue;
       targets.push(round);
-      moves.set(end, { actor: clockName, action: 'late-advance', fault: null, milliseconds: round.milliseconds });
+      // Work that the drain did at once needs only another attempt.
+      const milliseconds = Math.max(round.milliseconds, limits.recovery.firstStepMilliseconds);
+      moves.set(end, { actor: clockName, action: 'late-advance', fault: null, milliseconds });
     }
     for (const work of targets.flatMap(({ newWork }) => newWork)) this.#attempted.add(work);
     return moves;
   }
+}
+
+/**
+ * Keeps the rounds with work. Jumping over one could make that work miss a deadline that it meets in the recovery. A job
+ * that runs in every round from some point on, such as a heartbeat, would keep the clock from getting anywhere.
+ */
+export function selectStops(rounds: readonly RecoveryRound[]): RecoveryRound[] {
+  const isPeriodic = (change: string, index: number) =>
+    rounds.length > 2 &&
+    rounds.slice(Math.min(index, rounds.length - 2)).every(({ changes }) => changes.includes(change));
+  return rounds.filter(
+    ({ milliseconds, newWork, changes, finishesWork }, index) =>
+      finishesWork || (milliseconds > 0 && newWork.length > 0) || changes.some((change) => !isPeriodic(change, index)),
+  );
 }
 
 /**

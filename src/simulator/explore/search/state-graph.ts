@@ -28,7 +28,7 @@ export interface State {
   unavoidable?: readonly string[];
   /** The invariants that had something to check at an end state. */
   exercised?: readonly string[];
-  /** The rounds in which an end state's recovery did new work or finished some, after time had passed. */
+  /** The rounds of an end state's recovery that a `late-advance` must not jump over. */
   recovery?: readonly RecoveryRound[];
   /** The errors so far that no fault caused; absent if there are none. */
   errors?: readonly UninjectedError[];

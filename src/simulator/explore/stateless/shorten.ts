@@ -13,7 +13,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { type Counterexample, countFaults, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
 import { describeRun } from '../counterexample/description.js';
 import { runGenerated } from '../counterexample/generated-run.js';
-import { hidesFault, isAdvance, omitsInput } from '../counterexample/shrink-rules.js';
+import { hidesFault, isAdvance, jumpsOverWork, omitsInput } from '../counterexample/shrink-rules.js';
 import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
 import { attachPrograms, type ExternalHandlers } from './program-setup.js';
 import { programFailed } from './stateless-search.js';
@@ -99,6 +99,7 @@ class Shortener {
     const executed = await runSchedule(this.setup, schedule, this.#programs, this.server);
     if (!executed?.violated.includes(this.invariant) || !followsSchedule(executed.run)) return false;
     if (executed.unavoidable.includes(this.invariant) || hidesFault(executed.run, schedule)) return false;
+    if (jumpsOverWork(this.best, executed)) return false;
     const hasControlRun = this.#programs.size > 0 || runsBuggyVariant(this.setup);
     if (!hasControlRun && omitsInput(this.setup, this.#steps, steps, executed.run)) return false;
     if (this.#reasonOf(executed) !== this.#reasonOf(this.best)) return false;

@@ -33,8 +33,13 @@ export type ScheduledStep = {
   /** `isShutdown` marks a graceful shutdown that the search injected as a fault. */
   | { readonly restart: string; readonly isShutdown?: true }
   | { readonly crash: string }
-  /** Any step as YAML. `faults` replace those in its text. */
-  | { readonly yaml: string; readonly errors?: readonly string[]; readonly faults?: readonly ScheduledFault[] }
+  /** Any step as YAML. `faults` replace those in its text. `isLateAdvance` marks the time that a search let pass for late work. */
+  | {
+      readonly yaml: string;
+      readonly isLateAdvance?: true;
+      readonly errors?: readonly string[];
+      readonly faults?: readonly ScheduledFault[];
+    }
   /** A step of the original branch, by index, and its expected errors. `faults` replace the author's. */
   | {
       readonly step: number;

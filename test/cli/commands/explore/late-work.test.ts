@@ -24,6 +24,13 @@ const leaseWithDeadline = `
 UPDATE jobs SET state = 'expired' WHERE state <> 'done' AND run_at < now() - interval '30 minutes'
 UPDATE jobs SET state = 'new' WHERE state = 'running' AND run_at < now() - interval '5 minutes'
 ${claimThenFinish.replace('< now()', '<= now()')}`;
+/** The reminder must be sent between 100 and 180 minutes. After a lost connection, only a later poll sends it. */
+const reminderWindow = `
+UPDATE jobs SET state = 'overdue' WHERE state = 'new' AND run_at < now()
+BEGIN
+UPDATE jobs SET state = 'reminded' WHERE state = 'overdue' AND now() BETWEEN run_at + interval '40 minutes' AND run_at + interval '2 hours'
+COMMIT
+UPDATE jobs SET state = 'done' WHERE state = 'reminded' AND run_at + interval '2 hours' < now()`;
 const heartbeat = `UPDATE jobs SET run_at = now() WHERE id = 'beat' AND run_at < now()\n${claimThenFinish}`;
 const waitsForTime = `SELECT 1 WHERE now() > '2026-01-01'::timestamptz AND now() > (SELECT at FROM start) + interval '2 minutes'
 if no row
@@ -51,6 +58,7 @@ const cases: [name: string, source: string, advances: string[] | null][] = [
     ['1s', '3601s'],
   ],
   ['a handler that fails until its time', lateHandler, ['121s']],
+  ['a stage with a time window', jobQueue(delayed, reminderWindow), null],
   ['a correct delayed job', jobQueue(delayed, finishAtOnce), null],
   [
     'a lease that must expire before a deadline, beside a later job',
