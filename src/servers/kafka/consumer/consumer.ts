@@ -87,10 +87,15 @@ export class Consumer extends RecordReader implements BackgroundClient {
   get fingerprint(): unknown {
     const parts = [
       ...this.readerFingerprint,
-      ...this.#autoCommit.fingerprint,
+
       ...(this.#membership?.fingerprint ?? []),
     ];
     return parts.length > 0 ? parts : null;
+  }
+
+  /** See {@link AutoCommit.fingerprint}. */
+  get autoCommitFingerprint(): unknown {
+    return this.#autoCommit.fingerprint;
   }
 
   /**

@@ -171,7 +171,8 @@ export class FreeRun {
     else if (isIdle) changedBy = 'wake-up';
     else if (waiting) changedBy = 'unblocking';
     else if (changedBy === 'nothing' && this.#processLoops.get(name)?.awaitsNotifications) changedBy = 'unblocking';
-    const commonFingerprint = [state.fingerprintOf(name), clock.fingerprintOf(name), consumer?.client.fingerprint];
+    const clientFingerprint = consumer && [consumer.client.fingerprint, consumer.client.autoCommitFingerprint];
+    const commonFingerprint = [state.fingerprintOf(name), clock.fingerprintOf(name), clientFingerprint];
     const hasTimer = clock.time.timedClients.includes(name);
     const errors = this.errors?.errorsOf(name) ?? [];
     if (actor) {
