@@ -1,6 +1,6 @@
 import { exploreScenario, runScenario, ScenarioError, validateScenario, verifyService } from 'inbox-sim';
 import { expect, test } from 'vitest';
-import { FAULT_KINDS } from '../../src/common/model/fault.js';
+import { SEARCH_FAULTS } from '../../src/common/model/fault.js';
 
 const errorOf = (call: Promise<unknown>) => call.then(() => 'no error', String);
 const sources = 'TypeError: scenario must be a path, a lesson id, a file: URL or { yaml }, but it is';
@@ -30,7 +30,7 @@ test.each([
     { brunch: 2 },
     'TypeError: there is no option "brunch" (did you mean branch?); the options are variant, branch, faults, maxFaults, crashes, processes, budget, statementTimeout, memoryLimit, postgres, signal',
   ],
-  [{ faults: ['crash'] }, `RangeError: faults[0] must be one of ${FAULT_KINDS.join(', ')}, but it is "crash"`],
+  [{ faults: ['crash'] }, `RangeError: faults[0] must be one of ${SEARCH_FAULTS.join(', ')}, but it is "crash"`],
   [{ processes: 0 }, 'RangeError: processes must be a whole number from 1 to 8, but it is 0'],
   [{ budget: 100 }, 'TypeError: budget must be { schedules } or { milliseconds }, but it is 100'],
   [

@@ -31,7 +31,7 @@ export function exploreText(source: string, ...flags: string[]): Promise<string>
   });
 }
 
-export function indent(code: string): string {
+function indent(code: string): string {
   return code.trim().replaceAll(/^/gm, '      ');
 }
 
