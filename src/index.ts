@@ -9,6 +9,16 @@ import type { VerificationResult, VerifyOptions } from './library/types/verifica
 export type { InvariantVerdict, Outcome } from './common/model/names.js';
 export { ScenarioError, ServiceError } from './library/types/errors.js';
 export type {
+  Endpoint,
+  EndpointResponse,
+  Handler,
+  IncomingRecord,
+  OutgoingRecord,
+  Poller,
+  ProgramContext,
+  Programs,
+} from './library/types/programs.js';
+export type {
   BranchDocument,
   ChangesDocument,
   DocumentVerdict,

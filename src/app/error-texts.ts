@@ -1,4 +1,5 @@
 import type { FileLine } from '../common/model/file-line.js';
+import { ModuleFailed } from '../common/model/program-module.js';
 import type { Language } from '../common/model/text.js';
 import { diagnosticSentence } from '../output/report/errors/diagnostics.js';
 import {
@@ -18,7 +19,7 @@ import { StepRefused } from '../simulator/engine/step-runner.js';
 import type { ManualRunFailure } from '../simulator/stepping/manual-run.js';
 import { BranchesRefused } from '../simulator/suite/run-all-branches.js';
 import { serverErrorText } from './cli-messages.js';
-import { SetupAborted, UsageError } from './errors.js';
+import { ModuleStopped, SetupAborted, UsageError } from './errors.js';
 
 /** Converts an error of a run to a {@link UsageError} or {@link SetupAborted}. Returns any other error unchanged. */
 export function explainError(error: unknown, file: string, lang: Language, included?: FileLine): unknown {
@@ -29,6 +30,7 @@ export function explainError(error: unknown, file: string, lang: Language, inclu
   }
   if (error instanceof ScenarioFailed)
     return new UsageError(scenarioFailedText(error, file, wording, included), { cause: error });
+  if (error instanceof ModuleFailed) return new ModuleStopped(error.text[lang], error);
   if (error instanceof SetupStopped) return new SetupAborted(setupStoppedText(error, file, wording));
   if (error instanceof EngineBroken && error.statement !== null)
     return new SetupAborted(`${file}: ${engineCrashText(error.statement, wording)}`);
@@ -37,6 +39,19 @@ export function explainError(error: unknown, file: string, lang: Language, inclu
   // The server became unavailable before the first step.
   if (error instanceof ServerUnavailable) return new SetupAborted(serverErrorText(error));
   return error;
+}
+
+/** Explains a failure of a module in a search, with the way to repeat it. Returns any other error unchanged. */
+export function explainModuleFailure(error: unknown, lang: Language, toReplay: (token: string) => string): unknown {
+  if (!(error instanceof ModuleFailed)) return error;
+  const { text, schedule } = error;
+  const faultsLabel = { en: 'Faults before that:', ru: 'Сбои перед этим:' };
+  const lines = [
+    text[lang],
+    ...(schedule?.faults.length ? [`${faultsLabel[lang]} ${schedule.faults.join(', ')}.`] : []),
+    ...(schedule ? [`${wordings[lang].exploration.replay} ${toReplay(schedule.token)}`] : []),
+  ];
+  return new ModuleStopped(lines.join('\n'), error);
 }
 
 /** The line that ends a partly printed report after an error from {@link explainError}; null if there is none. */

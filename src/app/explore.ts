@@ -98,6 +98,10 @@ export function resolveBound(wanted: ChosenBound): FaultBound {
 
 /** The variants that run, or the scenario's id if it has none. */
 export function exploredName({ scenario, variant }: BaseScenario): string {
-  const declaredVariants = [...new Set(scenario.processes.map((process) => process.variant))].join(', ');
+  const declaredVariants = [
+    ...new Set(
+      scenario.processes.map((process) => (process.module ? `module ${process.module.name}` : process.variant)),
+    ),
+  ].join(', ');
   return variant ?? (declaredVariants || scenario.id);
 }

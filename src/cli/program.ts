@@ -31,6 +31,7 @@ import { programOption, programTimeoutOption } from './external-handler/program-
 import type { ForceFlag } from './files/named-output.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
+import { moduleOption, withModuleFlag } from './modules/module-option.js';
 import { addEngineOptions, forceOption, languageOption, postgresOption, separatorOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { resolveLanguage } from './terminal/terminal.js';
@@ -131,6 +132,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .argument('<scenario>', help.shared.scenario)
       .option('--variant <name>', help.run.variant)
       .on('option:variant', (name: string) => variants.push(name))
+      .addOption(moduleOption().conflicts(['predict', 'answers', 'step', 'solution']))
       .addOption(programOption().conflicts(['predict', 'answers']))
       .addOption(programTimeoutOption())
       .addOption(new Option('--format <format>', help.shared.format).choices(RUN_FORMATS).default('text'))
@@ -162,7 +164,9 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
     .addHelpText('after', exitCodesHelp('run'))
     .action(async (_: string, flags: RunFlags) => {
       const { scenario, moreSolutions } = splitOperands(run.args, program.args.slice(1));
-      setExitCode(await (await import('./commands/run/run.js')).run(scenario, { ...flags, variants, moreSolutions }));
+      const start = async () =>
+        (await import('./commands/run/run.js')).run(scenario, { ...flags, variants, moreSolutions });
+      setExitCode(await withModuleFlag(flags, { target: scenario, showsConsole: true }, start));
     });
 }
 
@@ -204,6 +208,7 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
       .addOption(new Option('--no-snapshots', help.test.noSnapshots).conflicts(['update', 'prune']))
       .option('--filter <pattern>', help.test.filter, parseFilter)
       .option('--variant <name>', help.test.variant)
+      .addOption(moduleOption().conflicts(['update', 'prune', 'watch']))
       .addOption(programOption().conflicts(['update', 'prune', 'variant']))
       .addOption(programTimeoutOption())
       .option('--full-diff', help.test.fullDiff)
@@ -217,9 +222,10 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
   )
     .addOption(languageOption())
     .addHelpText('after', exitCodesHelp('run'))
-    .action(async (paths: string[], flags: TestFlags) =>
-      setExitCode(await (await import('./commands/test/test.js')).test({ ...flags, paths })),
-    );
+    .action(async (paths: string[], flags: TestFlags) => {
+      const start = async () => (await import('./commands/test/test.js')).test({ ...flags, paths });
+      setExitCode(await withModuleFlag(flags, { target: null, showsConsole: false }, start));
+    });
 }
 
 /** The default command. Without a terminal it prints the help. */
@@ -248,6 +254,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .argument('<scenario>', help.shared.scenario)
     .option('--variant <name>', help.explore.variant)
     .option('--against <name>', help.explore.against)
+    .addOption(moduleOption())
     .addOption(programOption())
     .addOption(programTimeoutOption())
     .option('--branch <branch>', help.explore.branch)
@@ -272,7 +279,8 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
     .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
     .addHelpText('after', exitCodesHelp('explore'))
-    .action(async (scenario: string, flags: ExploreFlags) =>
-      setExitCode(await (await import('./commands/explore/explore.js')).explore(scenario, flags)),
-    );
+    .action(async (scenario: string, flags: ExploreFlags) => {
+      const start = async () => (await import('./commands/explore/explore.js')).explore(scenario, flags);
+      setExitCode(await withModuleFlag(flags, { target: scenario, showsConsole: false }, start));
+    });
 }

@@ -1,6 +1,6 @@
 import { CommanderError } from 'commander';
 import { setLanguage } from '../app/cli-messages.js';
-import { SetupAborted, UsageError } from '../app/errors.js';
+import { ModuleStopped, SetupAborted, UsageError } from '../app/errors.js';
 import { LANGUAGES } from '../common/model/text.js';
 import { setCustomCourse } from '../simulator/course/current-course.js';
 import { exitCodes } from './exit-codes.js';
@@ -71,6 +71,7 @@ function reportError(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.success : exitCodes.usage;
   if (error instanceof UsageError || error instanceof SetupAborted) {
     writeStderr(`inbox-sim: ${error.message}\n`);
+    if (error instanceof ModuleStopped && error.failure.kind === 'defect') return exitCodes.unexpected;
     return error instanceof UsageError ? exitCodes.usage : exitCodes.inconclusive;
   }
   writeStderr(`inbox-sim: ${bugText(error)}\n`);

@@ -11,6 +11,7 @@ const userAndPassword = /(\/\/[^:]*):.*@/s;
 
 interface RepeatedFlags extends LimitOptions {
   readonly program?: readonly string[] | undefined;
+  readonly module?: readonly string[] | undefined;
   readonly programTimeout?: number | undefined;
   readonly postgres?: string | undefined;
   readonly lang?: string | undefined;
@@ -30,6 +31,7 @@ export function suggestCommand(args: string, flags: RepeatedFlags, env = process
     args,
     ...flagArguments({ course: flags.course }),
     ...(flags.program ?? []).flatMap((program) => ['--program', quoteHandlerCommand(program)]),
+    ...(flags.module ?? []).flatMap((path) => ['--module', pathArgument(path)]),
     ...(postgres === undefined ? [] : ['--postgres', serverArgument(postgres, env)]),
     ...flagArguments({
       'program-timeout': flags.programTimeout && formatDuration(flags.programTimeout),

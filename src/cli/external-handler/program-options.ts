@@ -6,8 +6,9 @@ import { limits } from '../../common/base/limits.js';
 import { formatDuration } from '../../common/base/time.js';
 import { adaptExample } from '../../common/text/shell.js';
 import { parseTimeout } from '../flag-parsers.js';
+import type { ModuleFlags } from '../modules/module-option.js';
 
-export interface ProgramFlags {
+export interface ProgramFlags extends ModuleFlags {
   /** Each `[process=]COMMAND` as the user typed it. */
   readonly program?: readonly string[] | undefined;
   /** In milliseconds. */

@@ -116,6 +116,26 @@ export const limits = {
     /** Real time that the handler waits for a background transaction to end. */
     otherTransactionMilliseconds: 300,
   },
+  modules: {
+    /** Operations or callbacks in a row, without a wait for a timer or for work. */
+    operations: 10_000,
+    /** Reads of the clock without an `await`. Virtual time does not pass in a busy wait. */
+    clockReads: 1_000_000,
+    /** Connections that one process has open at once. */
+    sessions: 24,
+    /** Consecutive polls that find work. */
+    busyPolls: 20,
+    /** In a search, the clock moves for a timer until it has fired this often in a row without a change, or in total. */
+    searchTimers: { idleFirings: 2, firings: 20 },
+    /** The total outside a search. */
+    timerFirings: 100,
+    /** The clock does not move for a longer timer, except in a recovery. */
+    timerMilliseconds: 3_600_000,
+    /** The virtual time that a graceful shutdown may take. */
+    shutdownMilliseconds: 30_000,
+    /** The real time for which the CLI lets a module run without an `await`. */
+    turnMilliseconds: 10_000,
+  },
   /** Default resource limits for PostgreSQL. */
   engine: {
     statementMilliseconds: 5000,

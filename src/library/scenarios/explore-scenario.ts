@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { explainError } from '../../app/error-texts.js';
+import { explainError, explainModuleFailure } from '../../app/error-texts.js';
 import { baseToExplore } from '../../app/explore.js';
 import { exploreBounds } from '../../app/explore-defaults.js';
 import { limitRanges, withoutScenarioTimeout } from '../../app/limits.js';
@@ -24,8 +24,9 @@ import type { ExplorationResult, ExploreOptions } from '../types/exploration.js'
 import type { ScenarioSource } from '../types/scenario.js';
 import { scenarioChecks } from './run-scenario.js';
 import { withServer } from './scenario-server.js';
-import { inlineName, withScenario } from './scenario-source.js';
+import { inlineName } from './scenario-source.js';
 import { searchSchedules } from './search-schedules.js';
+import { withPrograms } from './with-programs.js';
 
 const checks: OptionChecks<ExploreOptions> = {
   variant: scenarioChecks.variant,
@@ -42,6 +43,7 @@ const checks: OptionChecks<ExploreOptions> = {
   memoryLimit: scenarioChecks.memoryLimit,
   postgres: scenarioChecks.postgres,
   signal: scenarioChecks.signal,
+  programs: scenarioChecks.programs,
 };
 
 export async function checkAndExplore(source: ScenarioSource, options: ExploreOptions): Promise<ExplorationResult> {
@@ -51,7 +53,9 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
     throw new RangeError(`crashes must be at most maxFaults (${maxFaults}), because a crash counts as a fault`);
   // A search answers most queries from its cache, so it would block the caller's timers.
   enableYielding(platform.host);
-  return withScenario(source, async (loaded) => toResult(await search(loaded, options), loaded.warnings));
+  return withPrograms(source, options.programs, true, async (loaded) =>
+    toResult(await search(loaded, options), loaded.warnings),
+  );
 }
 
 async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<ExplorationWithToken> {
@@ -59,13 +63,18 @@ async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<
   const base = baseToExplore(loaded, { ...options, processes: options.processes ?? 1 });
   const faults = options.faults && SEARCH_FAULTS.filter((kind) => options.faults?.includes(kind));
   const result = await withServer(withoutScenarioTimeout(options), (server, signal) =>
-    searchSchedules(base, server, { ...options, faults, signal }).catch((error: unknown) => {
-      throw explainError(error, name, 'en');
+    searchSchedules(base, server, { ...options, programs: new Map(), faults, signal }).catch((error: unknown) => {
+      throw explainError(explainModuleFailure(error, 'en', toReplayCall), name, 'en');
     }),
   );
   const canReplay = result.token !== null && target !== inlineName;
   const replay = canReplay ? suggestCommand(`run ${pathArgument(target)} --replay ${result.token}`, options) : null;
-  return { ...result, replay };
+  return { ...result, replay: options.programs && result.token !== null ? toReplayCall(result.token) : replay };
+}
+
+/** The command line cannot name the functions that a caller has passed. */
+function toReplayCall(token: string): string {
+  return `runScenario(scenario, { programs, replay: '${token}' })`;
 }
 
 /** Converts the counts to numbers, because neither `JSON.stringify` nor a Jest worker can serialize a `bigint`. */

@@ -1,6 +1,8 @@
 import { platform } from '#platform';
+import { cliMessages } from '../../app/cli-messages.js';
+import { UsageError } from '../../app/errors.js';
 import { checkLimits } from '../../app/limits.js';
-import type { LoadedScenario } from '../../app/load.js';
+import { type LoadedScenario, loadFile } from '../../app/load.js';
 import { renderStoredNotes, runLoadedScenario } from '../../app/run-branches.js';
 import { failureMessage, toScenarioResult } from '../../app/scenario-result.js';
 import { checkVariant } from '../../app/variants.js';
@@ -20,7 +22,7 @@ import {
 } from '../arguments.js';
 import type { ScenarioOptions, ScenarioResult, ScenarioSource } from '../types/scenario.js';
 import { withServer } from './scenario-server.js';
-import { withScenario } from './scenario-source.js';
+import { checkPrograms, withPrograms } from './with-programs.js';
 
 export interface CompletedRun {
   readonly result: ScenarioResult;
@@ -37,6 +39,8 @@ export const scenarioChecks: OptionChecks<ScenarioOptions> = {
   maxRows: checkLimit,
   postgres: checkPostgres,
   signal: checkSignal,
+  programs: checkPrograms,
+  replay: stringCheck('a replay token'),
 };
 
 export async function checkAndRun(
@@ -50,7 +54,17 @@ export async function checkAndRun(
   if (isSignal(variantOrOptions)) platform.warn('The AbortSignal is ignored; pass it as { signal }.');
   // Steps without SQL never yield to the event loop on their own, so an abort would go unnoticed.
   if (options.signal) enableYielding(platform.host);
-  return withScenario(source, (loaded) => run(loaded, options));
+  const { programs, replay } = options;
+  return withPrograms(source, programs, false, async (loaded) =>
+    run(replay === undefined ? loaded : await applyReplay(loaded, replay), options),
+  );
+}
+
+async function applyReplay({ file, scenario }: LoadedScenario, token: string): Promise<LoadedScenario> {
+  const { applyReplayToken } = await import('../../simulator/explore/replay.js');
+  const applied = applyReplayToken(file.text, scenario, token);
+  if ('problem' in applied) throw new UsageError(cliMessages().replay[applied.problem](scenario.id));
+  return { ...loadFile({ ...file, text: applied.text }, 'en'), file };
 }
 
 /** Only warns, because earlier releases ignored an unknown option and existing tests must keep passing. */

@@ -1,6 +1,6 @@
 import { platform } from '#platform';
 import { cliMessages } from '../../app/cli-messages.js';
-import { SetupAborted, UsageError } from '../../app/errors.js';
+import { ModuleStopped, SetupAborted, UsageError } from '../../app/errors.js';
 import { type LoadedScenario, loadFile } from '../../app/load.js';
 import { readScenario, type ScenarioFile } from '../../app/scenario-files.js';
 import { limits } from '../../common/base/limits.js';
@@ -57,6 +57,9 @@ export async function withScenario<T>(
     return await work(loadFile(read(), 'en'));
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof SetupAborted)) throw error;
-    throw new ScenarioError(escapeMultiline(error.message));
+    throw new ScenarioError(
+      escapeMultiline(error.message),
+      error instanceof ModuleStopped && error.failure.cause ? { cause: error.failure.cause } : undefined,
+    );
   }
 }

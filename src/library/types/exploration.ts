@@ -3,7 +3,7 @@ import type { ScenarioOptions } from './scenario.js';
 
 /** The options and their defaults match the flags of `inbox-sim explore`. */
 export interface ExploreOptions
-  extends Pick<ScenarioOptions, 'variant' | 'statementTimeout' | 'memoryLimit' | 'postgres' | 'signal'> {
+  extends Pick<ScenarioOptions, 'variant' | 'programs' | 'statementTimeout' | 'memoryLimit' | 'postgres' | 'signal'> {
   /** Default: the first branch. */
   readonly branch?: string | undefined;
   /** The kinds of fault to inject; `[]` for none. Default: all except delays. */

@@ -1,4 +1,5 @@
 import type { DocumentVerdict, TraceDocument } from '../../output/json-trace/document.js';
+import type { Programs } from './programs.js';
 
 /**
  * The path of a YAML file; the id of a lesson; a file URL, such as `new URL('./my.yaml', import.meta.url)`; or the text
@@ -10,6 +11,10 @@ export type ScenarioSource = string | URL | { readonly yaml: string };
 export interface ScenarioOptions {
   /** The program variant to run instead of the one that the scenario names. */
   readonly variant?: string | undefined;
+  /** Functions that replace the `code` of the handlers, endpoints and pollers with the same names. */
+  readonly programs?: Programs | undefined;
+  /** A counterexample's token, whose schedule replaces the scenario's steps. */
+  readonly replay?: string | undefined;
   /** Time limit per statement, in milliseconds. Default: 5000. */
   readonly statementTimeout?: number | undefined;
   /** Limit on PostgreSQL's total work for the scenario, in milliseconds. Default: 30,000. */

@@ -124,6 +124,8 @@ class Recovery {
         await this.#check();
       }
     }
+    const { modules } = this.world;
+    if (modules && (await this.#makesProgress(() => modules.runTimers()))) await this.#check();
   }
 
   #hasUnitsLeft(process: Process): boolean {

@@ -206,7 +206,7 @@ async function runToCompletion(
     // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.
     const hasUserSql =
       customInvariants.length > 0 ||
-      processes.some(({ externalHandler, programOptions }) => externalHandler || programOptions.code !== undefined) ||
+      processes.some((spec) => spec.externalHandler || spec.module || spec.programOptions.code !== undefined) ||
       databases.some(({ schema }) => schema.kind === 'custom') ||
       steps.some(({ action }) => action === 'sql');
     const stopsRun =

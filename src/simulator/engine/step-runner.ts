@@ -103,6 +103,7 @@ export class StepRunner {
     if (!drain && world.inFlight.size === 0) {
       // Also check the steps that will never get a reply because their sender is frozen or blocked.
       await this.#checkFinishedSteps(() => true);
+      world.modules?.checkFinished();
       return;
     }
     const subject = drain ? { count: world.processes.size } : {};
@@ -197,6 +198,7 @@ export class StepRunner {
     try {
       await this.#interruptWaits();
       await act();
+      await this.world.modules?.settle();
       await this.world.checkCommits();
       driverSessions.throwRefusal();
     } catch (error) {

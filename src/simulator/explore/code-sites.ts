@@ -1,7 +1,7 @@
 import type { Instruction } from '../programs/written/code.js';
 import { listProcessInstructions } from '../programs/written/programs.js';
 import { groupInstances } from '../scenario/generate/instances.js';
-import { withBranchCode } from '../scenario/scenario.js';
+import { type Scenario, withBranchCode } from '../scenario/scenario.js';
 import { summarizeSql } from '../scenario/sql-summary.js';
 import type { Move } from './free-run/move.js';
 import { type RunSetup, selectedBranch } from './free-run/setup.js';
@@ -45,6 +45,14 @@ export function findCodeRow(
   if (!code) return { process: first.code.process, line: null, label: action };
   // A BEGIN with modes is two operations.
   return code.label === 'BEGIN' && action === 'sql' ? { ...code, label: 'SET TRANSACTION' } : code;
+}
+
+/** Like {@link findCodeRow}, for a module. */
+export function findModuleRow({ processes }: Scenario, { actor, action, codeLine = 0 }: Move): CallSite['code'] {
+  const { module } = processes.find(({ name }) => name === actor) ?? {};
+  if (!module) return undefined;
+  const { location = null, label = action } = module.sites[codeLine - 1] ?? {};
+  return { process: module.name, line: null, label: location ? `${location} ${label}` : label };
 }
 
 /** Returns a short label, such as `INSERT inbox`, `COMMIT` or `send`. */

@@ -9,8 +9,9 @@ import type { DatabaseServer, RefusalKey } from '../../servers/postgres/database
 import type { NamedVerdict } from '../invariants/registry.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
-import { type CodeSite, findCodeRow, listCodeSites } from './code-sites.js';
+import { type CodeSite, findCodeRow, findModuleRow, listCodeSites } from './code-sites.js';
 import { type Counterexample, toScenario } from './counterexample/counterexample.js';
+import { withFailedSchedule } from './counterexample/failed-module.js';
 import { findCounterexample } from './counterexample/find-counterexample.js';
 import { type ErrorExample, findErrors } from './counterexample/find-errors.js';
 import { findStall } from './counterexample/find-stall.js';
@@ -21,6 +22,8 @@ import { notGuaranteedBy, prepareSetup, type RunSetup, runsBuggyVariant, selecte
 import type { WorkLog } from './free-run/work-log.js';
 import { planRecovery } from './plan-recovery.js';
 import { CachingServer } from './reply-cache/caching-server.js';
+import { hasIndependentDatabases } from './reply-cache/database-parts.js';
+import { findSqlTraits } from './reply-cache/sql-traits.js';
 import { findUnusedSurrogateKeys } from './reply-cache/surrogate-keys.js';
 import type { FaultBound } from './search/bound.js';
 import type { Chooser } from './search/chooser.js';
@@ -152,25 +155,19 @@ export interface StatelessFacts {
 export async function explore(
   base: BaseScenario,
   server: DatabaseServer,
-  { bound, shouldStop, chooser, signal, onShorten, onGraph, findsStall, ignoresErrors }: ExploreOptions,
+  options: ExploreOptions,
 ): Promise<Exploration> {
+  const { bound, signal, onShorten, onGraph, findsStall, ignoresErrors } = options;
   const setup = { ...prepareSetup(await planRecovery(base, server)), tracksErrors: !ignoresErrors };
   const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
+  const hasNewTraits = watchSqlTraits(setup.scenario);
   const explorer = await Explorer.open(setup, cachingServer, bound);
   const { root, space, executedCounts } = explorer;
-  let hasMore = true;
-  while (hasMore && space.size < limits.explore.states) {
-    if (
-      await shouldStop({
-        executedSchedules: executedCounts.schedules,
-        states: space.size,
-        foundViolation: space.foundViolation,
-      })
-    )
-      break;
-    hasMore = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
-    hasMore ||= explorer.continueWithLateWork();
-  }
+  await search(explorer, options, hasNewTraits).catch(async (error: unknown) => {
+    if (!hasNewTraits()) throw await withFailedSchedule(error, setup, explorer.moves, server);
+  });
+  // The caches have relied on facts about the SQL that a module has just contradicted.
+  if (hasNewTraits()) return explore(base, server, options);
   const states = postOrder(root);
   onGraph?.(states);
   const ends = countSchedules(root, states);
@@ -197,6 +194,31 @@ export async function explore(
     refused: space.refused,
     skipsInnerRaces: explorer.innerRaces.found,
     endless: space.endlessPaths,
+  };
+}
+
+async function search(explorer: Explorer, { shouldStop, chooser }: ExploreOptions, isObsolete: () => boolean) {
+  const { space, executedCounts } = explorer;
+  let hasMore = true;
+  while (hasMore && space.size < limits.explore.states && !isObsolete()) {
+    const { size: states, foundViolation } = space;
+    if (await shouldStop({ executedSchedules: executedCounts.schedules, states, foundViolation })) return;
+    hasMore = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
+    hasMore ||= explorer.continueWithLateWork();
+  }
+}
+
+/** Returns a function that says whether the SQL that modules have sent since then changes what the caches may assume. */
+function watchSqlTraits(scenario: Scenario): () => boolean {
+  const countStatements = () => scenario.processes.reduce((sum, { module }) => sum + (module?.statements.size ?? 0), 0);
+  const describeTraits = () => JSON.stringify([findSqlTraits(scenario), hasIndependentDatabases(scenario)]);
+  const initialTraits = describeTraits();
+  let statementCount = countStatements();
+  let hasChanged = false;
+  return () => {
+    if (statementCount !== countStatements()) hasChanged ||= describeTraits() !== initialTraits;
+    statementCount = countStatements();
+    return hasChanged;
   };
 }
 
@@ -230,7 +252,7 @@ export function summarizeGraph(
     faultFreeViolations,
     states,
     actorCallSites(setup),
-    (move) => findCodeRow(codeSites, move),
+    (move) => findModuleRow(setup.scenario, move) ?? findCodeRow(codeSites, move),
   );
   const timeUse = setup.time.isClockRead ? 'explored' : 'unread';
   const expectedVerdict = runsBuggyVariant(setup) ? 'breaks' : 'holds';

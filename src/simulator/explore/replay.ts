@@ -18,6 +18,8 @@ interface TokenPayload
   readonly violates: readonly string[];
   /** Set if the schedule was found with an external handler. The token never contains the handler's command. */
   readonly needsProgram?: true;
+  /** Set if the schedule was found with a module. The token never names its file. */
+  readonly needsModule?: true;
   /** Set if `processes` counts the instances of each inline program. */
   readonly byCode?: true;
 }
@@ -37,14 +39,19 @@ export function encodeReplayToken(
     ...(needsProgram ? { violates: [], needsProgram } : { violates: violated }),
     ...(asWritten && { asWritten }),
     ...(recovery && { recovery }),
-    ...(hasInlineCode && processes > 1 && { byCode: true }),
+    ...(hasModule(scenario) && { needsModule: true }),
+    ...((hasInlineCode || hasModule(scenario)) && processes > 1 && { byCode: true }),
   };
   const packed = platform.deflate(JSON.stringify(payload));
   return [version, computeReplayHash(source, scenario), packed].join('.');
 }
 
+function hasModule({ processes }: Scenario): boolean {
+  return processes.some(({ module }) => module);
+}
+
 /** Why a replay token cannot be used. `no-token` means that it is malformed. */
-export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario' | 'needs-program';
+export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario' | 'needs-program' | 'needs-module';
 
 /** Rewrites the scenario's source so that its steps run the token's schedule. */
 export function applyReplayToken(
@@ -67,6 +74,7 @@ export function applyReplayToken(
   const branch = payload?.branch ?? (isReworded ? firstBranch : null);
   if (!payload || !scenario.branches.some(({ name }) => name === branch)) return { problem: 'no-token' };
   if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
+  if (payload.needsModule && !hasModule(scenario)) return { problem: 'needs-module' };
   const { variant, processes, violates, recovery } = payload;
   try {
     const base = {

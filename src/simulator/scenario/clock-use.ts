@@ -10,9 +10,9 @@ export function mayReadClock(text: string): boolean {
   return clockReadPattern.test(text);
 }
 
-/** Built-in relays and services compare and store timestamps themselves. */
-export function hasBuiltInClock({ consumer, programOptions }: ProcessSpec): boolean {
-  return !consumer && programOptions.code === undefined;
+/** Built-in relays and services compare and store timestamps themselves, and a module may. */
+export function hasBuiltInClock({ consumer, programOptions, module }: ProcessSpec): boolean {
+  return module !== undefined || (!consumer && programOptions.code === undefined);
 }
 
 /** Whether the SQL that the author wrote may read the clock. */
@@ -34,6 +34,7 @@ function listSql(scenario: Scenario, branch: BranchSpec): string[] {
   return [
     ...databases.flatMap(({ schema }) => (schema.kind === 'custom' ? schema.sql : [])),
     ...processes.flatMap(({ programOptions }) => programOptions.code ?? []),
+    ...processes.flatMap(({ module }) => [...(module?.statements ?? [])]),
     ...branch.steps.flatMap((step) => (step.action === 'sql' ? step.statement.source : [])),
     ...branch.customInvariants.map(({ sql }) => sql),
   ];

@@ -2,6 +2,7 @@ import type { Instant } from '../../common/base/time.js';
 import type { EventIdPaths } from '../../common/model/event-id.js';
 import type { ExternalHandler } from '../../common/model/external-handler.js';
 import type { ResetPolicy } from '../../common/model/names.js';
+import type { ProgramModule } from '../../common/model/program-module.js';
 import type { Headers, NewRecord } from '../../common/model/record.js';
 import type { RoleBinding, Row } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
@@ -150,6 +151,8 @@ export interface ProcessSpec {
   readonly programOptions: OptionValues;
   /** Replaces the handler of `program`. Only `withExternalHandlers` sets it, never a file. */
   readonly externalHandler?: ExternalHandler;
+  /** Replaces the `code`. The caller of inbox-sim supplies it, never a file. */
+  readonly module?: ProgramModule;
 }
 
 /** A participant without a program: the steps script each of its operations. */

@@ -115,7 +115,7 @@ export interface StepBegan {
 export interface StepSubject {
   /** The key because of which the step sends nothing. Not enumerable, so that stored traces do not change. */
   readonly skippedBy?: 'each' | 'unless';
-  /** The value of each `${…}` in `text` and `event` that has one when the step begins. Not enumerable either. */
+  /** The value of each `${…}` in `text` and `event` that has one when the step begins. Not enumerable. */
   readonly values?: Readonly<Record<string, string>>;
   readonly event?: string;
   readonly count?: number;
@@ -219,6 +219,8 @@ export interface OperationDone extends ProgramStatement {
   /** The process's unit of work, counted from 1; 0 for an actor. */
   readonly unit: number;
   readonly name: Operation;
+  /** The place in a module that sent it, such as `billing.ts:14`. Not enumerable either. */
+  readonly source?: string;
   /** The line of inline code that sent it. Not enumerable, so that stored traces do not change. */
   readonly codeLine?: number;
   /** The statement as written in the scenario, the event sent, or the effect; null if `name` is enough. */

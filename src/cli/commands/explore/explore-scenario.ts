@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { cliMessages } from '../../../app/cli-messages.js';
+import { explainModuleFailure } from '../../../app/error-texts.js';
 import { UsageError } from '../../../app/errors.js';
 import { baseToExplore } from '../../../app/explore.js';
 import { quoteArgument } from '../../../common/text/shell.js';
@@ -109,7 +110,13 @@ async function exploreVariant(
     onProgress: (progress, milliseconds, budget) =>
       status.update(() => progressText(progress, milliseconds, budget, lang)),
     onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
-  }).finally(() => status.end());
+  })
+    .catch((error: unknown) => {
+      const toCommand = (token: string) =>
+        suggestCommand(`run ${quoteArgument(file.target)} --replay ${token}`, { ...flags, scenarioTimeout: undefined });
+      throw explainModuleFailure(error, lang, toCommand);
+    })
+    .finally(() => status.end());
   const { counterexample, errors } = result.exploration;
   const suggestReplay = (example: Counterexample, token: string | null | undefined) =>
     suggestRunCommand(`${quoteArgument(file.target)} --replay ${token}`, example, flags);

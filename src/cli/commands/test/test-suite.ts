@@ -1,6 +1,6 @@
 import type { PostgresEngine } from '../../../app/engine.js';
 import { explainError } from '../../../app/error-texts.js';
-import { SetupAborted, UsageError } from '../../../app/errors.js';
+import { ModuleStopped, SetupAborted, UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../common/model/text.js';
 import { unlessAborted } from '../../../library/abort.js';
 import { flagArguments, pathArgument, suggestCommand } from '../../../library/suggest-command.js';
@@ -157,6 +157,8 @@ export function classifyError(
 ): Pick<Finding, 'code' | 'text'> & Pick<CaseResult, 'status'> {
   const explained = explainError(error, file, lang, included);
   if (explained instanceof UsageError) return { status: 'invalid', code: 'refused', text: explained.message };
+  if (explained instanceof ModuleStopped && explained.failure.kind === 'defect')
+    return { status: 'failed', code: 'stopped', text: explained.message };
   if (explained instanceof SetupAborted) return { status: 'inconclusive', code: 'stopped', text: explained.message };
   return { status: 'bug', code: 'bug', text: bugText(error) };
 }

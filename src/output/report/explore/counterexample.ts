@@ -55,6 +55,7 @@ export function summarizeSteps(
   const nameOf = (operation: OperationDone) => {
     const { id, actor, unit, name } = operation;
     const program = scenario.processes.find((process) => process.name === actor)?.program ?? '';
+    if (operation.source) return `${operationName(operation)} (${escapeControlChars(operation.source)})`;
     if (name === 'sql' && isInlineProgram(program)) return operationName(operation);
     const sameNamedOperations = sentOperations.filter(
       (operation) => operation.actor === actor && operation.unit === unit && operation.name === name,

@@ -1,11 +1,13 @@
 // Says what a search without a violation covered, and what would test more.
 
+import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { exercisedNothing } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { UntestedLine } from '../../../simulator/explore/untested-lines.js';
 import { sqlMayReadClock } from '../../../simulator/scenario/clock-use.js';
 import type { Wording } from '../../wording/wordings.js';
+import { moduleAssumptionTexts } from './modules.js';
 import { violatedInvariants } from './verdict.js';
 
 type Texts = Wording['exploration']['coverage'];
@@ -32,7 +34,7 @@ export function untestedTexts(
   });
 }
 
-export function passCoverageTexts(exploration: Exploration, wording: Wording): string[] {
+export function passCoverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
   const texts = wording.exploration.coverage;
   const { coverage, complete } = exploration;
   if (!isPass(exploration)) return [];
@@ -44,6 +46,7 @@ export function passCoverageTexts(exploration: Exploration, wording: Wording): s
     ...untestedTexts(exploration, 'note', wording),
     ...(instances.length > 0 ? [texts.instances(instances.join(', '))] : []),
     ...describeChecks(exploration, texts),
+    ...moduleAssumptionTexts(exploration, language),
     ...(gaps.length > 0 ? [gaps.join(' ')] : []),
     ...(suggestion ? [texts.toTestMore(suggestion)] : []),
   ];

@@ -22,7 +22,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
     ...explorations.flatMap(({ name, exploration, warnings = [] }) => [
       `## ${escapeMarkdown(formatHeading(exploration, name, lang))}`,
       escapeMarkdown(verdictText(exploration, wording)),
-      [...untestedTexts(exploration, 'warning', wording), ...passCoverageTexts(exploration, wording)]
+      [...untestedTexts(exploration, 'warning', wording), ...passCoverageTexts(exploration, wording, lang)]
         .map((text) => `- ${escapeMarkdown(text)}`)
         .join('\n'),
       ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),

@@ -74,7 +74,7 @@ function resultLines(
     ...untestedTexts(exploration, 'warning', wording).flatMap((text) =>
       wrapParagraph(text, 3, columns).map(paint.warning),
     ),
-    ...passCoverageTexts(exploration, wording).flatMap((text) => wrapParagraph(text, 3, columns)),
+    ...passCoverageTexts(exploration, wording, lang).flatMap((text) => wrapParagraph(text, 3, columns)),
     ...warnings.flatMap((kind) =>
       wrapParagraph(describeBugPattern(kind, 'warning', wording), 0, columns).map(paint.warning),
     ),

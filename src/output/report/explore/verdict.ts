@@ -12,7 +12,9 @@ export function evaluateExploration(exploration: Exploration): ExplorationVerdic
   const hasViolation = violatedInvariants(exploration).length > 0;
   const testedNothing = ends.length === 0 || exercisedNothing(coverage) || coverage.ranNoWrite;
   const hasUnknownEnds = exploration.refused.size > 0 || Boolean(exploration.stateless?.divergence);
-  if (!hasViolation && (testedNothing || hasUnknownEnds)) return 'inconclusive';
+  // A module's schedule that never ends may be an endless loop.
+  const mayLoop = exploration.endless > 0 && exploration.scenario.processes.some(({ module }) => module);
+  if (!hasViolation && (testedNothing || hasUnknownEnds || mayLoop)) return 'inconclusive';
   if (expected === null) return 'as-expected';
   if (expected === 'breaks') return hasViolation ? 'as-expected' : 'not-as-expected';
   const hasUndeclared = violatedOnlyAsWritten(exploration).some(({ isDeclared }) => !isDeclared);

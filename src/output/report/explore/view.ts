@@ -44,7 +44,7 @@ export function explorationView(name: string, exploration: Exploration, lang: La
       ' ',
     ),
     warnings: untestedTexts(exploration, 'warning', wording),
-    covered: passCoverageTexts(exploration, wording),
+    covered: passCoverageTexts(exploration, wording, lang),
     errors: summarizeErrors(exploration, wording, lang),
     shortest: counterexample && {
       title: shortestTitle(counterexample, wording),

@@ -22,8 +22,11 @@ export function suggestionsFor(
     command: `${rerun} --branch ${branchNumber(scenario, run.branch)}`,
     why: branchTitle(run.branch, format),
   });
-  // `--step` accepts no replay token, so it would run different steps.
-  const stepModeSuggestions = format.options.isReplay ? [] : [{ command: `${rerun} --step`, why: suggestions.step }];
+  // `--step` accepts no replay token and no module, so it would run different steps.
+  const stepModeSuggestions =
+    format.options.isReplay || scenario.processes.some(({ module }) => module)
+      ? []
+      : [{ command: `${rerun} --step`, why: suggestions.step }];
   const failedRun = runs.find(({ verdict }) => verdict !== 'as-announced');
   const externalProcess = scenario.processes.find(({ externalHandler }) => externalHandler);
   if (externalProcess) {

@@ -13,9 +13,13 @@ import { usage } from './usage.js';
 type FileErrorCode = 'ENOENT' | 'EACCES' | 'EPERM' | 'EROFS' | 'ENOSPC' | 'EISDIR' | 'ENOTDIR' | 'ENAMETOOLONG';
 
 const replay: Readonly<
-  Record<'no-token' | 'other-version' | 'other-scenario' | 'needs-program', (scenario: string) => string>
+  Record<
+    'no-token' | 'other-version' | 'other-scenario' | 'needs-program' | 'needs-module',
+    (scenario: string) => string
+  >
 > = {
   'no-token': () => 'invalid replay token; copy the whole token from "inbox-sim explore", including the leading number',
+  'needs-module': () => 'this schedule was found with a module; add --module with its file',
   'needs-program': () => 'this schedule was found with an external handler; add --program with its command',
   'other-version': () =>
     'this token was made by another version of inbox-sim; run "inbox-sim explore" again to get a new one',

@@ -84,6 +84,7 @@ export const ru = {
   replay: {
     'no-token': () =>
       'некорректный токен; скопируйте его из вывода "inbox-sim explore" целиком, вместе с цифрой в начале',
+    'needs-module': () => 'этот прогон найден с модулем; добавьте --module с его файлом',
     'needs-program': () => 'этот прогон найден для внешнего обработчика; добавьте --program с командой его запуска',
     'other-version': () => 'этот токен создан другой версией inbox-sim; получите новый через "inbox-sim explore"',
     'other-scenario': (scenario) =>

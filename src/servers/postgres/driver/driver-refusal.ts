@@ -2,7 +2,7 @@ import type { RefusalCode } from '../../../common/model/refusal.js';
 import type { SqlValue } from '../../../common/model/sql.js';
 import { blockTokens } from '../sql/code.js';
 import { codesAllowedIn, findRefusal, type Refusal, refusedCallIn } from '../sql/refusal.js';
-import { isWord, splitStatements } from '../sql/split.js';
+import { splitStatements } from '../sql/split.js';
 import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.js';
 
 /**
@@ -25,8 +25,6 @@ type DriverRefusal = Pick<Refusal, 'code' | 'words'>;
  */
 export function checkDriverSql(text: string, parameters: readonly SqlValue[]): DriverRefusal | null {
   for (const statement of splitStatements(text)) {
-    // Notifications are not forwarded to a driver.
-    if (isWord(statement.tokens[0], 'listen')) return { code: 'notification', words: 'LISTEN' };
     const commandRefusal = findRefusal(statement, 'step');
     if (commandRefusal && !allowedCodes.includes(commandRefusal.code)) return commandRefusal;
     const tokens = [...statement.tokens, ...blockTokens(statement)];

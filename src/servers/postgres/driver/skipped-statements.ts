@@ -28,7 +28,6 @@ export function findSkippedTag(text: string, known: KnownNames): string | null {
   const [command] = tokens;
   if (assignment && !changesNothing(assignment, known)) return null;
   if (assignment) return command?.value.toUpperCase() ?? null;
-  if (isWord(command, 'unlisten')) return 'UNLISTEN';
   const isTableAt = (index: number) => {
     const name = nameAt(tokens, index);
     if (!name || !known.realNames.has(name.schema)) return false;

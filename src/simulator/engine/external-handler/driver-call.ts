@@ -2,6 +2,8 @@ import type { HostReply, HostRequest } from '../../../common/model/external-hand
 import type { SqlOperation } from '../../../common/model/names.js';
 import { parseRowCount, type SqlResult } from '../../../common/model/sql.js';
 import { EngineRefusal, type ResumedStatement, type SessionResult } from '../../../servers/postgres/database.js';
+import { mentionsListen } from '../../../servers/postgres/notifications.js';
+import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
 import { isQuery } from '../../../servers/postgres/sql/statement.js';
 import { postgresDriver } from '../operations/client-library.js';
 import { type ClientLibrary, type Failure, failureResult, type ServerResult } from '../operations/server-call.js';
@@ -51,6 +53,10 @@ const completionUnknown: Failure = {
   code: '40003',
   message: 'no reply to COMMIT came in time',
 };
+
+function isListen(statement: string): boolean {
+  return mentionsListen(statement) && splitStatements(statement).some(({ tokens }) => isWord(tokens[0], 'listen'));
+}
 
 /** A statement sent by an external handler's database driver. */
 export class DriverCall extends SqlCall implements ProgramCall {
@@ -117,6 +123,8 @@ export class DriverCall extends SqlCall implements ProgramCall {
   protected override execute(): Promise<SessionResult> {
     const { session, connection } = this.driver;
     const { statement, parameters, parameterTypes, isDescribe } = this.sent;
+    // Notifications are not forwarded to an external handler.
+    if (isListen(statement)) throw new EngineRefusal('refused-sql', [session.name, 'LISTEN', 'notification']);
     if (isDescribe) return session.describe(statement, parameterTypes);
     if (this.classification.role !== 'hidden')
       this.world.recorder.onStatement({ session: connection.name, text: statement, parameters });

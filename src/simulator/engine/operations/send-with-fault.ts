@@ -202,6 +202,7 @@ function recordOperation(
   const { world, sender, id } = operation;
   const event = operationEvent(operation, timing, client, result, error);
   if (sender.codeLine) Object.defineProperty(event, 'codeLine', { value: sender.codeLine });
+  if (sender.source) Object.defineProperty(event, 'source', { value: sender.source });
   world.recorder.emit(event);
   if (result?.failure) world.recorder.serverMessages.set(id, result.failure.message);
   if (result?.failure?.isRaised) world.recorder.raisedErrors.add(id);

@@ -8,6 +8,8 @@ export interface Sender {
   readonly unit: number;
   /** The line of inline code that sends the operation. */
   readonly codeLine?: number | undefined;
+  /** The place in a module that sends the operation, such as `billing.ts:14`. */
+  readonly source?: string | undefined;
   /** The step's `writes` and `reads`, if it has any. */
   readonly items?: ItemAccess | undefined;
   /** False once the participant has crashed or stopped, even if it has restarted since. */

@@ -4,6 +4,7 @@ import { BUILT_IN_OPERATIONS, IMPLICIT_COMMIT, type Operation, type Outcome } fr
 import { recordName } from '../../../common/model/record.js';
 import type { Database } from '../../../servers/postgres/database.js';
 import { withSite } from '../../../servers/postgres/error-site.js';
+import type { ChannelNotification } from '../../../servers/postgres/notifications.js';
 import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
 import type { WorkResult } from '../../programs/program.js';
 import { programOf } from '../../programs/registry.js';
@@ -75,7 +76,8 @@ export class Process extends Participant<ProcessIncarnation> {
   protected createIncarnation({ consumer, connections, gate }: Incarnation): ProcessIncarnation {
     const { spec, world } = this;
     const database = this.databases.get(defaultSession);
-    const needsProducer = spec.topic !== null || spec.sendsTo.length > 0 || this.group?.deadLetter !== undefined;
+    const sends = spec.topic !== null || spec.sendsTo.length > 0 || spec.module !== undefined;
+    const needsProducer = sends || this.group?.deadLetter !== undefined;
     return {
       consumer,
       connections,
@@ -135,6 +137,15 @@ export class Process extends Participant<ProcessIncarnation> {
   /** Whether the process waits for a notification. */
   get isAsleep(): boolean {
     return this.incarnation?.wait.isAsleep ?? false;
+  }
+
+  get waitsOnlyForNotification(): boolean {
+    return this.incarnation?.wait.isAsleepWithoutTimeout ?? false;
+  }
+
+  /** Takes the notifications of one commit. Returns whether they end a `wait`. */
+  receiveNotifications(connection: Connection, _notifications: readonly ChannelNotification[]): boolean {
+    return this.incarnation?.wait.receive(connection) ?? false;
   }
 
   seek(partition: number, offset: number, topic: string | null = null): void {

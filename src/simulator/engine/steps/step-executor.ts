@@ -44,6 +44,7 @@ export class StepExecutor {
     for (const { name } of processes) this.setFirstPartition(name, null);
     // A live consumer first continues from its position in memory, which the restart discards.
     for (const process of processes) await runUnits(process, new FaultPlan([]));
+    await this.#finishModules();
     for (const process of processes) await this.#restartUnlessAsleep(process);
     await this.world.settleGroups();
     for (let round = 0; round < limits.drainRounds; round++) {
@@ -53,11 +54,17 @@ export class StepExecutor {
       }
       if (!foundWork) break;
     }
+    await this.#finishModules();
+  }
+
+  async #finishModules(): Promise<void> {
+    await this.world.modules?.runTimers();
+    this.world.modules?.checkFinished();
   }
 
   /** A restart would hide a lost wake-up. */
   async #restartUnlessAsleep(process: Process): Promise<void> {
-    if (!process.notificationWait?.isAsleepWithoutTimeout) return process.restart();
+    if (!process.waitsOnlyForNotification) return process.restart();
     if (process.state === 'frozen') await process.thaw();
     this.world.recorder.emit({ kind: 'still-asleep', actor: process.name });
   }

@@ -28,7 +28,8 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
     if (world.options.branch.recoveryMilliseconds !== undefined) process.keepPolling();
     if (process.isAsleep) world.recorder.emit({ kind: 'still-asleep', actor: step.actor });
     process.submitRequest(step.request);
-    if (step.until === 'idle') await runUntilIdle(process, plan, origin);
+    if (process.spec.module) await world.modules?.runStep(process, step, plan, origin);
+    else if (step.until === 'idle') await runUntilIdle(process, plan, origin);
     else await runOneUnit(process, plan, step.until, origin);
   },
 

@@ -11,6 +11,7 @@ import type { ConsumerSession } from '../clients/consumer-session.js';
 import { queryInvariant } from '../expectations/custom-invariants.js';
 import { checkInvariantColumns } from '../expectations/data-invariants.js';
 import { Actor } from '../participants/actor.js';
+import type { ModuleRuntime, RunnableModule } from '../participants/module-runtime.js';
 import { Process } from '../participants/process.js';
 import { processVariant } from '../participants/variant.js';
 import type { Recorder } from '../recorder.js';
@@ -30,6 +31,8 @@ export interface WorldOptions {
 /** Everything that steps act on: the servers, and the participants of a scenario. */
 export class World extends Servers {
   readonly processes = new Map<string, Process>();
+  /** Null if no process runs a module. */
+  modules: ModuleRuntime | null = null;
   readonly #actors = new Map<string, Actor>();
 
   private constructor(readonly options: WorldOptions) {
@@ -60,6 +63,13 @@ export class World extends Servers {
     const errors: unknown[] = [];
     for (const process of this.processes.values()) await process.host?.kill().catch((error) => errors.push(error));
     if (errors.length > 0) throw errors[0];
+  }
+
+  /** The timers of a module fire at the end, so a long advance is like a pause of its process. */
+  override async advance(milliseconds: number): Promise<void> {
+    await this.modules?.settle();
+    await super.advance(milliseconds);
+    await this.modules?.settle();
   }
 
   participant(name: string): Actor | Process {
@@ -124,7 +134,7 @@ export class World extends Servers {
       if (session.notifications.length === 0) continue;
       const notifications = session.notifications.splice(0);
       if (lost) continue;
-      const wakes = this.processes.get(owner)?.notificationWait?.receive(connection) ?? false;
+      const wakes = this.processes.get(owner)?.receiveNotifications(connection, notifications) ?? false;
       for (const [index, notification] of notifications.entries())
         this.recorder.emit({
           kind: 'notified',
@@ -196,7 +206,9 @@ export class World extends Servers {
       branch.groups.find((group) => group.name === name) ?? null;
     for (const spec of scenario.processes) {
       const database = spec.database === null ? null : this.database(spec.database);
-      const process = new Process(this, spec, processVariant(spec, variant), groupOf(spec.consumer?.group), database);
+      const parameters = [this, spec, processVariant(spec, variant), groupOf(spec.consumer?.group), database] as const;
+      if (spec.module) this.modules ??= (spec.module as RunnableModule<World>).createRuntime(this);
+      const process = (spec.module && this.modules?.createProcess(...parameters)) ?? new Process(...parameters);
       this.processes.set(spec.name, process);
       if (database && programOf(spec).ports.includes('changes')) this.slots.create(spec.name, database.name);
     }

@@ -163,8 +163,8 @@ function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDro
       const faults = step.faults?.filter((otherFault) => otherFault !== fault) ?? [];
       yield { steps: steps.with(index, { ...step, faults }), without };
     }
-    const { until, ...rest } = step;
-    if (until) yield { steps: steps.with(index, rest), without };
+    const { until, order, ...rest } = step;
+    if (until || order) yield { steps: steps.with(index, rest), without };
   }
   if (!mayDropScript) return;
   for (const kind of removableDefinitions) {

@@ -11,6 +11,7 @@ import { listProcessInstructions } from '../../programs/written/programs.js';
 import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { FreeRun } from '../free-run/free-run.js';
+import type { ModuleLoop, OrderedStep } from '../free-run/module-loop.js';
 import { createFault, type Move } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import type { WorkLog } from '../free-run/work-log.js';
@@ -61,7 +62,7 @@ export async function recordSteps(
 export class ScheduleRecorder {
   readonly #steps: (ScheduledStep | Turn)[] = [];
   /** Delayed operations, by sender. */
-  readonly #inFlight = new Map<string, DelayedOperation>();
+  readonly #inFlight = new Map<string, DelayedOperation[]>();
   /** Arrivals since the last step. Their delays will end at a label on the next step. */
   #arrivals: DelayedOperation[] = [];
   /** For each actor, the index in the original branch of its latest autocommit write. */
@@ -75,6 +76,10 @@ export class ScheduleRecorder {
     const { run } = this;
     const { actor, action, fault, codeLine, milliseconds } = move;
     const operation = [...allOperations, IMPLICIT_COMMIT].find((name) => name === action);
+    const moduleLoop = run.moduleLoops.get(actor);
+    if (action === 'tick') return this.#takeTick(move);
+    if (moduleLoop && fault !== SHUTDOWN && (operation || action === 'start'))
+      return this.#takeChoice(move, moduleLoop);
     const uncommittedWrite = run.uncommittedStep(actor);
     if (fault === SHUTDOWN) this.#add({ restart: actor, isShutdown: true });
     else if (milliseconds) this.#add({ yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true });
@@ -84,8 +89,7 @@ export class ScheduleRecorder {
       const { partition, offset } = present(run.statusOf(actor).failedRecord, 'failed record');
       this.#add({ yaml: `${actor}: { seek: { partition: ${partition}, offset: ${offset} } }` });
     } else if (action === 'arrival') {
-      const delayed = this.#inFlight.get(actor);
-      this.#inFlight.delete(actor);
+      const delayed = this.#inFlight.get(actor)?.shift();
       if (delayed) this.#arrivals.push(delayed);
     } else if (uncommittedWrite) this.#addCommit(actor, uncommittedWrite);
     else if (operation) this.#addOperation(actor, { operation, codeLine }, fault);
@@ -96,8 +100,39 @@ export class ScheduleRecorder {
     if (move.site && fault !== SHUTDOWN) {
       const interruption = isDelay(move.fault) ? {} : { interrupted: true };
       Object.assign(present(this.#steps.at(-1), 'step'), { faults }, interruption);
-      if (isDelay(move.fault)) this.#inFlight.set(actor, { faults, index: 0, kind: move.fault });
+      if (isDelay(move.fault)) this.#inFlight.set(actor, [{ faults, index: 0, kind: move.fault }]);
     }
+    this.#updateTurns();
+  }
+
+  async #takeTick(move: Move): Promise<void> {
+    const { world } = this.run;
+    const startedAt = world.now();
+    await this.run.take(move).finally(() => {
+      const milliseconds = world.now() - startedAt;
+      if (milliseconds > 0) this.#add({ yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true });
+    });
+    this.#updateTurns();
+  }
+
+  async #takeChoice(move: Move, loop: ModuleLoop): Promise<void> {
+    const last = this.#steps.at(-1);
+    const isOwnStep = last && 'order' in last && last.run === move.actor && this.#arrivals.length === 0;
+    // A move in which the module fails is recorded too.
+    await this.run.take(move).finally(() => {
+      const step = loop.record(move, isOwnStep ? (last as OrderedStep) : null);
+      if (step !== last) this.#add(step);
+      if (isDelay(move.fault)) this.#addDelay(move.actor, step.faults, move.fault);
+    });
+    this.#updateTurns();
+  }
+
+  /** The delayed operation is the last one in `faults`. */
+  #addDelay(sender: string, faults: ScheduledFault[], kind: DelayKind): void {
+    this.#inFlight.set(sender, [...(this.#inFlight.get(sender) ?? []), { faults, index: faults.length - 1, kind }]);
+  }
+
+  #updateTurns(): void {
     for (const step of this.#steps) {
       if (!('operations' in step) || step.next !== undefined) continue;
       step.next = this.#nextOperation(step);
@@ -198,7 +233,7 @@ export class ScheduleRecorder {
     const occurrence = countAtSite({ operation }, turn.operations);
     const fault = { operation, occurrence, fault: createFault(kind, operation) };
     turn.faults.push(fault);
-    if (isDelay(kind)) this.#inFlight.set(process, { faults: turn.faults, index: turn.faults.length - 1, kind });
+    if (isDelay(kind)) this.#inFlight.set(process, [{ faults: turn.faults, index: turn.faults.length - 1, kind }]);
   }
 
   #nextOperation({ process, unit }: Turn): OperationSite | null | undefined {

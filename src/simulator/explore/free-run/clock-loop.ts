@@ -18,6 +18,8 @@ export class ClockLoop {
   #hasEnded = false;
   #time: TimeDependence;
   #hasAdvancedLate = false;
+  /** Whether the last `tick` found only idle timers. */
+  #hasIdleTimers = false;
   /** For each `advance` so far, the timed clients that were frozen. The trace does not show a freeze. */
   readonly #frozenClients: (readonly string[])[] = [];
 
@@ -52,6 +54,7 @@ export class ClockLoop {
     const mayEnd = !this.#hasEnded && (!this.next || this.time.kafkaDataExpires);
     return {
       fingerprint: [this.#advancesTaken, this.#hasEnded],
+      ...(this.world.modules && { awaitsTimer: !this.#hasIdleTimers && !this.#hasEnded }),
       next: this.next ? 'advance' : null,
       ...(mayEnd && { atRest: 'end' }),
       occurrence: 1,
@@ -66,10 +69,19 @@ export class ClockLoop {
   async advance(): Promise<void> {
     const { milliseconds } = present(this.advances[this.#advancesTaken++], 'advance step');
     this.#frozenClients.push(this.time.timedClients.filter((name) => this.world.participant(name).state === 'frozen'));
+    this.#hasIdleTimers = false;
     await this.world.advance(milliseconds);
   }
 
+  /** Moves the clock to the next timer of a module, unless all timers are idle. */
+  async tick(isEarly: boolean): Promise<void> {
+    const milliseconds = this.world.modules?.planTick(isEarly) ?? null;
+    this.#hasIdleTimers = milliseconds === null;
+    if (milliseconds !== null) await this.advanceLate(milliseconds);
+  }
+
   async advanceLate(milliseconds: number): Promise<void> {
+    this.#hasIdleTimers = false;
     this.#hasAdvancedLate = true;
     this.#time = this.lateTime;
     await this.world.advance(milliseconds);

@@ -50,6 +50,8 @@ export class ErrorTracker {
     this.#requests.set(actor, progress);
     progress.isSettled ||= fault !== null;
     if (progress.isSettled) return null;
+    // Only its response shows whether a module has handled an error.
+    if (error && this.world.processes.get(actor)?.spec.module) return null;
     if (error && !progress.isHandlingError && this.#hasErrorSection(actor, error.code)) {
       progress.isHandlingError = true;
       return null;

@@ -20,6 +20,7 @@ import { ClockLoop } from './clock-loop.js';
 import { ErrorTracker } from './error-tracker.js';
 import { hasTrait } from './event-traits.js';
 import type { KafkaLosses } from './kafka-losses.js';
+import type { ExplorableModule, ModuleLoop } from './module-loop.js';
 import { clockName, type Move } from './move.js';
 import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.js';
 import { ProcessLoop } from './process-loop.js';
@@ -83,6 +84,7 @@ export class FreeRun {
   readonly participants: readonly ParticipantSessions[];
   readonly #script: Script;
   readonly #executor: StepExecutor;
+  readonly moduleLoops = new Map<string, ModuleLoop>();
   readonly #processLoops = new Map<string, ProcessLoop>();
   readonly #actorLoops = new Map<string, ActorLoop>();
   readonly #replies = new RepliesSeen();
@@ -106,16 +108,11 @@ export class FreeRun {
     }
     for (const [name, process] of world.processes) {
       const requests = script.requests.get(name) ?? [];
-      this.#processLoops.set(
-        name,
-        new ProcessLoop(
-          process,
-          requests,
-          redeliverableProcesses.includes(name),
-          this.#replies,
-          world.sharesDatabase(name),
-        ),
-      );
+      const getsRedelivery = redeliverableProcesses.includes(name);
+      const parameters = [process, requests, getsRedelivery, this.#replies, world.sharesDatabase(name)] as const;
+      const moduleLoop = (process.spec.module as ExplorableModule | undefined)?.createLoop(...parameters);
+      if (moduleLoop) this.moduleLoops.set(name, moduleLoop);
+      this.#processLoops.set(name, moduleLoop ?? new ProcessLoop(...parameters));
     }
     // The queries that check a commit are part of the move that made it.
     const checkSessions = world.options.branch.customInvariants
@@ -124,9 +121,10 @@ export class FreeRun {
     const participants = [...this.#actorLoops.keys(), ...this.#processLoops.keys()].map((name) => {
       const participant = world.participant(name);
       const sessions = participant instanceof Actor ? [...participant.databases.keys()] : [''];
-      return { name, sessions: [...sessions.map((session) => sessionName(name, session)), ...checkSessions] };
+      const names = this.moduleLoops.get(name)?.sessions ?? sessions.map((session) => sessionName(name, session));
+      return { name, sessions: [...names, ...checkSessions] };
     });
-    const hasClock = this.clock.advances.length > 0 || redeliverableProcesses.length > 0;
+    const hasClock = this.clock.advances.length > 0 || redeliverableProcesses.length > 0 || world.modules !== null;
     this.participants = hasClock ? [...participants, { name: clockName, sessions: [] }] : participants;
   }
 
@@ -169,7 +167,7 @@ export class FreeRun {
     let changedBy: LocalState['changedBy'] = canUnblockMembers(state, name) ? 'anything' : 'nothing';
     if (isGroupMember) changedBy = 'anything';
     else if (isIdle) changedBy = 'wake-up';
-    else if (waiting) changedBy = 'unblocking';
+    else if (waiting || this.moduleLoops.get(name)?.awaitsServer) changedBy = 'unblocking';
     else if (changedBy === 'nothing' && this.#processLoops.get(name)?.awaitsNotifications) changedBy = 'unblocking';
     const clientFingerprint = consumer && [consumer.client.fingerprint, consumer.client.autoCommitFingerprint];
     const commonFingerprint = [state.fingerprintOf(name), clock.fingerprintOf(name), clientFingerprint];
@@ -182,19 +180,22 @@ export class FreeRun {
       return { fingerprint, ...actor.nextMove, closesGracefully, occurrence: 1, changedBy, hasTimer, errors };
     }
     const loop = this.#loopOf(name);
-    const next = nextActionOf(loop.process);
+    const { choices, awaitsTimer = false } = this.moduleLoops.get(name) ?? {};
+    const next = choices?.[0]?.action ?? nextActionOf(loop.process);
+    const mayFetch = next === 'fetch' || choices?.at(-1)?.action === 'fetch';
     return {
       fingerprint: [loop.fingerprint, commonFingerprint],
       next,
       isWaiting: loop.process.state === 'waiting',
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
-      occurrence: this.#replies.count(name, loop.process.unit, next) + 1,
+      ...(choices && { awaitsTimer, ...(choices.length > 0 && { choices }) }),
+      occurrence: choices ? 1 : this.#replies.count(name, loop.process.unit, next) + 1,
       codeLine: loop.process.codeLine,
       closesGracefully,
-      fetchPositions: next === 'fetch' ? consumerPositions(state, name) : null,
+      fetchPositions: mayFetch ? consumerPositions(state, name) : null,
       fetchesAnyPartition: true,
       changedBy,
-      hasTimer: hasTimer || loop.process.isAsleep,
+      hasTimer: hasTimer || loop.process.isAsleep || choices !== undefined,
       errors,
     };
   }
@@ -209,12 +210,13 @@ export class FreeRun {
     else if (action === 'step') stepFaults = await this.#step(move, fault);
     else if (action === 'late-advance') await this.#advanceLate(present(move.milliseconds, 'duration'));
     else if (action === 'advance') await this.clock.advance();
+    else if (action === 'tick') await this.clock.tick(move.isEarly === true);
     else if (action === 'end') this.clock.end();
     else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
     else if (action === 'restart') await (this.#actorLoops.get(actor) ?? this.#loopOf(actor)).restart();
     else if (action === 'redeliver') this.#loopOf(actor).redeliver();
     else if (this.#actorLoops.has(actor)) await this.#actorLoops.get(actor)?.commit();
-    else await this.#loopOf(actor).sendNextOperation(fault);
+    else await this.#loopOf(actor).sendNextOperation(fault, move.choice);
     this.world.driverSessions.throwRefusal();
     return { ...(await this.#settle(actor, firstEventIndex)), stepFaults };
   }

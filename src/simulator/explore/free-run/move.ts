@@ -5,19 +5,20 @@ import type { Operation } from '../../../common/model/names.js';
  * A process's next operation, an actor's next step, a restart after a crash, the arrival of a delayed message, the
  * clock's next `advance` step, or an optional action.
  */
-export type MoveAction = Operation | 'step' | 'restart' | 'arrival' | 'advance' | OptionalAction;
+export type MoveAction = Operation | 'step' | 'restart' | 'arrival' | 'advance' | 'start' | OptionalAction;
 
 /**
  * An action that is offered only when nothing but the clock can move. `redeliver` redelivers a process's failed record,
  * and `end` ends the schedule even though moves remain. `late-advance` continues a finished schedule; see `late-work.ts`.
+ * `tick` moves the clock to the next timer of a module.
  */
-export type OptionalAction = 'redeliver' | 'end' | 'late-advance';
+export type OptionalAction = 'redeliver' | 'end' | 'late-advance' | 'tick';
 
 /** The name of the participant that performs `advance` and `end`. It is not a valid name in a scenario. */
 export const clockName = '(clock)';
 
 export function isOptional({ action }: Move): boolean {
-  return action === 'redeliver' || action === 'end' || action === 'late-advance';
+  return action === 'redeliver' || action === 'end' || action === 'late-advance' || action === 'tick';
 }
 
 /** An actor's step that faults can hit. */
@@ -45,6 +46,10 @@ export interface Move {
   readonly firstPartition?: number;
   /** The time that passes in a `late-advance`. */
   readonly milliseconds?: number;
+  /** Which of a module's choices is taken, from 0; absent for the first. */
+  readonly choice?: number;
+  /** Marks a `tick` while operations are pending. It counts against the bound like a fault. */
+  readonly isEarly?: true;
 }
 
 /** One representative error per operation. Other codes would give the program no more information. */
@@ -72,7 +77,8 @@ export function createFault(kind: FaultKind, operation: Operation): Fault {
   return { kind };
 }
 
-export function moveText({ actor, action, fault, firstPartition, site, occurrence = 1 }: Move): string {
+export function moveText({ actor, action: name, choice, fault, firstPartition, site, occurrence = 1 }: Move): string {
+  const action = choice ? `${name}#${choice}` : name;
   if (site) return `${actor} ${action} ${fault} at ${site.operation} ${occurrence}`;
   if (firstPartition !== undefined) return `${actor} ${action} partition ${firstPartition}`;
   return fault === null ? `${actor} ${action}` : `${actor} ${action} ${fault}`;

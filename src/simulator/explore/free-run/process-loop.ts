@@ -116,7 +116,7 @@ export class ProcessLoop {
   }
 
   /** Sends the next operation, with the fault if one is given. */
-  async sendNextOperation(kind: FaultKind | null): Promise<void> {
+  async sendNextOperation(kind: FaultKind | null, _choice?: number): Promise<void> {
     const { process } = this;
     const { name } = present(process.nextCall, `operation of ${process.name}`);
     const faults = kind === null ? [] : [{ line: 0, operation: name, fault: createFault(kind, name), occurrence: 1 }];

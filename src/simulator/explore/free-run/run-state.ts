@@ -2,6 +2,7 @@ import type { Instant } from '../../../common/base/time.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
+import type { ModuleChoice } from '../../engine/participants/module-runtime.js';
 import type { Process } from '../../engine/participants/process.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -36,6 +37,10 @@ export interface LocalState {
   readonly fingerprint: unknown;
   /** The participant's next action; null if it cannot move. */
   readonly next: MoveAction | null;
+  /** For a live module, everything that it can do next. `next` is the first. */
+  readonly choices?: readonly ModuleChoice[];
+  /** For a module, whether it has a timer. For the clock, whether it may move to one. */
+  readonly awaitsTimer?: boolean;
   /** An extra move that is offered when nothing but the clock can move. */
   readonly atRest?: OptionalAction;
   /** Whether a process waits for a reply. It is implied by `fingerprint`. */

@@ -271,7 +271,9 @@ export class BackingServer {
   }
 
   #sessionOf({ session: key, database, scope }: Query): Session {
-    const session = this.#sessions.get(key) ?? this.database(database).session(nameOfKey(key), scope);
+    const open = (target: Database) =>
+      scope === 'driver' ? target.driverSession(nameOfKey(key)) : target.session(nameOfKey(key), scope);
+    const session = this.#sessions.get(key) ?? open(this.database(database));
     this.#sessions.set(key, session);
     return session;
   }

@@ -1,4 +1,4 @@
-import { assert, Bug, present } from '../../../common/base/assert.js';
+import { assert, present } from '../../../common/base/assert.js';
 import { type Instant, scenarioStart } from '../../../common/base/time.js';
 import type { RowChange } from '../../../common/model/sql.js';
 import {
@@ -13,7 +13,7 @@ import {
   type TableRows,
 } from '../../../servers/postgres/database.js';
 import { BackingServer } from './backing-server.js';
-import { CachingSession, type SessionHost } from './caching-session.js';
+import { CachingDriverSession, CachingSession, type SessionHost } from './caching-session.js';
 import { initialStateId, ReplyCache } from './reply-cache.js';
 import {
   emptyReply,
@@ -108,9 +108,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       initial,
       describe: this.#backing.describerFor(name),
       session: (session, scope) => new CachingSession(session, name, this, scope),
-      driverSession: () => {
-        throw new Bug('the reply cache cannot serve an external handler');
-      },
+      driverSession: (session) => new CachingDriverSession(session, name, this, 'driver'),
       tables: () => this.#readTables(name),
     };
   }

@@ -1,6 +1,7 @@
+import { Bug } from '../../../common/base/assert.js';
 import type { Instant } from '../../../common/base/time.js';
 import type { RowChange, SqlValue } from '../../../common/model/sql.js';
-import type { ResumedStatement, Session, SessionResult, SessionScope } from '../../../servers/postgres/database.js';
+import type { DriverSession, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
 import type { ChannelNotification } from '../../../servers/postgres/notifications.js';
 import type { DeferredBegin, Query, SessionTimes } from './server-state.js';
 
@@ -28,7 +29,7 @@ export class CachingSession implements Session {
     readonly name: string,
     readonly database: string,
     readonly server: SessionHost,
-    readonly scope?: SessionScope,
+    readonly scope?: Query['scope'],
   ) {
     this.key = server.open(this);
   }
@@ -76,4 +77,15 @@ export class CachingSession implements Session {
   close(): Promise<readonly ResumedStatement[]> {
     return this.server.end(this);
   }
+}
+
+/** Serves a module, whose protocol needs only `execute`. */
+export class CachingDriverSession extends CachingSession implements DriverSession {
+  describe = rejectDriverCall;
+  toText = rejectDriverCall;
+  toBinary = rejectDriverCall;
+}
+
+function rejectDriverCall(): never {
+  throw new Bug('the reply cache cannot serve an external handler');
 }

@@ -147,7 +147,7 @@ export interface Query {
   /** A key from `sessionKey`, not a session name. */
   readonly session: string;
   readonly database: string;
-  readonly scope?: SessionScope;
+  readonly scope?: SessionScope | 'driver';
   readonly kind: 'execute' | 'raise' | 'cancel' | 'close';
   readonly text: string;
   readonly parameters: readonly SqlValue[];

@@ -31,14 +31,17 @@ export function findSqlTraits(scenario: Scenario): SqlTraits {
   };
 }
 
-/** For each database: its definition, the code of its processes and the statements of its actors. */
+/**
+ * For each database: its definition, the code of its processes and the statements of its actors. The statements of a
+ * module are known only as far as it has run.
+ */
 export function listSqlByDatabase(scenario: Scenario): string[] {
   const { processes, actors, branches } = scenario;
   const statements = branches.flatMap(({ steps }) => steps.filter((step) => step.action === 'sql'));
   return (buildDefinitions(scenario, undefined) ?? []).map(([database, definition]) => {
     const code = processes
       .filter((process) => process.database === database)
-      .map((process) => process.programOptions.code);
+      .flatMap(({ programOptions, module }) => (module ? [...module.statements] : programOptions.code));
     const steps = statements.filter(({ actor, session }) =>
       actors.some(({ name, sessions }) => name === actor && sessions[session] === database),
     );

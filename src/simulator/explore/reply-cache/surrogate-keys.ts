@@ -33,7 +33,7 @@ export function findUnusedSurrogateKeys({ databases, processes, branches }: Scen
   const hasActorSql = branches.some(({ steps }) => steps.some(({ action }) => action === 'sql'));
   const [database] = databases;
   if (database?.schema.kind !== 'custom' || databases.length > 1 || hasActorSql || database.rows.length > 0) return [];
-  if (processes.some(({ program }) => program !== 'handler')) return [];
+  if (processes.some(({ program, module }) => program !== 'handler' || module)) return [];
   // Keys are matched by the bare name of their table.
   if (/create\s+schema/i.test(database.schema.sql)) return [];
   const { keys, rest } = splitSchema(database.schema.sql);

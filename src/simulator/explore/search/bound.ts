@@ -22,8 +22,8 @@ export interface FaultsUsed {
 
 export const noFaultsUsed: FaultsUsed = { faults: 0, crashes: 0 };
 
-export function countFault({ faults, crashes }: FaultsUsed, { fault }: Move): FaultsUsed {
-  if (fault === null) return { faults, crashes };
+export function countFault({ faults, crashes }: FaultsUsed, { fault, isEarly }: Move): FaultsUsed {
+  if (fault === null && !isEarly) return { faults, crashes };
   return { faults: faults + 1, crashes: crashes + (isCrash(fault) ? 1 : 0) };
 }
 

@@ -1,9 +1,12 @@
 import { isInstanceOf } from '../../../common/model/instance-name.js';
 import type { FreeRun } from '../free-run/free-run.js';
-import type { Move, MoveAction } from '../free-run/move.js';
+import { clockName, type Move, type MoveAction } from '../free-run/move.js';
 import { hasNothingToFetch } from '../free-run/positions.js';
 import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.js';
 import { type FaultBound, type FaultsUsed, withFaults } from './bound.js';
+
+const tick: Move = { actor: clockName, action: 'tick', fault: null };
+const earlyTick: Move = { ...tick, isEarly: true };
 
 export class EnabledMoves {
   readonly #moveLists = new Map<string, readonly Move[]>();
@@ -25,19 +28,26 @@ export class EnabledMoves {
     faultsUsed: FaultsUsed,
   ): Move[] {
     const moves = locals.flatMap(({ state }, index) => {
-      const { next, fetchPositions, fetchesAnyPartition } = state;
-      const readyPositions = fetchPositions?.filter((position) => !hasNothingToFetch(position, shared.logEnds));
-      if (next === null || readyPositions?.length === 0) return [];
-      const options = this.#movesWithFaults(participants[index]?.name ?? '', next, faultsUsed, state);
-      if (!fetchesAnyPartition || !readyPositions || readyPositions.length === 1) return options;
-      const partitions = [...new Set(readyPositions.map(({ partition }) => partition))];
-      // After a fault the consumer sees no record, so the order of partitions does not matter.
-      return options.flatMap((move) =>
-        move.fault ? move : partitions.map((partition) => ({ ...move, firstPartition: partition })),
-      );
+      const actor = participants[index]?.name ?? '';
+      if (!state.choices) return this.#movesOf(actor, state, shared, faultsUsed);
+      return state.choices.flatMap(({ action, codeLine = null }, choice) => {
+        const fetchPositions = action === 'fetch' ? state.fetchPositions : null;
+        // A shutdown does not depend on the choice.
+        const closesGracefully = choice === 0 && state.closesGracefully === true;
+        const chosen = { ...state, next: action, codeLine, fetchPositions, closesGracefully };
+        return this.#movesOf(actor, chosen, shared, faultsUsed).map((move) =>
+          choice > 0 ? { ...move, choice } : move,
+        );
+      });
     });
     for (const actor of new Set(shared.senders)) moves.push(...this.#movesWithFaults(actor, 'arrival', faultsUsed));
-    if (moves.some(({ action }) => action !== 'advance')) return this.#withoutLastMovers(moves);
+    // The clock is the last participant.
+    const mayTick = locals.at(-1)?.state.awaitsTimer && locals.slice(0, -1).some(({ state }) => state.awaitsTimer);
+    if (moves.some(({ action }) => action !== 'advance')) {
+      const mayTickEarly = mayTick && faultsUsed.faults < Math.max(1, this.bound.maxFaults);
+      return this.#withoutLastMovers(mayTickEarly ? [...moves, earlyTick] : moves);
+    }
+    if (mayTick) return [...moves, tick];
     for (const [index, { state }] of locals.entries()) {
       if (state.atRest) moves.push(...this.#movesWithFaults(participants[index]?.name ?? '', state.atRest, faultsUsed));
     }
@@ -45,11 +55,24 @@ export class EnabledMoves {
     return moves.every(({ action }) => action === 'end') ? [] : moves;
   }
 
+  #movesOf(actor: string, state: LocalState, shared: SharedState, faultsUsed: FaultsUsed): readonly Move[] {
+    const { next, fetchPositions, fetchesAnyPartition } = state;
+    const readyPositions = fetchPositions?.filter((position) => !hasNothingToFetch(position, shared.logEnds));
+    if (next === null || readyPositions?.length === 0) return [];
+    const options = this.#movesWithFaults(actor, next, faultsUsed, state);
+    if (!fetchesAnyPartition || !readyPositions || readyPositions.length === 1) return options;
+    const partitions = [...new Set(readyPositions.map(({ partition }) => partition))];
+    // After a fault the consumer sees no record, so the order of partitions does not matter.
+    return options.flatMap((move) =>
+      move.fault ? move : partitions.map((partition) => ({ ...move, firstPartition: partition })),
+    );
+  }
+
   #withoutLastMovers(moves: Move[]): Move[] {
     const { runsLast = [] } = this.bound;
     if (runsLast.length === 0) return moves;
     const preferredMoves = moves.filter(({ actor }) => !runsLast.some((process) => isInstanceOf(actor, process)));
-    return preferredMoves.some(({ action }) => action !== 'advance') ? preferredMoves : moves;
+    return preferredMoves.some(({ actor }) => actor !== clockName) ? preferredMoves : moves;
   }
 
   /** Memoizes {@link withFaults}, so that the many states share their move objects. */

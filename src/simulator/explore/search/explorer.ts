@@ -30,6 +30,8 @@ export class Explorer {
   readonly innerRaces: InnerRaceDetector;
   readonly interner: StateInterner;
   readonly work: WorkLog;
+  /** The moves of the latest schedule that was run. */
+  moves: Move[] = [];
   readonly #lateWork: LateWorkPlanner;
   /** The run that supplied the root state. The first schedule reuses it. */
   #unusedRun: FreeRun | null;
@@ -128,6 +130,7 @@ export class Explorer {
     const run = this.#unusedRun ?? (await startRun(this.setup, this.server));
     this.#unusedRun = null;
     this.executedCounts.schedules++;
+    this.moves = [];
     return run;
   }
 
@@ -135,6 +138,7 @@ export class Explorer {
   async #take(run: FreeRun, state: SearchState, edge: SearchEdge): Promise<SearchState | null> {
     const { move, to } = edge;
     this.executedCounts.moves++;
+    this.moves.push(move);
     if (to) {
       await run.take(move);
       return to;

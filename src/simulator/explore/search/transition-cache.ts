@@ -56,7 +56,7 @@ export class TransitionCache {
 
   /** Returns the next state, a cached failure, a query that must run first, or null if the move must be run. */
   lookUp(from: GlobalState, move: Move): GlobalState | MoveFailure | PendingQuery | null {
-    if (move.action === 'late-advance') return null;
+    if (movesClockFreely(move)) return null;
     const mover = this.#moverIndex(move);
     let pending: PendingQuery | null = null;
     for (const key of mayBeLocal(from, mover) ? localKeys(from, mover, move) : []) {
@@ -76,7 +76,7 @@ export class TransitionCache {
 
   record(from: GlobalState, move: Move, executed: ExecutedMove): void {
     // Not cacheable: the result depends on more than the global state.
-    if (executed.queries === null || move.action === 'late-advance') return;
+    if (executed.queries === null || movesClockFreely(move)) return;
     const mover = this.#moverIndex(move);
     const transition = this.#recordLocal(from, mover, move, executed, executed.queries);
     const { to } = executed;
@@ -192,6 +192,10 @@ export class TransitionCache {
   }
 }
 
+function movesClockFreely({ action }: Move): boolean {
+  return action === 'late-advance' || action === 'tick';
+}
+
 function isIdle({ state }: LocalPart): boolean {
   return state.changedBy === 'wake-up';
 }
@@ -218,9 +222,9 @@ function mayBeLocal({ locals }: GlobalState, mover: number): boolean {
 function localKeys(
   { locals, shared }: GlobalState,
   mover: number,
-  { actor: name, action, fault, firstPartition, occurrence }: Move,
+  { actor: name, action, fault, firstPartition, occurrence, choice }: Move,
 ): [databaseKey: string, sharedKey: string] {
-  const move = `${locals[mover]?.id} ${action} ${fault ?? firstPartition} ${occurrence} ${shared.state.clock}`;
+  const move = `${locals[mover]?.id} ${action} ${choice} ${fault ?? firstPartition} ${occurrence} ${shared.state.clock}`;
   // A request in flight belongs to its sender, so other participants cannot reuse the entry.
   const needsName = shared.state.dependsOnNames || isDelay(fault);
   return [move, `${move} ${shared.id} ${needsName ? name : ''}`];

@@ -50,6 +50,7 @@ export async function measureFootprint(run: FreeRun, move: Move, take: () => Pro
     planned,
     ...recorder.events.slice(firstEventIndex).map((event) => eventFootprint(event, run)),
   ]);
+  if (hasConcurrentModule(run)) return 'everything';
   if (footprint === 'everything' || world.idCount !== idCount || world.inFlight.size > 0) return 'everything';
   const isUnexplained = ({ name, stateBefore }: { name: string; stateBefore: LocalState }) => {
     const { next, changedBy } = run.localStateOf(name);
@@ -58,6 +59,11 @@ export async function measureFootprint(run: FreeRun, move: Move, take: () => Pro
     return changedBy === 'anything' || next !== stateBefore.next;
   };
   return statesBefore.some(isUnexplained) ? 'everything' : { ...footprint, waitsFor };
+}
+
+/** Race detection assumes that the moves of one participant follow each other. */
+function hasConcurrentModule({ moduleLoops }: FreeRun): boolean {
+  return [...moduleLoops.values()].some((loop) => loop.choices.length > 1 || loop.awaitsTimer || loop.awaitsServer);
 }
 
 function awaitedResources(run: FreeRun, { actor }: Move): string[] {
@@ -88,6 +94,7 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
   const { actor, action } = move;
   // Any operation may read the clock.
   if (world.inFlight.size > 0 || actor === clockName || isOptional(move)) return 'everything';
+  if (hasConcurrentModule(run)) return 'everything';
   const { databases, group, consumer } = world.participant(actor);
   const ownFootprint = writeFootprint(`participant ${actor}`);
   if (!world.processes.has(actor))

@@ -5,6 +5,7 @@ import { ProgramStopped } from '../../engine/external-handler/program-stopped.js
 import type { NamedVerdict } from '../../invariants/registry.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import { topicsOf } from '../../trace/world-event.js';
+import { withFailedSchedule } from '../counterexample/failed-module.js';
 import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
@@ -100,7 +101,7 @@ export class StatelessSearch {
     try {
       await this.#runAttempt(attempt);
     } catch (error) {
-      this.#handleFailedMove(attempt, error);
+      this.#handleFailedMove(attempt, await withFailedSchedule(error, this.setup, attempt.moves, this.server));
     } finally {
       await run.world.close();
     }

@@ -18,7 +18,7 @@ export function groupInstances(processes: readonly ProcessSpec[], ignoresCode = 
   for (const spec of processes) {
     const { program, database, consumer, topic, programOptions } = spec;
     const code = ignoresCode ? '' : programOptions.code?.trim();
-    const key = JSON.stringify([program, database, consumer?.group, topic, code]);
+    const key = JSON.stringify([program, database, consumer?.group, topic, code, spec.module?.name]);
     groups.set(key, [...(groups.get(key) ?? []), spec]);
   }
   return [...groups.values()];
@@ -26,6 +26,7 @@ export function groupInstances(processes: readonly ProcessSpec[], ignoresCode = 
 
 /** Whether `processes` applies to the program. A built-in service always runs once. */
 export function isScalable(spec: ProcessSpec, ignoresCode = false): boolean {
+  if (spec.module) return true;
   return !programOf(spec).request || (spec.programOptions.code !== undefined && !ignoresCode);
 }
 

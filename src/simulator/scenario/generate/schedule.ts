@@ -25,6 +25,8 @@ export type ScheduledStep = {
       readonly run: string;
       /** Pauses before this operation, or runs until idle. If absent, runs to the end of the unit of work. */
       readonly until?: OperationOccurrence | 'idle';
+      /** For a module, the operations to send; see the `run` step. */
+      readonly order?: readonly number[];
       readonly request?: Request;
       readonly faults?: readonly ScheduledFault[];
       /** The last outcome that the process is expected to reach in this step. */

@@ -40,12 +40,13 @@ export function stepNode(
     return node;
   }
   if ('crash' in step) return document.createNode({ crash: step.crash, ...label });
-  const { run, until, request, faults = [], outcome } = step;
+  const { run, order, until, request, faults = [], outcome } = step;
   const longForm: Record<string, unknown> = { process: run };
+  if (order) longForm.order = order;
   if (until) longForm.until = untilToYaml(until);
   if (request) longForm.request = requestToYaml(request);
   const node = document.createNode({}) as YAMLMap;
-  node.set('run', document.createNode(until || request ? longForm : run, { flow: true }));
+  node.set('run', document.createNode(order || until || request ? longForm : run, { flow: true }));
   if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
   setFaults(node, faults, document);
   if (outcome) node.set('expect', document.createNode({ outcome }, { flow: true }));

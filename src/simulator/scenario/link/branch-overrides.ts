@@ -32,7 +32,7 @@ export function overrideProcesses(
 }
 
 function checkProcessOverride({ name, value }: ProcessOverride, { processes, reader }: SymbolTable): boolean {
-  const candidates = value.code ? processes.filter(({ programOptions }) => 'code' in programOptions) : processes;
+  const candidates = value.code ? processes.filter((spec) => spec.module || 'code' in spec.programOptions) : processes;
   const spec = candidates.find((candidate) => candidate.name === name.value);
   if (!spec) {
     reader.unknownName(

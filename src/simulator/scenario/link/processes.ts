@@ -1,4 +1,5 @@
 import type { Span } from '../../../common/model/diagnostic.js';
+import { findModule } from '../../../common/model/program-module.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Entry } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
@@ -71,13 +72,14 @@ export function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: Symb
   const transactional = value.producer?.find((setting) => setting.name.value === 'transactional.id');
   if (transactional)
     reader.report('process-acts', transactional.name.span, { process: name.value, action: 'transactional.id' });
+  const hasCode = program.programOptions.some(({ range }) => range.kind === 'code');
+  const module = hasCode ? findModule(name.value) : undefined;
   const programOptions: OptionValues = Object.fromEntries(
-    value.programOptions.map((option) => [option.name.value, option.value.value]),
+    module ? [] : value.programOptions.map((option) => [option.name.value, option.value.value]),
   );
   const resolved = resolveVariant(program, value.variant?.value ?? null, programOptions);
   checkOptions(value, program, resolved, symbols);
-  const hasCode = program.programOptions.some(({ range }) => range.kind === 'code');
-  const code = hasCode ? requireCode(value, symbols) : noCode;
+  const code = hasCode && !module ? requireCode(value, symbols) : noCode;
   if (value.variant && consumer && resolved.variant.sends?.produce)
     requireDeadLetter(value.variant, name.value, consumer.group, symbols);
   return {
@@ -92,6 +94,7 @@ export function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: Symb
     expectedErrors: (value['expected-errors'] ?? []).map((error) => error.value),
     producer: linkConfig('producer', value.producer, reader),
     programOptions,
+    ...(module && { module }),
   };
 }
 

@@ -4,7 +4,15 @@ import { limits } from '../../../../common/base/limits.js';
 import { IMPLICIT_COMMIT, NEXT_LINE, type Operation } from '../../../../common/model/names.js';
 import { type OperationSite, siteText } from '../../../../common/model/operation-site.js';
 import type { LocalText } from '../../../../common/model/text.js';
-import { type Entry, entries, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
+import {
+  type Entry,
+  entries,
+  list,
+  mapping,
+  optional,
+  required,
+  shorthand,
+} from '../../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../../common/yaml/reader.js';
 import { described, integer, type Read, type Rule, text } from '../../../../common/yaml/rules.js';
 import { describeOperation, programOperations } from '../../../programs/operations.js';
@@ -57,17 +65,26 @@ export const run = defineWorldStep({
         process: required(text),
         until: optional(untilRule),
         request: optional(entries(text, requestValueRule)),
+        order: optional(
+          described(
+            'For a module: the operations to send. Each number is a position among those that are pending at that point.',
+            list(integer(1, limits.modules.operations)),
+          ),
+        ),
       }),
     ),
   ),
-  link({ process: name, until: parsedUntil, request }, context) {
+  link({ process: name, until: parsedUntil, request, order }, context) {
     const process = findProcess(name, context);
     if (!process) return undefined;
     const program = programOf(process);
     const until = parsedUntil ? linkUntil(parsedUntil, process, context) : null;
     const linkedRequest = request ? linkRequest(request, name, program, context.reader) : null;
     if (until === undefined || linkedRequest === undefined) return undefined;
-    return { actor: process.name, until, request: linkedRequest };
+    if (order && !process.module)
+      return context.reader.unknownKey({ value: 'order', span: name.span }, ['process', 'until', 'request']);
+    const positions = order && { order: order.map(({ value }) => value) };
+    return { actor: process.name, until, request: linkedRequest, ...positions };
   },
   modifiers: ['fault'],
   expectKeys: RESULT_KEYS,
@@ -127,7 +144,7 @@ function targetableOperations(process: ProcessSpec, { groups }: SymbolTable): re
   );
   if (!process.consumer) return sentOperations;
   const hasDeadLetterTopic = findByName(groups, process.consumer.group)?.deadLetter !== undefined;
-  const canProduce = hasDeadLetterTopic || process.sendsTo.length > 0;
+  const canProduce = hasDeadLetterTopic || process.sendsTo.length > 0 || process.module !== undefined;
   return [...new Set([...sentOperations, 'sql', 'produce'])].filter(
     (operation) => operation !== 'produce' || canProduce,
   );

@@ -1,0 +1,112 @@
+import { existsSync } from 'node:fs';
+import { url as inspectorUrl } from 'node:inspector';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Worker } from 'node:worker_threads';
+import { currentLanguage } from '../../app/cli-messages.js';
+import { UsageError } from '../../app/errors.js';
+import { parseFile } from '../../app/load.js';
+import { readScenario } from '../../app/scenario-files.js';
+import { limits } from '../../common/base/limits.js';
+import { formatDuration } from '../../common/base/time.js';
+import type { LocalText } from '../../common/model/text.js';
+import { escapeControlChars, escapeMultiline } from '../../common/text/visible.js';
+import { listUnusedPrograms, withModules } from '../../library/modules/loaded-module.js';
+import { patchBuiltInModules, patchGlobals, turnCounter } from '../../library/modules/sandbox/turn.js';
+import type { Programs } from '../../library/types/programs.js';
+import { exitCodes } from '../exit-codes.js';
+import type { WatchdogSettings } from './watchdog.js';
+
+const typeScriptFile = /\.[cm]?tsx?$/;
+const typeScriptErrors = /UNKNOWN_FILE_EXTENSION|TYPESCRIPT|TYPE_STRIPPING/;
+
+function usageError(text: LocalText): UsageError {
+  return new UsageError(`--module: ${escapeMultiline(text[currentLanguage()])}`);
+}
+
+export async function runWithModules(
+  paths: readonly string[],
+  { target, showsConsole }: { readonly target: string | null; readonly showsConsole: boolean },
+  run: () => Promise<number>,
+): Promise<number> {
+  const watchdog = startWatchdog();
+  try {
+    const programs = await importPrograms(paths);
+    return await withModules(programs, !showsConsole, async () => {
+      const isValid = target !== null && parseFile(readScenario(target)).kind === 'scenario';
+      if (isValid) checkUsed(programs);
+      const exitCode = await run();
+      if (target === null) checkUsed(programs);
+      return exitCode;
+    });
+  } finally {
+    await watchdog?.terminate();
+  }
+}
+
+/** Otherwise a misspelled export would test the scenario's inline code instead. */
+function checkUsed(programs: Programs): void {
+  const names = Object.keys(programs);
+  if (listUnusedPrograms().length < names.length) return;
+  const exported = names.join(', ');
+  throw usageError({
+    en: `no export has the name of a handler, an endpoint or a poller; the exported functions are: ${exported || 'none'}`,
+    ru: `ни один экспорт не называется так же, как процесс handler, endpoint или poller; экспортированы функции: ${exported || 'ни одной'}`,
+  });
+}
+
+async function importPrograms(paths: readonly string[]): Promise<Programs> {
+  process.setSourceMapsEnabled(true);
+  const reverts = [patchBuiltInModules(), patchGlobals()];
+  const entries: [string, unknown][] = [];
+  try {
+    for (const path of paths) {
+      const { default: defaultExport, ...namedExports } = await importFile(path);
+      // Node does not detect every export of a CommonJS module.
+      entries.push(...Object.entries({ ...Object(defaultExport), ...namedExports }));
+    }
+  } finally {
+    for (const revert of reverts.reverse()) revert();
+  }
+  return Object.fromEntries(entries.filter(([, value]) => typeof value === 'function')) as Programs;
+}
+
+async function importFile(path: string): Promise<Record<string, unknown>> {
+  const name = escapeControlChars(path);
+  if (!existsSync(path)) throw usageError({ en: `there is no file ${name}`, ru: `файла ${name} нет` });
+  try {
+    return await import(pathToFileURL(resolve(path)).href);
+  } catch (error) {
+    const { code = '' } = Object(error) as { readonly code?: string };
+    if (!typeScriptFile.test(path) || !typeScriptErrors.test(code))
+      throw usageError({
+        en: `cannot import ${name}:\n  ${error}`,
+        ru: `не удалось импортировать ${name}:\n  ${error}`,
+      });
+    const loader = 'NODE_OPTIONS="--import tsx"';
+    throw usageError({
+      en: `Node ${process.versions.node} cannot import the TypeScript in ${name}. Compile it and pass the .js file, or install tsx and set ${loader}. Node 22.18 and later import TypeScript that has only erasable syntax.`,
+      ru: `Node ${process.versions.node} не может импортировать TypeScript из ${name}. Скомпилируйте его и передайте файл .js или установите tsx и задайте ${loader}. Node 22.18 и новее импортируют TypeScript, из которого достаточно стереть типы.`,
+    });
+  }
+}
+
+/** Returns null under a debugger, where a breakpoint looks like an endless loop. */
+function startWatchdog(): Worker | null {
+  if (inspectorUrl() !== undefined) return null;
+  const { turnMilliseconds } = limits.modules;
+  const duration = formatDuration(turnMilliseconds);
+  const message = {
+    en: `a module ran for ${duration} without waiting for an operation or a timer, so it seems to be in an endless loop`,
+    ru: `модуль работал ${duration}, не дожидаясь ни операции, ни таймера: похоже, он зациклился`,
+  };
+  const workerData: WatchdogSettings = {
+    turnCounter,
+    turnMilliseconds,
+    message: `inbox-sim: ${message[currentLanguage()]}`,
+    exitCode: exitCodes.unexpected,
+  };
+  const worker = new Worker(new URL('./watchdog.js', import.meta.url), { workerData, execArgv: [] });
+  worker.unref();
+  return worker;
+}

@@ -1,0 +1,57 @@
+// A JavaScript function that replaces the code of a process. Only the caller of inbox-sim supplies one, so a scenario
+// file can never load code. `src/library/modules` runs it.
+
+import type { LocalText } from './text.js';
+
+/** A place in the user's source that sends an operation. */
+export interface SourceSite {
+  /** Such as `billing.ts:14`; null if the stack has no frame of the user or of a library. */
+  readonly location: string | null;
+  /** Such as `INSERT inbox`. */
+  readonly label: string;
+}
+
+export interface ProgramModule {
+  /** The key under `processes`. */
+  readonly name: string;
+  /** The SQL that it has sent so far, in any run. */
+  readonly statements: ReadonlySet<string>;
+  /** The sites that it has reached so far. The `codeLine` of an operation is a position in this list, from 1. */
+  readonly sites: readonly SourceSite[];
+  /** Whether it has set a timer in any run. */
+  readonly usesTimers: boolean;
+  /** Whether it is a poller that has returned a function. */
+  readonly polls: boolean;
+  /** Whether one of its libraries has kept a client whose BEGIN failed. */
+  readonly leaksAfterFailedBegin: boolean;
+}
+
+/** Returns the module for a key under `processes`, or for an instance such as `billing-2`. */
+export type ModuleLookup = (process: string) => ProgramModule | undefined;
+
+let lookUp: ModuleLookup = () => undefined;
+
+/** Scenarios are generated and loaded again in many places, so the modules are ambient, like the current course. */
+export function setModuleLookup(lookup: ModuleLookup): void {
+  lookUp = lookup;
+}
+
+export function findModule(process: string): ProgramModule | undefined {
+  return lookUp(process);
+}
+
+/** A module did something that cannot be simulated, or that would end or hang a real process. */
+export class ModuleFailed extends Error {
+  override readonly name = 'ModuleFailed';
+  /** The schedule in which a search met the failure. */
+  schedule: { readonly token: string; readonly faults: readonly string[] } | null = null;
+
+  constructor(
+    readonly text: LocalText,
+    /** `defect`: the program has a bug. `unsupported`: the simulator cannot tell. */
+    readonly kind: 'defect' | 'unsupported',
+    options?: ErrorOptions,
+  ) {
+    super(text.en, options);
+  }
+}

@@ -1,0 +1,100 @@
+// Finds the user's code in a call stack.
+
+import { basename, dirname } from 'node:path';
+
+/** An ORM can put dozens of frames between the user's code and the driver. */
+const maxFrames = 60;
+/** Enough to tell the callers of a shared `sleep` function apart. */
+const timerOriginFrames = 3;
+
+const framePosition = /([^\s(]+):(\d+):\d+\)?$/;
+const driverFile = /node_modules[\\/]pg(?:-pool|-protocol)?[\\/]/;
+const poolFile = /node_modules[\\/](?:pg-pool|tarn)[\\/]/;
+
+/** Maps a position in the running code to its location in the source. Applying a source map is slow. */
+const locations = new Map<string, string>();
+
+function captureStack<Stack>(prepare: typeof Error.prepareStackTrace): Stack {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const holder: { stack?: unknown } = {};
+  Error.prepareStackTrace = prepare;
+  Error.stackTraceLimit = maxFrames;
+  try {
+    Error.captureStackTrace(holder, captureStack);
+    return holder.stack as Stack;
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace;
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
+
+const keepFrames = (_error: Error, frames: NodeJS.CallSite[]) => frames;
+
+const ownFolder = dirname(captureStack<NodeJS.CallSite[]>(keepFrames)[0]?.getFileName() ?? '');
+
+function isForeign(file: string): boolean {
+  return file !== '' && !file.startsWith('node:') && !file.startsWith(ownFolder);
+}
+
+/** The index of the first file of the user, or else of a library other than the driver; -1 if there is none. */
+function findCaller(files: readonly string[]): number {
+  const userIndex = files.findIndex((file) => isForeign(file) && !file.includes('node_modules'));
+  return userIndex >= 0 ? userIndex : files.findIndex((file) => isForeign(file) && !driverFile.test(file));
+}
+
+function describeFrame(frame: NodeJS.CallSite): string {
+  return `${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`;
+}
+
+function listFrameLines(stack: unknown): string[] {
+  return String(stack)
+    .split('\n')
+    .filter((line) => /^\s+at /.test(line));
+}
+
+function toLocation(frameLine: string): string | null {
+  const [, file, line] = framePosition.exec(frameLine) ?? [];
+  return file ? `${basename(file).replace(/\?.*/, '')}:${line}` : null;
+}
+
+/** Returns the caller's location, such as `billing.ts:14`. */
+export function locateCaller(): string | null {
+  const frames = captureStack<NodeJS.CallSite[]>(keepFrames);
+  const index = findCaller(frames.map((frame) => frame.getFileName() ?? ''));
+  const frame = frames[index];
+  if (!frame) return null;
+  const position = describeFrame(frame);
+  const known = locations.get(position);
+  if (known) return known;
+  // Node and test runners apply source maps only when they format a stack.
+  const formattedLine = listFrameLines(captureStack(Error.prepareStackTrace))[index];
+  const location = toLocation(formattedLine ?? '') ?? toLocation(position);
+  if (location) locations.set(position, location);
+  return location;
+}
+
+/** Whether the nearest code outside the simulator and the driver belongs to a package. */
+export function isCalledByLibrary(): boolean {
+  const files = captureStack<NodeJS.CallSite[]>(keepFrames).map((frame) => frame.getFileName() ?? '');
+  return files.find((file) => isForeign(file) && !driverFile.test(file))?.includes('node_modules') ?? false;
+}
+
+/** Returns the location in the user's code at which an error was created. */
+export function locateError(error: unknown): string | null {
+  const lines = error instanceof Error ? listFrameLines(error.stack) : [];
+  const files = lines.map((line) => framePosition.exec(line)?.[1] ?? '');
+  // With source maps, the simulator's frames have the names of its source files.
+  const caller = lines[findCaller(files.map((file) => (file.includes('/library/modules/') ? '' : file)))];
+  return caller ? toLocation(caller) : null;
+}
+
+/** See `VirtualTimer.origin`. */
+export function identifyTimerOrigin(): string | null {
+  const frames = captureStack<NodeJS.CallSite[]>(keepFrames).filter((frame) => isForeign(frame.getFileName() ?? ''));
+  if (poolFile.test(frames[0]?.getFileName() ?? '')) return null;
+  return frames
+    .filter((frame) => !frame.isAsync())
+    .slice(0, timerOriginFrames)
+    .map(describeFrame)
+    .join();
+}

@@ -1,0 +1,213 @@
+import { limits } from '../../common/base/limits.js';
+import { seededRandom } from '../../common/base/random.js';
+import type { Instant } from '../../common/base/time.js';
+import type { ModuleFailed } from '../../common/model/program-module.js';
+import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
+import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
+import type { CallSignal } from '../../simulator/engine/participants/unit-of-work.js';
+import { locateCaller } from './call-stack.js';
+import { InputHistory } from './input-history.js';
+import type { ObservedModule } from './observed-module.js';
+import type { OperationRequest, OperationSource, ProgramProcess } from './operation-source.js';
+import { ProgramSession } from './postgres/session.js';
+import { MemorySocket, type SocketOwner } from './postgres/socket.js';
+import { type Culprit, problems } from './problems.js';
+import { ProgramEnded, type Sandbox } from './sandbox/sandbox.js';
+import { TimerQueue, type VirtualTimer } from './sandbox/timers.js';
+import { runTurn } from './sandbox/turn.js';
+
+/** An operation that the program has issued, and that has not been sent yet. */
+export interface PendingCall {
+  readonly signal: CallSignal;
+  /** Identifies the call, and anything about it that the program has not seen yet. */
+  readonly state: unknown;
+  readonly codeLine?: number | undefined;
+  /** For an implicit commit, the statement that it completes. */
+  readonly statement?: PendingCall;
+}
+
+const summaryChars = 160;
+/** An id of the world ends with a counter. */
+const seedDigits = 8;
+
+/** One start of a program. It runs the program's code, one input at a time, and collects what the program asks for. */
+export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
+  readonly timers = new TimerQueue(() => this.now());
+  /** In the order in which they were issued. */
+  readonly calls: PendingCall[] = [];
+  readonly sessions = new Map<number, ProgramSession>();
+  readonly history: InputHistory;
+  /** The locations of the operations that caused errors. */
+  readonly errorOrigins = new WeakMap<object, string | null>();
+  /** Where the program issued its latest operation. */
+  lastLocation: string | null = null;
+  /** Set when the program calls `process.exit`. */
+  exitedAt: Culprit | null = null;
+  isStopping = false;
+  /** How far the program's clock is ahead of the world's. Only a shutdown sets it. */
+  clockSkew = 0;
+  readonly #inputs: { readonly input: unknown; readonly act: () => void }[] = [];
+  readonly #deferred: (() => unknown)[] = [];
+  #failure: ModuleFailed | null = null;
+  #callCount = 0;
+  #clockReadsInTurn = 0;
+  #random: ((count: number) => number) | null = null;
+
+  constructor(
+    readonly process: ProgramProcess,
+    readonly module: ObservedModule,
+    readonly onTimer: (timer: VirtualTimer) => void,
+  ) {
+    this.history = new InputHistory(module.reactions, (first, second) =>
+      this.fail(problems.diverged({ name: process.name, location: this.lastLocation }, first, second)),
+    );
+  }
+
+  get isQuiet(): boolean {
+    return this.module.isQuiet;
+  }
+
+  /** The process, and the code that is running. */
+  get caller(): Culprit {
+    return { name: this.process.name, location: locateCaller() };
+  }
+
+  now(): Instant {
+    return this.process.world.now() + this.clockSkew;
+  }
+
+  post(input: unknown, act: () => void): void {
+    this.#inputs.push({ input, act });
+  }
+
+  defer(work: () => unknown): void {
+    this.#deferred.push(work);
+  }
+
+  request<Call extends ServerCall, Reply>(request: OperationRequest<Call, Reply>): Promise<Reply> {
+    const { site, content, summary } = request;
+    const id = ++this.#callCount;
+    this.lastLocation = site.location;
+    this.history.addOutput(content, shorten(summary));
+    return new Promise((resolve) => {
+      if (this.exitedAt) return;
+      this.defer(() => {
+        const call = request.createCall();
+        const settle = (result: ClientResult) => {
+          const reply = request.toReply(result, call);
+          this.post([id, reply], () => resolve(reply));
+        };
+        this.calls.push({ signal: { kind: 'call', call, settle }, state: id, codeLine: this.module.numberSite(site) });
+      });
+    });
+  }
+
+  /**
+   * Runs the program until it has handled all inputs and due timers.
+   * @throws ModuleFailed
+   */
+  async settle(): Promise<void> {
+    for (let turns = 0; !this.exitedAt; turns++) {
+      for (const work of this.#deferred.splice(0)) await work();
+      for (const session of this.sessions.values()) session.reportTermination();
+      if (turns > limits.modules.operations) this.fail(problems.endless(this.#lastCulprit));
+      if (this.#failure) throw this.#failure;
+      const next = this.#takeImmediate() ?? this.#inputs.shift() ?? this.#takeTimer();
+      if (!next && this.#deferred.length === 0) return;
+      if (!next) continue;
+      this.history.addInput(next.input);
+      this.#clockReadsInTurn = 0;
+      await runTurn(this, next.act);
+      this.history.addOutput(
+        this.timers.pending.map(({ id, delay }) => [id, delay]),
+        this.timers.pending.map(({ delay }) => `timer ${delay} ms`).join(', '),
+      );
+      this.history.checkReaction();
+      this.module.usesTimers ||= this.timers.pending.some(({ origin }) => origin !== null);
+    }
+    if (this.#failure) throw this.#failure;
+  }
+
+  fail(failure: ModuleFailed): void {
+    this.#failure ??= failure;
+  }
+
+  readClock(): Instant {
+    if (this.#clockReadsInTurn++ === 0) this.#read('Date.now()', this.now());
+    if (this.#clockReadsInTurn <= limits.modules.clockReads) return this.now();
+    this.fail(problems.endless(this.caller));
+    throw new ProgramEnded();
+  }
+
+  /** Each start of each process gets its own sequence, or a retry would generate the same id again. */
+  nextRandom(): number {
+    if (!this.#random) {
+      const seed = Number.parseInt(this.process.world.newId().slice(-seedDigits), 16);
+      this.#read('Math.random()', seed);
+      this.#random = seededRandom(seed);
+    }
+    return this.#random(2 ** 32);
+  }
+
+  createSocket(): MemorySocket {
+    return new MemorySocket(this);
+  }
+
+  openSession(socket: MemorySocket): ProgramSession {
+    let number = 1;
+    while (this.sessions.has(number)) number++;
+    if (number > limits.modules.sessions) this.fail(problems.tooManySessions(this.#lastCulprit));
+    const session = new ProgramSession(this, socket, number, () => {
+      if (this.sessions.get(number) === session) this.sessions.delete(number);
+    });
+    this.sessions.set(number, session);
+    return session;
+  }
+
+  exit(): void {
+    this.exitedAt ??= this.caller;
+  }
+
+  reportUncaught(error: unknown): void {
+    if (this.exitedAt) return;
+    this.fail(problems.uncaught(this.process.name, error, this.errorOrigins.get(Object(error))));
+  }
+
+  reportRealResource(resource: string): void {
+    if (!this.#failure) this.fail(problems.realResource(this.caller, resource));
+  }
+
+  reportUnsupported(feature: string): void {
+    this.fail(problems.unsupportedProtocol(this.caller, feature));
+  }
+
+  get #lastCulprit(): Culprit {
+    return { name: this.process.name, location: this.lastLocation };
+  }
+
+  #read(source: string, value: number): void {
+    this.history.addOutput(source, source);
+    this.history.checkReaction();
+    this.history.addInput(value);
+  }
+
+  #takeImmediate() {
+    const [immediate] = this.timers.immediates;
+    if (!immediate) return undefined;
+    this.timers.immediates.delete(immediate);
+    return { input: immediate.id, act: immediate.callback };
+  }
+
+  #takeTimer() {
+    const timer = this.timers.takeDue();
+    if (!timer) return undefined;
+    this.onTimer(timer);
+    return { input: timer.id, act: timer.callback };
+  }
+}
+
+/** Keeps the end too, which has a statement's parameters. */
+function shorten(text: string): string {
+  const line = text.replace(/\s+/g, ' ').trim();
+  return line.length <= summaryChars ? line : `${line.slice(0, summaryChars / 2)} … ${line.slice(-summaryChars / 2)}`;
+}

@@ -1,0 +1,47 @@
+import type { World } from '../../simulator/engine/world/world.js';
+import type { ModuleProcess } from './module-process.js';
+import { getSocket } from './postgres/pool.js';
+import type { ProgramSession } from './postgres/session.js';
+import { problems } from './problems.js';
+import { movesClock } from './timer-activity.js';
+import type { WorkLoop } from './work-loop.js';
+
+/**
+ * Checks a process that has been given all the time that it needs. A restart would hide these bugs.
+ * @throws ModuleFailed
+ */
+export function checkFinished(process: ModuleProcess, world: World): void {
+  const { name, current } = process;
+  if (!current || process.isPaused || process.state === 'frozen' || current.instance.calls.length > 0) return;
+  const { instance, work, waitingCalls } = current;
+  const sessions = [...instance.sessions.values()];
+  if (waitingCalls.size > 0) {
+    const blocked = sessions.find(({ connection }) => connection?.blocked);
+    const isAlone = world.unfinishedParticipants().every((other) => other === name);
+    const hasTransaction = sessions.some((session) => session !== blocked && session.transaction !== 'none');
+    if (blocked && isAlone && hasTransaction)
+      throw problems.blockedByItself({ name, location: blocked.socket.location });
+    return;
+  }
+  const hasTimer = instance.timers.pending.some(({ origin }) => origin !== null);
+  const isListening = sessions.some(({ isDedicated }) => isDedicated);
+  // A poller may sleep inside its function.
+  const maySleep = work.role === 'poller' && (hasTimer || isListening || work.hasOwnLoop);
+  const leak = findLeak(process, work);
+  // A loop that is still starting may hold its client on purpose.
+  const mayKeepClient = work.isBusy && instance.timers.pending.some(movesClock);
+  if (leak && !mayKeepClient) throw problems.leakedClient({ name, location: leak.location });
+  if (work.isBusy && !maySleep) throw problems.neverFinished({ name, location: instance.lastLocation });
+  const open = sessions.find(({ transaction, connection }) => transaction !== 'none' && connection?.inTransaction);
+  if (open && !mayKeepClient) throw problems.openTransaction({ name, location: open.socket.location });
+}
+
+function findLeak({ module }: ModuleProcess, { context }: WorkLoop): { readonly location: string | null } | undefined {
+  for (const [client, checkout] of context?.pool.checkedOut ?? []) {
+    const { isDedicated, hasFailedBegin } = getSocket(client).host as ProgramSession;
+    // Drizzle sends BEGIN before its `try`, and its users cannot change that.
+    if (hasFailedBegin && checkout.isByLibrary) module.leaksAfterFailedBegin = true;
+    else if (!isDedicated) return checkout;
+  }
+  return undefined;
+}

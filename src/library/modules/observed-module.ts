@@ -1,0 +1,44 @@
+import type { ProgramModule, SourceSite } from '../../common/model/program-module.js';
+import type { ProgramContext } from '../types/programs.js';
+import type { Reaction } from './input-history.js';
+import { analyzeStatement, type StatementFacts } from './postgres/statement-facts.js';
+
+/** A user's function, and what its runs within one command or library call have shown. */
+export class ObservedModule implements ProgramModule {
+  readonly statements = new Set<string>();
+  readonly sites: SourceSite[] = [];
+  readonly reactions = new Map<string, Reaction>();
+  usesTimers = false;
+  polls = false;
+  leaksAfterFailedBegin = false;
+  /** Whether a scenario has a process for it. */
+  isUsed = false;
+  readonly #facts = new Map<string, StatementFacts>();
+  readonly #siteNumbers = new Map<string, number>();
+
+  constructor(
+    readonly name: string,
+    readonly program: (context: ProgramContext) => unknown,
+    readonly isQuiet: boolean,
+  ) {}
+
+  analyze(statement: string): StatementFacts {
+    const facts = this.#facts.get(statement) ?? analyzeStatement(statement);
+    this.#facts.set(statement, facts);
+    this.statements.add(facts.sentText);
+    return facts;
+  }
+
+  /** Returns the site's position in `sites`, from 1. */
+  numberSite(site: SourceSite): number {
+    const key = `${site.location} ${site.label}`;
+    const number = this.#siteNumbers.get(key) ?? this.sites.push(site);
+    this.#siteNumbers.set(key, number);
+    return number;
+  }
+
+  /** The search compares process specs as JSON. */
+  toJSON(): string {
+    return this.name;
+  }
+}

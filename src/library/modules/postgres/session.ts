@@ -1,0 +1,133 @@
+import { Bug } from '../../../common/base/assert.js';
+import type { HostReply, HostRequest, HostResult, HostSession } from '../../../common/model/external-handler.js';
+import { sessionName } from '../../../common/model/session-name.js';
+import type { SqlFailure, SqlResult } from '../../../common/model/sql.js';
+import type { ResumedStatement, SessionResult } from '../../../servers/postgres/database.js';
+import { toHostResult } from '../../../servers/postgres/driver/driver-reply.js';
+import { WireError } from '../../../servers/wire/postgres/wire-error.js';
+import type { Connection } from '../../../simulator/engine/clients/connection.js';
+import { postgresDriver } from '../../../simulator/engine/operations/client-library.js';
+import type { ClientLibrary, ServerResult } from '../../../simulator/engine/operations/server-call.js';
+import { SqlCall } from '../../../simulator/engine/operations/sql-call.js';
+import type { OperationSource } from '../operation-source.js';
+import type { MemorySocket } from './socket.js';
+
+/** The name of a process's nth concurrent session, counted from 1. */
+export function nameSession(process: string, number: number): string {
+  return sessionName(process, number === 1 ? '' : String(number));
+}
+
+const dataException = '22000';
+const sessionStatePattern = /\blisten\b|advisory_lock/i;
+
+class ModuleSqlCall extends SqlCall {
+  failure: SqlFailure | null = null;
+  transaction: HostSession['transaction'] = 'none';
+  readonly #library = postgresDriver(this.connection, { checksCommitTag: false });
+  override readonly client: ClientLibrary = {
+    ...this.#library,
+    errorFor: (failure) => {
+      this.failure = failure;
+      return this.#library.errorFor(failure);
+    },
+  };
+
+  override handleAnswer(executed: SessionResult | ResumedStatement): ServerResult {
+    this.transaction = this.defersCommit ? 'none' : executed.transaction;
+    return super.handleAnswer(executed);
+  }
+}
+
+/** Drops the fields that name process ids or tuples, which differ between runs. */
+function toRepeatable({ code, constraint, message, position, fields }: SqlFailure): SqlFailure {
+  const detail = code.startsWith('40') ? undefined : fields?.detail;
+  return { code, constraint, message, position, fields: { ...fields, detail, where: undefined } };
+}
+
+/** A database session of a program. The socket calls it inside the sandbox, and each statement becomes an operation. */
+export class ProgramSession implements HostSession {
+  transaction: HostSession['transaction'] = 'none';
+  /** Null until the first statement. */
+  connection: Connection | null = null;
+  /** Whether it has listened or taken a session lock, for which a program keeps a client. */
+  isDedicated = false;
+  /** Whether its latest statement was a BEGIN that failed. */
+  hasFailedBegin = false;
+  #isBusy = false;
+  #isClosed = false;
+
+  constructor(
+    readonly instance: OperationSource,
+    readonly socket: MemorySocket,
+    readonly number: number,
+    readonly onClosed: () => void,
+  ) {}
+
+  execute({ statement, parameters }: HostRequest): Promise<HostReply<HostResult>> {
+    const { instance } = this;
+    const { operation, label, sentText } = instance.module.analyze(statement);
+    const typed = { text: sentText, parameters, restoreFailure: (failure: SqlFailure) => failure };
+    const request = { name: operation, statement, parameters, tracedParameters: [], source: null, typed };
+    this.#isBusy = true;
+    this.isDedicated ||= sessionStatePattern.test(statement);
+    return instance.request({
+      site: { label, location: this.socket.location },
+      content: [this.number, statement, parameters],
+      summary: parameters.length > 0 ? `${statement} ${JSON.stringify(parameters)}` : statement,
+      createCall: () => new ModuleSqlCall(instance.process.world, this.#connect(), request),
+      toReply: (result, call) => {
+        this.#isBusy = false;
+        this.transaction = call.transaction;
+        this.hasFailedBegin = operation === 'begin' && result.kind !== 'value';
+        if (this.#isClosed) this.close();
+        if (result.kind === 'value') return { kind: 'done', value: toHostResult(result.value as SqlResult) };
+        if (call.failure) return { kind: 'error', failure: toRepeatable(call.failure) };
+        // node-postgres has no timeout of its own, so a missing reply always ends the connection.
+        return { kind: 'lost' };
+      },
+    });
+  }
+
+  abort(): Promise<void> {
+    this.transaction = 'aborted';
+    this.instance.defer(async () => {
+      const { lockWaits, session } = this.#connect();
+      lockWaits.addResumed((await session.raise(dataException)).resumed);
+    });
+    return Promise.resolve();
+  }
+
+  /** A statement that is already on its way still runs. */
+  close(): void {
+    this.#isClosed = true;
+    if (this.#isBusy) return;
+    this.instance.defer(async () => {
+      this.onClosed();
+      await this.connection?.disconnect();
+    });
+  }
+
+  /** Tells an idle client that the server has ended its session. */
+  reportTermination(): void {
+    const failure = this.connection?.killFailure;
+    if (!failure || this.#isBusy || this.#isClosed) return;
+    this.#isClosed = true;
+    this.instance.post([this.number, failure.code], () => this.socket.hangUp(new WireError(failure, 'FATAL')));
+  }
+
+  describe = rejectCall;
+  toText = rejectCall;
+  toBinary = rejectCall;
+  cancel = rejectCall;
+
+  #connect(): Connection {
+    const { world, name, database } = this.instance.process;
+    const session = nameSession(name, this.number);
+    this.connection ??= world.connect(database, name, session, database.driverSession(session));
+    return this.connection;
+  }
+}
+
+function rejectCall(): never {
+  throw new Bug('the in-memory protocol only executes statements');
+}

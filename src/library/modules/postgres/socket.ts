@@ -1,0 +1,170 @@
+import { Duplex } from 'node:stream';
+import type { HostSession } from '../../../common/model/external-handler.js';
+import { headerBytes, int32, messageType } from '../../../servers/postgres/framing.js';
+import type { ChannelNotification } from '../../../servers/postgres/notifications.js';
+import { errorResponse } from '../../../servers/wire/postgres/backend-messages.js';
+import { MessageBody } from '../../../servers/wire/postgres/message-body.js';
+import { Disconnected, WireError } from '../../../servers/wire/postgres/wire-error.js';
+import { requestType } from '../../../servers/wire/postgres-framing/message-types.js';
+import { encodeMessage, stringField } from '../../../servers/wire/postgres-framing/messages.js';
+import { locateCaller } from '../call-stack.js';
+import { ProgramEnded } from '../sandbox/sandbox.js';
+import { type ProtocolPeer, ProtocolSession } from './protocol.js';
+
+/** The top-level domain is reserved, so this name never resolves outside a program. */
+export const simulatedHost = 'inbox-sim.invalid';
+
+const protocolVersion = 196_608;
+
+export interface SocketOwner {
+  openSession(socket: MemorySocket): HostSession & { readonly number: number };
+  reportRealResource(resource: string): void;
+  reportUnsupported(feature: string): void;
+  reportUncaught(error: unknown): void;
+}
+
+/** The socket of a node-postgres client, with the server behind it. */
+export class MemorySocket extends Duplex implements ProtocolPeer {
+  /** Where the program issued the query that is running. */
+  location: string | null = null;
+  /** The locations of the queries that the client has not written yet, if it reports them. */
+  readonly queuedLocations: (string | null)[] = [];
+  /** Null until the client has connected. */
+  host: HostSession | null = null;
+  #session: ProtocolSession | null = null;
+  #input: Buffer = Buffer.alloc(0);
+  #output: Buffer[] = [];
+  #work: Promise<void> = Promise.resolve();
+  #isBetweenQueries = true;
+  #isClosed = false;
+
+  constructor(readonly owner: SocketOwner) {
+    super();
+  }
+
+  connect(_port: unknown, host: unknown): this {
+    if (host !== simulatedHost) {
+      this.owner.reportRealResource('net.connect');
+      throw new ProgramEnded();
+    }
+    process.nextTick(() => this.emit('connect'));
+    return this;
+  }
+
+  setNoDelay(): this {
+    return this;
+  }
+
+  setKeepAlive(): this {
+    return this;
+  }
+
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
+
+  send(message: Buffer): void {
+    this.#output.push(message);
+  }
+
+  refuse(feature: string): never {
+    this.owner.reportUnsupported(feature);
+    throw new Disconnected();
+  }
+
+  notify({ channel, payload }: ChannelNotification): void {
+    this.send(encodeMessage('A', int32(0), stringField(channel), stringField(payload)));
+    this.#flush();
+  }
+
+  /** Closes the connection from the server's side. */
+  hangUp(error?: WireError): void {
+    if (this.#isClosed) return;
+    if (error) this.send(errorResponse(error));
+    this.#flush();
+    this.#isClosed = true;
+    this.once('end', () => this.destroy());
+    this.push(null);
+  }
+
+  override _read(): void {}
+
+  override _write(chunk: Buffer, _encoding: string, done: () => void): void {
+    this.#input = Buffer.concat([this.#input, chunk]);
+    for (let message = this.#takeMessage(); message; message = this.#takeMessage()) this.#accept(message);
+    done();
+  }
+
+  override _final(done: () => void): void {
+    this.#enqueue(async () => this.hangUp());
+    done();
+  }
+
+  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    this.#isClosed = true;
+    this.host?.close();
+    done(error);
+  }
+
+  #takeMessage(): Buffer | null {
+    // The startup message has no type.
+    const lengthOffset = this.#session ? 1 : 0;
+    if (this.#input.length < headerBytes) return null;
+    const size = lengthOffset + this.#input.readInt32BE(lengthOffset);
+    if (this.#input.length < size) return null;
+    const message = this.#input.subarray(0, size);
+    this.#input = this.#input.subarray(size);
+    return message;
+  }
+
+  #accept(message: Buffer): void {
+    const session = this.#session;
+    if (!session) {
+      this.#start(new MessageBody(message));
+      return;
+    }
+    const type = messageType(message);
+    if (type === requestType.terminate) return;
+    if (this.#isBetweenQueries) this.location = this.queuedLocations.shift() ?? locateCaller();
+    this.#isBetweenQueries = type === requestType.query || type === requestType.sync;
+    this.#enqueue(() => session.receive(type, new MessageBody(message.subarray(headerBytes))));
+  }
+
+  #start(body: MessageBody): void {
+    const [, version] = [body.int32(), body.int32()];
+    if (version !== protocolVersion) {
+      this.owner.reportUnsupported('SSLRequest, CancelRequest');
+      return;
+    }
+    const parameters = new Map<string, string>();
+    for (let name = body.string(); name !== ''; name = body.string()) parameters.set(name, body.string());
+    const host = this.owner.openSession(this);
+    const session = new ProtocolSession(this, host, parameters, host.number);
+    this.host = host;
+    this.#session = session;
+    this.#enqueue(() => session.start());
+  }
+
+  #enqueue(serve: () => Promise<void>): void {
+    this.#work = this.#work.then(async () => {
+      if (this.#isClosed) return;
+      try {
+        await serve();
+        this.#flush();
+      } catch (error) {
+        if (error instanceof WireError) this.hangUp(error);
+        else if (error instanceof Disconnected) this.hangUp();
+        else this.owner.reportUncaught(error);
+      }
+    });
+  }
+
+  #flush(): void {
+    const output = this.#output.splice(0);
+    if (output.length > 0 && !this.#isClosed) this.push(Buffer.concat(output));
+  }
+}

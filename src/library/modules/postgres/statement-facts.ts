@@ -1,0 +1,23 @@
+import type { SqlOperation } from '../../../common/model/names.js';
+import { describeStatement } from '../../../servers/postgres/sql/statement.js';
+import { withSeededFunctions } from '../../../servers/postgres/sql/unrepeatable.js';
+import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
+
+/** What the text of a statement says. */
+export interface StatementFacts {
+  readonly operation: SqlOperation;
+  readonly label: string;
+  /** The text that PostgreSQL gets, with repeatable random functions. */
+  readonly sentText: string;
+}
+
+export function analyzeStatement(text: string): StatementFacts {
+  const { kind } = describeStatement(text);
+  const isControl = kind === 'begin' || kind === 'commit' || kind === 'rollback';
+  const verb = /[a-z]+/i.exec(text.replace(/--.*|\/\*.*?\*\//g, ''))?.[0] ?? 'sql';
+  return {
+    operation: isControl ? kind : 'sql',
+    label: `${verb.toUpperCase()} ${summarizeSql(text).table ?? ''}`.trim(),
+    sentText: withSeededFunctions(text),
+  };
+}

@@ -1,0 +1,121 @@
+// The ways in which a module ends a run without a verdict.
+
+import { limits } from '../../common/base/limits.js';
+import { ModuleFailed } from '../../common/model/program-module.js';
+import type { LocalText } from '../../common/model/text.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { locateError } from './call-stack.js';
+
+/** The process, and the place in its source if that is known. */
+export interface Culprit {
+  readonly name: string;
+  readonly location: string | null;
+}
+
+function fail(kind: ModuleFailed['kind'], { name, location }: Culprit, text: LocalText, cause?: unknown): ModuleFailed {
+  const prefix = location ? `${name} (${location})` : name;
+  const withPrefix = (message: string) => `${prefix} ${message}`.split('\n').map(escapeControlChars).join('\n');
+  return new ModuleFailed({ en: withPrefix(text.en), ru: withPrefix(text.ru) }, kind, { cause });
+}
+
+function failWithError(name: string, error: unknown, { en, ru }: LocalText, origin?: string | null): ModuleFailed {
+  const details = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+  const culprit = { name, location: locateError(error) ?? origin ?? null };
+  return fail('defect', culprit, { en: `${en}\n  ${details}`, ru: `${ru}\n  ${details}` }, error);
+}
+
+const { operations: maxOperations, sessions: maxSessions } = limits.modules;
+const randomResource = /^RANDOM/;
+
+export const problems = {
+  uncaught: (name: string, error: unknown, origin?: string | null) =>
+    failWithError(
+      name,
+      error,
+      {
+        en: 'has an unhandled rejection or an uncaught exception, which would end a Node process:',
+        ru: 'не обработал исключение или отклонённый промис, процесс Node на этом завершился бы:',
+      },
+      origin,
+    ),
+  threw: (name: string, error: unknown) =>
+    failWithError(name, error, {
+      en: 'threw an error, although none of its operations failed:',
+      ru: 'выбросил исключение, хотя все его операции прошли успешно:',
+    }),
+  exited: (culprit: Culprit) =>
+    fail('defect', culprit, {
+      en: 'called process.exit(), although none of its operations failed.',
+      ru: 'вызвал process.exit(), хотя все его операции прошли успешно.',
+    }),
+  noFunction: (name: string, input: 'record' | 'request') =>
+    fail(
+      'unsupported',
+      { name, location: null },
+      {
+        en: `must return the function that handles each ${input}:\n  ({ pool }) => async (${input}) => { ... }`,
+        ru: `должен вернуть функцию-обработчик:\n  ({ pool }) => async (${input}) => { ... }`,
+      },
+    ),
+  wrongArgument: (culprit: Culprit, expected: LocalText) =>
+    fail('defect', culprit, {
+      en: `passed a wrong value: ${expected.en}.`,
+      ru: `передал неверное значение: ${expected.ru}.`,
+    }),
+  endless: (culprit: Culprit) =>
+    fail('defect', culprit, {
+      en: `seems to be in an endless loop: it did not stop or sleep within ${maxOperations} steps. A loop that polls must wait on a timer.`,
+      ru: `похоже, зациклился: он не остановился и не уснул за ${maxOperations} шагов. Цикл опроса должен ждать таймера.`,
+    }),
+  neverFinished: (culprit: Culprit) =>
+    fail('defect', culprit, {
+      en: 'never finishes its work: it waits for a promise that nothing settles, or it repeats a timer forever. A process gets its next record or request only after it has finished the current one.',
+      ru: 'не заканчивает работу: он ждёт промис, который никто не выполнит, или бесконечно повторяет таймер. Следующую запись или запрос процесс получит, только когда закончит с текущими.',
+    }),
+  blockedByItself: (culprit: Culprit) =>
+    fail('defect', culprit, {
+      en: 'waits forever for a lock that another of its own sessions holds. Inside a transaction, use its client, not the pool.',
+      ru: 'бесконечно ждёт блокировку, которую держит другая его же сессия. Внутри транзакции используйте её клиент, а не пул.',
+    }),
+  leakedClient: (culprit: Culprit) =>
+    fail('defect', culprit, {
+      en: 'leaked a client: it took one from the pool, and did not release it. Call client.release() in a finally block.',
+      ru: 'взял клиент из пула и не вернул его. Вызывайте client.release() в блоке finally.',
+    }),
+  openTransaction: (culprit: Culprit) =>
+    fail('defect', culprit, {
+      en: 'finished its work, but left a transaction open. End it with COMMIT or ROLLBACK on the client that began it.',
+      ru: 'закончил работу, но оставил транзакцию открытой. Завершайте её через COMMIT или ROLLBACK на том же клиенте.',
+    }),
+  tooManySessions: (culprit: Culprit) =>
+    fail('unsupported', culprit, {
+      en: `opened more than ${maxSessions} connections at once, which is the limit for a module.`,
+      ru: `открыл больше ${maxSessions} соединений одновременно, а это предел для модуля.`,
+    }),
+  unsupportedProtocol: (culprit: Culprit, feature: string) =>
+    fail('unsupported', culprit, {
+      en: `uses a feature of the PostgreSQL protocol that a module does not have: ${feature}.`,
+      ru: `использует возможность протокола PostgreSQL, которой нет у модулей: ${feature}.`,
+    }),
+  refusedSql: (culprit: Culprit, words: string) =>
+    fail('unsupported', culprit, {
+      en: `sent ${words}, which inbox-sim does not run for a program. If it is part of a migration, put that SQL into the "schema" of the database, and turn the migration off.`,
+      ru: `отправил ${words}, а программам inbox-sim этого не разрешает. Если это часть миграции, перенесите её SQL в ключ "schema" базы и отключите миграцию.`,
+    }),
+  realResource(culprit: Culprit, resource: string): ModuleFailed {
+    if (resource === 'Timeout' || resource === 'Immediate' || randomResource.test(resource))
+      return fail('unsupported', culprit, {
+        en: `uses a real timer or real random numbers (${resource}), probably through a reference that was saved at import. Look the function up at each call, or import that code after the simulation starts, as --module does.`,
+        ru: `использует настоящий таймер или настоящие случайные числа (${resource}), вероятно через ссылку, сохранённую при импорте. Обращайтесь к функции при каждом вызове или импортируйте этот код после старта симуляции, как делает --module.`,
+      });
+    return fail('unsupported', culprit, {
+      en: `does real I/O (${resource}), which cannot be simulated. Use pool, connectionString, send and effect from the context. Read files and import modules at the top level.`,
+      ru: `выполняет настоящий ввод-вывод (${resource}), а его нельзя симулировать. Используйте pool, connectionString, send и effect из контекста. Файлы читайте и модули импортируйте на верхнем уровне.`,
+    });
+  },
+  diverged: (culprit: Culprit, first: string, second: string) =>
+    fail('unsupported', culprit, {
+      en: `behaved differently in two runs with the same inputs.\n  first: ${first || 'nothing'}\n  later: ${second || 'nothing'}\nThe likely cause is module-level state, which survives a simulated crash: create it inside the exported function. Another is a clock or a random function that was saved at import.`,
+      ru: `повёл себя по-разному в двух прогонах с одинаковыми входными данными.\n  сначала: ${first || 'ничего'}\n  потом: ${second || 'ничего'}\nВероятная причина — состояние на уровне модуля, которое переживает симулированное падение: создавайте его внутри экспортируемой функции. Другая причина — часы или генератор случайных чисел, сохранённые при импорте.`,
+    }),
+};

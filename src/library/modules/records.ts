@@ -1,0 +1,87 @@
+import { present } from '../../common/base/assert.js';
+import type { Outcome } from '../../common/model/names.js';
+import { KafkaRefusal } from '../../servers/kafka/errors.js';
+import { commitOne } from '../../simulator/engine/operations/consumer-calls.js';
+import type { ConsumedRecord } from '../../simulator/programs/ports.js';
+import type { IncomingRecord } from '../types/programs.js';
+import { locateError } from './call-stack.js';
+import { perform } from './context.js';
+import type { ProgramInstance } from './instance.js';
+
+function parseValue(text: string | null): unknown {
+  try {
+    return JSON.parse(text ?? '');
+  } catch {
+    return text;
+  }
+}
+
+/**
+ * The records that a handler has received. A handler may only have buffered a record when it returns, so a record counts
+ * as applied once the handler commits an offset that covers it.
+ */
+export class HeldRecords {
+  #held: { readonly record: ConsumedRecord; outcome: Outcome }[] = [];
+
+  constructor(readonly instance: ProgramInstance) {}
+
+  get #consumer() {
+    return present(this.instance.process.consumer, 'consumer');
+  }
+
+  /** Call it inside the sandbox. */
+  deliver(record: ConsumedRecord): IncomingRecord {
+    const { topic, partition, offset, key, value, headers } = record;
+    this.#held.push({ record, outcome: 'applied' });
+    const commitOffset = () => {
+      const next = { topic, partition, offset: offset + 1 };
+      return perform(this.instance, 'commit offset', next, () => {
+        this.#concludeUpTo(record);
+        return commitOne(this.#consumer, next);
+      });
+    };
+    return {
+      topic,
+      partition,
+      offset,
+      key,
+      value: parseValue(value),
+      text: value,
+      headers: Object.fromEntries(headers),
+      commitOffset,
+    };
+  }
+
+  markDeadLettered(): void {
+    const latest = this.#held.at(-1);
+    if (latest) latest.outcome = 'rejected';
+  }
+
+  /** With auto-commit, the next poll may commit the record. */
+  finish(record: ConsumedRecord): void {
+    if (this.#consumer.spec.config['enable.auto.commit'] === true) this.#concludeUpTo(record);
+  }
+
+  /** Makes the consumer fetch the record again. */
+  fail(record: ConsumedRecord, error: unknown): void {
+    const message = error instanceof Error ? error.message : String(error);
+    const location = locateError(error);
+    const reason = location ? `${message} (${location})` : message;
+    this.#held = this.#held.filter((entry) => entry.record !== record);
+    this.#consumer.conclude(record, 'unknown', this.instance.process.unit, { errorFrom: 'other', reason });
+    try {
+      this.#consumer.seek(record.partition, record.offset, record.topic);
+    } catch (seekError) {
+      // The partition was reassigned. Its new owner continues from the committed offset.
+      if (!(seekError instanceof KafkaRefusal)) throw seekError;
+    }
+  }
+
+  #concludeUpTo({ topic, partition, offset }: ConsumedRecord): void {
+    const covered = this.#held.filter(
+      ({ record }) => record.topic === topic && record.partition === partition && record.offset <= offset,
+    );
+    this.#held = this.#held.filter((entry) => !covered.includes(entry));
+    for (const { record, outcome } of covered) this.#consumer.conclude(record, outcome, this.instance.process.unit);
+  }
+}

@@ -1,0 +1,133 @@
+import { limits } from '../../common/base/limits.js';
+import { earliest } from '../../common/base/time.js';
+import { IMPLICIT_COMMIT } from '../../common/model/names.js';
+import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
+import type { ModuleRuntime } from '../../simulator/engine/participants/module-runtime.js';
+import type { Process } from '../../simulator/engine/participants/process.js';
+import { isProgress } from '../../simulator/engine/recovery.js';
+import { runOneUnit, runUnits, runUntilIdle } from '../../simulator/engine/steps/run-process.js';
+import { type StepOrigin, skipStep } from '../../simulator/engine/steps/skip-step.js';
+import type { World } from '../../simulator/engine/world/world.js';
+import type { Step } from '../../simulator/scenario/scenario.js';
+import { checkFinished } from './leftovers.js';
+import { ModuleProcess } from './module-process.js';
+import type { ModuleState } from './module-state.js';
+import { digestStoredData, movesClock, type TimerLimits } from './timer-activity.js';
+
+type RunStep = Step & { action: 'run' };
+
+/** Runs the module processes of one world, and moves the clock for their timers. */
+export class WorldModules implements ModuleRuntime {
+  readonly #processes: ModuleProcess[] = [];
+
+  constructor(readonly world: World) {}
+
+  createProcess(...parameters: ConstructorParameters<typeof Process>): Process {
+    const process = new ModuleProcess(...parameters);
+    this.#processes.push(process);
+    return process;
+  }
+
+  async settle(): Promise<void> {
+    for (const process of this.#processes) await process.settle();
+  }
+
+  async runStep(anyProcess: Process, step: RunStep, plan: FaultPlan, origin: StepOrigin): Promise<void> {
+    const process = anyProcess as ModuleProcess;
+    await this.settle();
+    if (step.order) return this.#runInOrder(process, step, step.order, plan);
+    process.passTime = () => this.#passTime(process);
+    try {
+      if (step.until !== 'idle') return await runOneUnit(process, plan, step.until, origin);
+      do await runUntilIdle(process, plan, origin);
+      while (process.state === 'ready' && (await this.#passTime(process)) && process.state === 'ready');
+    } finally {
+      process.passTime = null;
+    }
+  }
+
+  planTick(isEarly: boolean): number | null {
+    const states = this.#processes.flatMap(({ current }) => current ?? []);
+    return this.#findNextTimer(states, states, () => limits.modules.searchTimers, isEarly);
+  }
+
+  async runTimers(): Promise<void> {
+    for (;;) {
+      await this.#runProcesses();
+      const states = this.#processes.flatMap(({ current, state }) => (state === 'frozen' ? [] : (current ?? [])));
+      const milliseconds = this.#findNextTimer(states, states, chooseRunLimits);
+      if (milliseconds === null) return;
+      await this.world.advance(milliseconds);
+    }
+  }
+
+  checkFinished(): void {
+    for (const process of this.#processes) checkFinished(process, this.world);
+  }
+
+  async #runInOrder(process: ModuleProcess, { until }: RunStep, order: readonly number[], plan: FaultPlan) {
+    const { recorder, lockWaits } = this.world;
+    const endsBeforeCommit = until !== 'idle' && until?.operation === IMPLICIT_COMMIT;
+    process.isPaused = true;
+    if (process.current) process.current.resume = null;
+    for (const [index, position] of order.entries()) {
+      if (position > process.choices.length) return skipStep(recorder, { why: 'never-came', subject: `#${position}` });
+      await process.take(position - 1, plan, endsBeforeCommit && index === order.length - 1);
+      await lockWaits.resumeSenders();
+      await this.settle();
+    }
+  }
+
+  /** Moves the clock for a step of `owner`. The other processes keep up their heartbeats, unless a step has paused them. */
+  async #passTime(owner: ModuleProcess): Promise<boolean> {
+    const running = this.#processes.filter(({ isPaused, state }) => !isPaused && state !== 'frozen');
+    for (const process of running) if (process !== owner) await process.sendPending();
+    await this.world.lockWaits.resumeSenders();
+    const states = running.flatMap(({ current }) => current ?? []);
+    const milliseconds = this.#findNextTimer(owner.current ? [owner.current] : [], states, chooseRunLimits);
+    if (milliseconds !== null) await this.world.advance(milliseconds);
+    return milliseconds !== null;
+  }
+
+  async #runProcesses(): Promise<void> {
+    const { processes, recorder, lockWaits } = this.world;
+    for (let round = 0; round < limits.drainRounds; round++) {
+      const firstEventIndex = recorder.events.length;
+      await this.settle();
+      for (const process of processes.values()) await runUnits(process, new FaultPlan([]));
+      await lockWaits.resumeSenders();
+      const hasPending = this.#processes.some(({ current, state }) => state === 'ready' && current?.instance.calls[0]);
+      if (!hasPending && !recorder.events.slice(firstEventIndex).some(isProgress)) return;
+    }
+  }
+
+  /** The time until the next stop of the clock; null unless one of `drivers` has an active timer. */
+  #findNextTimer(
+    drivers: readonly ModuleState[],
+    states: readonly ModuleState[],
+    chooseLimits: (state: ModuleState) => TimerLimits,
+    isEarly = false,
+  ): number | null {
+    if (!drivers.some(({ instance }) => instance.timers.pending.some(movesClock))) return null;
+    const data = digestStoredData(this.world.recorder.monitor.world);
+    let hasActiveTimer = false;
+    const stops: number[] = [];
+    for (const state of states) {
+      state.timers.review(data);
+      for (const timer of state.instance.timers.pending) {
+        const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, chooseLimits(state));
+        hasActiveTimer ||= isActive && drivers.includes(state);
+        if (isActive || state.timers.isHeartbeat(timer)) stops.push(timer.dueAt);
+      }
+    }
+    const stop = hasActiveTimer ? earliest(stops) : null;
+    return stop === null ? null : Math.max(0, stop - this.world.now());
+  }
+}
+
+/** Outside a search a timer costs little, so work that seems to be in progress gets more time. */
+function chooseRunLimits({ work, timers }: ModuleState): TimerLimits {
+  const { searchTimers, timerFirings } = limits.modules;
+  const isWorking = (work.isBusy && !work.hasOwnLoop) || timers.hasHeartbeat;
+  return { firings: timerFirings, idleFirings: isWorking ? timerFirings : searchTimers.idleFirings };
+}

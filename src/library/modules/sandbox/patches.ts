@@ -1,0 +1,70 @@
+import { running, type Sandbox } from './sandbox.js';
+
+// biome-ignore lint/suspicious/noExplicitAny: a patch stands in for a function with any signature
+export type AnyFunction = (...parameters: any[]) => any;
+
+/** Runs in place of `real` while a program is running. `real` is bound to the receiver of the call. */
+// biome-ignore lint/suspicious/noExplicitAny: a patch stands in for a function with any signature
+export type Simulation = (sandbox: Sandbox, parameters: any[], real: AnyFunction) => unknown;
+
+/** Replaces a property with a stand-in that behaves like the original outside a program. */
+export class Patch {
+  #original: unknown;
+  #standIn: unknown;
+  #isOwn = false;
+
+  constructor(
+    readonly target: object,
+    readonly key: string,
+    readonly createStandIn: (original: AnyFunction) => unknown,
+  ) {}
+
+  apply(): void {
+    const current = Reflect.get(this.target, this.key);
+    // A test framework may have installed its own fake since the last time.
+    if (current !== this.#original) {
+      this.#original = current;
+      this.#standIn = this.createStandIn(current);
+      this.#isOwn = Object.hasOwn(this.target, this.key);
+    }
+    Reflect.set(this.target, this.key, this.#standIn);
+  }
+
+  revert(): void {
+    if (this.#isOwn) Reflect.set(this.target, this.key, this.#original);
+    else Reflect.deleteProperty(this.target, this.key);
+  }
+}
+
+/** `properties` override those of the original function, such as its promisified form. */
+export function patchFunction(
+  target: object,
+  key: string,
+  simulate: Simulation,
+  properties: Readonly<Record<PropertyKey, unknown>> = {},
+): Patch {
+  return new Patch(target, key, (original) => {
+    function standIn(this: unknown, ...parameters: unknown[]): unknown {
+      const { sandbox } = running;
+      if (!sandbox) return original.apply(this, parameters);
+      return simulate(sandbox, parameters, (...realParameters) => original.apply(this, realParameters));
+    }
+    return Object.assign(standIn, original, properties);
+  });
+}
+
+/** Returns a function that applies the patches, and in turn returns one that reverts them. Calls may overlap. */
+export function sharePatches(patches: readonly Patch[], afterChange = () => {}): () => () => void {
+  let users = 0;
+  return () => {
+    if (users++ === 0) {
+      for (const patch of patches) patch.apply();
+      afterChange();
+    }
+    return () => {
+      if (--users > 0) return;
+      for (const patch of patches) patch.revert();
+      afterChange();
+    };
+  };
+}

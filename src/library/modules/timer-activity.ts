@@ -1,0 +1,97 @@
+// A program that polls always has another timer, so a run must decide when to stop the clock. A timer is idle once it has
+// fired a few times in a row while nothing changed. An idle timer still fires whenever the clock passes it, but the clock
+// no longer moves for its sake.
+
+import { limits } from '../../common/base/limits.js';
+import type { WorldState } from '../../simulator/trace/world-state.js';
+import { digest } from './input-history.js';
+import type { VirtualTimer } from './sandbox/timers.js';
+
+/** Digests of the rows, records and external calls. */
+export interface StoredData {
+  readonly exact: string;
+  /** Does not change if a heartbeat only moves a timestamp. */
+  readonly withoutTimes: string;
+}
+
+/** How long a timer stays active. */
+export interface TimerLimits {
+  /** Firings in a row without a change. */
+  readonly idleFirings: number;
+  readonly firings: number;
+}
+
+/** The OIDs of `timestamp` and `timestamptz`. */
+const timestampTypes = [1114, 1184];
+
+export function digestStoredData({ databases, partitions, ledger }: WorldState): StoredData {
+  const tables = [...databases.values()].flatMap((database) => [...database.values()]);
+  const counts = [ledger.length, [...partitions.values()].flat().map(({ end }) => end)];
+  const digestRows = (masksTimes: boolean) => {
+    const rowsByTable = tables.map((table) => {
+      const isMasked = (index: number) => masksTimes && timestampTypes.includes(table.info.types?.[index] ?? 0);
+      return [...table.rows()]
+        .map(({ values }) => JSON.stringify(values.map((value, index) => (isMasked(index) ? value !== null : value))))
+        .sort();
+    });
+    return digest([counts, rowsByTable]);
+  };
+  return { exact: digestRows(false), withoutTimes: digestRows(true) };
+}
+
+/** Counts the firings of one process's timers, by the code that sets them. */
+export class TimerActivity {
+  /** Whether the process has written anything since the clock last moved. */
+  hasWritten = false;
+  /** Whether a fault has hit the process since the clock last moved. A retry may follow. */
+  hadFault = false;
+  readonly #counts = new Map<string, { firings: number; idleFirings: number; isHeartbeat: boolean }>();
+  #lastFired: string[] = [];
+  #data: StoredData | null = null;
+
+  get fingerprint(): unknown {
+    if (this.#counts.size === 0) return null;
+    return [[...this.#counts.values()], this.#lastFired.length, this.#data, this.hasWritten, this.hadFault];
+  }
+
+  get hasHeartbeat(): boolean {
+    return [...this.#counts.values()].some(({ isHeartbeat }) => isHeartbeat);
+  }
+
+  countFiring({ origin }: VirtualTimer): void {
+    if (origin === null) return;
+    const counts = this.#counts.get(origin) ?? { firings: 0, idleFirings: 0, isHeartbeat: false };
+    counts.firings++;
+    counts.idleFirings++;
+    this.#counts.set(origin, counts);
+    this.#lastFired.push(origin);
+  }
+
+  /** Call it before the clock moves, and before asking about a timer. */
+  review(data: StoredData): void {
+    const hasChanged = data.withoutTimes !== this.#data?.withoutTimes;
+    const hasBeaten = this.hasWritten && !hasChanged && data.exact !== this.#data?.exact;
+    for (const [origin, counts] of this.#counts) {
+      if (hasChanged || this.hadFault) counts.idleFirings = 0;
+      counts.isHeartbeat ||= hasBeaten && this.#lastFired.includes(origin);
+    }
+    this.#data = data;
+    this.#lastFired = [];
+    this.hasWritten = false;
+    this.hadFault = false;
+  }
+
+  isActive(timer: VirtualTimer, timerLimits: TimerLimits): boolean {
+    const { firings = 0, idleFirings = 0 } = this.#counts.get(timer.origin ?? '') ?? {};
+    return movesClock(timer) && firings < timerLimits.firings && idleFirings < timerLimits.idleFirings;
+  }
+
+  /** The clock must not jump over a heartbeat, or a lease would expire without any fault. */
+  isHeartbeat({ origin }: VirtualTimer): boolean {
+    return this.#counts.get(origin ?? '')?.isHeartbeat ?? false;
+  }
+}
+
+export function movesClock({ origin, delay }: VirtualTimer): boolean {
+  return origin !== null && delay <= limits.modules.timerMilliseconds;
+}

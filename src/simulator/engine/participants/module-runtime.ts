@@ -1,0 +1,32 @@
+// What the engine needs from the code that runs modules. That code needs Node, so it is in `src/library/modules`.
+
+import type { Operation } from '../../../common/model/names.js';
+import type { ProgramModule } from '../../../common/model/program-module.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { FaultPlan } from '../operations/fault-plan.js';
+import type { StepOrigin } from '../steps/skip-step.js';
+import type { Process } from './process.js';
+
+/** Something that a module can do next: send an operation, or start on a request or a poll. */
+export interface ModuleChoice {
+  readonly action: Operation | 'start';
+  readonly codeLine?: number | undefined;
+}
+
+/** The module processes of one world. */
+export interface ModuleRuntime {
+  createProcess(...parameters: ConstructorParameters<typeof Process>): Process;
+  runStep(process: Process, step: Step & { action: 'run' }, plan: FaultPlan, origin: StepOrigin): Promise<void>;
+  /** Lets each module react to what has happened: its start, a notification, a closed session or a due timer. */
+  settle(): Promise<void>;
+  /** The time until the next timer that may lead to work; null if all are idle. With `isEarly`, any timer counts. */
+  planTick(isEarly: boolean): number | null;
+  /** Runs all processes, and advances the clock from timer to timer until all timers are idle. */
+  runTimers(): Promise<void>;
+  /** @throws ModuleFailed if a process with nothing left to do has leaked a client or has not finished its work. */
+  checkFinished(): void;
+}
+
+export interface RunnableModule<World> extends ProgramModule {
+  createRuntime(world: World): ModuleRuntime;
+}

@@ -1,0 +1,34 @@
+// What a search needs from the code that runs modules. That code needs Node, so it is in `src/library/modules`.
+
+import type { ModuleChoice, RunnableModule } from '../../engine/participants/module-runtime.js';
+import type { World } from '../../engine/world/world.js';
+import type { Request } from '../../programs/ports.js';
+import type { OperationOccurrence, ScheduledFault } from '../../scenario/generate/schedule.js';
+import type { Move } from './move.js';
+import type { ProcessLoop } from './process-loop.js';
+
+/** A `run` step that is being recorded. */
+export interface OrderedStep {
+  readonly run: string;
+  readonly order: number[];
+  readonly faults: ScheduledFault[];
+  until?: OperationOccurrence;
+  request?: Request;
+  firstPartition?: number;
+}
+
+export interface ModuleLoop extends ProcessLoop {
+  /** The name of every session that it may open. */
+  readonly sessions: readonly string[];
+  readonly choices: readonly ModuleChoice[];
+  /** Whether it has a timer for which the clock may move. */
+  readonly awaitsTimer: boolean;
+  /** Whether another participant can end its lock wait, or notify it. */
+  readonly awaitsServer: boolean;
+  /** Call it after the move. Adds the move to `previous`, the process's step right before it, or else returns a new step. */
+  record(move: Move, previous: OrderedStep | null): OrderedStep;
+}
+
+export interface ExplorableModule extends RunnableModule<World> {
+  createLoop(...parameters: ConstructorParameters<typeof ProcessLoop>): ModuleLoop;
+}
