@@ -42,14 +42,18 @@ export function explainError(error: unknown, file: string, lang: Language, inclu
 }
 
 /** Explains a failure of a module in a search, with the way to repeat it. Returns any other error unchanged. */
-export function explainModuleFailure(error: unknown, lang: Language, toReplay: (token: string) => string): unknown {
+export function explainModuleFailure(
+  error: unknown,
+  lang: Language,
+  toReplay: ((token: string) => string) | null,
+): unknown {
   if (!(error instanceof ModuleFailed)) return error;
   const { text, schedule } = error;
   const faultsLabel = { en: 'Faults before that:', ru: 'Сбои перед этим:' };
   const lines = [
     text[lang],
     ...(schedule?.faults.length ? [`${faultsLabel[lang]} ${schedule.faults.join(', ')}.`] : []),
-    ...(schedule ? [`${wordings[lang].exploration.replay} ${toReplay(schedule.token)}`] : []),
+    ...(schedule && toReplay ? [`${wordings[lang].exploration.replay} ${toReplay(schedule.token)}`] : []),
   ];
   return new ModuleStopped(lines.join('\n'), error);
 }

@@ -1,5 +1,5 @@
 import { type Diagnostic, isWarning } from '../common/model/diagnostic.js';
-import type { Language } from '../common/model/text.js';
+import type { Language, LocalText } from '../common/model/text.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
 import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../output/report/errors/diagnostics.js';
 import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
@@ -19,6 +19,11 @@ export interface LoadedScenario {
   /** The formatted warnings; empty if there are none. */
   readonly warnings: string;
 }
+
+const moduleHint: LocalText = {
+  en: 'A process without "code" needs a function of its name: pass --module, or the option "programs" of the library.',
+  ru: 'Процессу без "code" нужна функция с его именем: передайте --module или параметр "programs" библиотеки.',
+};
 
 /** Parses and checks a scenario and its SQL files. Returns problems as diagnostics instead of throwing. */
 export function parseFile(
@@ -51,5 +56,9 @@ export function loadFile(
   if (kind === 'course') throw new UsageError(courseMessages().isCourseFile(file.name));
   const { invalidScenario, errors } = diagnosticWordings[lang];
   const errorCount = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
-  throw new UsageError(`${invalidScenario(file.name, errors(errorCount))}\n\n${render(parsed.diagnostics).trimEnd()}`);
+  const lacksCode = parsed.diagnostics.some(
+    (found) => found.code === 'missing-key' && found.args.keys.join() === 'code',
+  );
+  const paragraphs = [invalidScenario(file.name, errors(errorCount)), render(parsed.diagnostics).trimEnd()];
+  throw new UsageError([...paragraphs, ...(lacksCode ? [moduleHint[lang]] : [])].join('\n\n'));
 }

@@ -4,6 +4,7 @@ import type { NewFlags } from './commands/new/new.js';
 import { TEMPLATES } from './commands/new/templates/template.js';
 import type { ValidateFlags } from './commands/validate.js';
 import { exitCodesHelp } from './help.js';
+import { type ModuleFlags, moduleOption, withModuleFlag } from './modules/module-option.js';
 import { languageOption } from './shared-options.js';
 
 /** Defines `validate`, `new` and `schema`. */
@@ -16,10 +17,12 @@ export function addAuthoringCommands(program: Command, setExitCode: (code: numbe
     .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
     .addOption(languageOption())
     .option('--strict', help.validate.strict)
+    .addOption(moduleOption())
     .addHelpText('after', exitCodesHelp('validate'))
-    .action(async (paths: string[], flags: ValidateFlags) =>
-      setExitCode(await (await import('./commands/validate.js')).validate(paths, flags)),
-    );
+    .action(async (paths: string[], flags: ValidateFlags & ModuleFlags) => {
+      const start = async () => (await import('./commands/validate.js')).validate(paths, flags);
+      setExitCode(await withModuleFlag(flags, { target: null, showsConsole: false }, start));
+    });
 
   program
     .command('new')

@@ -132,7 +132,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .argument('<scenario>', help.shared.scenario)
       .option('--variant <name>', help.run.variant)
       .on('option:variant', (name: string) => variants.push(name))
-      .addOption(moduleOption().conflicts(['predict', 'answers', 'step', 'solution']))
+      .addOption(moduleOption().conflicts(['predict', 'answers', 'step']))
       .addOption(programOption().conflicts(['predict', 'answers']))
       .addOption(programTimeoutOption())
       .addOption(new Option('--format <format>', help.shared.format).choices(RUN_FORMATS).default('text'))

@@ -32,3 +32,12 @@ export function exploreLarge({ isShort, repeat }) {
     return { explore: [milliseconds], 'explore-memory': [mebibytes] };
   });
 }
+
+/** The same inbox as a module and as inline code. */
+export function exploreModule({ isShort, repeat }) {
+  const exploreAs = async (form) => {
+    const { printed } = await measure([pathOf('explore-module.mjs'), form, isShort ? '0' : '1']);
+    return Number(printed);
+  };
+  return repeat(async () => ({ 'explore-module': [await exploreAs('module'), await exploreAs('inline')] }));
+}

@@ -69,6 +69,7 @@ export const measurements = [
     seconds: 20,
     figures: [time('explore'), memory('explore-memory')],
   },
+  { file: 'explore.mjs', run: 'exploreModule', needs: 'programs', seconds: 60, figures: [time('explore-module', 2)] },
   {
     file: 'challenges.mjs',
     run: 'challenges',

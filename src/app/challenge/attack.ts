@@ -27,6 +27,7 @@ import { chooseBacklogLength, runReplays } from './conditions/replay.js';
 import { hasFailed, loadScript, type SingleRun } from './conditions/single-run.js';
 import { applyPartTexts, type EditedChallenge, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { explainLoss, type LossFeedback, sendsForever } from './feedback/loss.js';
+import { explainRepeatedSend } from './feedback/module.js';
 import { describeCoverage } from './feedback/win.js';
 import { planSearches, type SearchLimits, withNeededTime } from './searches.js';
 import { challengeTexts, joinSentences } from './texts.js';
@@ -238,6 +239,8 @@ class Attacker {
     if (stop) return stop;
     if (hasFailed(withoutFaults) || (await sendsForever(withoutFaults, scenario, this.#challenge)))
       return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, whyStuck);
+    const repeatedSend = explainRepeatedSend(withoutFaults, scenario);
+    if (repeatedSend) return undecided(repeatedSend);
     this.#faultFreeRuns.push(withoutFaults);
     if (this.#challenge.scripted.some((name) => name === branch.name)) return undecidedIfUnexercised(withoutFaults);
     let firstUndecided: AttackResult | null = null;

@@ -144,6 +144,10 @@ function codeErrorAt(
   scenario: Scenario,
 ): StudentCodeError | null {
   const process = findProcessCode(failedOperation.actor, scenario);
+  if (failedOperation.source) {
+    const message = messages.get(failedOperation.id) ?? failedOperation.error?.code;
+    return new StudentCodeError(null, null, challengeTexts.postgres(`${message} (${failedOperation.source})`));
+  }
   if (!failedOperation.sql || !process) return null;
   const { text } = failedOperation.sql;
   const statement = statementAt(failedOperation, process.code);

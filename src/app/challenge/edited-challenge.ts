@@ -40,7 +40,11 @@ export function normalizeTypography(text: string): string {
 
 /** @throws StudentCodeError */
 export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTexts): EditedChallenge {
-  const parts = present(scenario.challenge, 'challenge').parts.filter(({ solution }) => solution !== null);
+  const isModule = ({ kind, of: owner }: ChallengePart) =>
+    kind === 'code' && findDeclared(owner, scenario.processes)?.module;
+  const parts = present(scenario.challenge, 'challenge').parts.filter(
+    (part) => part.solution !== null && !isModule(part),
+  );
   const blocks = parts.map((part) => {
     const text = normalizeTypography(texts[part.id] ?? part.start);
     validatePart(part, text, scenario);

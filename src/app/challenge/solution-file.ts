@@ -48,6 +48,17 @@ export interface InvalidSolution {
   readonly example?: string;
 }
 
+/** Changes no part. */
+export const emptySolution: SolutionFile = {
+  source: new LineIndex(''),
+  texts: {},
+  unpaddedTexts: {},
+  locations: new Map(),
+  moves: [],
+  moveLines: [],
+  schedule: [],
+};
+
 export function toUnreadableSolution(message: string): InvalidSolution {
   return { source: new LineIndex(''), errors: [{ line: null, message }] };
 }

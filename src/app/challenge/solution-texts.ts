@@ -9,6 +9,14 @@ const resultPhrases = {
 };
 
 export const solutionMessages = {
+  moduleInClass: {
+    en: '--module grades one solution; it cannot be used with a folder of solutions, or with the options for one',
+    ru: '--module проверяет одно решение; его нельзя использовать с папкой решений и с параметрами для неё',
+  },
+  fixedCode: (process: string) => ({
+    en: `--module: this challenge does not let you change the code of ${process}`,
+    ru: `--module: в этом задании нельзя менять код ${process}`,
+  }),
   notChallenge: (name: string) => ({
     en: `${name} is not a challenge, so --solution has nothing to grade`,
     ru: `${name} — не задача, поэтому с --solution нечего проверять`,

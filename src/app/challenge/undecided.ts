@@ -132,7 +132,7 @@ export function findBusiestLine(operations: Iterable<CodeOperation>, scenario: S
   const counts = new Map<string, { readonly place: Place; count: number }>();
   for (const { actor, codeLine: line } of operations) {
     const spec = findInstanceSpec(actor, scenario.processes);
-    if (!spec || !line) continue;
+    if (!spec || !line || spec.module) continue;
     const key = `${declaredName(spec)} ${line}`;
     const entry = counts.get(key) ?? {
       place: { kind: 'code', of: declaredName(spec), line, isBusiest: true },

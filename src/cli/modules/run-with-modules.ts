@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { currentLanguage } from '../../app/cli-messages.js';
+import { explainModuleFailure } from '../../app/error-texts.js';
 import { UsageError } from '../../app/errors.js';
 import { parseFile } from '../../app/load.js';
 import { readScenario } from '../../app/scenario-files.js';
@@ -15,6 +16,7 @@ import { listUnusedPrograms, withModules } from '../../library/modules/loaded-mo
 import { patchBuiltInModules, patchGlobals, turnCounter } from '../../library/modules/sandbox/turn.js';
 import type { Programs } from '../../library/types/programs.js';
 import { exitCodes } from '../exit-codes.js';
+import { withoutSignalHandlers } from '../interrupt.js';
 import type { WatchdogSettings } from './watchdog.js';
 
 const typeScriptFile = /\.[cm]?tsx?$/;
@@ -31,11 +33,13 @@ export async function runWithModules(
 ): Promise<number> {
   const watchdog = startWatchdog();
   try {
-    const programs = await importPrograms(paths);
+    const programs = await withoutSignalHandlers(() => importPrograms(paths));
     return await withModules(programs, !showsConsole, async () => {
       const isValid = target !== null && parseFile(readScenario(target)).kind === 'scenario';
       if (isValid) checkUsed(programs);
-      const exitCode = await run();
+      const exitCode = await run().catch((error: unknown) => {
+        throw explainModuleFailure(error, currentLanguage(), null);
+      });
       if (target === null) checkUsed(programs);
       return exitCode;
     });

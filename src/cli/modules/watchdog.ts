@@ -15,10 +15,19 @@ export interface WatchdogSettings {
 
 const { turnCounter, turnMilliseconds, message, exitCode } = workerData as WatchdogSettings;
 const checkMilliseconds = 250;
+/** A turn that takes this long has Ctrl-C end the process, because the main thread cannot run its handler. */
+const signalMilliseconds = 1000;
 const standardError = 2;
 
 let lastCount = 0;
 let stuckChecks = 0;
+
+function removeSignalHandlers(): void {
+  const session = new Session();
+  const expression = "for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.removeAllListeners(signal)";
+  session.connectToMainThread();
+  session.post('Runtime.evaluate', { expression }, () => session.disconnect());
+}
 
 function stopMainThread(): void {
   const session = new Session();
@@ -40,5 +49,6 @@ setInterval(() => {
   const count = Atomics.load(turnCounter, 0);
   stuckChecks = count % 2 !== 0 && count === lastCount ? stuckChecks + 1 : 0;
   lastCount = count;
+  if (stuckChecks === signalMilliseconds / checkMilliseconds) removeSignalHandlers();
   if (stuckChecks === turnMilliseconds / checkMilliseconds) stopMainThread();
 }, checkMilliseconds);

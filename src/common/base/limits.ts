@@ -129,6 +129,8 @@ export const limits = {
     searchTimers: { idleFirings: 2, firings: 20 },
     /** The total outside a search. */
     timerFirings: 100,
+    /** Outside a search, the other timers of a process with a heartbeat this frequent stay active for longer. */
+    leasedWork: { heartbeatMilliseconds: 60_000, idleFirings: 30 },
     /** The clock does not move for a longer timer, except in a recovery. */
     timerMilliseconds: 3_600_000,
     /** The virtual time that a graceful shutdown may take. */

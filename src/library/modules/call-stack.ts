@@ -7,7 +7,11 @@ const maxFrames = 60;
 /** Enough to tell the callers of a shared `sleep` function apart. */
 const timerOriginFrames = 3;
 
+/** A pool's shorter timers continue work, for example after it has discarded a connection. */
+const housekeepingMilliseconds = 1000;
+
 const framePosition = /([^\s(]+):(\d+):\d+\)?$/;
+const packageName = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
 const driverFile = /node_modules[\\/]pg(?:-pool|-protocol)?[\\/]/;
 const poolFile = /node_modules[\\/](?:pg-pool|tarn)[\\/]/;
 
@@ -54,7 +58,9 @@ function listFrameLines(stack: unknown): string[] {
 
 function toLocation(frameLine: string): string | null {
   const [, file, line] = framePosition.exec(frameLine) ?? [];
-  return file ? `${basename(file).replace(/\?.*/, '')}:${line}` : null;
+  if (!file) return null;
+  const library = packageName.exec(file.replaceAll('\\', '/'))?.[1];
+  return `${library ? `${library}/` : ''}${basename(file).replace(/\?.*/, '')}:${line}`;
 }
 
 /** Returns the caller's location, such as `billing.ts:14`. */
@@ -89,9 +95,10 @@ export function locateError(error: unknown): string | null {
 }
 
 /** See `VirtualTimer.origin`. */
-export function identifyTimerOrigin(): string | null {
+export function identifyTimerOrigin(delay: unknown): string | null {
   const frames = captureStack<NodeJS.CallSite[]>(keepFrames).filter((frame) => isForeign(frame.getFileName() ?? ''));
-  if (poolFile.test(frames[0]?.getFileName() ?? '')) return null;
+  const isHousekeeping = Number(delay) >= housekeepingMilliseconds && poolFile.test(frames[0]?.getFileName() ?? '');
+  if (isHousekeeping) return null;
   return frames
     .filter((frame) => !frame.isAsync())
     .slice(0, timerOriginFrames)

@@ -12,7 +12,7 @@ import type { OperationRequest, OperationSource, ProgramProcess } from './operat
 import { ProgramSession } from './postgres/session.js';
 import { MemorySocket, type SocketOwner } from './postgres/socket.js';
 import { type Culprit, problems } from './problems.js';
-import { ProgramEnded, type Sandbox } from './sandbox/sandbox.js';
+import { ProgramEnded, running, type Sandbox } from './sandbox/sandbox.js';
 import { TimerQueue, type VirtualTimer } from './sandbox/timers.js';
 import { runTurn } from './sandbox/turn.js';
 
@@ -24,6 +24,14 @@ export interface PendingCall {
   readonly codeLine?: number | undefined;
   /** For an implicit commit, the statement that it completes. */
   readonly statement?: PendingCall;
+  /** The origin of the timer that led to the call, if any. */
+  readonly timerOrigin?: string | null | undefined;
+}
+
+interface Input {
+  readonly input: unknown;
+  readonly act: () => void;
+  readonly timerOrigin: string | null;
 }
 
 const summaryChars = 160;
@@ -46,9 +54,11 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   isStopping = false;
   /** How far the program's clock is ahead of the world's. Only a shutdown sets it. */
   clockSkew = 0;
-  readonly #inputs: { readonly input: unknown; readonly act: () => void }[] = [];
+  readonly #inputs: Input[] = [];
   readonly #deferred: (() => unknown)[] = [];
+  readonly #processListeners = new Map<unknown, ((error: unknown) => void)[]>();
   #failure: ModuleFailed | null = null;
+  #timerOrigin: string | null = null;
   #callCount = 0;
   #clockReadsInTurn = 0;
   #random: ((count: number) => number) | null = null;
@@ -77,7 +87,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   }
 
   post(input: unknown, act: () => void): void {
-    this.#inputs.push({ input, act });
+    this.#inputs.push({ input, act, timerOrigin: null });
   }
 
   defer(work: () => unknown): void {
@@ -86,7 +96,9 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
 
   request<Call extends ServerCall, Reply>(request: OperationRequest<Call, Reply>): Promise<Reply> {
     const { site, content, summary } = request;
+    if (!running.sandbox) this.reportRealResource('a callback from outside the simulation');
     const id = ++this.#callCount;
+    const timerOrigin = this.#timerOrigin;
     this.lastLocation = site.location;
     this.history.addOutput(content, shorten(summary));
     return new Promise((resolve) => {
@@ -95,9 +107,14 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
         const call = request.createCall();
         const settle = (result: ClientResult) => {
           const reply = request.toReply(result, call);
-          this.post([id, reply], () => resolve(reply));
+          this.#inputs.push({ input: [id, reply], act: () => resolve(reply), timerOrigin });
         };
-        this.calls.push({ signal: { kind: 'call', call, settle }, state: id, codeLine: this.module.numberSite(site) });
+        this.calls.push({
+          signal: { kind: 'call', call, settle },
+          state: id,
+          timerOrigin,
+          codeLine: this.module.numberSite(site),
+        });
       });
     });
   }
@@ -117,6 +134,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
       if (!next) continue;
       this.history.addInput(next.input);
       this.#clockReadsInTurn = 0;
+      this.#timerOrigin = next.timerOrigin;
       await runTurn(this, next.act);
       this.history.addOutput(
         this.timers.pending.map(({ id, delay }) => [id, delay]),
@@ -168,9 +186,17 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     this.exitedAt ??= this.caller;
   }
 
-  reportUncaught(error: unknown): void {
+  addProcessListener(event: unknown, listener: (error: unknown) => void): void {
+    this.#processListeners.set(event, [...(this.#processListeners.get(event) ?? []), listener]);
+  }
+
+  /** As in Node, a program may handle such an error with a listener on `process`. */
+  reportUncaught(error: unknown, isRejection = false): void {
     if (this.exitedAt) return;
-    this.fail(problems.uncaught(this.process.name, error, this.errorOrigins.get(Object(error))));
+    const rejectionListeners = isRejection ? this.#processListeners.get('unhandledRejection') : undefined;
+    const listeners = rejectionListeners ?? this.#processListeners.get('uncaughtException');
+    for (const listener of listeners ?? []) this.post('uncaught', () => listener(error));
+    if (!listeners) this.fail(problems.uncaught(this.process.name, error, this.errorOrigins.get(Object(error))));
   }
 
   reportRealResource(resource: string): void {
@@ -191,18 +217,18 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     this.history.addInput(value);
   }
 
-  #takeImmediate() {
+  #takeImmediate(): Input | undefined {
     const [immediate] = this.timers.immediates;
     if (!immediate) return undefined;
     this.timers.immediates.delete(immediate);
-    return { input: immediate.id, act: immediate.callback };
+    return { input: immediate.id, act: immediate.callback, timerOrigin: this.#timerOrigin };
   }
 
-  #takeTimer() {
+  #takeTimer(): Input | undefined {
     const timer = this.timers.takeDue();
     if (!timer) return undefined;
     this.onTimer(timer);
-    return { input: timer.id, act: timer.callback };
+    return { input: timer.id, act: timer.callback, timerOrigin: timer.origin };
   }
 }
 

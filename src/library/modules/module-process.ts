@@ -220,7 +220,7 @@ export class ModuleProcess extends Process {
     const { name } = pending.signal.call;
     const wasPaused = state.pausedBefore === pending;
     state.pausedBefore = pending;
-    if (!wasPaused && (pending.statement || pause?.reaches(name))) return false;
+    if (!wasPaused && pause && (pending.statement || pause.reaches(name))) return false;
     const splits = Boolean(pause?.awaitsImplicitCommit && this.canSplit(0) && pause.reaches(IMPLICIT_COMMIT));
     progress.operations++;
     await this.take(0, plan, splits);
@@ -277,7 +277,7 @@ export class ModuleProcess extends Process {
   async #deliver(state: ModuleState, pending: PendingCall, result: ClientResult, event: OperationDone, index: number) {
     const hasWritten = this.#mayHaveWritten(event);
     state.work.observe(event, hasWritten);
-    state.timers.hasWritten ||= hasWritten;
+    if (hasWritten && pending.timerOrigin) state.timers.writers.add(pending.timerOrigin);
     state.timers.hadFault ||= event.fault !== null;
     const commit = await settleOrDeferCommit(pending.signal, result);
     if (!commit) return;

@@ -57,8 +57,11 @@ export class HeldRecords {
     if (latest) latest.outcome = 'rejected';
   }
 
-  /** With auto-commit, the next poll may commit the record. */
   finish(record: ConsumedRecord): void {
+    const { world, name } = this.instance.process;
+    // An earlier failure would make the engine think that the process is stuck on this record.
+    if (this.#held.some((entry) => entry.record === record)) world.recorder.lastConcluded.delete(name);
+    // With auto-commit, the next poll may commit the record.
     if (this.#consumer.spec.config['enable.auto.commit'] === true) this.#concludeUpTo(record);
   }
 

@@ -12,6 +12,7 @@ import type { Step } from '../../simulator/scenario/scenario.js';
 import { checkFinished } from './leftovers.js';
 import { ModuleProcess } from './module-process.js';
 import type { ModuleState } from './module-state.js';
+import type { VirtualTimer } from './sandbox/timers.js';
 import { digestStoredData, movesClock, type TimerLimits } from './timer-activity.js';
 
 type RunStep = Step & { action: 'run' };
@@ -52,6 +53,9 @@ export class WorldModules implements ModuleRuntime {
   }
 
   async runTimers(): Promise<void> {
+    for (const process of this.#processes) process.isPaused = false;
+    await this.settle();
+    if (!this.#processes.some(hasBackgroundWork)) return;
     for (;;) {
       await this.#runProcesses();
       const states = this.#processes.flatMap(({ current, state }) => (state === 'frozen' ? [] : (current ?? [])));
@@ -105,7 +109,7 @@ export class WorldModules implements ModuleRuntime {
   #findNextTimer(
     drivers: readonly ModuleState[],
     states: readonly ModuleState[],
-    chooseLimits: (state: ModuleState) => TimerLimits,
+    chooseLimits: (state: ModuleState, timer: VirtualTimer) => TimerLimits,
     isEarly = false,
   ): number | null {
     if (!drivers.some(({ instance }) => instance.timers.pending.some(movesClock))) return null;
@@ -115,7 +119,7 @@ export class WorldModules implements ModuleRuntime {
     for (const state of states) {
       state.timers.review(data);
       for (const timer of state.instance.timers.pending) {
-        const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, chooseLimits(state));
+        const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, chooseLimits(state, timer));
         hasActiveTimer ||= isActive && drivers.includes(state);
         if (isActive || state.timers.isHeartbeat(timer)) stops.push(timer.dueAt);
       }
@@ -125,9 +129,20 @@ export class WorldModules implements ModuleRuntime {
   }
 }
 
+function hasBackgroundWork({ current }: ModuleProcess): boolean {
+  if (!current) return false;
+  const { instance, work, waitingCalls } = current;
+  return work.hasOwnLoop || instance.calls.length + waitingCalls.size + instance.timers.pending.length > 0;
+}
+
 /** Outside a search a timer costs little, so work that seems to be in progress gets more time. */
-function chooseRunLimits({ work, timers }: ModuleState): TimerLimits {
-  const { searchTimers, timerFirings } = limits.modules;
-  const isWorking = (work.isBusy && !work.hasOwnLoop) || timers.hasHeartbeat;
-  return { firings: timerFirings, idleFirings: isWorking ? timerFirings : searchTimers.idleFirings };
+function chooseRunLimits({ instance, work, timers }: ModuleState, timer: VirtualTimer): TimerLimits {
+  const { searchTimers, timerFirings: firings, leasedWork } = limits.modules;
+  if (timers.isHeartbeat(timer)) return { ...searchTimers, firings };
+  if (work.isBusy && work.role !== 'poller') return { firings, idleFirings: firings };
+  const holdsLease = instance.timers.pending.some(
+    (other) => timers.isHeartbeat(other) && other.delay <= leasedWork.heartbeatMilliseconds,
+  );
+  const isWorking = holdsLease || (work.isBusy && !work.hasOwnLoop);
+  return { firings, idleFirings: isWorking ? leasedWork.idleFirings : searchTimers.idleFirings };
 }

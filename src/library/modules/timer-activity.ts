@@ -41,43 +41,38 @@ export function digestStoredData({ databases, partitions, ledger }: WorldState):
 
 /** Counts the firings of one process's timers, by the code that sets them. */
 export class TimerActivity {
-  /** Whether the process has written anything since the clock last moved. */
-  hasWritten = false;
+  /** The origins of the timers that have led to a write since the clock last moved. */
+  readonly writers = new Set<string>();
   /** Whether a fault has hit the process since the clock last moved. A retry may follow. */
   hadFault = false;
   readonly #counts = new Map<string, { firings: number; idleFirings: number; isHeartbeat: boolean }>();
-  #lastFired: string[] = [];
   #data: StoredData | null = null;
 
   get fingerprint(): unknown {
-    if (this.#counts.size === 0) return null;
-    return [[...this.#counts.values()], this.#lastFired.length, this.#data, this.hasWritten, this.hadFault];
-  }
-
-  get hasHeartbeat(): boolean {
-    return [...this.#counts.values()].some(({ isHeartbeat }) => isHeartbeat);
+    if (this.#counts.size === 0) return this.#data;
+    return [[...this.#counts.values()], [...this.writers], this.#data, this.hadFault];
   }
 
   countFiring({ origin }: VirtualTimer): void {
     if (origin === null) return;
+    // The fingerprint has omitted it until now.
+    if (this.#counts.size === 0) this.hadFault = false;
     const counts = this.#counts.get(origin) ?? { firings: 0, idleFirings: 0, isHeartbeat: false };
     counts.firings++;
     counts.idleFirings++;
     this.#counts.set(origin, counts);
-    this.#lastFired.push(origin);
   }
 
   /** Call it before the clock moves, and before asking about a timer. */
   review(data: StoredData): void {
     const hasChanged = data.withoutTimes !== this.#data?.withoutTimes;
-    const hasBeaten = this.hasWritten && !hasChanged && data.exact !== this.#data?.exact;
+    const hasBeaten = !hasChanged && data.exact !== this.#data?.exact;
     for (const [origin, counts] of this.#counts) {
       if (hasChanged || this.hadFault) counts.idleFirings = 0;
-      counts.isHeartbeat ||= hasBeaten && this.#lastFired.includes(origin);
+      counts.isHeartbeat ||= hasBeaten && this.writers.has(origin);
     }
     this.#data = data;
-    this.#lastFired = [];
-    this.hasWritten = false;
+    this.writers.clear();
     this.hadFault = false;
   }
 

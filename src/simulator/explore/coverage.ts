@@ -35,7 +35,7 @@ export interface SearchCoverage {
   readonly programs: readonly CoveredProgram[];
   readonly invariants: readonly CoveredInvariant[];
   readonly untestedLines: readonly UntestedLine[];
-  /** Whether the inline code has writes, and none of them ran. */
+  /** Whether the inline code has writes, and none of them ran; with a module, whether nothing was written. */
   readonly ranNoWrite: boolean;
 }
 
@@ -69,7 +69,7 @@ export function measureCoverage(
       isExercised: exercised.has(name),
     })),
     untestedLines: findUntestedLines(sites, work),
-    ranNoWrite: ranNoWrite(sites, work),
+    ranNoWrite: ranNoWrite(sites, work) || (scenario.processes.some(({ module }) => module) && !work.hasWritten),
   };
 }
 

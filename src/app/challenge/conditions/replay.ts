@@ -86,7 +86,7 @@ export function chooseBacklogLength({ processes, databases }: Scenario): number 
   );
   const functions = schemas.flatMap(tokenize).filter(({ kind }) => kind === 'dollar-string');
   const texts = [
-    ...consumers.map(({ programOptions }) => programOptions.code ?? ''),
+    ...consumers.map(({ programOptions, module }) => programOptions.code ?? [...(module?.statements ?? [])].join('\n')),
     ...functions.map(({ value }) => value),
   ];
   const numbers = texts.flatMap(tokenize).flatMap(({ text }) => (/^\d+$/.test(text) ? Number(text) : []));

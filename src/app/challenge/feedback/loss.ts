@@ -14,6 +14,7 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { describeFaults, explainCause, explainHowItGotStuck } from './cause.js';
 import { findEndlessSend, findEndlessWait } from './endless-work.js';
 import { affectedRows, findHarm, type Harm } from './harm.js';
+import { describeModuleFaults } from './module.js';
 import { Narrator } from './narrator.js';
 import { listOutboxTables } from './outbox.js';
 import { type CodeProcess, listCodeProcesses, type Pass, tracePasses } from './passes.js';
@@ -52,6 +53,8 @@ export async function explainLoss(
   const mentionedInstructions = new Set<Instruction>();
   const why = localText(({ language }) => {
     const texts = feedbackWordings[language].why;
+    if (scenario.processes.some(({ module }) => module))
+      return [...describeModuleFaults(run, language), texts.unknown].join(' ');
     if (!process) return texts.unknown;
     const narrator = new Narrator(run, harm, process, passes, language, mentionedInstructions);
     const stuckReason = !endlessWork && harm.invariant === 'drained' ? whyStuck?.[language] : undefined;

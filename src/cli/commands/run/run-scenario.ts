@@ -55,7 +55,9 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
   const original = await loadAndWarn(file, lang, flags);
   const hasGradingFlag =
     flags.solution !== undefined || flags.save !== undefined || findClassOnlyOption(flags) !== null;
-  if (hasGradingFlag) return (await import('./solution/run-solution.js')).runSolution(command, original);
+  const gradesModule = flags.module && original.scenario.challenge && !asksForReport(flags);
+  if (hasGradingFlag || gradesModule)
+    return (await import('./solution/run-solution.js')).runSolution(command, original);
   if (original.scenario.challenge && !asksForReport(flags))
     return (await import('../challenge/challenge.js')).playChallenge(command, original);
   const scenarioOrReplay = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);

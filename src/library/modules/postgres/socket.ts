@@ -20,7 +20,8 @@ export interface SocketOwner {
   openSession(socket: MemorySocket): HostSession & { readonly number: number };
   reportRealResource(resource: string): void;
   reportUnsupported(feature: string): void;
-  reportUncaught(error: unknown): void;
+  /** Runs `work` outside the sandbox, where an error is not attributed to the program. */
+  defer(work: () => unknown): void;
 }
 
 /** The socket of a node-postgres client, with the server behind it. */
@@ -158,7 +159,7 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
       } catch (error) {
         if (error instanceof WireError) this.hangUp(error);
         else if (error instanceof Disconnected) this.hangUp();
-        else this.owner.reportUncaught(error);
+        else this.owner.defer(() => Promise.reject(error));
       }
     });
   }

@@ -22,7 +22,7 @@ export class Patch {
   apply(): void {
     const current = Reflect.get(this.target, this.key);
     // A test framework may have installed its own fake since the last time.
-    if (current !== this.#original) {
+    if (current !== this.#original || this.#standIn === undefined) {
       this.#original = current;
       this.#standIn = this.createStandIn(current);
       this.#isOwn = Object.hasOwn(this.target, this.key);

@@ -39,8 +39,14 @@ function createSocketStandIn(RealSocket: AnyFunction): unknown {
 
 const emitProcessEvent: Simulation = (sandbox, [event, ...values], real) => {
   if (event !== 'unhandledRejection') return real(event, ...values);
-  sandbox.reportUncaught(values[0]);
+  sandbox.reportUncaught(values[0], true);
   return true;
+};
+
+/** A real listener would outlive the program, and a signal handler would take over Ctrl-C. */
+const addProcessListener: Simulation = (sandbox, [event, listener]) => {
+  sandbox.addProcessListener(event, listener);
+  return process;
 };
 
 const exit: Simulation = (sandbox) => {
@@ -68,7 +74,6 @@ export const processPatches: readonly Patch[] = [
   patchFunction(process, 'nextTick', deferCallback),
   patchFunction(process, 'emit', emitProcessEvent),
   patchFunction(process, 'exit', exit),
-  // A listener would outlive the program, and a signal handler would take over Ctrl-C.
-  ...['on', 'once', 'addListener', 'prependListener'].map((name) => patchFunction(process, name, () => process)),
+  ...['on', 'once', 'addListener', 'prependListener'].map((name) => patchFunction(process, name, addProcessListener)),
   ...['log', 'info', 'debug', 'warn', 'error'].map((name) => patchFunction(console, name, log)),
 ];

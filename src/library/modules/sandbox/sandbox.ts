@@ -12,7 +12,10 @@ export interface Sandbox {
   nextRandom(): number;
   createSocket(): Duplex;
   exit(): void;
-  reportUncaught(error: unknown): void;
+  /** Stands in for `process.on`. */
+  addProcessListener(event: unknown, listener: (error: unknown) => void): void;
+  /** `isRejection` marks an unhandled rejection. */
+  reportUncaught(error: unknown, isRejection?: boolean): void;
   /** `resource` is the name of a function, or the type of an asynchronous resource of Node. */
   reportRealResource(resource: string): void;
 }

@@ -14,7 +14,7 @@ interface WaitOptions {
 function setTimer(repeats: boolean): Simulation {
   return (sandbox, [callback, delay, ...values]) => {
     if (typeof callback !== 'function') throw new TypeError('The "callback" argument must be of type function');
-    return sandbox.timers.add(() => callback(...values), delay, repeats, identifyTimerOrigin());
+    return sandbox.timers.add(() => callback(...values), delay, repeats, identifyTimerOrigin(delay));
   };
 }
 
@@ -34,7 +34,7 @@ function sleep(sandbox: Sandbox, delay: unknown, value?: unknown, { signal }: Wa
       signal?.removeEventListener('abort', abort);
       resolve(value);
     };
-    const timer = sandbox.timers.add(finish, delay, false, identifyTimerOrigin());
+    const timer = sandbox.timers.add(finish, delay, false, identifyTimerOrigin(delay));
     if (signal?.aborted) abort();
     else signal?.addEventListener('abort', abort, { once: true });
   });
@@ -67,7 +67,7 @@ function patchTimerFunctions(target: object): Patch[] {
 function createAbortTimeout(sandbox: Sandbox, delay: unknown): AbortSignal {
   const controller = new AbortController();
   const abort = () => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
-  sandbox.timers.add(abort, delay, false, identifyTimerOrigin());
+  sandbox.timers.add(abort, delay, false, identifyTimerOrigin(delay));
   return controller.signal;
 }
 
@@ -102,7 +102,11 @@ const readHighResolutionTime: Simulation = (sandbox, [[seconds, nanoseconds] = [
   return [Math.floor(milliseconds / 1000), (milliseconds % 1000) * nanosecondsPerMillisecond];
 };
 
+/** Changing the time zone takes as long as a whole turn. The two dates cover summer time. */
+const isUtc = ['2026-01-01', '2026-07-01'].every((date) => new Date(date).getTimezoneOffset() === 0);
+
 export const globalTimePatches: readonly Patch[] = [
+  ...(isUtc ? [] : [new Patch(process.env, 'TZ', () => 'UTC')]),
   ...patchTimerFunctions(globalThis),
   patchFunction(Date, 'now', (sandbox) => sandbox.readClock()),
   new Patch(globalThis, 'Date', createDateStandIn),

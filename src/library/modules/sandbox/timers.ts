@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import type { Instant } from '../../../common/base/time.js';
 
 /** Node uses 1 ms for a longer delay. */
@@ -8,15 +9,20 @@ export class VirtualTimer {
   dueAt: Instant = 0;
   #isReferenced = true;
 
+  readonly callback: () => void;
+
   constructor(
     readonly queue: TimerQueue,
     readonly id: number,
-    readonly callback: () => void,
+    callback: () => void,
     readonly delay: number,
     readonly repeats: boolean,
     /** Identifies the code that set the timer; null for the housekeeping of a connection pool. */
     readonly origin: string | null,
-  ) {}
+  ) {
+    // As in Node, the callback keeps the stores of `AsyncLocalStorage`.
+    this.callback = AsyncResource.bind(callback, 'VirtualTimer');
+  }
 
   ref(): this {
     this.#isReferenced = true;

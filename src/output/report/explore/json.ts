@@ -11,6 +11,7 @@ import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { stepText } from '../listing/step-text.js';
 import { findHandlerBugs } from './bug-patterns.js';
+import { listModuleAssumptions } from './modules.js';
 import type { NamedExploration } from './text.js';
 
 interface CellDocument {
@@ -57,6 +58,8 @@ interface VariantDocument {
     readonly programFailure?: ProgramFailed | null;
   } | null;
   readonly coverage: SearchCoverage;
+  /** What a pass relies on; present only with a module. */
+  readonly assumptions?: readonly string[];
   /** The result of the scenario's own steps. `ends` and the matrix do not include it. */
   readonly writtenSteps: WrittenResult | null;
   /** The shortest schedules with an error that no fault caused. */
@@ -115,6 +118,7 @@ function variantDocument({
   warnings = [],
 }: ExplorationWithToken): VariantDocument {
   const { base, complete, schedules, states, executedSchedules, queries, ends, cells, counterexample } = exploration;
+  const assumptions = listModuleAssumptions(exploration, 'en');
   return {
     variant: base.variant,
     complete,
@@ -136,6 +140,7 @@ function variantDocument({
       ...externalHandlerFields(counterexample),
     },
     coverage: exploration.coverage,
+    ...(assumptions.length > 0 && { assumptions }),
     writtenSteps: exploration.written ?? null,
     errors: exploration.errors.map(({ error, example }, index) => ({
       ...error,

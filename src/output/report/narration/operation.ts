@@ -90,7 +90,8 @@ export function operationBrief(
     return [isImmediateSuccess(operation) ? { text, tone: 'plain' } : { text, tone: 'bad', sign: '✗' }];
   }
   if (!isImmediateSuccess(operation)) {
-    const name = values || operationName(operation);
+    const place = operation.source && !operation.arrived ? ` (${operation.source})` : '';
+    const name = (values || operationName(operation)) + place;
     const namesLine = line !== undefined && !operation.arrived;
     return failureBrief(operation, namesLine ? listingTexts[format.language].atLine(name, line) : name, world, format);
   }

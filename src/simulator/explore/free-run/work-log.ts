@@ -50,6 +50,11 @@ export class WorkLog {
     return [...this.inSchedules, ...this.inRecovery].some((work) => work.startsWith(`committed ${program} `));
   }
 
+  /** Whether any participant changed a row, sent a record or made an external call. */
+  get hasWritten(): boolean {
+    return [...this.inSchedules, ...this.inRecovery].some((work) => !work.startsWith('reached '));
+  }
+
   addMoves(run: FreeRun): void {
     for (const work of this.#readWork(run)) this.inSchedules.add(work);
   }

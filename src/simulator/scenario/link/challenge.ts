@@ -158,9 +158,10 @@ function linkParts({ solution }: ParsedChallenge, scenario: Scenario, reader: Re
   const starterTexts = {
     schema: new Map(databases.flatMap(({ name, schema }) => (schema.kind === 'custom' ? [[name, schema.sql]] : []))),
     code: new Map(
-      processes.flatMap(({ name, programOptions }) =>
-        programOptions.code === undefined ? [] : [[name, programOptions.code]],
-      ),
+      processes.flatMap(({ name, programOptions, module }) => {
+        const code = module ? '' : programOptions.code;
+        return code === undefined ? [] : [[name, code]];
+      }),
     ),
   };
   for (const kind of ['schema', 'code'] as const)

@@ -1,3 +1,4 @@
+import { emptySolution } from '../../../../app/challenge/solution-file.js';
 import type { LoadedScenario } from '../../../../app/load.js';
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
@@ -27,9 +28,14 @@ export function createGradingContext(
   return { loaded, screen, server: async () => (await engine).server };
 }
 
-export async function gradeFile(path: string, context: GameContext, runAttack: AttackRunner): Promise<GradeOrErrors> {
+/** `path` is null if the solution consists only of modules. */
+export async function gradeFile(
+  path: string | null,
+  context: GameContext,
+  runAttack: AttackRunner,
+): Promise<GradeOrErrors> {
   const challenge = present(context.loaded.scenario.challenge, 'challenge');
-  const file = readSolutionFile(path, context.loaded, limits.scenarioBytes);
+  const file = path === null ? emptySolution : readSolutionFile(path, context.loaded, limits.scenarioBytes);
   if ('errors' in file) return file;
   if (challenge.kind === 'schedule') return gradeScheduleSolution(file, challenge, context);
   return challenge.kind === 'break'

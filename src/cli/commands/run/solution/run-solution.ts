@@ -4,6 +4,7 @@ import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import { cliMessages } from '../../../../app/cli-messages.js';
 import { UsageError } from '../../../../app/errors.js';
 import type { LoadedScenario } from '../../../../app/load.js';
+import { listDeclared } from '../../../../common/model/instance-name.js';
 import { escapeControlChars } from '../../../../common/text/visible.js';
 import { pathArgument, suggestCommand } from '../../../../library/suggest-command.js';
 import { exitCodes } from '../../../exit-codes.js';
@@ -33,15 +34,17 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
   const { flags, lang } = command;
   const { solution, format, save, out } = flags;
   const namedPaths = solution === undefined ? [] : [solution, ...(flags.moreSolutions ?? [])];
-  const [path, ...moreSolutions] = namedPaths.flatMap(restoreArgument);
+  const [solutionPath, ...moreSolutions] = namedPaths.flatMap(restoreArgument);
+  const path = solutionPath ?? flags.module?.[0];
   if (path === undefined && save !== undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
   if (path === undefined) throw new UsageError(solutionMessages.needsSolution(findClassOnlyOption(flags) ?? '')[lang]);
   if (!loaded.scenario.challenge)
     throw new UsageError(solutionMessages.notChallenge(escapeControlChars(loaded.file.target))[lang]);
   if (format !== 'text' && format !== 'json' && format !== 'csv')
     throw new UsageError(solutionMessages.wrongFormat(format)[lang]);
-  if (moreSolutions.length > 0 || isFolderOrPattern(path) || findClassOnlyOption(flags) !== null)
-    return gradeClass(command, loaded, [path, ...moreSolutions], format);
+  const isClass = moreSolutions.length > 0 || isFolderOrPattern(path) || findClassOnlyOption(flags) !== null;
+  if (flags.module) checkModules(loaded, isClass);
+  if (isClass) return gradeClass(command, loaded, [path, ...moreSolutions], format);
   if (save !== undefined && out !== undefined && resolve(save) === resolve(out))
     throw new UsageError(cliMessages().sameFile('--out', '--save'));
   const inputs = [...scenarioInputPaths(loaded), path];
@@ -50,7 +53,7 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
     try {
       const context = createGradingContext(command, loaded, output);
       const { screen } = context;
-      const grade = await gradeFile(path, context, (texts) => attackWithProgress(texts, context));
+      const grade = await gradeFile(solutionPath ?? null, context, (texts) => attackWithProgress(texts, context));
       if (flags.format === 'json') output.write(renderGradeJson(grade, path, loaded));
       else if ('errors' in grade) showSolutionErrors(grade, path, screen);
       else {
@@ -70,6 +73,19 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
   });
 }
 
+/** A module is one student's solution to a fix challenge. @throws UsageError */
+function checkModules({ scenario, lang }: LoadedScenario, isClass: boolean): void {
+  const { challenge, processes } = scenario;
+  const isEditable = (name: string) =>
+    challenge?.kind === 'mend' &&
+    challenge.parts.some(({ id, solution }) => id === `code:${name}` && solution !== null);
+  const fixedProcess = listDeclared(processes).find(({ name, module }) => module && !isEditable(name));
+  const problem = isClass
+    ? solutionMessages.moduleInClass
+    : fixedProcess && solutionMessages.fixedCode(fixedProcess.name);
+  if (problem) throw new UsageError(problem[lang]);
+}
+
 async function saveFailingRun(
   grade: Grade,
   output: Output,
@@ -80,6 +96,9 @@ async function saveFailingRun(
   if (!scenario) return writeStderr(`inbox-sim: ${cliMessages().nothingToSave}\n`);
   output.write(withSavedMark(formatSavedRun(scenario.text, scenario.branch, loaded)));
   await output.finish();
-  const watchCommand = suggestCommand(`run ${pathArgument(flags.save ?? '')}`, { lang: flags.lang });
+  const watchCommand = suggestCommand(`run ${pathArgument(flags.save ?? '')}`, {
+    lang: flags.lang,
+    module: flags.module,
+  });
   writeStderr(`${solutionMessages.saved[lang]}\n   ${escapeControlChars(watchCommand)}\n`);
 }
