@@ -1,6 +1,6 @@
 // A worker thread that ends the process if a module never yields. The inspector can interrupt a busy main thread.
 
-import { writeSync } from 'node:fs';
+import { closeSync, writeSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { basename } from 'node:path';
 import { workerData } from 'node:worker_threads';
@@ -38,6 +38,8 @@ function stopMainThread(): void {
     const frames = params.callFrames.map(({ location }) => ({ ...location, url: files.get(location.scriptId) ?? '' }));
     const frame = frames.find(({ url }) => /^(?!node:)./.test(url) && !/node_modules|\/dist\/node\//.test(url));
     writeSync(standardError, `${message}${frame ? ` (${basename(frame.url)}:${frame.lineNumber + 1})` : ''}\n`);
+    // Node would add that it waits for the debugger.
+    closeSync(standardError);
     // The module's own `process.exit` is simulated.
     session.post('Runtime.evaluate', { expression: `process.reallyExit(${exitCode})` });
   });

@@ -125,12 +125,18 @@ export const limits = {
     sessions: 24,
     /** Consecutive polls that find work. */
     busyPolls: 20,
-    /** In a search, the clock moves for a timer until it has fired this often in a row without a change, or in total. */
-    searchTimers: { idleFirings: 2, firings: 20 },
-    /** The total outside a search. */
-    timerFirings: 100,
-    /** Outside a search, the other timers of a process with a heartbeat this frequent stay active for longer. */
-    leasedWork: { heartbeatMilliseconds: 60_000, idleFirings: 30 },
+    /**
+     * The clock moves for a timer until it reaches a limit. `silent` counts firings in a row that send nothing, `idle`
+     * those that send something and change nothing, and `total` all that send something. `working` applies while its
+     * process has unfinished work.
+     */
+    timers: {
+      search: { resting: { silent: 2, idle: 2, total: 20 }, working: { silent: 60, idle: 20, total: 20 } },
+      run: { resting: { silent: 60, idle: 2, total: 100 }, working: { silent: 100, idle: 100, total: 100 } },
+      recovery: { resting: { silent: 1000, idle: 30, total: 200 }, working: { silent: 4000, idle: 200, total: 200 } },
+    },
+    /** Outside a search, the other timers of a process with a heartbeat this frequent get this many idle firings. */
+    leasedWork: { heartbeatMilliseconds: 60_000, idle: 30 },
     /** The clock does not move for a longer timer, except in a recovery. */
     timerMilliseconds: 3_600_000,
     /** The virtual time that a graceful shutdown may take. */

@@ -11,6 +11,10 @@ export interface SourceSite {
   readonly label: string;
 }
 
+export function labelSite({ location, label }: SourceSite): string {
+  return location ? `${location} ${label}` : label;
+}
+
 export interface ProgramModule {
   /** The key under `processes`. */
   readonly name: string;

@@ -12,6 +12,7 @@ const housekeepingMilliseconds = 1000;
 
 const framePosition = /([^\s(]+):(\d+):\d+\)?$/;
 const packageName = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
+const ownSourceFile = /[\\/](?:src[\\/]library[\\/]modules|node_modules[\\/]inbox-sim)[\\/]/;
 const driverFile = /node_modules[\\/]pg(?:-pool|-protocol)?[\\/]/;
 const poolFile = /node_modules[\\/](?:pg-pool|tarn)[\\/]/;
 
@@ -90,7 +91,7 @@ export function locateError(error: unknown): string | null {
   const lines = error instanceof Error ? listFrameLines(error.stack) : [];
   const files = lines.map((line) => framePosition.exec(line)?.[1] ?? '');
   // With source maps, the simulator's frames have the names of its source files.
-  const caller = lines[findCaller(files.map((file) => (file.includes('/library/modules/') ? '' : file)))];
+  const caller = lines[findCaller(files.map((file) => (ownSourceFile.test(file) ? '' : file)))];
   return caller ? toLocation(caller) : null;
 }
 

@@ -35,7 +35,7 @@ export class InputHistory {
 
   addOutput(output: unknown, summary: string): void {
     this.#outputs.push(output);
-    this.#summaries.push(summary);
+    if (summary !== '') this.#summaries.push(summary);
   }
 
   /** Call it before the next input. */

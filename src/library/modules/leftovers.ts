@@ -1,3 +1,4 @@
+import { recordName } from '../../common/model/record.js';
 import type { World } from '../../simulator/engine/world/world.js';
 import type { ModuleProcess } from './module-process.js';
 import { getSocket } from './postgres/pool.js';
@@ -44,4 +45,14 @@ function findLeak({ module }: ModuleProcess, { context }: WorkLoop): { readonly 
     else if (!isDedicated) return checkout;
   }
   return undefined;
+}
+
+/**
+ * Call it when a recovery has run the timers. The missing work may still come, so it is not a violation.
+ * @throws ModuleFailed
+ */
+export function checkGivenUp({ name, current }: ModuleProcess): void {
+  const record = current?.work.uncommittedRecord;
+  if (record && current.instance.timers.pending.some(({ origin }) => origin !== null))
+    throw problems.stillBuffered(name, recordName(record));
 }

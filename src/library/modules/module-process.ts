@@ -277,7 +277,7 @@ export class ModuleProcess extends Process {
   async #deliver(state: ModuleState, pending: PendingCall, result: ClientResult, event: OperationDone, index: number) {
     const hasWritten = this.#mayHaveWritten(event);
     state.work.observe(event, hasWritten);
-    if (hasWritten && pending.timerOrigin) state.timers.writers.add(pending.timerOrigin);
+    if (pending.timerOrigin) state.timers.countOperation(pending.timerOrigin, hasWritten);
     state.timers.hadFault ||= event.fault !== null;
     const commit = await settleOrDeferCommit(pending.signal, result);
     if (!commit) return;

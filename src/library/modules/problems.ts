@@ -72,6 +72,15 @@ export const problems = {
       en: 'never finishes its work: it waits for a promise that nothing settles, or it repeats a timer forever. A process gets its next record or request only after it has finished the current one.',
       ru: 'не заканчивает работу: он ждёт промис, который никто не выполнит, или бесконечно повторяет таймер. Следующую запись или запрос процесс получит, только когда закончит с текущими.',
     }),
+  stillBuffered: (name: string, record: string) =>
+    fail(
+      'unsupported',
+      { name, location: null },
+      {
+        en: `has not committed the offset of ${record}, and still has a timer. The simulator has stopped running that timer, so it cannot tell whether the commit would come. Either it never does, or the interval is too long or too short to simulate.`,
+        ru: `не закоммитил offset записи ${record}, и у него остался таймер. Симулятор перестал запускать этот таймер и не знает, будет ли коммит. Либо его не будет, либо интервал слишком длинный или слишком короткий для симуляции.`,
+      },
+    ),
   blockedByItself: (culprit: Culprit) =>
     fail('defect', culprit, {
       en: 'waits forever for a lock that another of its own sessions holds. Inside a transaction, use its client, not the pool.',

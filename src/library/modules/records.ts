@@ -29,6 +29,11 @@ export class HeldRecords {
     return present(this.instance.process.consumer, 'consumer');
   }
 
+  /** The first record that is not committed. */
+  get oldest(): ConsumedRecord | undefined {
+    return this.#held[0]?.record;
+  }
+
   /** Call it inside the sandbox. */
   deliver(record: ConsumedRecord): IncomingRecord {
     const { topic, partition, offset, key, value, headers } = record;

@@ -9,12 +9,13 @@ import { runOneUnit, runUnits, runUntilIdle } from '../../simulator/engine/steps
 import { type StepOrigin, skipStep } from '../../simulator/engine/steps/skip-step.js';
 import type { World } from '../../simulator/engine/world/world.js';
 import type { Step } from '../../simulator/scenario/scenario.js';
-import { checkFinished } from './leftovers.js';
+import { checkFinished, checkGivenUp } from './leftovers.js';
 import { ModuleProcess } from './module-process.js';
 import type { ModuleState } from './module-state.js';
 import type { VirtualTimer } from './sandbox/timers.js';
-import { digestStoredData, movesClock, type TimerLimits } from './timer-activity.js';
+import { digestStoredData, type Firings, movesClock } from './timer-activity.js';
 
+type Phase = keyof typeof limits.modules.timers;
 type RunStep = Step & { action: 'run' };
 
 /** Runs the module processes of one world, and moves the clock for their timers. */
@@ -49,20 +50,28 @@ export class WorldModules implements ModuleRuntime {
 
   planTick(isEarly: boolean): number | null {
     const states = this.#processes.flatMap(({ current }) => current ?? []);
-    return this.#findNextTimer(states, states, () => limits.modules.searchTimers, isEarly);
+    return this.#findNextTimer(states, states, 'search', isEarly);
   }
 
-  async runTimers(): Promise<void> {
+  async runTimers(phase: 'run' | 'recovery'): Promise<void> {
     for (const process of this.#processes) process.isPaused = false;
     await this.settle();
-    if (!this.#processes.some(hasBackgroundWork)) return;
+    if (this.#processes.some(hasBackgroundWork)) await this.#runProcesses();
     for (;;) {
-      await this.#runProcesses();
       const states = this.#processes.flatMap(({ current, state }) => (state === 'frozen' ? [] : (current ?? [])));
-      const milliseconds = this.#findNextTimer(states, states, chooseRunLimits);
-      if (milliseconds === null) return;
+      const milliseconds = this.#findNextTimer(states, states, phase);
+      if (milliseconds === null) break;
+      const units = this.#describeUnits();
       await this.world.advance(milliseconds);
+      const isSilent = states.every(({ instance }) => instance.calls.length === 0) && units === this.#describeUnits();
+      if (!isSilent) await this.#runProcesses();
     }
+    if (phase === 'recovery') for (const process of this.#processes) checkGivenUp(process);
+  }
+
+  /** Changes when a unit of work ends. */
+  #describeUnits(): string {
+    return this.#processes.map(({ current }) => current?.work.isBusy).join();
   }
 
   checkFinished(): void {
@@ -88,7 +97,7 @@ export class WorldModules implements ModuleRuntime {
     for (const process of running) if (process !== owner) await process.sendPending();
     await this.world.lockWaits.resumeSenders();
     const states = running.flatMap(({ current }) => current ?? []);
-    const milliseconds = this.#findNextTimer(owner.current ? [owner.current] : [], states, chooseRunLimits);
+    const milliseconds = this.#findNextTimer(owner.current ? [owner.current] : [], states, 'run');
     if (milliseconds !== null) await this.world.advance(milliseconds);
     return milliseconds !== null;
   }
@@ -109,7 +118,7 @@ export class WorldModules implements ModuleRuntime {
   #findNextTimer(
     drivers: readonly ModuleState[],
     states: readonly ModuleState[],
-    chooseLimits: (state: ModuleState, timer: VirtualTimer) => TimerLimits,
+    phase: Phase,
     isEarly = false,
   ): number | null {
     if (!drivers.some(({ instance }) => instance.timers.pending.some(movesClock))) return null;
@@ -119,7 +128,7 @@ export class WorldModules implements ModuleRuntime {
     for (const state of states) {
       state.timers.review(data);
       for (const timer of state.instance.timers.pending) {
-        const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, chooseLimits(state, timer));
+        const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, chooseLimits(phase, state, timer));
         hasActiveTimer ||= isActive && drivers.includes(state);
         if (isActive || state.timers.isHeartbeat(timer)) stops.push(timer.dueAt);
       }
@@ -135,14 +144,14 @@ function hasBackgroundWork({ current }: ModuleProcess): boolean {
   return work.hasOwnLoop || instance.calls.length + waitingCalls.size + instance.timers.pending.length > 0;
 }
 
-/** Outside a search a timer costs little, so work that seems to be in progress gets more time. */
-function chooseRunLimits({ instance, work, timers }: ModuleState, timer: VirtualTimer): TimerLimits {
-  const { searchTimers, timerFirings: firings, leasedWork } = limits.modules;
-  if (timers.isHeartbeat(timer)) return { ...searchTimers, firings };
-  if (work.isBusy && work.role !== 'poller') return { firings, idleFirings: firings };
+function chooseLimits(phase: Phase, { instance, work, timers }: ModuleState, timer: VirtualTimer): Readonly<Firings> {
+  const { leasedWork } = limits.modules;
+  const { resting, working } = limits.modules.timers[phase];
+  if (timers.isHeartbeat(timer)) return resting;
+  if (work.uncommittedRecord || (work.isBusy && work.role !== 'poller')) return working;
   const holdsLease = instance.timers.pending.some(
     (other) => timers.isHeartbeat(other) && other.delay <= leasedWork.heartbeatMilliseconds,
   );
-  const isWorking = holdsLease || (work.isBusy && !work.hasOwnLoop);
-  return { firings, idleFirings: isWorking ? leasedWork.idleFirings : searchTimers.idleFirings };
+  const mayBeWorking = holdsLease || (work.isBusy && !work.hasOwnLoop);
+  return mayBeWorking && phase !== 'search' ? { ...resting, idle: leasedWork.idle } : resting;
 }

@@ -14,12 +14,14 @@ export interface StoredData {
   readonly withoutTimes: string;
 }
 
-/** How long a timer stays active. */
-export interface TimerLimits {
-  /** Firings in a row without a change. */
-  readonly idleFirings: number;
-  readonly firings: number;
+/** See `limits.modules.timers`. */
+export interface Firings {
+  silent: number;
+  idle: number;
+  total: number;
 }
+
+const noFirings: Readonly<Firings> = { silent: 0, idle: 0, total: 0 };
 
 /** The OIDs of `timestamp` and `timestamptz`. */
 const timestampTypes = [1114, 1184];
@@ -42,25 +44,34 @@ export function digestStoredData({ databases, partitions, ledger }: WorldState):
 /** Counts the firings of one process's timers, by the code that sets them. */
 export class TimerActivity {
   /** The origins of the timers that have led to a write since the clock last moved. */
-  readonly writers = new Set<string>();
+  readonly #writers = new Set<string>();
   /** Whether a fault has hit the process since the clock last moved. A retry may follow. */
   hadFault = false;
-  readonly #counts = new Map<string, { firings: number; idleFirings: number; isHeartbeat: boolean }>();
+  readonly #counts = new Map<string, Firings & { isHeartbeat: boolean }>();
   #data: StoredData | null = null;
 
   get fingerprint(): unknown {
     if (this.#counts.size === 0) return this.#data;
-    return [[...this.#counts.values()], [...this.writers], this.#data, this.hadFault];
+    return [[...this.#counts.values()], [...this.#writers], this.#data, this.hadFault];
   }
 
   countFiring({ origin }: VirtualTimer): void {
     if (origin === null) return;
     // The fingerprint has omitted it until now.
     if (this.#counts.size === 0) this.hadFault = false;
-    const counts = this.#counts.get(origin) ?? { firings: 0, idleFirings: 0, isHeartbeat: false };
-    counts.firings++;
-    counts.idleFirings++;
+    const counts = this.#counts.get(origin) ?? { ...noFirings, isHeartbeat: false };
+    counts.silent++;
     this.#counts.set(origin, counts);
+  }
+
+  /** Call it for each operation that a timer has led to. */
+  countOperation(origin: string, hasWritten: boolean): void {
+    const counts = this.#counts.get(origin);
+    if (hasWritten) this.#writers.add(origin);
+    if (!counts || counts.silent === 0) return;
+    counts.silent = 0;
+    counts.idle++;
+    counts.total++;
   }
 
   /** Call it before the clock moves, and before asking about a timer. */
@@ -68,17 +79,17 @@ export class TimerActivity {
     const hasChanged = data.withoutTimes !== this.#data?.withoutTimes;
     const hasBeaten = !hasChanged && data.exact !== this.#data?.exact;
     for (const [origin, counts] of this.#counts) {
-      if (hasChanged || this.hadFault) counts.idleFirings = 0;
-      counts.isHeartbeat ||= hasBeaten && this.writers.has(origin);
+      if (hasChanged || this.hadFault) Object.assign(counts, { silent: 0, idle: 0 });
+      counts.isHeartbeat ||= hasBeaten && this.#writers.has(origin);
     }
     this.#data = data;
-    this.writers.clear();
+    this.#writers.clear();
     this.hadFault = false;
   }
 
-  isActive(timer: VirtualTimer, timerLimits: TimerLimits): boolean {
-    const { firings = 0, idleFirings = 0 } = this.#counts.get(timer.origin ?? '') ?? {};
-    return movesClock(timer) && firings < timerLimits.firings && idleFirings < timerLimits.idleFirings;
+  isActive(timer: VirtualTimer, max: Readonly<Firings>): boolean {
+    const { silent, idle, total } = this.#counts.get(timer.origin ?? '') ?? noFirings;
+    return movesClock(timer) && silent < max.silent && idle < max.idle && total < max.total;
   }
 
   /** The clock must not jump over a heartbeat, or a lease would expire without any fault. */

@@ -91,6 +91,10 @@ export class WorkLoop {
     return !this.isBusy && this.#handle !== null && this.busyPolls <= limits.modules.busyPolls;
   }
 
+  get uncommittedRecord(): ConsumedRecord | undefined {
+    return this.#records.oldest;
+  }
+
   get hadFault(): boolean {
     return this.#facts.hadFault;
   }

@@ -125,7 +125,7 @@ class Recovery {
       }
     }
     const { modules } = this.world;
-    if (modules && (await this.#makesProgress(() => modules.runTimers()))) await this.#check();
+    if (modules && (await this.#makesProgress(() => modules.runTimers('recovery')))) await this.#check();
   }
 
   #hasUnitsLeft(process: Process): boolean {

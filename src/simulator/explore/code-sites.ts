@@ -1,3 +1,4 @@
+import { labelSite } from '../../common/model/program-module.js';
 import type { Instruction } from '../programs/written/code.js';
 import { listProcessInstructions } from '../programs/written/programs.js';
 import { groupInstances } from '../scenario/generate/instances.js';
@@ -51,8 +52,8 @@ export function findCodeRow(
 export function findModuleRow({ processes }: Scenario, { actor, action, codeLine = 0 }: Move): CallSite['code'] {
   const { module } = processes.find(({ name }) => name === actor) ?? {};
   if (!module) return undefined;
-  const { location = null, label = action } = module.sites[codeLine - 1] ?? {};
-  return { process: module.name, line: null, label: location ? `${location} ${label}` : label };
+  const site = module.sites[codeLine - 1];
+  return { process: module.name, line: null, label: site ? labelSite(site) : action };
 }
 
 /** Returns a short label, such as `INSERT inbox`, `COMMIT` or `send`. */

@@ -10,7 +10,7 @@ import type { CodeSite } from './code-sites.js';
 import { type RunSetup, selectedBranch } from './free-run/setup.js';
 import type { WorkLog } from './free-run/work-log.js';
 import type { State } from './search/state-graph.js';
-import { findUntestedLines, ranNoWrite, type UntestedLine } from './untested-lines.js';
+import { findUntestedLines, findUntestedModuleSites, ranNoWrite, type UntestedLine } from './untested-lines.js';
 
 interface CoveredProgram {
   /** The name of its first process, as the scenario declares it. */
@@ -68,7 +68,7 @@ export function measureCoverage(
       isDeclared: declared.includes(name),
       isExercised: exercised.has(name),
     })),
-    untestedLines: findUntestedLines(sites, work),
+    untestedLines: [...findUntestedLines(sites, work), ...findUntestedModuleSites(scenario, work)],
     ranNoWrite: ranNoWrite(sites, work) || (scenario.processes.some(({ module }) => module) && !work.hasWritten),
   };
 }

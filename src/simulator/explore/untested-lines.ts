@@ -1,7 +1,10 @@
 // Finds the lines of inline code that a search did not test, so that a pass does not seem to cover them.
 
+import { labelSite } from '../../common/model/program-module.js';
 import { isOperator, isWord } from '../../servers/postgres/sql/split.js';
 import type { SqlInstruction } from '../programs/written/code.js';
+import { groupInstances } from '../scenario/generate/instances.js';
+import type { Scenario } from '../scenario/scenario.js';
 import { summarizeSql, withoutComments } from '../scenario/sql-summary.js';
 import type { CodeSite } from './code-sites.js';
 import { committedWork, reachedWork, type WorkLog, writtenWork } from './free-run/work-log.js';
@@ -21,6 +24,20 @@ export function findUntestedLines(sites: readonly CodeSite[], work: WorkLog): Un
   return sites.flatMap((site) => {
     const reason = findReason(site, work);
     return reason ? { ...site.code, reason, severity: isWrite(site) ? 'warning' : 'note' } : [];
+  });
+}
+
+/** The operations of modules that ran only after the schedules. Code that never ran is unknown. */
+export function findUntestedModuleSites({ processes }: Scenario, { inSchedules, inRecovery }: WorkLog): UntestedLine[] {
+  return groupInstances(processes).flatMap(([first]) => {
+    if (!first?.module) return [];
+    const { name, module } = first;
+    return module.sites.flatMap((site, index): UntestedLine[] => {
+      const reached = reachedWork(name, index + 1);
+      if (inSchedules.has(reached) || !inRecovery.has(reached)) return [];
+      const severity = inRecovery.has(writtenWork(name, index + 1)) ? 'warning' : 'note';
+      return [{ process: module.name, line: null, label: labelSite(site), reason: 'only-in-recovery', severity }];
+    });
   });
 }
 

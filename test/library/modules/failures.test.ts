@@ -1,4 +1,6 @@
+import { mkdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 import { expect, test } from 'vitest';
@@ -48,6 +50,7 @@ const cases: readonly (readonly [string, (context: ProgramContext) => unknown, s
   ],
   ['process.exit', () => process.exit(1), '(LINE) called process.exit()'],
   ['a file', () => readFile(new URL(import.meta.url)), '(LINE) does real I/O (FSREQPROMISE)'],
+  ['a synchronous write', () => mkdirSync(tmpdir(), { recursive: true }), '(LINE) does real I/O (fs.mkdirSync)'],
   ['fetch', async () => fetch('http://127.0.0.1:23001').catch(() => {}), '(LINE) does real I/O (fetch)'],
   ['a real database', () => new pg.Client({ host: '127.0.0.1', port: 23_001 }).connect(), '(LINE) does real I/O'],
   ['a real timer', () => savedTimeout(() => {}), '(LINE) uses a real timer'],
@@ -91,6 +94,13 @@ test('a listener on process handles a rejection, and is not installed for real',
   };
   await runScenario({ yaml: charges }, { programs: { billing } });
   expect([reasons, process.listenerCount('unhandledRejection')]).toEqual([['boom', 'boom'], listenerCount]);
+});
+
+test('a record that a timer may still commit is not a violation', async () => {
+  const billing: Handler = () => (record) => void setTimeout(record.commitOffset, 7_200_000);
+  expect(await readFailure(billing)).toMatch(
+    /^billing has not committed the offset of orders-\d@0, and still has a timer/,
+  );
 });
 
 test('a module that writes nothing is not a pass', async () => {

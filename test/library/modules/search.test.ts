@@ -120,7 +120,8 @@ describe('memory', () => {
         await flushing;
         flushing = null;
       };
-      setInterval(flush, 1000);
+      let ticks = 0;
+      setInterval(() => (++ticks % 5 === 0 ? flush() : null), 1000);
       onShutdown(flush);
       return async (record) => {
         batch.push(record);

@@ -1,5 +1,7 @@
 // Keeps a program away from the network, and from the process that it shares with the simulator and a test runner.
 
+import childProcess from 'node:child_process';
+import fs from 'node:fs';
 import net from 'node:net';
 import { format } from 'node:util';
 import { type AnyFunction, Patch, patchFunction, type Simulation } from './patches.js';
@@ -64,6 +66,26 @@ const log: Simulation = (sandbox, values) => {
     running.sandbox = sandbox;
   }
 };
+
+const lastStandardDescriptor = 2;
+
+/** A logger may write to the standard streams. */
+function refuseWrite(name: string): Simulation {
+  return (sandbox, parameters, real) => {
+    const [target] = parameters;
+    const isStandardStream = typeof target === 'number' && target <= lastStandardDescriptor;
+    return isStandardStream ? real(...parameters) : refuse(name)(sandbox, parameters, real);
+  };
+}
+
+const fileWrites =
+  'write writev writeFile appendFile truncate copyFile cp rename unlink rm rmdir mkdir mkdtemp link symlink';
+
+/** Synchronous I/O creates no asynchronous resource. Reading stays allowed, because `require` needs it. */
+export const synchronousIoPatches: readonly Patch[] = [
+  ...fileWrites.split(' ').map((verb) => patchFunction(fs, `${verb}Sync`, refuseWrite(`fs.${verb}Sync`))),
+  ...['execSync', 'execFileSync', 'spawnSync'].map((name) => patchFunction(childProcess, name, refuse(name))),
+];
 
 export const processPatches: readonly Patch[] = [
   patchFunction(globalThis, 'fetch', refuse('fetch')),

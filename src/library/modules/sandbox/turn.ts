@@ -6,7 +6,7 @@ import { createHook } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import { sharePatches } from './patches.js';
-import { processPatches } from './process-patches.js';
+import { processPatches, synchronousIoPatches } from './process-patches.js';
 import { builtInRandomPatches, globalRandomPatches } from './random-patches.js';
 import { running, type Sandbox } from './sandbox.js';
 import { builtInTimePatches, globalTimePatches } from './time-patches.js';
@@ -18,7 +18,7 @@ export const patchGlobals = sharePatches([...globalTimePatches, ...globalRandomP
 
 /** Updating the ES exports is too slow for every turn, so these stay for a whole command or library call. */
 export const patchBuiltInModules = sharePatches(
-  [...builtInTimePatches, ...builtInRandomPatches],
+  [...builtInTimePatches, ...builtInRandomPatches, ...synchronousIoPatches],
   syncBuiltinESMExports,
 );
 

@@ -4,7 +4,7 @@ import { limits } from '../../../common/base/limits.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 
-const { idleFirings, firings } = limits.modules.searchTimers;
+const { idle: idleFirings, total: firings } = limits.modules.timers.search.resting;
 
 const replyOrder: LocalText = {
   en: 'a module gets each reply before the next operation runs',
@@ -17,8 +17,8 @@ const oneAtATime: LocalText = {
 };
 
 const idleTimers: LocalText = {
-  en: `a timer that fires ${idleFirings} times in a row without a change to the data, or ${firings} times in all, has nothing new to do`,
-  ru: `у таймера, который сработал ${idleFirings} раза подряд без изменений в данных или ${firings} раз всего, нет новой работы`,
+  en: `a timer that fires ${idleFirings} times in a row without a change to the data, or ${firings} times in all, has nothing new to do, unless its process has an unfinished record or request`,
+  ru: `у таймера, который сработал ${idleFirings} раза подряд без изменений в данных или ${firings} раз всего, нет новой работы, если только у процесса не осталась незаконченная запись или запрос`,
 };
 
 const slowOperations: LocalText = {

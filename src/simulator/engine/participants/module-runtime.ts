@@ -21,8 +21,8 @@ export interface ModuleRuntime {
   settle(): Promise<void>;
   /** The time until the next timer that may lead to work; null if all are idle. With `isEarly`, any timer counts. */
   planTick(isEarly: boolean): number | null;
-  /** Runs all processes, and advances the clock from timer to timer until all timers are idle. */
-  runTimers(): Promise<void>;
+  /** Runs all processes, and advances the clock from timer to timer until all timers are idle. A recovery waits longer. */
+  runTimers(phase: 'run' | 'recovery'): Promise<void>;
   /** @throws ModuleFailed if a process with nothing left to do has leaked a client or has not finished its work. */
   checkFinished(): void;
 }

@@ -58,7 +58,7 @@ export class StepExecutor {
   }
 
   async #finishModules(): Promise<void> {
-    await this.world.modules?.runTimers();
+    await this.world.modules?.runTimers('run');
     this.world.modules?.checkFinished();
   }
 

@@ -18,7 +18,7 @@ import { findSqlTraits } from '../reply-cache/sql-traits.js';
 import { type Description, describeRun } from './description.js';
 import { describeFinalState } from './final-state.js';
 import { type GeneratedRun, runGenerated } from './generated-run.js';
-import { hidesFault, isAdvance, jumpsOverWork, omitsInput } from './shrink-rules.js';
+import { hidesFault, isAdvance, jumpsOverWork, mergeTicks, omitsInput } from './shrink-rules.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
 export interface Counterexample extends GeneratedRun {
@@ -76,6 +76,10 @@ export async function shrink(
   const pool = new CachingServerPool(server);
   const serverFor: ServerFor = (scenario) => pool.serverFor(scenario);
   let schedule: Schedule = { steps, without: {} };
+  const merged = { steps: mergeTicks(setup, steps), without: {} };
+  const mergedRun =
+    merged.steps.length < steps.length && (await loadAndRun(scheduleToYaml(base, merged), serverFor, setup.time));
+  if (mergedRun && reproduces(violation, mergedRun)) schedule = merged;
   const firstRun = await loadAndRun(scheduleToYaml(base, schedule), serverFor, setup.time);
   if (firstRun === 'refused') return null;
   const original = firstRun && { schedule, run: firstRun.run };

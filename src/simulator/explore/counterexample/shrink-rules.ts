@@ -1,5 +1,6 @@
 // A shorter schedule must show the same bug. These rules reject one that causes the violation by what it leaves out.
 
+import { formatDuration, parseDuration } from '../../../common/base/time.js';
 import { isProgress } from '../../engine/recovery.js';
 import type { Run } from '../../engine/run.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
@@ -10,6 +11,23 @@ import type { RunSetup } from '../free-run/setup.js';
 export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
   if ('yaml' in step) return step.yaml.startsWith('advance:');
   return 'step' in step && script.advances.some(({ index }) => index === step.step);
+}
+
+/** Joins the adjacent steps in which the clock moved for a module's timers. */
+export function mergeTicks({ scenario }: RunSetup, steps: readonly ScheduledStep[]): readonly ScheduledStep[] {
+  if (!scenario.processes.some(({ module }) => module)) return steps;
+  const readDuration = (step: ScheduledStep | undefined) =>
+    step && 'yaml' in step && step.isLateAdvance && !step.label
+      ? parseDuration(step.yaml.replace('advance: ', ''))
+      : null;
+  const merged: ScheduledStep[] = [];
+  for (const step of steps) {
+    const earlier = readDuration(merged.at(-1));
+    const later = readDuration(step);
+    if (earlier === null || later === null) merged.push(step);
+    else merged.splice(-1, 1, { yaml: `advance: ${formatDuration(earlier + later)}`, isLateAdvance: true });
+  }
+  return merged;
 }
 
 export function isShutdown(step: ScheduledStep | undefined): boolean {
