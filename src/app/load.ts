@@ -24,8 +24,15 @@ export interface LoadedScenario {
 export function parseFile(
   { path, text, attached }: Pick<ScenarioFile, 'path' | 'text' | 'attached'>,
   onPath?: (path: string) => void,
+  isOnUsersServer = false,
 ): ReturnType<typeof loadScenario> {
-  return loadScenario(text, attached ? readAttached(attached) : relativeFileReader(path, onPath));
+  return loadScenario(text, attached ? readAttached(attached) : relativeFileReader(path, onPath), isOnUsersServer);
+}
+
+export interface WarningOptions {
+  readonly ignoredWarning?: Diagnostic['code'] | undefined;
+  /** The value of `--postgres`. */
+  readonly postgres?: string | undefined;
 }
 
 /**
@@ -36,9 +43,10 @@ export function loadFile(
   file: ScenarioFile,
   lang: Language,
   layout?: DiagnosticLayout,
-  ignoredWarning?: Diagnostic['code'],
+  { ignoredWarning, postgres }: WarningOptions = {},
 ): LoadedScenario {
-  const parsed = parseFile(file);
+  const isOnUsersServer = postgres?.includes('://') ?? false;
+  const parsed = parseFile(file, undefined, isOnUsersServer);
   const render = (diagnostics: readonly Diagnostic[]) =>
     renderDiagnostics(file.name, normalizeSource(file.text), diagnostics, lang, layout);
   if (parsed.kind === 'scenario') {

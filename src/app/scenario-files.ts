@@ -4,6 +4,7 @@ import { limits } from '../common/base/limits.js';
 import { escapeControlChars } from '../common/text/visible.js';
 import { findSimilarNames } from '../common/yaml/nearest.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
+import { normalizeLineEnds } from '../servers/postgres/sql/line-ends.js';
 import { customCourse } from '../simulator/course/current-course.js';
 import { trials } from '../simulator/grade/lessons.js';
 import type { ReadFile } from '../simulator/scenario/link/databases.js';
@@ -103,7 +104,7 @@ export function createFileReader(resolve: (name: string) => string | null): Read
       const stats = files.stat(path);
       if (stats.kind !== 'file') return { problem: 'unreadable' };
       // The same text takes twice the bytes in UTF-16.
-      return stats.bytes > 2 * limits.scenarioBytes ? { problem: 'too-large' } : decodeFile(files.read(path));
+      return stats.bytes > 2 * limits.scenarioBytes ? { problem: 'too-large' } : decodeFile(files.read(path), name);
     } catch {
       return { problem: 'unreadable' };
     }
@@ -122,7 +123,7 @@ export function createFileReader(resolve: (name: string) => string | null): Read
   return Object.assign(read, { list });
 }
 
-function decodeFile(bytes: Uint8Array): ReturnType<ReadFile> {
+function decodeFile(bytes: Uint8Array, name: string): ReturnType<ReadFile> {
   // Strip zero bytes and the BOM, to also detect an archive that PowerShell re-encoded.
   const start = String.fromCharCode(...bytes.subarray(0, 20).filter((byte) => byte > 0 && byte < 0x80));
   const isPgDumpArchive = /^(PGDMP|toc\.dat)/.test(start);
@@ -132,5 +133,6 @@ function decodeFile(bytes: Uint8Array): ReturnType<ReadFile> {
   const text = decodeText(bytes);
   const isUtf16 = detectEncoding(bytes) !== 'utf-8' && text?.includes('\0') === false;
   if (bytes.length > limits.scenarioBytes && !isUtf16) return { problem: 'too-large' };
-  return text === null || text.includes('\0') ? { problem: 'not-text' } : { text: normalizeSource(text) };
+  if (text === null || text.includes('\0')) return { problem: 'not-text' };
+  return { text: /\.sql$/i.test(name) ? normalizeLineEnds(text.replace(/^\ufeff/, '')) : normalizeSource(text) };
 }

@@ -39,7 +39,9 @@ const firstConnection = new Connection(cluster.first);
 const incrementSql = (id: number) => `UPDATE t SET n = n + 1 WHERE id = ${id} RETURNING n`;
 
 const [sessionA, sessionB] = await probe('a replay of the startup gives a new backend', () => {
-  firstConnection.runInternal('CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)');
+  firstConnection.runInternal(
+    'CREATE SCHEMA public; CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)',
+  );
   const forked = [new Connection(cluster.fork()), new Connection(cluster.fork())] as const;
   const replies = forked.map((connection) => select(connection, 'SELECT pg_backend_pid(), count(*) FROM t'));
   deepStrictEqual(replies, ['42,2', '43,2']);

@@ -99,7 +99,9 @@ export async function locateInSchema(
   const { sql } = database.schema;
   for (const { start, end } of splitStatements(sql)) {
     await server.reset();
-    const error = await server.createDatabase(database.name, sql.slice(0, end)).catch((thrown: unknown) => thrown);
+    const error = await server
+      .createDatabase(database.name, sql.slice(0, end), databases.length === 1)
+      .catch((thrown: unknown) => thrown);
     if (error instanceof LimitExceeded || error instanceof EngineBroken)
       return { kind: 'schema', of: database.name, line: lineAt(sql, start) };
   }

@@ -1,4 +1,4 @@
-import { type LoadedScenario, loadFile } from '../../app/load.js';
+import { type LoadedScenario, loadFile, type WarningOptions } from '../../app/load.js';
 import type { ScenarioFile } from '../../app/scenario-files.js';
 import type { Diagnostic } from '../../common/model/diagnostic.js';
 import type { Language } from '../../common/model/text.js';
@@ -11,12 +11,15 @@ import { detectDiagnosticLayout } from '../terminal/terminal.js';
 export function loadAndWarn(
   file: ScenarioFile,
   lang: Language,
-  { program }: ProgramFlags = {},
+  { program, postgres }: ProgramFlags & Pick<WarningOptions, 'postgres'> = {},
   // This warning is based on the operations of the built-in programs, so it does not apply to an external handler.
   ignoredWarning: Diagnostic['code'] | undefined = program ? 'fault-never-fires' : undefined,
 ): Promise<LoadedScenario> {
   return withoutSignalHandlers(() => {
-    const loaded = loadFile(file, lang, detectDiagnosticLayout(process.stderr, process.env), ignoredWarning);
+    const loaded = loadFile(file, lang, detectDiagnosticLayout(process.stderr, process.env), {
+      ignoredWarning,
+      postgres,
+    });
     writeStderr(loaded.warnings);
     return loaded;
   });

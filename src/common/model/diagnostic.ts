@@ -159,6 +159,13 @@ export interface WarningArgs {
   readonly 'postgres-spelling': { readonly found: string; readonly right: string };
   readonly 'unused-actor': { readonly name: string; readonly process: boolean };
   readonly 'keyless-outbox': { readonly process: string; readonly database: string };
+  /** `file` is the place in a schema file, as `./shop.sql:12`. */
+  readonly 'renamed-schema': { readonly word: string; readonly file?: string };
+  readonly 'ignored-role': {
+    readonly what: 'policy' | 'definer' | 'current-user' | 'path';
+    readonly name: string;
+    readonly file?: string;
+  };
   /** `advice` overrides the default advice, for a service file. */
   readonly 'skipped-migration': { readonly file: string; readonly why: SkipReason; readonly advice?: LocalText };
   /** Occurs only in a service file. */
@@ -257,6 +264,8 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'postgres-spelling': true,
   'unused-actor': true,
   'keyless-outbox': true,
+  'renamed-schema': true,
+  'ignored-role': true,
   'skipped-migration': true,
   'array-as-record': true,
   'bytes-as-json': true,

@@ -31,6 +31,8 @@ export class Reader {
   readonly #counts = { errors: 0, warnings: 0 };
   /** Columns that hold transaction ids: the system columns, plus those of the schemas linked so far. */
   readonly idColumns = new Set(['xmin', 'xmax']);
+  /** The statements of the steps, the invariants and the inline code linked so far. */
+  readonly sqlTexts: Located<string>[] = [];
   /** Names whose definition has an error. References to them cause no further errors. */
   readonly #brokenNames = new Set<string>();
 

@@ -51,7 +51,7 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
     throw new RangeError(`crashes must be at most maxFaults (${maxFaults}), because a crash counts as a fault`);
   // A search answers most queries from its cache, so it would block the caller's timers.
   enableYielding(platform.host);
-  return withScenario(source, async (loaded) => toResult(await search(loaded, options), loaded.warnings));
+  return withScenario(source, options, async (loaded) => toResult(await search(loaded, options), loaded.warnings));
 }
 
 async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<ExplorationWithToken> {

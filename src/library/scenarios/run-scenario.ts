@@ -50,7 +50,7 @@ export async function checkAndRun(
   if (isSignal(variantOrOptions)) platform.warn('The AbortSignal is ignored; pass it as { signal }.');
   // Steps without SQL never yield to the event loop on their own, so an abort would go unnoticed.
   if (options.signal) enableYielding(platform.host);
-  return withScenario(source, (loaded) => run(loaded, options));
+  return withScenario(source, options, (loaded) => run(loaded, options));
 }
 
 /** Only warns, because earlier releases ignored an unknown option and existing tests must keep passing. */

@@ -1,7 +1,7 @@
 import { platform } from '#platform';
 import { cliMessages } from '../../app/cli-messages.js';
 import { SetupAborted, UsageError } from '../../app/errors.js';
-import { type LoadedScenario, loadFile } from '../../app/load.js';
+import { type LoadedScenario, loadFile, type WarningOptions } from '../../app/load.js';
 import { readScenario, type ScenarioFile } from '../../app/scenario-files.js';
 import { limits } from '../../common/base/limits.js';
 import { escapeMultiline } from '../../common/text/visible.js';
@@ -49,12 +49,13 @@ function readInline(text: string): ScenarioFile {
 /** Loads the scenario for `work`, and converts the errors that the user can fix to {@link ScenarioError}. */
 export async function withScenario<T>(
   source: ScenarioSource,
+  { postgres }: Pick<WarningOptions, 'postgres'>,
   work: (loaded: LoadedScenario) => Promise<T>,
 ): Promise<T> {
   const { read } = resolveSource(source);
   await platform.preloadStringWidth();
   try {
-    return await work(loadFile(read(), 'en'));
+    return await work(loadFile(read(), 'en', undefined, { postgres }));
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof SetupAborted)) throw error;
     throw new ScenarioError(escapeMultiline(error.message));

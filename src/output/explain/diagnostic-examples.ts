@@ -216,6 +216,18 @@ steps:
     right:
       'databases:\n  shop:\n    schema: CREATE TABLE outbox (seq serial, event_id text,\n      aggregate_id text, payload jsonb, published_at timestamptz)\nprocesses:\n  relay: {program: relay, database: shop, topic: tickets}',
   },
+  'renamed-schema': {
+    wrong:
+      'databases:\n  history: {schema: history}\n  shop:\n    schema: CREATE TABLE log (source text DEFAULT current_schema())',
+    right:
+      "databases:\n  history: {schema: history}\n  shop:\n    schema: CREATE TABLE log (source text DEFAULT 'public')",
+  },
+  'ignored-role': {
+    wrong:
+      'databases:\n  shop:\n    schema: CREATE TABLE t (id int);\n      ALTER TABLE t ENABLE ROW LEVEL SECURITY;\n      CREATE POLICY mine ON t TO app USING (id = 1)\nactors:\n  A: {database: shop}\nsteps:\n  - A: TABLE t',
+    right:
+      'databases:\n  shop:\n    schema: CREATE TABLE t (id int);\n      ALTER TABLE t ENABLE ROW LEVEL SECURITY;\n      ALTER TABLE t FORCE ROW LEVEL SECURITY;\n      CREATE POLICY mine ON t USING (id = 1)\nactors:\n  A: {database: shop}\nsteps:\n  - A: TABLE t',
+  },
   'skipped-migration': {
     wrong:
       'databases:\n  history:\n    # The folder has V1__tables.sql and V2_index.sql.\n    schema: ./db\nsteps:\n  - run: history',

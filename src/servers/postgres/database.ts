@@ -273,8 +273,12 @@ export interface InspectedSession<Named = Session> {
 
 /** A PostgreSQL server that serves many scenarios, one after another. */
 export interface DatabaseServer {
-  /** @throws DefinitionFailed if the definition is rejected. The partly created database stays until the next reset. */
-  createDatabase(name: string, definition: string): Promise<Database>;
+  /**
+   * `isOnly` promises that no other database or replica follows before the next reset. The schemas then keep their
+   * names, except on a user's server.
+   * @throws DefinitionFailed if the definition is rejected. The partly created database stays until the next reset.
+   */
+  createDatabase(name: string, definition: string, isOnly?: boolean): Promise<Database>;
   /** Creates a replica of the database `primary`. Call it before any session writes to the primary. */
   createReplica(name: string, primary: string): Promise<Replica>;
   /** Sets the time of the next statements. As in PostgreSQL, `now()` stays the time of the transaction's start. */

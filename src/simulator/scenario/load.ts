@@ -20,9 +20,10 @@ const noFiles: ReadFile = () => ({ problem: 'not-available' });
 
 /**
  * Parses, reads and links a scenario. Does not throw on a bad one, but returns all its diagnostics in source order.
- * `readFile` supplies the SQL and YAML files that the scenario names.
+ * `readFile` supplies the SQL and YAML files that the scenario names. `isOnUsersServer` adds the warnings for
+ * `--postgres URL`.
  */
-export function loadScenario(source: string, readFile: ReadFile = noFiles): LoadResult {
+export function loadScenario(source: string, readFile: ReadFile = noFiles, isOnUsersServer = false): LoadResult {
   const opened = openDocument(source);
   if (opened.kind === 'diagnostics') return opened;
   const { root, reader, lost: lostTextWarnings } = opened;
@@ -33,7 +34,7 @@ export function loadScenario(source: string, readFile: ReadFile = noFiles): Load
   const computeHash = (files: readonly string[]) => platform.sha256([reader.text, ...files].join('\0'));
   const scenario = expanded && new Linker(expanded, reader, readFile).link(computeHash);
   const isValid = scenario && reader.diagnostics.every(({ code }) => isWarning(code));
-  if (isValid) addWarnings(scenario, expanded, reader);
+  if (isValid) addWarnings(scenario, expanded, reader, isOnUsersServer);
   for (const diagnostic of lostTextWarnings)
     if (!isAlreadyReported(diagnostic, reader)) reader.diagnostics.push(diagnostic);
   if (!isValid) reportOddCharacters(text, reader);

@@ -17,6 +17,10 @@ const forced = `${secured} ALTER TABLE t FORCE ROW LEVEL SECURITY; ALTER TABLE p
 const plpgsql = (body: string, clause = '') =>
   `CREATE FUNCTION f() RETURNS text LANGUAGE plpgsql ${clause} AS $$ DECLARE r text; q text; BEGIN ${body}; RETURN r; END $$;`;
 
+const overloads = `${jobs} CREATE FUNCTION fee(numeric) RETURNS text RETURN 'new';
+  CREATE FUNCTION mq.fee(int) RETURNS text RETURN 'old';`;
+const firstUuid = 'c4ca4238-a0b9-4382-8dcc-509a6f75849b';
+
 const cases: readonly (readonly [definition: string, query: string, answer: string])[] = [
   [jobs, 'WITH jobs AS (SELECT id FROM mq.jobs LIMIT 1) SELECT count(*) FROM mq.jobs', '3'],
   [jobs, 'SELECT count(*) FROM jobs, d.jobs x, d.mq.jobs y', '27'],
@@ -77,13 +81,111 @@ const cases: readonly (readonly [definition: string, query: string, answer: stri
   [`${forced} CREATE POLICY p ON t TO x, app USING (id = 1); CREATE POLICY q ON t TO x USING (true)`, 'TABLE t', '1'],
   [`${forced} GRANT staff TO app; CREATE POLICY p ON t TO staff USING (id = 2)`, 'TABLE t', '2'],
   [`${forced} CREATE POLICY p ON t USING (id = 2)`, 'INSERT INTO t VALUES (4)', '42501'],
+  // Strings that may be data.
+  [three + plpgsql("EXECUTE format('SELECT %L FROM %s', 'public.t', 'd.t') INTO r"), 'SELECT f()', 'public.t'],
+  [three + plpgsql("EXECUTE format('SELECT ''%s''', 'd.t') INTO r"), 'SELECT f()', 'd.t'],
+  [three + plpgsql("q := 'd.t'; EXECUTE 'SELECT ''' || q || '''' INTO r"), 'SELECT f()', 'd.t'],
+  [three + plpgsql("q := 'SELECT 1 -- d.t'; EXECUTE q || length('d.t'); r := q"), 'SELECT f()', 'SELECT 1 -- d.t'],
+  [
+    "CREATE TABLE u (schemaname text); INSERT INTO u VALUES ('public')",
+    "SELECT count(*) FROM u, pg_database WHERE schemaname = 'public' AND datname = current_database()",
+    '1',
+  ],
+  // The search path.
+  [overloads, "SELECT fee(1), to_regclass('jobs') IS NULL", 'new,t'],
+  [overloads, 'WITH jobs AS (SELECT 1) SELECT fee(1) AS jobs FROM jobs', 'new'],
+  [`${overloads} ALTER DATABASE x SET search_path = mq, public`, 'SELECT fee(1)', 'old'],
+  [
+    `${overloads} ALTER ROLE app SET search_path = mq; ALTER DATABASE d SET search_path = public`,
+    'SELECT fee(1)',
+    'old',
+  ],
+  [`${overloads} ALTER ROLE app SET search_path = mq; ALTER ROLE app RESET search_path`, 'SELECT fee(1)', 'new'],
+  [
+    `${overloads} DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET search_path TO mq', current_database()); END $$`,
+    'SELECT fee(1)',
+    'old',
+  ],
+  // Bare names that PostgreSQL does not find.
+  [jobs + plpgsql('SELECT count(*) INTO r FROM jobs'), 'SELECT f()', '3'],
+  [jobs + plpgsql("EXECUTE format('SELECT count(*) FROM %I', 'jo' || 'bs') INTO r"), 'SELECT f()', '3'],
+  [`${jobs} CREATE PROCEDURE p() LANGUAGE plpgsql AS 'BEGIN DELETE FROM jobs; COMMIT; END'`, 'CALL p()', ''],
+  [`${twins} CREATE TYPE a.e AS ENUM ('x')`, "SELECT 'x'::e, nextval('t_id_seq')", 'x,1'],
+  [`${twins} CREATE TABLE a.u ()`, 'SELECT FROM t, u', '42P01 relation "t" does not exist'],
+  // Extensions and repeatable values.
+  ['CREATE EXTENSION "uuid-ossp"', 'SELECT public.uuid_generate_v4()', firstUuid],
+  [
+    'CREATE EXTENSION "uuid-ossp" SCHEMA hosted; CREATE TABLE t AS SELECT hosted.uuid_generate_v4()',
+    'TABLE t',
+    firstUuid,
+  ],
+  ['CREATE EXTENSION pgcrypto', 'SELECT public.gen_random_uuid()', firstUuid],
+  ['CREATE EXTENSION earthdistance CASCADE', 'SELECT public.earth() > 0', 't'],
+  [plpgsql('r := gen_random_uuid()', 'SET search_path = pg_catalog'), 'SELECT f()', firstUuid],
+];
+
+/** These need the real names. */
+const ownNameCases: typeof cases = [
+  ['', "SELECT current_schema(), current_setting('search_path')", 'public,"$user", public'],
+  [`${jobs} ALTER DATABASE d SET search_path TO mq, "$user", public`, 'SHOW search_path', 'mq, "$user", public'],
+  [overloads, "SELECT 'mq.jobs'::regclass, current_schemas(true)", 'mq.jobs,{pg_catalog,public}'],
+  [three + plpgsql("EXECUTE format('SELECT count(*) FROM %I.t', 'public') INTO r"), 'SELECT f()', '3'],
+  [
+    `${three} CREATE INDEX i ON t (id)`,
+    "SELECT pg_get_indexdef('i'::regclass)",
+    'CREATE INDEX i ON public.t USING btree (id)',
+  ],
+  ["CREATE FUNCTION lower(text) RETURNS text RETURN 'mine'", "SELECT lower('A'), public.lower('A')", 'a,mine'],
+  ['CREATE EXTENSION citext', "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'citext'", 'public'],
+  [three + plpgsql('PERFORM FROM t', "SET search_path = ''"), 'SELECT f()', '42P01 relation "t" does not exist'],
 ];
 
 export function describeSchemas(server: ServerOf, { alone, saves }: EngineTraits): void {
-  it.each(cases)('after %j, %j gives %j', async (definition, query, expected) => {
-    const answer = await ask((await server().createDatabase('d', definition)).session('S'), query);
+  const check = (isOnly: boolean) => async (definition: string, query: string, expected: string) => {
+    const answer = await ask((await server().createDatabase('d', definition, isOnly)).session('S'), query);
     // The engines word a denial differently.
     expect(answer.replace(/^42501 .*/, '42501')).toBe(expected);
+  };
+  it.each(cases)('after %j, %j gives %j', check(false));
+  if (alone) it.each([...cases, ...ownNameCases])('as the only database, after %j, %j gives %j', check(true));
+
+  it('widens the search path only for the statement that needs it', async () => {
+    const session = (await server().createDatabase('d', overloads, true)).session('S');
+    const statements = [
+      ...['PREPARE p AS TABLE jobs', 'SELECT fee(1)', 'EXECUTE p', 'SELECT 1 / 0 FROM jobs', 'SELECT fee(1)', 'BEGIN'],
+      ...[
+        'SAVEPOINT s',
+        'SELECT 1 / 0 FROM jobs',
+        'TABLE jobs',
+        'ROLLBACK TO s',
+        'SELECT fee(1)',
+        'TABLE jobs',
+        'COMMIT',
+      ],
+      'SELECT fee(1)',
+    ];
+    const answers: string[] = [];
+    for (const statement of statements) answers.push((await ask(session, statement)).replace(/^(\w{5}) .*/, '$1'));
+    const rows = '1 | 2 | 3';
+    expect(answers).toEqual(['', 'new', rows, '22012', 'new', '', '', '22012', '25P02', '', 'new', rows, '', 'new']);
+  });
+
+  it.each([
+    "FROM pg_constraint WHERE conname = 'once'",
+    "FROM pg_catalog.pg_type t WHERE t.typname = 'state'",
+    "FROM pg_enum WHERE enumlabel = 'new'",
+    "FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid WHERE relname = 'once'",
+    "FROM pg_indexes WHERE indexname = 'once'",
+    "FROM information_schema.table_constraints WHERE constraint_name = 'once'",
+  ])('keeps another database out of a migration that selects %s', async (source) => {
+    const migration = `DO $$ BEGIN IF NOT EXISTS (SELECT ${source}) THEN
+      CREATE TYPE state AS ENUM ('new'); ALTER TABLE t ADD CONSTRAINT once UNIQUE (id); END IF; END $$;`;
+    const answers: string[] = [];
+    for (const name of ['first', 'second']) {
+      const session = (await server().createDatabase(name, three + migration + migration)).session('S');
+      answers.push((await ask(session, 'INSERT INTO t VALUES (1)')).slice(0, 5));
+    }
+    expect(answers).toEqual(['23505', '23505']);
   });
 
   it('shows, replicates and restores tables of the same name', async () => {

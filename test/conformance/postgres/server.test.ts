@@ -12,6 +12,11 @@ describeConformance('a server', { alone: false, saves: false, exactVictims: true
 describeConformance(
   'a temporary server',
   { alone: true, saves: false, exactVictims: true },
-  async () => openPostgres((await sharedServer()).url, { host: nodeHost, isTemporary: true }),
+  async () => {
+    const { url, ask } = await sharedServer();
+    await ask('DROP DATABASE IF EXISTS temporary');
+    await ask('CREATE DATABASE temporary');
+    return openPostgres(url.replace(/postgres$/, 'temporary'), { host: nodeHost, isTemporary: true });
+  },
   { only: [describeSchemas] },
 );

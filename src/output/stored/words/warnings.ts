@@ -28,6 +28,17 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
       : `no step is taken by "${name}"; leave it out`,
   'keyless-outbox': ({ process, database }) =>
     `${process} sends records without a key, because ${database}.outbox has no column aggregate_id or ticket_id; add one`,
+  'renamed-schema': ({ word, file }) =>
+    `${file ? `${file}: ` : ''}${word} may give another result than on your server: with several databases or --postgres URL, schemas are renamed and share one catalog`,
+  'ignored-role': ({ what, name, file }) =>
+    `${file ? `${file}: ` : ''}roles are ignored, so ${
+      {
+        policy: `the policy ${name} does not apply: a session sees rows as the table's owner does`,
+        definer: `the function ${name} sees the same rows as its caller, despite SECURITY DEFINER`,
+        'current-user': `${name} gives a role of the simulator, not one of yours`,
+        path: `every session gets the search path of ${name}, although another role has a different one`,
+      }[what]
+    }`,
   'bytes-as-json': () =>
     'this value is sent as JSON; to send bytes, write "bytes: {base64: ...}" or "bytes: {file: ...}" in place of "value"',
   'array-as-record': ({ file }) =>

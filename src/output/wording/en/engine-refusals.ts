@@ -22,5 +22,5 @@ export const engineRefusals: Readonly<
 };
 
 export function renamedSchema(schema: string): string {
-  return `the schema ${schema} has another name in this run, and inbox-sim cannot replace a name that SQL computes or passes as a value. Write ${schema}.NAME in the text of the statement, or omit the schema`;
+  return `with several databases or --postgres URL, the schema ${schema} has another name, and inbox-sim cannot replace a name that SQL computes or passes as a value. Write ${schema}.NAME in the text of the statement, or omit the schema`;
 }

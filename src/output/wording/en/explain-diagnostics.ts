@@ -187,6 +187,14 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'The outbox has no column that the relay can use as the record key.',
     why: 'Without a key, events of one entity may go to different partitions, and key-order cannot check them. A generated column aggregate_id can mirror your own key column.',
   },
+  'renamed-schema': {
+    means: 'The SQL reads a system catalog or the name of a schema, and the schemas have other names in this run.',
+    why: "The databases of a scenario are schemas of one real database, so public gets its database's name, and the catalogs list the objects of all of them. With one database and without --postgres URL, nothing is renamed.",
+  },
+  'ignored-role': {
+    means: 'The schema has a policy, a function or a setting whose result depends on the role.',
+    why: 'A scenario has no roles, and every session acts as the owner of the tables. To test a policy, remove its TO clause and add FORCE ROW LEVEL SECURITY to the table.',
+  },
   'skipped-migration': {
     means: 'A file in the migrations folder is skipped, although it may be a migration.',
     why: 'The scenario would run on a schema that differs from yours, for example without a unique index. "inbox-sim show" lists the files that run. A file listed explicitly in "schema" always runs.',

@@ -19,5 +19,5 @@ export const engineRefusals = {
 } satisfies typeof en.engineRefusals;
 
 export function renamedSchema(schema: string): string {
-  return `схема ${schema} в этом запуске называется иначе, а inbox-sim не может заменить имя, которое SQL вычисляет или передаёт как значение. Напишите ${schema}.ИМЯ в тексте запроса или не указывайте схему`;
+  return `если баз несколько или задан --postgres URL, схема ${schema} называется иначе, а inbox-sim не может заменить имя, которое SQL вычисляет или передаёт как значение. Напишите ${schema}.ИМЯ в тексте запроса или не указывайте схему`;
 }

@@ -23,12 +23,12 @@ class BrowserServer extends PgliteServer {
     super({ host: browserHost, onFailure });
   }
 
-  override async createDatabase(name: string, definition: string): Promise<Database> {
+  override async createDatabase(name: string, definition: string, isOnly?: boolean): Promise<Database> {
     const bundles = splitExtensions(definition).extensions.flatMap(
       (extension) => extensionBundles.get(extension.name) ?? [],
     );
     await this.download(bundles.map((bundle) => `pglite/${bundle}.tar.gz`));
-    return super.createDatabase(name, definition);
+    return super.createDatabase(name, definition, isOnly);
   }
 }
 

@@ -8,7 +8,7 @@ import type { Row } from '../../../common/model/sql.js';
 import type { BackendReply } from '../backend-reply.js';
 import type { Description } from '../database.js';
 import type { SchemaMap } from '../schemas/schema-map.js';
-import type { SessionSql } from '../schemas/session-sql.js';
+import type { SessionSql, SessionStatement } from '../schemas/session-sql.js';
 import { identifier, literal } from '../sql/quote.js';
 import { schemaOidsSql } from '../table.js';
 
@@ -39,18 +39,22 @@ export function tableCopiesQuery({ schemas, copySchema }: DescribeScope): string
       array_to_string(ARRAY(${columns}) || ARRAY(${keys}), ', '))
     FROM ${relations} AND relkind IN ('r', 'p', 'v', 'm')
     AND EXISTS (${blockingLocksQuery} AND relation IN (SELECT oid FROM ${relations}))
-    ORDER BY relname, relnamespace <> ${schemaOidsSql([schemas.home])}`;
+    ORDER BY relname, array_position(ARRAY[${schemaOidsSql([...schemas.visible, schemas.home])}]::oid[], relnamespace)`;
 }
 
 /** `copies` are the rows of {@link tableCopiesQuery}, or none if the tables are not locked. */
-export function beginDescribeSql({ copySchema, schemas, role }: DescribeScope, copies: readonly Row[]): string {
+export function beginDescribeSql(
+  { copySchema, schemas, role }: DescribeScope,
+  copies: readonly Row[],
+  { widePath }: SessionStatement,
+): string {
   const schema = identifier(copySchema);
   const statements = ['BEGIN'];
   if (copies.length > 0) {
     statements.push(`CREATE SCHEMA ${schema}`, `GRANT USAGE ON SCHEMA ${schema} TO PUBLIC`);
     statements.push(...copies.map(([statement]) => present(statement, 'table copy')));
   }
-  statements.push('SET TRANSACTION READ ONLY', `SET LOCAL search_path = ${schema}, ${schemas.searchPath}`);
+  statements.push('SET TRANSACTION READ ONLY', `SET LOCAL search_path = ${schema}, ${widePath ?? schemas.searchPath}`);
   if (role !== null) statements.push(`SET LOCAL SESSION AUTHORIZATION ${identifier(role)}`);
   return statements.join('; ');
 }
@@ -77,7 +81,8 @@ export function toDescription(
     const [, sqlName, name, schema] = typeNames.find(([oid]) => Number(oid) === type) ?? [];
     // No value can be cast to a pseudo-type, such as `record`.
     if (!sqlName || !name || !schema) return 'text';
-    const needsSchema = own.realNames.size > 1 && own.all.includes(schema) && own.schemasWith(name).size > 1;
+    const mayBeMissed = !own.visible.includes(schema) || (own.realNames.size > 1 && own.schemasWith(name).size > 1);
+    const needsSchema = own.all.includes(schema) && mayBeMissed;
     return needsSchema ? `${identifier(own.writtenName(schema))}.${sqlName}` : sqlName;
   };
   return {

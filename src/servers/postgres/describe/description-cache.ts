@@ -21,8 +21,8 @@ export class DescriptionCache {
   constructor(readonly describe: (database: string, statement: string) => Promise<Description>) {}
 
   /** Without a definition, the descriptions are not shared with later runs. */
-  describerFor(database: string, definition?: string): Describer {
-    const key = JSON.stringify([database, definition]);
+  describerFor(database: string, realNames: ReadonlyMap<string, string>, definition?: string): Describer {
+    const key = JSON.stringify([database, [...realNames], definition]);
     const describer = this.#describers.get(key) ?? cacheDescriptions((statement) => this.describe(database, statement));
     if (this.#describers.size > maxDatabases) this.#describers.clear();
     if (definition !== undefined) this.#describers.set(key, describer);

@@ -1,10 +1,12 @@
 import { present } from '../../../common/base/assert.js';
 import type { SqlResult } from '../../../common/model/sql.js';
 import { EngineRefusal, type SessionResult, type TableRows } from '../database.js';
-import { catalogReference, schemaColumn } from '../schemas/qualifier-edits.js';
+import { catalogReference, schemaColumn } from '../schemas/catalog-edits.js';
 import type { SessionCall } from '../session-call.js';
-import { tokenize } from '../sql/lexer.js';
+import { relationClauses } from '../sql/clauses.js';
+import { type Token, tokenize } from '../sql/lexer.js';
 import { literal } from '../sql/quote.js';
+import { isWord } from '../sql/split.js';
 import { checkDriverSql } from './driver-refusal.js';
 import { findSkippedTag, withoutSkippedSetConfig } from './skipped-statements.js';
 
@@ -15,8 +17,8 @@ const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
 const harmlessSql = 'SHOW server_encoding';
 
 /**
- * Checks and adapts a driver's SQL, as the scenario loader does for steps. The driver sees the database's schema as
- * `public`.
+ * Checks and adapts a driver's SQL, as the scenario loader does for steps. If `public` is renamed, the driver's
+ * catalog queries still see that name.
  */
 export class DriverSql {
   /** The real name of `public`. */
@@ -44,13 +46,14 @@ export class DriverSql {
     }
     const refusal = checkDriverSql(text, call.parameters);
     if (refusal) throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
+    if (this.schema === 'public') return send({ ...call, text });
     const sessionResult = await send(this.#withRealSchema({ ...call, text }));
     return mapResult(sessionResult, (result) => this.#withPublicSchema(result, text));
   }
 
   /** Lets a catalog query for the schema `public` find the database's tables. */
   #withRealSchema(call: SessionCall): SessionCall {
-    if (!readsSchemaNames(call.text)) return call;
+    if (!this.#readsSchemaNames(call.text)) return call;
     const publicLiterals = tokenize(call.text).filter((token) => token.text === "'public'");
     let { text } = call;
     // Replace from the end, so that the earlier offsets stay valid.
@@ -75,7 +78,7 @@ export class DriverSql {
   #withPublicSchema(result: SqlResult, text: string): SqlResult {
     const { tag, columns, rows } = result;
     if (tag === 'SHOW' && columns[0] === 'search_path') return { ...result, rows: [['"$user", public']] };
-    if (!readsSchemaNames(text)) return result;
+    if (!this.#readsSchemaNames(text)) return result;
     const writtenNames = new Map([...this.realNames].map(([written, real]) => [real, written]));
     const isSchemaColumn = columns.map((name) => /schem|nspname/i.test(name));
     return {
@@ -85,10 +88,15 @@ export class DriverSql {
       ),
     };
   }
-}
 
-function readsSchemaNames(text: string): boolean {
-  return schemaColumn.test(text) && catalogReference.test(text);
+  /** In a statement that names one of the database's tables, `public` may be data. */
+  #readsSchemaNames(text: string): boolean {
+    if (!schemaColumn.test(text) || !catalogReference.test(text)) return false;
+    const tokens = tokenize(text);
+    const namesTable = ({ value }: Token, index: number) =>
+      isWord(tokens[index - 1], ...relationClauses) && this.tables.some(({ table }) => table === value);
+    return !tokens.some(namesTable);
+  }
 }
 
 function mapResult(sessionResult: SessionResult, map: (result: SqlResult) => SqlResult): SessionResult {

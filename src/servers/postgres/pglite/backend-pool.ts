@@ -1,4 +1,5 @@
 import type { Cluster } from '../backends/cluster.js';
+import { originalFunction } from '../setup-sql.js';
 import { Connection } from './connection.js';
 
 /** The idle backends that outlive a scenario. Each takes about 3 MB. */
@@ -20,7 +21,7 @@ export const clearSessionSql = 'CLOSE ALL; RESET ALL; DEALLOCATE ALL; UNLISTEN *
 
 /** Publishes a backend's statistics, so that they can be reset. Reseeds `random()`, in case a session set a seed. */
 export const endScenarioSql = `SELECT pg_catalog.pg_stat_force_next_flush(),
-  pg_catalog.setseed(('x' || left(pg_catalog.gen_random_uuid()::text, 8))::bit(32)::int / 2147483648.0)`;
+  pg_catalog.setseed(('x' || left(${originalFunction('gen_random_uuid')}()::text, 8))::bit(32)::int / 2147483648.0)`;
 
 /** Reuses the backends of closed sessions, because a new one takes about as long as 20 statements. */
 export class BackendPool {

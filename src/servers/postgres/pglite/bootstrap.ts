@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import { captureSql } from '../changes/capture.js';
 import { captureAsNoticeSql } from '../changes/capture-log.js';
-import { type DatabaseRoles, roleSql, uuidSql } from '../setup-sql.js';
+import { type DatabaseRoles, replaceBuiltInsSql, roleSql, uuidSql } from '../setup-sql.js';
 
 /** One pair of roles for each possible database. They are created up front, because CREATE ROLE is slow. */
 export const databaseRoles: readonly DatabaseRoles[] = Array.from({ length: limits.databases }, (_, index) => ({
@@ -13,9 +13,9 @@ export const databaseRoles: readonly DatabaseRoles[] = Array.from({ length: limi
 export const readerRole = 'inbox_sim_session_0';
 
 /**
- * Prepares a new PGlite: the roles, and the schema `inbox_sim`, which precedes `pg_catalog` on the search path.
+ * Prepares a new PGlite: the roles, and the schema `inbox_sim`. A scenario's only database creates `public` again.
  *
- * - `gen_random_uuid()` shadows the built-in function, so SQL gets the same UUIDs in every run.
+ * - `gen_random_uuid()` replaces the built-in function, so SQL gets the same UUIDs in every run.
  * - The session role owns nothing, but a SECURITY DEFINER function runs with the owner's rights. The event trigger
  *   rejects DDL there too, so a session cannot change the schema or disable the capture triggers.
  */
@@ -26,10 +26,12 @@ GRANT CREATE ON DATABASE postgres TO ${databaseRoles.map(({ owner }) => owner).j
 REVOKE TEMPORARY ON DATABASE postgres FROM PUBLIC;
 REVOKE EXECUTE ON FUNCTION lo_create, lo_creat, lo_from_bytea FROM PUBLIC;
 
+DROP SCHEMA public;
 CREATE SCHEMA inbox_sim;
 GRANT USAGE ON SCHEMA inbox_sim TO PUBLIC;
 
 ${uuidSql('inbox_sim')}
+${replaceBuiltInsSql('inbox_sim')}
 ${captureSql('inbox_sim', captureAsNoticeSql)}
 CREATE FUNCTION inbox_sim.refuse_schema_change() RETURNS event_trigger LANGUAGE plpgsql AS $$
 BEGIN

@@ -3,7 +3,13 @@ import { present } from '../../../common/base/assert.js';
 import type { Cluster } from '../backends/cluster.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import { defineSchemas, type OwnerScript, prepareDefinition } from '../schemas/define.js';
-import { extensionBundles, extensionSchema, installExtensionSql, repeatableUuidSql } from '../sql/extensions.js';
+import {
+  extensionBundles,
+  extensionSchema,
+  installExtensionSql,
+  repeatableUuidSql,
+  splitExtensions,
+} from '../sql/extensions.js';
 import { readerRole } from './bootstrap.js';
 import type { Connection } from './connection.js';
 import type { DatabaseState } from './database-state.js';
@@ -28,8 +34,9 @@ export class Definer {
     const { admin } = this;
     const { schemas, roles, readOnly: isReplica } = database;
     const { extensions, sql } = prepareDefinition(schemas);
+    for (const { name } of splitExtensions(schemas.definition).extensions)
+      this.#installFiles(present(extensionBundles.get(name), `extension ${name}`));
     for (const extension of extensions) {
-      this.#installFiles(present(extensionBundles.get(extension.name), `extension ${extension.name}`));
       schemas.extensionPath.add(extensionSchema);
       admin.runInternal(installExtensionSql(extension.name));
       if (extension.name === 'uuid-ossp') admin.runInternal(repeatableUuidSql('inbox_sim'));

@@ -19,8 +19,9 @@ export function describeOnAdmin(admin: Connection, database: DatabaseState, stat
   };
   const mayWait = admin.runInternal(blockingLocksQuery).rows.length > 0;
   const copies = mayWait ? admin.runInternal(tableCopiesQuery(scope)).rows : [];
-  admin.runInternal(beginDescribeSql(scope, copies));
-  admin.send(queries.describe(database.sql.rewrite(statement).text, []), mayWait);
+  const rewritten = database.sql.rewrite(statement);
+  admin.runInternal(beginDescribeSql(scope, copies, rewritten));
+  admin.send(queries.describe(rewritten.text, []), mayWait);
   // A qualified name bypasses the copies.
   while (admin.backend.isWaiting) admin.backend.resume({ code: lockNotAvailable, message: 'the table is locked' });
   const reply = admin.takeReply();

@@ -37,6 +37,7 @@ export class EmbeddedSession {
   parkedSettings: readonly Row[] | null = null;
   mayListen: boolean;
   #expectedSettings: Row = [];
+  #hasWidePath = false;
 
   constructor(
     readonly id: number,
@@ -61,14 +62,22 @@ export class EmbeddedSession {
 
   /** Makes `connection` the session's own, with the role and the search path that confine it to its database. */
   attach(connection: Connection): void {
-    const settings = [['search_path', this.database.schemas.searchPath], ...(this.parkedSettings ?? [])];
-    const calls = settings.map(
-      ([name, value]) => `pg_catalog.set_config(${literal(name ?? '')}, ${literal(value ?? '')}, false)`,
+    const restoreSql = (this.parkedSettings ?? []).map(
+      ([name, value]) => `SELECT pg_catalog.set_config(${literal(name ?? '')}, ${literal(value ?? '')}, false)`,
     );
-    connection.runInternal(`${clearSessionSql}; ${this.#roleSql()}; SELECT ${calls.join(', ')}`);
+    connection.runInternal([clearSessionSql, this.#identitySql(), ...restoreSql].join('; '));
     connection.notifications.length = 0;
     this.connection = connection;
     this.#expectedSettings = this.#readSettings();
+  }
+
+  /** Returns the text to send, and sets the search path that it needs. */
+  prepare(statement: string): string {
+    const connection = present(this.connection, 'connection');
+    const { text, widePath } = this.database.sql.rewrite(statement);
+    this.#hasWidePath = widePath !== null && connection.status !== 'E';
+    if (this.#hasWidePath) connection.runInternal(`SET search_path = ${widePath}`);
+    return text;
   }
 
   /**
@@ -79,8 +88,8 @@ export class EmbeddedSession {
     const connection = present(this.connection, 'connection');
     if (connection.status === 'E') return;
     // Unlike a SELECT, these statements take no snapshot.
-    if (mayResetIdentity(text, tag))
-      connection.runInternal(`SET search_path = ${this.database.schemas.searchPath}; ${this.#roleSql()}`);
+    if (mayResetIdentity(text, tag)) connection.runInternal(this.#identitySql());
+    else if (this.#hasWidePath) connection.runInternal(`SET search_path = ${this.database.schemas.searchPath}`);
     const changedSetting = findChangedSetting(
       this.#expectedSettings,
       this.#readSettings(),
@@ -106,10 +115,10 @@ export class EmbeddedSession {
   }
 
   /** A session role has no memberships, so SET ROLE cannot leave it. */
-  #roleSql(): string {
-    const { roles, readOnly } = this.database;
+  #identitySql(): string {
+    const { roles, readOnly, schemas } = this.database;
     const mode = readOnly ? '; SET default_transaction_read_only = on' : '';
-    return `SET SESSION AUTHORIZATION ${identifier(roles.session)}${mode}`;
+    return `SET search_path = ${schemas.searchPath}; SET SESSION AUTHORIZATION ${identifier(roles.session)}${mode}`;
   }
 
   #readSettings(): Row {

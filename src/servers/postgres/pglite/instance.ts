@@ -97,25 +97,25 @@ export class Instance {
   }
 
   /** A database has its own schemas and roles, so PostgreSQL itself denies access to others. */
-  createDatabase(name: string, definition: string): CreatedSchemas {
+  createDatabase(name: string, definition: string, isOnly: boolean): CreatedSchemas {
     assert(!this.#databases.has(name), `database ${name} already exists`);
     const roles = this.#nextRoles();
     if (this.#databases.size === 0) this.#ids.begin(() => this.cluster.nextTransactionId);
     if (usesTransactionIds(definition)) this.#ids.recordLiterals(definition);
     this.#hasBeenUsed = true;
     this.#savedRows.markChanged(name);
-    const reused = this.#reusableDatabases.take(name, definition, roles);
+    const reused = this.#reusableDatabases.take(name, definition, roles, isOnly);
     if (reused) {
       this.#databases.set(name, reused);
       this.#registry.claim(name);
       this.#readers.clear();
       return { initial: this.#readTables(reused), realNames: reused.schemas.realNames };
     }
-    const database = this.#register(name, definition, roles, { readOnly: false });
+    const database = this.#register(name, definition, roles, { readOnly: false, isOnly });
     this.#restartPolicy.recordDefinition(adaptDefinition(definition));
     this.#definer.define(database);
     const initialTables = this.#readTables(database);
-    const hasOnlyOwnName = database.schemas.all.join() === name;
+    const hasOnlyOwnName = database.schemas.all.join() === (isOnly ? 'public' : name);
     database.reusable =
       hasOnlyOwnName && createsOnlyTables(definition) && initialTables.every(({ rows }) => rows.length === 0);
     return { initial: initialTables, realNames: database.schemas.realNames };
@@ -126,7 +126,7 @@ export class Instance {
     this.#reusableDatabases.drop();
     const primaryState = this.#database(primary);
     primaryState.reusable = false;
-    const replica = this.#register(name, primaryState.definition, this.#nextRoles(), { readOnly: true });
+    const replica = this.#register(name, primaryState.definition, this.#nextRoles(), { readOnly: true, isOnly: false });
     this.#replicas.create(replica, primaryState, () => this.#definer.define(replica));
     return { initial: this.#readTables(replica), realNames: replica.schemas.realNames };
   }
@@ -303,9 +303,9 @@ export class Instance {
     name: string,
     definition: string,
     roles: DatabaseRoles,
-    { readOnly }: { readOnly: boolean },
+    { readOnly, isOnly }: { readOnly: boolean; isOnly: boolean },
   ): DatabaseState {
-    const database = newDatabaseState(new SchemaMap(name, definition, this.#registry), roles, readOnly);
+    const database = newDatabaseState(new SchemaMap(name, definition, this.#registry, isOnly), roles, readOnly);
     this.#readers.clear();
     this.#databases.set(name, database);
     this.#restartPolicy.recordDatabase();

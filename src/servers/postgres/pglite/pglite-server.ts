@@ -95,8 +95,8 @@ export class PgliteServer implements DatabaseServer {
     return (await this.#started).fromArchive;
   }
 
-  async createDatabase(name: string, definition: string): Promise<Database> {
-    const created = await this.#request('createDatabase', name, definition);
+  async createDatabase(name: string, definition: string, isOnly = false): Promise<Database> {
+    const created = await this.#request('createDatabase', name, definition, isOnly);
     return this.#database(name, created, { isStandby: false, definition });
   }
 
@@ -116,7 +116,7 @@ export class PgliteServer implements DatabaseServer {
     return {
       name,
       initial,
-      describe: this.#descriptions.describerFor(name, definition),
+      describe: this.#descriptions.describerFor(name, realNames, definition),
       session: (session, scope) => this.#openSession(name, session, isStandby, null, scope),
       driverSession: (session) => this.#openSession(name, session, isStandby, new DriverSql(realNames, initial)),
       tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),

@@ -18,9 +18,10 @@ export class ReusableDatabases {
   constructor(readonly admin: Connection) {}
 
   /** Empties and returns the next kept database if its name, definition and roles match; otherwise drops them all. */
-  take(name: string, definition: string, roles: DatabaseState['roles']): DatabaseState | null {
+  take(name: string, definition: string, roles: DatabaseState['roles'], isOnly: boolean): DatabaseState | null {
     const [candidate] = this.#databases;
-    if (candidate?.name === name && candidate.definition === definition && candidate.roles === roles) {
+    const hasSameSchema = candidate?.definition === definition && candidate.schemas.keepsNames === isOnly;
+    if (hasSameSchema && candidate.name === name && candidate.roles === roles) {
       this.#databases.shift();
       this.#empty(candidate);
       return candidate;
@@ -32,7 +33,7 @@ export class ReusableDatabases {
   /** Drops the kept databases that were not taken. */
   drop(): void {
     if (this.#databases.length === 0) return;
-    this.admin.runInternal(dropSchemasSql(this.#databases.map(({ name }) => name)));
+    this.admin.runInternal(dropSchemasSql(this.#databases.map(({ schemas }) => schemas.home)));
     this.#databases = [];
   }
 
@@ -47,9 +48,9 @@ export class ReusableDatabases {
     return namesToDrop.length === 0 ? [] : [dropSchemasSql(namesToDrop)];
   }
 
-  #empty({ name, tables }: DatabaseState): void {
+  #empty({ schemas, tables }: DatabaseState): void {
     if (tables.length === 0) return;
-    const schema = `${literal(identifier(name))}::regnamespace`;
+    const schema = `${literal(identifier(schemas.home))}::regnamespace`;
     this.admin.runInternalBatch([
       // Disables the capture triggers.
       "SELECT set_config('session_replication_role', 'replica', true)",

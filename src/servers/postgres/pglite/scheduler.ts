@@ -70,7 +70,7 @@ export class Scheduler {
     const now = this.context.now();
     connection.backend.setClock(now);
     connection.backend.skipsDeadlockCheck = this.#hasExpiringWait();
-    const { text } = session.database.sql.rewrite(call.text);
+    const text = session.prepare(call.text);
     connection.send(sendCall(queries, { ...call, text }, this.context.limits), canWait && this.hasLockHolders(session));
     if (!connection.backend.isWaiting) {
       const result = this.#finish(session, call, hasErrorFields(call));

@@ -2,8 +2,10 @@
 
 import { present } from '../../../common/base/assert.js';
 import type { Row } from '../../../common/model/sql.js';
+import { listCommands } from '../sql/commands.js';
 import { identifier, literal } from '../sql/quote.js';
 import { schemaOidsSql } from '../table.js';
+import type { NameKind } from './hidden-names.js';
 import type { SchemaMap } from './schema-map.js';
 
 /** Yields SQL for the admin connection, and gets the rows of its last statement. */
@@ -36,7 +38,9 @@ export function* learnExtensions(schemas: SchemaMap): AdminSteps {
     const oids = [...schemas.extensionPath].map((schema) => `to_regnamespace(${literal(schema)})`);
     for (const [schema, name] of yield* listObjects(oids.join(', '))) schemas.extensionObjects.set(name, schema);
   }
-  for (const name of ['gen_random_uuid', 'uuid_generate_v4']) schemas.extensionObjects.set(name, shared);
+  for (const name of ['gen_random_uuid', 'uuid_generate_v4']) {
+    if (!schemas.keepsNames || schemas.extensionObjects.has(name)) schemas.extensionObjects.set(name, shared);
+  }
 }
 
 /** Adds the schemas whose names dynamic SQL has computed. */
@@ -53,15 +57,38 @@ export function* learnObjects(schemas: SchemaMap): AdminSteps {
   schemas.setObjects(objects.map(([schema, name]) => [schemas.writtenName(schema), name]));
 }
 
-/** A bare name must not silently pick one of two tables. A type of that name, earlier on the path, makes it an error. */
-export function* blockAmbiguousNames(schemas: SchemaMap): AdminSteps {
-  const rows = yield `SELECT relname FROM pg_class WHERE relnamespace IN (${schemaOidsSql(schemas.all)})
-    AND relkind IN ('r', 'p', 'v', 'm', 'S') GROUP BY relname
-    HAVING count(*) > 1 AND bool_and(relnamespace <> ${schemaOidsSql([schemas.home])})`;
-  schemas.ambiguousNames = rows.map(([name]) => present(name, 'table'));
-  if (rows.length === 0) return;
-  const helper = identifier(yield* createHelperSchema(schemas));
-  yield schemas.ambiguousNames.map((name) => `CREATE TYPE ${helper}.${identifier(name)} AS ()`).join('; ');
+/**
+ * Records the names that only a schema outside the search path has. A function that uses one gets that schema on its
+ * own path. A procedure could then not commit, so its caller gets the schema.
+ */
+export function* learnHiddenNames(schemas: SchemaMap): AdminSteps {
+  const { hiddenNames, visible } = schemas;
+  const own = [...schemas.realNames.values()];
+  if (own.every((schema) => visible.includes(schema))) return;
+  const searched = schemaOidsSql([...visible, 'pg_catalog']);
+  const names = yield `WITH objects (kind, name, namespace) AS (
+      SELECT 'relation', relname, relnamespace FROM pg_class WHERE relkind NOT IN ('i', 'I')
+      UNION SELECT 'type', typname, typnamespace FROM pg_type WHERE typrelid = 0
+      UNION SELECT 'type', cfgname, cfgnamespace FROM pg_ts_config
+      UNION SELECT 'function', proname, pronamespace FROM pg_proc)
+    SELECT kind, name, nspname FROM objects JOIN pg_namespace n ON n.oid = namespace
+    WHERE namespace IN (${schemaOidsSql(own)})
+      AND (kind, name) NOT IN (SELECT kind, name FROM objects WHERE namespace IN (${searched}))
+    ORDER BY n.oid`;
+  for (const [kind, name, schema] of names)
+    hiddenNames.add(kind as NameKind, present(name, 'name'), [present(schema, 'schema')]);
+  const routines = yield `SELECT p.oid::regprocedure, proname, prokind, prosrc
+    FROM pg_proc p JOIN pg_language l ON l.oid = prolang
+    WHERE pronamespace IN (${schemaOidsSql(own)}) AND lanname IN ('sql', 'plpgsql')
+      AND coalesce(proconfig::text, '') !~ '[{,"]search_path=' ORDER BY prokind <> 'p', p.oid`;
+  const statements: string[] = [];
+  for (const [signature, name, kind, body] of routines) {
+    const needed = hiddenNames.findSchemas(listCommands(`DO ${literal(body ?? '')}`));
+    if (needed.length === 0) continue;
+    if (kind === 'p') hiddenNames.add('function', present(name, 'name'), needed);
+    else statements.push(`ALTER FUNCTION ${signature} SET search_path = ${schemas.widen(schemas.searchPath, needed)}`);
+  }
+  if (statements.length > 0) yield statements.join('; ');
 }
 
 export function* createHelperSchema(schemas: SchemaMap): AdminSteps<string> {

@@ -3,7 +3,7 @@
 import { listItemsAt, type SqlCommand } from '../sql/commands.js';
 import { isName, nameAt, skipModifiers } from '../sql/defined-tables.js';
 import type { Token } from '../sql/lexer.js';
-import { findPathSetting } from '../sql/path-setting.js';
+import { findPathSetting, isUserSchema } from '../sql/path-setting.js';
 import { isOperator, isWord } from '../sql/split.js';
 
 const objectKinds = [
@@ -41,19 +41,19 @@ function followsOn(tokens: readonly Token[], index: number): boolean {
 }
 
 /** Every schema that the commands create, change or put on the search path, except `public`. */
-export function listDeclaredSchemas(commands: readonly SqlCommand[], database: string): string[] {
+export function listDeclaredSchemas(
+  commands: readonly SqlCommand[],
+  database: string,
+  sessionPath: readonly string[],
+): string[] {
   const names = commands.flatMap((command) => [
     ...(hasComputedName(command) ? [] : findSchemaNames(command.tokens).map(({ value }) => value)),
     ...(findPathSetting(command.tokens)?.schemas ?? []),
   ]);
-  const schemas = new Set(names);
+  const schemas = new Set([...names, ...sessionPath]);
   // The database's name stands for `public`, unless a schema gets it.
-  const createsNamesake = ({ tokens }: SqlCommand) =>
-    isWord(tokens[0], 'create', 'alter') &&
-    isWord(tokens[1], 'schema') &&
-    findSchemaNames(tokens).at(-1)?.value === database;
-  if (!commands.some(createsNamesake)) schemas.delete(database);
-  return [...schemas].filter((name) => !/^(?:public$|information_schema$|pg_)/.test(name));
+  if (!createsSchema(commands, database)) schemas.delete(database);
+  return [...schemas].filter((name) => name !== 'public' && isUserSchema(name));
 }
 
 /** Whether dynamic SQL completes a schema's name, as in `CREATE SCHEMA tenant_%s`. */
@@ -61,17 +61,28 @@ export function hasComputedName({ kind, tokens }: SqlCommand): boolean {
   return kind === 'dynamic' && tokens.some((token) => isOperator(token, '%') || token.value.endsWith('_'));
 }
 
-/** The schemas in which the commands expect the objects of extensions. */
-export function listExtensionHosts(commands: readonly SqlCommand[]): Set<string> {
-  const hosts = new Set(['public']);
+/** Each CREATE or ALTER of an extension, with the schema in which it expects the extension's objects. */
+export function listExtensionHosts(commands: readonly SqlCommand[]): (readonly [extension: string, schema: string])[] {
+  const hosts: (readonly [string, string])[] = [];
   let currentSchema = 'public';
   for (const { kind, tokens } of commands) {
     if (kind === 'statement' && isWord(tokens[0], 'set'))
-      currentSchema = findPathSetting(tokens)?.schemas[0] ?? currentSchema;
+      currentSchema = findPathSetting(tokens)?.schemas.find(isUserSchema) ?? currentSchema;
     if (!isWord(tokens[0], 'create', 'alter') || !isWord(tokens[1], 'extension')) continue;
-    hosts.add(tokens.find((_, index) => isWord(tokens[index - 1], 'schema'))?.value ?? currentSchema);
+    const schema = tokens.find((_, index) => isWord(tokens[index - 1], 'schema'))?.value ?? currentSchema;
+    hosts.push([tokens[skipModifiers(tokens, 2)]?.value ?? '', schema]);
   }
   return hosts;
+}
+
+/** Whether one of the commands creates the schema, or gives a schema its name. */
+export function createsSchema(commands: readonly SqlCommand[], name: string): boolean {
+  return commands.some(
+    ({ tokens }) =>
+      isWord(tokens[0], 'create', 'alter') &&
+      isWord(tokens[1], 'schema') &&
+      findSchemaNames(tokens).at(-1)?.value === name,
+  );
 }
 
 export function listDeclaredObjects(commands: readonly SqlCommand[]): (readonly [schema: string, name: string])[] {

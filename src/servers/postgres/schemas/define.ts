@@ -13,21 +13,24 @@ import {
 import type { DatabaseRoles } from '../setup-sql.js';
 import { adaptDefinition } from '../sql/adapted-sql.js';
 import { listCommands } from '../sql/commands.js';
-import { splitExtensions } from '../sql/extensions.js';
+import { splitExtensions, trustedExtensions } from '../sql/extensions.js';
 import { isCopyData, tokenize } from '../sql/lexer.js';
+import { defaultPath } from '../sql/path-setting.js';
 import { identifier } from '../sql/quote.js';
 import { dropSchemasSql, type Table } from '../table.js';
 import {
   applyOwnerRowSecurity,
-  blockAmbiguousNames,
   createHelperSchema,
   learnExtensions,
+  learnHiddenNames,
   learnObjects,
   learnSchemas,
 } from './catalog.js';
+import { hideOtherDatabases } from './catalog-edits.js';
+import { createsSchema, listExtensionHosts } from './declarations.js';
 import { editDefinition } from './definition-edits.js';
 import { readRefusedCall, redirectRefusedCalls, stubsQuery } from './refused-calls.js';
-import { mayUseSchemas, type SchemaMap } from './schema-map.js';
+import { everySchema, mayUseSchemas, type SchemaMap } from './schema-map.js';
 import { applyNameEdits, findMissedSchema, undefinedNameCodes } from './session-sql.js';
 
 /** A script for the database's owner. The engine discards its settings, and rolls back a transaction that it leaves open. */
@@ -54,14 +57,27 @@ export interface DefinitionTarget {
 }
 
 /**
- * Separates the extensions, which the engine installs first, from the SQL for {@link defineSchemas}.
+ * Separates the extensions that the engine must install first from the SQL for {@link defineSchemas}.
  * @throws DefinitionFailed if the definition has unsupported SQL.
  */
-export function prepareDefinition({ database, definition }: SchemaMap): ReturnType<typeof splitExtensions> {
+export function prepareDefinition(schemas: SchemaMap): ReturnType<typeof splitExtensions> {
+  const { database, definition } = schemas;
   const adapted = adaptDefinition(definition);
   const error = checkDefinition(database, adapted);
   if (error) throw error;
-  return splitExtensions(adapted);
+  return splitExtensions(adapted, (name) => schemas.keepsNames && ownerCanInstall(name, schemas));
+}
+
+/**
+ * Whether a CREATE EXTENSION can run as written. The extension must need no superuser, stay where it is created, and
+ * have its schema, which a hosting platform may provide instead.
+ */
+function ownerCanInstall(name: string, { commands }: SchemaMap): boolean {
+  const hosts = listExtensionHosts(commands);
+  const [host, ...others] = hosts.flatMap(([extension, schema]) => (extension === name ? schema : []));
+  const isDependency = name === 'cube' && hosts.some(([extension]) => extension === 'earthdistance');
+  if (!trustedExtensions.includes(name) || isDependency || others.some((other) => other !== host)) return false;
+  return host === undefined || host === 'public' || createsSchema(commands, host);
 }
 
 /**
@@ -79,13 +95,13 @@ export function* defineSchemas(target: DefinitionTarget, sql: string): Definitio
   if (outcome.error) throw outcome.error;
   if (hasRowSecurity) yield* applyOwnerRowSecurity(schemas, target.seesEveryRow);
   if (schemas.realNames.size > 1 || /\bexecute\b(?!\s+(?:function|procedure))/i.test(sql)) yield* learnObjects(schemas);
-  if (schemas.realNames.size > 2) yield* blockAmbiguousNames(schemas);
+  yield* learnHiddenNames(schemas);
   return yield* listTables(schemas, target.isReplica ? null : { roles });
 }
 
 /**
  * The definition first gets a server's search path, so `DROP TABLE IF EXISTS jobs` leaves `mq.jobs` alone. If it then
- * misses a name, it starts over with every schema on the path, as a session has.
+ * misses a name, it starts over with every schema on the path.
  */
 function* runWithFallback(target: DefinitionTarget, sql: string): DefinitionSteps<Attempt> {
   const { schemas } = target;
@@ -113,16 +129,18 @@ function* runOnce(target: DefinitionTarget, sql: string, searchesEverySchema: bo
     const stubs = yield stubsQuery(refusal, yield* createHelperSchema(schemas));
     yield stubs.join('; ');
   }
+  const catalogEdits = schemas.keepsNames ? [] : yield* hideOtherDatabases(commands, schemas);
   const data = /stdin/i.test(sql) ? tokenize(sql).filter(isCopyData) : [];
   const mapped = applyNameEdits(sql, [
     ...data.map(({ start, end }) => ({ start, end, text: '\n' })),
     ...edits,
+    ...catalogEdits,
     ...editDefinition(commands, schemas, searchesEverySchema),
   ]);
   const outcomes: DefinitionOutcome[] = [];
   yield {
     text: mapped.text,
-    searchPath: searchesEverySchema ? schemas.searchPath : schemas.pathOf([]),
+    searchPath: schemas.pathOf(searchesEverySchema ? [everySchema] : defaultPath),
     copyData: data.map(({ value }) => value),
     report: (outcome) => outcomes.push(outcome),
   };

@@ -1,17 +1,18 @@
 // The edits that only a definition needs: for its schema commands and its search paths. Each statement stays one statement.
 
 import { findBodies } from '../sql/code.js';
-import { findExecuted, readCommand, type SqlCommand, spanOfTokens } from '../sql/commands.js';
-import { findPathSetting } from '../sql/path-setting.js';
+import { readCommand, type SqlCommand, spanOfTokens } from '../sql/commands.js';
+import { findExecuted } from '../sql/dynamic-sql.js';
+import { defaultPath, findPathSetting, isUserSchema, type PathSetting } from '../sql/path-setting.js';
 import { replacePolicyRoles } from '../sql/policies.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { Edit } from '../sql/rewritten-sql.js';
 import { isWord } from '../sql/split.js';
 import { findSchemaNames, hasComputedName } from './declarations.js';
 import { type QualifierEdit, replaceQualifiers } from './qualifier-edits.js';
-import type { SchemaMap } from './schema-map.js';
+import { everySchema, type SchemaMap } from './schema-map.js';
 
-/** `searchesEverySchema` appends a session's path to each path that the definition sets. */
+/** `searchesEverySchema` appends every schema to each path that the definition sets. */
 export function editDefinition(
   commands: readonly SqlCommand[],
   schemas: SchemaMap,
@@ -65,14 +66,18 @@ function editSchemaCommand(command: SqlCommand, schemas: SchemaMap): Edit[] {
 
 function editSearchPath(command: SqlCommand, schemas: SchemaMap, searchesEverySchema: boolean): Edit[] {
   const setting = hasComputedName(command) ? null : findPathSetting(command.tokens);
-  if (!setting) return [];
+  if (!setting || (!searchesEverySchema && worksAsWritten(setting, schemas))) return [];
   // A function that uses only built-in names needs no other path, except for repeatable UUIDs.
-  const isCatalogOnly =
-    setting.schemas.length === 0 &&
-    command.tokens.some(({ start, value }) => start === setting.start && value === 'pg_catalog');
+  const isCatalogOnly = setting.schemas[0] === 'pg_catalog' && !setting.schemas.some(isUserSchema);
   if (isCatalogOnly && findBodies(command.tokens).some(({ value }) => !/uuid|seeded_/i.test(value))) return [];
   const listed = schemas.pathOf(setting.schemas);
-  const path = searchesEverySchema ? `${listed}, ${schemas.searchPath}` : listed;
+  const path = searchesEverySchema ? schemas.widen(listed) : listed;
   const texts = { list: path, string: literal(path), reset: `SET search_path = ${path}` };
   return [command.toEdit(setting, texts[setting.form])];
+}
+
+/** The default of the engine's own connection is not the database's. */
+function worksAsWritten({ schemas: names }: PathSetting, schemas: SchemaMap): boolean {
+  if (!schemas.keepsNames || schemas.extensionPath.size > 0 || names === defaultPath) return false;
+  return names.every((name) => name !== everySchema && schemas.realName(name) === name);
 }

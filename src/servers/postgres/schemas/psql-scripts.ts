@@ -22,7 +22,7 @@ export function toPsqlScripts(definitions: readonly (readonly [name: string, sql
     const mayBeOfExtension = ({ names }: QualifierEdit) =>
       hasExtensions && names !== undefined && schemas.schemasWith(names[1].replace(/.*\./, '')).size === 0;
     const edits = editDefinition(listCommands(sql), schemas, true).filter((edit) => !mayBeOfExtension(edit));
-    const setPath = `SET search_path = ${schemas.searchPath}`;
+    const setPath = `SET search_path = ${schemas.widen(schemas.searchPath)}`;
     const setup = index === 0 ? [setPath] : [`CREATE SCHEMA ${identifier(schemas.home)}`, setPath];
     if (index === 0 && schemas.realNames.size > 1) {
       const body = `BEGIN EXECUTE format('ALTER DATABASE %I %s', current_database(), ${literal(setPath)}); END`;

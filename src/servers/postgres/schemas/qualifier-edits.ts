@@ -1,20 +1,16 @@
-// The one place that replaces schema names in queries, for definitions, steps, inline code, invariants and drivers.
+// The one place that replaces qualifiers, for definitions, steps, inline code, invariants and drivers. In a database
+// that keeps its names, only `database.table` and an extension that the engine installed need that.
 
+import { markExpressions, relationClauses } from '../sql/clauses.js';
 import { isString } from '../sql/code.js';
-import { findNameType, type SqlCommand, spanOfTokens } from '../sql/commands.js';
+import { type SqlCommand, spanOfTokens } from '../sql/commands.js';
 import { isName } from '../sql/defined-tables.js';
 import type { Token } from '../sql/lexer.js';
-import { identifier, literal } from '../sql/quote.js';
+import { identifier } from '../sql/quote.js';
 import type { Edit } from '../sql/rewritten-sql.js';
 import { isOperator, isWord, type StatementTokens } from '../sql/split.js';
+import { replaceCatalogValues } from './catalog-edits.js';
 import type { SchemaMap } from './schema-map.js';
-
-/** The catalog columns and the function that give a schema's name. */
-export const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
-export const catalogReference = /\b(?:pg_|information_schema|current_schema)/i;
-
-const expressionClauses = ['select', 'perform', 'where', 'having', 'group', 'order', 'returning', 'values', 'check'];
-const relationClauses = ['from', 'join', 'into', 'update', 'table'];
 
 export interface NameScope {
   readonly own: SchemaMap;
@@ -46,7 +42,7 @@ export function replaceQualifiers(commands: readonly SqlCommand[], scope: NameSc
       const edit = toEdit(spanOfTokens(qualifier), identifier(schema));
       return [{ ...edit, names: [`${schema}.${name}`, `${written}.${name}`] }];
     });
-    return [...edits, ...replaceCatalogValues(command, scope.own)];
+    return scope.own.keepsNames ? edits : [...edits, ...replaceCatalogValues(command, scope.own)];
   });
 }
 
@@ -91,37 +87,4 @@ function listBareNames(commands: readonly SqlCommand[]): Map<StatementTokens, Se
     }
   }
   return namesByStatement;
-}
-
-/** For each token, whether it is in a clause of expressions, where `a.b` is a column. */
-function markExpressions(tokens: readonly Token[]): boolean[] {
-  const outerClauses: string[] = [];
-  let clause = '';
-  return tokens.map((token, index) => {
-    const isFromOfExpression = isWord(tokens[index - 1], 'distinct') || clause === 'arguments';
-    if (isOperator(token, '(')) {
-      outerClauses.push(clause);
-      if (expressionClauses.includes(clause) || clause === 'on') clause = 'arguments';
-    } else if (isOperator(token, ')')) clause = outerClauses.pop() ?? '';
-    else if (isWord(token, 'from') && isFromOfExpression) return true;
-    else if (isWord(token, ...expressionClauses, ...relationClauses)) clause = token.value;
-    else if (isWord(token, 'set') && clause === 'update') clause = 'values';
-    else if (isWord(token, 'on') && clause === 'join') clause = 'on';
-    else if (isOperator(token, ',') && clause === 'on') clause = 'from';
-    return clause !== '' && !relationClauses.includes(clause);
-  });
-}
-
-/** Replaces the names in `'public'::regnamespace`, and in a catalog query's `table_schema = 'public'`. */
-function replaceCatalogValues({ tokens, toEdit }: SqlCommand, schemas: SchemaMap): Edit[] {
-  const readsCatalog = tokens.some((token) => isName(token) && catalogReference.test(token.value));
-  let isCompared = false;
-  return tokens.flatMap((token, index) => {
-    if (isName(token) && !isWord(token, 'in', 'not')) isCompared = readsCatalog && schemaColumn.test(token.value);
-    if (isOperator(token, ',') && !isString(tokens[index - 1])) isCompared = false;
-    const realName = schemas.realName(token.value);
-    if (!isString(token) || realName === token.value) return [];
-    if (findNameType(tokens, index)?.endsWith('regnamespace')) return toEdit(token, literal(identifier(realName)));
-    return isCompared ? toEdit(token, literal(realName)) : [];
-  });
 }

@@ -1,16 +1,19 @@
-// All databases of a scenario live in one real database. A schema keeps its name there unless that is taken, and
-// `public` gets the name of its database.
+// All databases of a scenario live in one real database. If a database has that to itself, its schemas keep their names.
+// Otherwise `public` gets the name of its database, and another schema keeps its name unless that is taken.
 
 import { withoutPsqlCommands } from '../sql/adapted-sql.js';
 import { listCommands, type SqlCommand } from '../sql/commands.js';
+import { listConfiguredPaths } from '../sql/configured-path.js';
 import { extensionSchema } from '../sql/extensions.js';
+import { defaultPath, isUserSchema } from '../sql/path-setting.js';
 import { identifier } from '../sql/quote.js';
 import { listDeclaredObjects, listDeclaredSchemas, listExtensionHosts } from './declarations.js';
+import { HiddenNames } from './hidden-names.js';
 
 /** Shorter than PostgreSQL's 63 bytes, to leave room for a number. */
 const maxStemLength = 56;
 
-/** A name for the search path in a definition, which stands for the path of a session. */
+/** A name for the search path in a definition, which stands for `public` and then every other schema. */
 export const everySchema = 'pg_every_schema';
 
 /** Assigns the real schema names of one scenario. They depend only on its databases and their order. */
@@ -18,7 +21,7 @@ export class SchemaRegistry {
   readonly #taken = new Set(['public', 'inbox_sim', extensionSchema]);
 
   constructor(
-    /** The schemas that every search path needs. The first has the simulator's versions of built-in functions. */
+    /** The schemas that the search paths of a renamed database need. The first has the simulator's versions of built-in functions. */
     readonly systemPath: readonly [shared: string, ...others: string[]],
     /** Set on a user's server, where every name needs the run's prefix. */
     readonly addPrefix: ((name: string) => string) | null = null,
@@ -40,10 +43,12 @@ export class SchemaMap {
   readonly realNames: Map<string, string>;
   /** The real schema of each object of an extension. */
   readonly extensionObjects = new Map<string, string>();
-  /** The quoted schemas of its extensions. */
+  /** The quoted schemas of the extensions that the engine has installed for it. */
   readonly extensionPath = new Set<string>();
-  /** The tables and views that need a qualifier, because several schemas have them and `public` does not. */
-  ambiguousNames: readonly string[] = [];
+  /** The search path of a session on the user's own server. */
+  readonly writtenPath: readonly string[];
+  /** Known once the definition has run. */
+  readonly hiddenNames = new HiddenNames();
   #extensionHosts: ReadonlySet<string> | null = null;
   #schemasByObject: Map<string, Set<string>> | null = null;
   #commands: readonly SqlCommand[] | null = null;
@@ -54,10 +59,15 @@ export class SchemaMap {
     readonly database: string,
     readonly definition: string,
     readonly registry: SchemaRegistry,
+    /** Whether it has the real database to itself. The simulator's functions must then be in `pg_catalog`. */
+    readonly keepsNames = false,
   ) {
-    const declared = mayUseSchemas(definition) ? listDeclaredSchemas(this.commands, database) : [];
+    const commands = mayUseSchemas(definition) ? this.commands : [];
+    this.writtenPath = listConfiguredPaths(commands, database).at(-1)?.schemas ?? defaultPath;
+    const declared = listDeclaredSchemas(commands, database, this.writtenPath);
     const others = declared.map((name) => [name, registry.claim(name, `${database}_${name}`)] as const);
-    this.realNames = new Map([['public', registry.claim(database, `${database}_public`)], ...others]);
+    const home = keepsNames ? 'public' : registry.claim(database, `${database}_public`);
+    this.realNames = new Map([['public', home], ...others]);
   }
 
   /** The commands of the definition as it was written. */
@@ -77,16 +87,29 @@ export class SchemaMap {
     return [home, ...(this.#helperSchema === null ? [] : [this.#helperSchema]), ...others];
   }
 
-  /** The path of a session. The other schemas come last, so they only add names that a server would not find. */
+  /** The real value of {@link writtenPath}. */
   get searchPath(): string {
-    return [this.pathOf(['public']), ...this.all.slice(1).map(identifier)].join(', ');
+    return this.pathOf(this.writtenPath);
+  }
+
+  /** The real names of the database's schemas on {@link writtenPath}. */
+  get visible(): string[] {
+    return this.writtenPath.filter(isUserSchema).map((name) => this.realName(name));
+  }
+
+  /** Appends real schemas to a real path. They can only add names, or overloads of a function. */
+  widen(path: string, schemas: readonly string[] = this.all): string {
+    return [path, ...schemas.map(identifier)].join(', ');
   }
 
   /** The real value for `SET search_path = schemas`. */
   pathOf(schemas: readonly string[]): string {
-    if (schemas.includes(everySchema)) return this.searchPath;
-    const listed = schemas.length > 0 ? schemas.map((name) => this.realName(name)) : [this.home];
-    return [...listed.map(identifier), ...this.registry.systemPath, ...this.extensionPath].join(', ');
+    if (schemas.includes(everySchema)) return this.widen(this.pathOf(['public']));
+    const { keepsNames } = this;
+    const listed = schemas.filter((name) => (keepsNames ? name !== '' : isUserSchema(name)));
+    if (listed.length === 0) listed.push(keepsNames ? 'pg_catalog' : 'public');
+    const real = listed.map((name) => identifier(this.realName(name)));
+    return [...real, ...(keepsNames ? [] : this.registry.systemPath), ...this.extensionPath].join(', ');
   }
 
   realName(schema: string): string {
@@ -121,9 +144,8 @@ export class SchemaMap {
     if (!this.realNames.has(qualifier) && isDatabase) return this.locate(name);
     const schemas = this.schemasWith(name);
     if (!schemas.has(qualifier)) {
-      this.#extensionHosts ??= listExtensionHosts(this.commands);
       const extension = this.extensionObjects.get(name);
-      if (extension && this.#extensionHosts.has(qualifier)) return extension;
+      if (extension && this.#hostsExtensions(qualifier)) return extension;
       if (isDatabase && this.#isFromCatalog && schemas.size > 0) return this.locate(name);
     }
     return this.realNames.get(qualifier) ?? null;
@@ -134,6 +156,11 @@ export class SchemaMap {
     const [only, second] = this.schemasWith(name);
     if (only === undefined) return this.extensionObjects.get(name) ?? this.home;
     return second === undefined ? this.realName(only) : this.home;
+  }
+
+  #hostsExtensions(schema: string): boolean {
+    this.#extensionHosts ??= new Set(['public', ...listExtensionHosts(this.commands).map(([, host]) => host)]);
+    return this.#extensionHosts.has(schema);
   }
 }
 

@@ -1,7 +1,8 @@
 import type { SqlFailure } from '../../../common/model/sql.js';
 import { EngineRefusal } from '../database.js';
-import { listCommands } from '../sql/commands.js';
+import { listCommands, type SqlCommand } from '../sql/commands.js';
 import { applyEdits } from '../sql/rewritten-sql.js';
+import { isWord } from '../sql/split.js';
 import { type NameScope, type QualifierEdit, replaceQualifiers } from './qualifier-edits.js';
 import { readRefusedCall } from './refused-calls.js';
 import type { SchemaMap } from './schema-map.js';
@@ -11,12 +12,16 @@ const maxCachedStatements = 500;
 export const undefinedNameCodes = ['42P01', '3F000', '42883', '42704'];
 /** A schema of another database causes these: insufficient_privilege and duplicate_schema. */
 const takenNameCodes = ['42501', '42P06'];
-const wrongObjectType = '42809';
 
 export interface MappedSql {
   readonly text: string;
   /** Gives a failure the names and the position of the original SQL. */
   restore(failure: SqlFailure): SqlFailure;
+}
+
+export interface SessionStatement extends MappedSql {
+  /** The real search path for this statement alone; null if the session's own will do. See `HiddenNames`. */
+  readonly widePath: string | null;
 }
 
 /** An edit inside an earlier one is dropped. */
@@ -42,17 +47,18 @@ export function findMissedSchema({ code, message }: SqlFailure, schemas: SchemaM
   const [, named, qualifier] =
     /schema "?([^\s"]+)|^(?:relation|function|procedure|type) "?([^\s"(.]+)\./.exec(message) ?? [];
   const name = named ?? qualifier ?? '';
+  if (schemas.keepsNames && !schemas.realNames.has(name)) return null;
   return schemas.realName(name) === name ? null : name;
 }
 
 /** Translates between the schema names in a session's SQL and the real ones. Use it after the definition has run. */
 export class SessionSql {
-  readonly #statements = new Map<string, MappedSql>();
+  readonly #statements = new Map<string, SessionStatement>();
 
   constructor(readonly scope: NameScope) {}
 
-  rewrite(text: string): MappedSql {
-    const statement = this.#statements.get(text) ?? applyNameEdits(text, this.#findEdits(text));
+  rewrite(text: string): SessionStatement {
+    const statement = this.#statements.get(text) ?? this.#translate(text);
     if (this.#statements.size === maxCachedStatements) this.#statements.clear();
     this.#statements.set(text, statement);
     return statement;
@@ -69,14 +75,26 @@ export class SessionSql {
   restoreFailure(text: string, failure: SqlFailure): SqlFailure {
     const { own } = this.scope;
     const restored = this.rewrite(text).restore(failure);
-    const { code, message, fields } = restored;
-    const ambiguous = code === wrongObjectType && own.ambiguousNames.find((name) => message.includes(`"${name}"`));
-    if (ambiguous) return { ...restored, code: '42P01', message: `relation "${ambiguous}" does not exist` };
+    const { fields } = restored;
     return fields?.schema ? { ...restored, fields: { ...fields, schema: own.writtenName(fields.schema) } } : restored;
   }
 
-  #findEdits(text: string): QualifierEdit[] {
+  #translate(text: string): SessionStatement {
     const mayNameSchema = /\.|schema|nspname|regnamespace/i.test(text);
-    return mayNameSchema ? replaceQualifiers(listCommands(text), this.scope) : [];
+    const commands = mayNameSchema || !this.scope.own.hiddenNames.isEmpty ? listCommands(text) : [];
+    return { ...applyNameEdits(text, replaceQualifiers(commands, this.scope)), widePath: this.#findWidePath(commands) };
+  }
+
+  #findWidePath(commands: readonly SqlCommand[]): string | null {
+    const { own } = this.scope;
+    const needed = own.hiddenNames.isEmpty ? [] : own.hiddenNames.findSchemas(commands);
+    if (needed.length === 0) return null;
+    const [verb, name] = commands[0]?.tokens ?? [];
+    // PostgreSQL parses a prepared statement again whenever the path has changed.
+    if (name && isWord(verb, 'prepare')) {
+      own.hiddenNames.add('prepared', name.value, needed);
+      this.#statements.clear();
+    }
+    return own.widen(own.searchPath, needed);
   }
 }

@@ -30,7 +30,7 @@ import {
   ServerSession,
 } from './server-session.js';
 import { type CallTiming, checkTimeouts, knownTimeouts, prepareTimeouts, readCodeTimeout } from './server-timeouts.js';
-import { checkSettings, initSession, refreshSession, setLocalClock, settingsFor } from './session-setup.js';
+import { checkSettings, initSession, refreshSession, setLocalClock, settingsFor, widenPath } from './session-setup.js';
 import { withVirtualClock } from './virtual-clock.js';
 import { WaitDetector } from './wait-detector.js';
 
@@ -95,6 +95,7 @@ export class CallExecutor {
     const statusBefore = connection.status;
     if (statusBefore === 'I') await aborter.guard(refreshSession(session, connection, this.run.now()));
     if (statusBefore === 'T') await aborter.guard(setLocalClock(session, connection, statementClock, this.run.now()));
+    await aborter.guard(widenPath(session, connection, call.text));
     if (!endsTransaction(call))
       await this.#waitDetector.awaitDeadlockChecks(connectedSession, this.#connectedSessions());
     const timing = await aborter.guard(prepareTimeouts(this.run, connectedSession, this.#connectedSessions()));

@@ -24,7 +24,7 @@ export async function defineDatabase(run: RunContext, database: ServerDatabase):
   const query = async (text: string) => (await aborter.guard(admin.runInternal(text))).rows;
   const { extensions, sql } = prepareDefinition(schemas);
   if (roles) await query(`${roleSql(roles)} GRANT USAGE ON SCHEMA ${names.shared} TO ${roles.owner}, ${roles.session}`);
-  if (roles && !schemas.registry.addPrefix && mayUseSchemas(sql))
+  if (roles && !schemas.registry.addPrefix && (schemas.keepsNames || mayUseSchemas(sql)))
     await query(
       `DO $$ BEGIN EXECUTE format('GRANT CREATE ON DATABASE %I TO ${roles.owner}', current_database()); END $$`,
     );

@@ -16,9 +16,10 @@ export async function describeOnAdmin(
   const { rows: copies } = await admin.runInternal(tableCopiesQuery(scope));
   // The timeouts free the admin connection, which is the one that stops all other statements.
   const timeouts = "SET LOCAL lock_timeout = '1s'; SET LOCAL statement_timeout = '10s'";
+  const rewritten = database.sql.rewrite(statement);
   const describing = admin
-    .runInternal(`${beginDescribeSql(scope, copies)}; ${timeouts}`)
-    .then(() => admin.describe(database.sql.rewrite(statement).text, []));
+    .runInternal(`${beginDescribeSql(scope, copies, rewritten)}; ${timeouts}`)
+    .then(() => admin.describe(rewritten.text, []));
   const reply = await describing.finally(() => admin.runInternal('ROLLBACK'));
   return toDescription(reply, (await admin.runInternal(typeNamesQuery(reply))).rows, statement, database.sql);
 }

@@ -23,7 +23,7 @@ async function openServer(address: ServerAddress): Promise<OpenedServer> {
   const admin = await ServerConnection.open(address, 'inbox_sim', { ...commonSettings, ...readerSettings });
   try {
     const facts = await readFacts(admin, address.place);
-    const { rows } = await admin.runInternal('SELECT left(pg_catalog.gen_random_uuid()::text, 8)');
+    const { rows } = await admin.runInternal('SELECT left(md5(random()::text), 8)');
     const runId = present(rows[0]?.[0], 'id of the run');
     // Marks the run as alive, so that `dropAbandoned` in another run leaves it alone.
     await admin.runInternal(`SET application_name = ${sharedSchema(runId)}`);

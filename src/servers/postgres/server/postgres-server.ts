@@ -16,6 +16,7 @@ import { DriverSql } from '../driver/driver-sql.js';
 import { SchemaMap, SchemaRegistry } from '../schemas/schema-map.js';
 import { SessionSql } from '../schemas/session-sql.js';
 import { keepBuiltInTypes } from '../server-ids.js';
+import { replaceBuiltInsSql, restoreBuiltInsSql } from '../setup-sql.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import { dropSchemasSql, type TypedTable } from '../table.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
@@ -102,13 +103,16 @@ export class PostgresServer implements DatabaseServer {
     return this.#openedServer.facts;
   }
 
-  createDatabase(name: string, definition: string): Promise<Database> {
+  createDatabase(name: string, definition: string, isOnly = false): Promise<Database> {
     return this.#request(async () => {
       const { run } = this.#executor;
-      const database = this.#register(name, definition, { readOnly: false });
+      const keepsNames = isOnly && this.options.isTemporary === true && run.facts.hasSeparateRoles;
+      const database = this.#register(name, definition, { readOnly: false, keepsNames });
       if (!this.#hasObjects) {
         this.#hasObjects = true;
         await this.#aborter.guard(run.admin.runInternal(runSchemaSql(run.names.shared)));
+        const takeOverSql = `${dropSchemasSql(['public'])}; ${replaceBuiltInsSql(run.names.shared)}`;
+        if (keepsNames) await this.#aborter.guard(run.admin.runInternal(takeOverSql));
         // Record the scenario's first transaction id.
         await trackTransactionIds(run);
       }
@@ -123,19 +127,23 @@ export class PostgresServer implements DatabaseServer {
     return this.#request(async () => {
       const { replicas } = this.#executor;
       const original = present(this.#databases.get(primary), `database ${primary}`);
-      const database = this.#register(name, original.definition, { readOnly: true });
+      const database = this.#register(name, original.definition, { readOnly: true, keepsNames: false });
       const initial = await replicas.create(database, original);
       const replay = (count: number) => this.#request(() => replicas.replay(name, count));
       return { ...this.#toDatabase(database, initial), replay };
     });
   }
 
-  #register(name: string, definition: string, { readOnly }: { readOnly: boolean }): ServerDatabase {
+  #register(
+    name: string,
+    definition: string,
+    { readOnly, keepsNames }: { readOnly: boolean; keepsNames: boolean },
+  ): ServerDatabase {
     assert(!this.#databases.has(name), `database ${name} already exists`);
     assert(this.#databases.size < defaultLimits.databases, `more than ${defaultLimits.databases} databases`);
     const { names, facts, registry } = this.#executor.run;
     const roles = facts.hasSeparateRoles ? names.roles(this.#databases.size + 1) : null;
-    const schemas = new SchemaMap(name, definition, registry);
+    const schemas = new SchemaMap(name, definition, registry, keepsNames);
     const sql = new SessionSql({ own: schemas, readable: [] });
     this.#hasReaderRole = false;
     const state = { tables: [], columnTypes: new Map(), usesTransactionIds: usesTransactionIds(definition) };
@@ -150,7 +158,7 @@ export class PostgresServer implements DatabaseServer {
     return {
       name: state.name,
       initial,
-      describe: this.#descriptions.describerFor(state.name, state.definition),
+      describe: this.#descriptions.describerFor(state.name, state.schemas.realNames, state.definition),
       session: (session, scope) =>
         this.#newSession(session, scope === 'all-databases' ? this.#asReader(state) : state, null),
       driverSession: (session) => this.#newSession(session, state, new DriverSql(state.schemas.realNames, initial)),
@@ -337,6 +345,8 @@ export class PostgresServer implements DatabaseServer {
     if (this.options.isTemporary)
       await admin.runInternal(dropSchemasSql([...this.#databases.values()].flatMap(({ schemas }) => schemas.all)));
     await dropRun(admin, runId, facts.hasSeparateRoles);
+    if ([...this.#databases.values()].some(({ schemas }) => schemas.keepsNames))
+      await admin.runInternal(restoreBuiltInsSql);
     await releaseExtensions(admin, this.#databases.values());
   }
 

@@ -69,6 +69,12 @@ export async function setLocalClock(
   if (session.clock !== now) await connection.runInternal(`SET LOCAL ${setting} = ${literal(isoInstant(now))}`);
 }
 
+/** Sets the search path that the next statement needs, if that is not the session's. {@link checkSettings} restores it. */
+export async function widenPath(session: ServerSession, connection: ServerConnection, text: string): Promise<void> {
+  const { widePath } = session.database.sql.rewrite(text);
+  if (widePath !== null && connection.status !== 'E') await connection.runInternal(`SET search_path = ${widePath}`);
+}
+
 /**
  * Checks the protected settings after a statement. After an explicit SET, RESET or DISCARD, the role and search path
  * are set again. Any remaining change to them, the clock or the output formats, as by dynamic SQL, is rejected.
@@ -80,6 +86,9 @@ export async function checkSettings(
   { text, tag }: { readonly text: string; readonly tag: string },
 ): Promise<void> {
   const { status } = connection;
+  const { sql, schemas } = session.database;
+  if (status !== 'E' && sql.rewrite(text).widePath !== null)
+    await connection.runInternal(`SET search_path = ${schemas.searchPath}`);
   if (mayResetIdentity(text, tag)) {
     session.identityIsSet = false;
     if (status === 'T') await connection.runInternal(identitySql(session));

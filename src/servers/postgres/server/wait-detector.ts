@@ -61,7 +61,7 @@ const waitsQuery = `WITH waiting AS MATERIALIZED (
     FROM pg_catalog.pg_stat_activity a, pg_catalog.pg_safe_snapshot_blocking_pids(pid) named
     WHERE pid = ANY ($1::int[]) AND wait_event = 'SafeSnapshot'
   )
-  SELECT pid, since, extract(epoch FROM clock_timestamp() - since) * 1000, array_to_string(by, ' '), checks FROM found`;
+  SELECT pid, since, extract(epoch FROM CURRENT_TIMESTAMP - since) * 1000, array_to_string(by, ' '), checks FROM found`;
 
 /** Distinguishes a blocked statement from a slow one by polling the server's system views. */
 export class WaitDetector {

@@ -3,9 +3,10 @@
 
 import { blankOut, toSpaces } from './blank-out.js';
 import { listCommands, readCommand } from './commands.js';
+import { findConfiguredName, hasComputedPath } from './configured-path.js';
 import { isName } from './defined-tables.js';
 import type { Span, Token } from './lexer.js';
-import { findPathSetting } from './path-setting.js';
+import { findPathSetting, isUserSchema } from './path-setting.js';
 import { isOperator, isWord } from './split.js';
 
 export function withoutPsqlCommands(definition: string): string {
@@ -23,7 +24,9 @@ export function adaptDefinition(definition: string): string {
   const spans = commands.flatMap((command): Span[] => {
     const tokens = readCommand(command);
     const isForRoles = concernsRoles(tokens) || (grantsFunctions && isFunctionPrivilege(tokens, 'revoke'));
-    if (isForRoles || concernsPublications(tokens)) return [command.toEdit(command, '')];
+    // The sessions get this path from `SchemaMap`.
+    const configuresPath = findConfiguredName(tokens) >= 0 && !hasComputedPath(tokens);
+    if (isForRoles || configuresPath || concernsPublications(tokens)) return [command.toEdit(command, '')];
     if (command.kind === 'body') return [];
     const createsOwnDatabase = switchesDatabase && isWord(tokens[0], 'create', 'drop') && isWord(tokens[1], 'database');
     return createsOwnDatabase || isAdministration(tokens) ? [command] : findConcurrently(tokens);
@@ -60,9 +63,8 @@ function concernsRoles(tokens: readonly Token[]): boolean {
     return isForNamedRole || isWord(tokens.at(-4), 'schema', 'database');
   }
   if (isWord(first, 'create', 'alter', 'drop') && isWord(second, 'role', 'user', 'group')) {
-    // Sessions would not get a role's settings, but every schema is on their search path.
-    const setIndex = tokens.findIndex((token) => isWord(token, 'set'));
-    return setIndex < 0 || tokens[setIndex + 1]?.value === 'search_path';
+    // Sessions would not get a role's settings.
+    return !tokens.some((token) => isWord(token, 'set'));
   }
   if (isWord(first, 'comment')) return isWord(second, 'on') && isWord(third, 'role');
   return changesOwner(tokens) || (isWord(first, 'alter') && isWord(second, 'default') && isWord(third, 'privileges'));
@@ -77,11 +79,10 @@ function isAdministration(tokens: readonly Token[]): boolean {
   const [first, second, third] = tokens;
   if (isWord(first, 'analyze', 'vacuum', 'reindex')) return true;
   // A dump clears the path, and qualifies every name. The files after it expect the default.
-  if (isWord(first, 'select')) return findPathSetting(tokens)?.schemas.length === 0;
+  if (isWord(first, 'select')) return findPathSetting(tokens)?.schemas.some(isUserSchema) === false;
   // pg_dump 17 writes this setting, which older servers do not know.
   if (isWord(first, 'set')) return isWord(second, 'transaction_timeout') && tokens.at(-1)?.value === '0';
   if (isWord(first, 'comment')) return isWord(third, 'extension', 'publication', 'database');
-  if (isWord(second, 'database')) return isWord(tokens[3], 'set') && tokens[4]?.value === 'search_path';
   if (!isWord(second, 'extension')) return false;
   if (isWord(first, 'create')) return tokens.some(({ value }) => value === 'plpgsql');
   return isWord(first, 'alter', 'drop') && !isWord(tokens.at(-1), 'cascade');

@@ -1,15 +1,8 @@
 // Lists the commands of a script at every depth, so that one rule covers statements, function bodies and dynamic SQL.
 
-import {
-  codeTokens,
-  createOffsetMapper,
-  findBodies,
-  functionNameAt,
-  isDynamicSql,
-  isString,
-  maxCodeDepth,
-} from './code.js';
+import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from './code.js';
 import { isName } from './defined-tables.js';
+import { findDynamicStrings, findExecuted } from './dynamic-sql.js';
 import type { Span, Token } from './lexer.js';
 import type { Edit } from './rewritten-sql.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
@@ -19,6 +12,8 @@ export interface SqlCommand extends Span {
   /** `dynamic` is one string of dynamic SQL, and `name` is a string such as the argument of `nextval`. */
   readonly kind: 'statement' | 'body' | 'dynamic' | 'name';
   readonly tokens: readonly Token[];
+  /** For a `name`, the type or the function that reads it. */
+  readonly nameType?: string;
   /** The enclosing top-level statement. */
   readonly statement: StatementTokens;
   /** Converts a replacement in this command to one in the script. */
@@ -54,11 +49,12 @@ function withInnerCommands(command: SqlCommand, dynamicStrings: ReadonlySet<Toke
     if (!isString(token)) return [];
     if (bodies.includes(token)) {
       const parts = splitString(command, token, 'body');
-      const strings = findDynamicStrings(parts);
+      const strings = findDynamicStrings(parts.map((part) => part.tokens));
       return parts.flatMap((part) => withInnerCommands(part, strings, depth + 1));
     }
     const nameType = findNameType(tokens, index);
-    if (nameType !== null) return nameType.endsWith('regnamespace') ? [] : splitString(command, token, 'name');
+    if (nameType?.endsWith('regnamespace')) return [];
+    if (nameType !== null) return splitString(command, token, 'name').map((part) => ({ ...part, nameType }));
     if (!dynamicStrings.has(token)) return [];
     // A constant may span several concatenated strings.
     const dataLength = endsInQuotes ? token.value.indexOf("'") + 1 : 0;
@@ -113,48 +109,6 @@ function splitCommands(code: readonly Token[]): StatementTokens[] {
     depth = 0;
   }
   return commands;
-}
-
-/** The expression after EXECUTE, without the values of USING; empty if the command runs no dynamic SQL. */
-export function findExecuted(tokens: readonly Token[]): readonly Token[] {
-  const executeIndex = tokens.findIndex((_, index) => isDynamicSql(tokens, index));
-  if (executeIndex < 0) return [];
-  const end = tokens.findIndex((token, index) => index > executeIndex && isWord(token, 'using', 'into'));
-  return tokens.slice(executeIndex + 1, end < 0 ? undefined : end);
-}
-
-/** The strings of a body that reach an EXECUTE, directly or through variables. All others are data. */
-function findDynamicStrings(body: readonly SqlCommand[]): Set<Token> {
-  const strings = new Set<Token>();
-  const variables = new Set<string>();
-  for (const { tokens } of body.toReversed()) {
-    const expression = variables.has(findAssignedVariable(tokens)) ? tokens : findExecuted(tokens);
-    for (const token of withoutQuotedValues(expression)) {
-      if (isString(token)) strings.add(token);
-      if (isName(token)) variables.add(token.value);
-    }
-  }
-  return strings;
-}
-
-function findAssignedVariable(tokens: readonly Token[]): string {
-  if (isWord(tokens[0], 'for', 'foreach')) return tokens[1]?.value ?? '';
-  if (!isWord(tokens[0], 'select')) return tokens[0]?.value ?? '';
-  return tokens.findLast((_, index) => isWord(tokens[index - 1], 'into', 'strict'))?.value ?? '';
-}
-
-/** Drops the arguments that become constants or quoted names: those of `quote_literal`, and of `format` without `%s`. */
-function withoutQuotedValues(expression: readonly Token[]): Token[] {
-  /** For each open parenthesis, whether its arguments are quoted. */
-  const quoting: boolean[] = [];
-  return expression.filter((token, index) => {
-    const isQuoted = quoting.at(-1) ?? false;
-    if (isOperator(token, '(')) quoting.push(isQuoted || functionNameAt(expression, index - 1).startsWith('quote_'));
-    if (isOperator(token, ')')) quoting.pop();
-    const isFormat = functionNameAt(expression, index - 2) === 'format' && isOperator(expression[index + 1], ',');
-    if (isFormat && isString(token) && !/%[\d$]*s/.test(token.value)) quoting[quoting.length - 1] = true;
-    return !isQuoted;
-  });
 }
 
 /** The command's tokens; for an EXECUTE, those of its strings, with a placeholder for each computed part. */

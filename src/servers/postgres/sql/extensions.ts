@@ -6,7 +6,7 @@ import { identifier } from './quote.js';
 import { isWord } from './split.js';
 
 /**
- * An extension is installed once per real database, so all of a scenario's databases share this schema for extensions.
+ * An extension is installed once per real database, so the engine installs it here for all of a scenario's databases.
  */
 export const extensionSchema = 'inbox_sim_extensions';
 
@@ -50,6 +50,13 @@ export const extensionBundles: ReadonlyMap<string, string> = new Map([
   ...['autoinc', 'insert_username', 'moddatetime', 'refint'].map((name) => [name, 'spi'] as const),
 ]);
 
+/** The owner of a database can install these in PostgreSQL 15 and later. */
+export const trustedExtensions: readonly string[] = [
+  ...['btree_gin', 'btree_gist', 'citext', 'cube', 'dict_int', 'fuzzystrmatch', 'hstore', 'intarray', 'isn', 'lo'],
+  ...['ltree', 'pg_trgm', 'pgcrypto', 'seg', 'tablefunc', 'tcn', 'tsm_system_rows', 'tsm_system_time', 'unaccent'],
+  'uuid-ossp',
+];
+
 /** An extension, with the location of its CREATE EXTENSION statement. */
 export interface Extension extends Span {
   readonly name: string;
@@ -65,13 +72,16 @@ export function parseCreateExtension(tokens: readonly Token[]): Token | null {
 }
 
 /** Separates the extensions, which the engine installs first, from the SQL that the database's owner may run. */
-export function splitExtensions(definition: string): { extensions: Extension[]; sql: string } {
+export function splitExtensions(
+  definition: string,
+  staysInSql: (name: string) => boolean = () => false,
+): { extensions: Extension[]; sql: string } {
   if (!/extension/i.test(definition)) return { extensions: [], sql: definition };
   const extensions = listCommands(definition).flatMap((command) => {
     const name = parseCreateExtension(readCommand(command))?.value;
     const runsNow =
       command.kind === 'statement' || (command.kind === 'body' && isWord(command.statement.tokens[0], 'do'));
-    if (name === undefined || !runsNow || !extensionBundles.has(name)) return [];
+    if (name === undefined || !runsNow || !extensionBundles.has(name) || staysInSql(name)) return [];
     const { start, end } = command.toEdit(command, '');
     const withDependencies = name === 'earthdistance' ? ['cube', name] : [name];
     return withDependencies.map((extension) => ({ name: extension, start, end }));

@@ -8,11 +8,16 @@ import { isWord } from './split.js';
 /** The span is the text to replace: the list after SET, the string in `set_config`, or a whole RESET. */
 export interface PathSetting extends Span {
   readonly form: 'list' | 'string' | 'reset';
-  /** Without the schemas that a scenario cannot create objects in. Empty for the default. */
   readonly schemas: readonly string[];
 }
 
-const systemSchemas = ['', 'pg_catalog', 'pg_temp', '$user'];
+/** PostgreSQL's default. A setting that asks for the default has this very array. */
+export const defaultPath: readonly string[] = ['$user', 'public'];
+
+/** Whether a scenario can create objects in a schema on a search path. */
+export function isUserSchema(name: string): boolean {
+  return !/^(?:$|\$user$|information_schema$|pg_)/.test(name);
+}
 
 /** Finds where a command, or a clause of a function, sets `search_path` to a constant. */
 export function findPathSetting(tokens: readonly Token[]): PathSetting | null {
@@ -26,17 +31,16 @@ export function findPathSetting(tokens: readonly Token[]): PathSetting | null {
   const [_call, _opening, name, _comma, value, ...rest] = tokens.slice(callIndex);
   // The rest is a comma, `is_local` and the closing parenthesis.
   if (name?.value !== 'search_path' || !value || !isString(value) || rest.length !== 3) return null;
-  return { ...spanOfTokens([value]), form: 'string', schemas: toSchemas(codeTokens(value.value).filter(isName)) };
+  const items = codeTokens(value.value).filter(isName);
+  return { ...spanOfTokens([value]), form: 'string', schemas: items.map((item) => item.value) };
 }
 
-function readSet(tokens: readonly Token[], nameIndex: number): PathSetting | null {
-  if (isWord(tokens[0], 'reset')) return { ...spanOfTokens(tokens), form: 'reset', schemas: [] };
+/** `nameIndex` is that of the word `search_path`. */
+export function readSet(tokens: readonly Token[], nameIndex: number): PathSetting | null {
+  if (isWord(tokens[0], 'reset')) return { ...spanOfTokens(tokens), form: 'reset', schemas: defaultPath };
   const items = listItemsAt(tokens, nameIndex + 2);
   const isConstant = items.length > 0 && items.every((item) => isName(item) || isString(item));
   if (!isConstant || isWord(tokens[nameIndex + 1], 'from') || isWord(tokens[nameIndex - 1], 'reset')) return null;
-  return { ...spanOfTokens(items), form: 'list', schemas: toSchemas(items) };
-}
-
-function toSchemas(items: readonly Token[]): string[] {
-  return items.flatMap((item) => (isWord(item, 'default') || systemSchemas.includes(item.value) ? [] : item.value));
+  const schemas = isWord(items[0], 'default') ? defaultPath : items.map(({ value }) => value);
+  return { ...spanOfTokens(items), form: 'list', schemas };
 }

@@ -14,29 +14,51 @@ const ownRoles = ['public', 'current_user', 'current_role', 'session_user'];
  * to everyone if it names that role or one of its groups, and otherwise to nobody.
  */
 export function replacePolicyRoles(commands: readonly SqlCommand[]): Edit[] {
-  const owners = new Map<string, string>();
+  return listPolicies(commands).flatMap(({ command, roles, appliesToOwner }) =>
+    roles.length === 0 ? [] : command.toEdit(spanOfTokens(roles), appliesToOwner ? 'PUBLIC' : otherRole),
+  );
+}
+
+export interface Policy {
+  readonly command: SqlCommand;
+  /** As `schema.table`. */
+  readonly table: string;
+  /** The roles after TO, if any. */
+  readonly roles: readonly Token[];
+  readonly appliesToOwner: boolean;
+}
+
+/** The role that `ALTER ... OWNER TO` gives each `schema.name`. */
+export function findOwners(commands: readonly SqlCommand[]): Map<string, string> {
+  const changes = commands.filter(({ tokens }) => changesOwner(tokens));
+  return new Map(changes.map(({ tokens }) => [tableAt(tokens, skipModifiers(tokens, 2)), tokens.at(-1)?.value ?? '']));
+}
+
+/** Each CREATE POLICY and ALTER POLICY. */
+export function listPolicies(commands: readonly SqlCommand[]): Policy[] {
+  const owners = findOwners(commands);
   const groups = new Map<string, string[]>();
   for (const { tokens } of commands) {
-    if (changesOwner(tokens)) owners.set(tableAt(tokens, skipModifiers(tokens, 2)), tokens.at(-1)?.value ?? '');
     for (const [member, group] of listMemberships(tokens)) groups.set(member, [...(groups.get(member) ?? []), group]);
   }
-  return commands.flatMap(({ tokens, toEdit }) => {
+  return commands.flatMap((command) => {
+    const { tokens } = command;
+    if (!isWord(tokens[0], 'create', 'alter') || !isWord(tokens[1], 'policy')) return [];
     const roles = findPolicyRoles(tokens);
-    if (roles.length === 0) return [];
     const table = tableAt(tokens, tokens.findIndex((token) => isWord(token, 'on')) + 1);
     const ownerRoles = new Set([...ownRoles, owners.get(table) ?? '']);
     for (const role of ownerRoles) for (const group of groups.get(role) ?? []) ownerRoles.add(group);
-    return toEdit(spanOfTokens(roles), roles.some(({ value }) => ownerRoles.has(value)) ? 'PUBLIC' : otherRole);
+    const appliesToOwner = roles.length === 0 || roles.some(({ value }) => ownerRoles.has(value));
+    return { command, table, roles, appliesToOwner };
   });
 }
 
-function tableAt(tokens: readonly Token[], index: number): string {
+export function tableAt(tokens: readonly Token[], index: number): string {
   const name = nameAt(tokens, index);
   return `${name?.schema}.${name?.token.value}`;
 }
 
 function findPolicyRoles(tokens: readonly Token[]): Token[] {
-  if (!isWord(tokens[0], 'create', 'alter') || !isWord(tokens[1], 'policy')) return [];
   const index = tokens.findIndex((token) => isWord(token, 'to', 'using', 'with', 'rename'));
   const roles = isWord(tokens[index], 'to') ? listItemsAt(tokens, index + 1) : [];
   return roles.every(isName) ? roles : [];

@@ -43,10 +43,11 @@ export async function createDatabase(
   definition: Definition,
   server: DatabaseServer,
   replication: Replication,
+  isOnly: boolean,
 ): Promise<() => Promise<CreatedDatabase>> {
   const replica = spec.replica && (await createReplica(spec.name, spec.replica, server, replication));
   if (replica) return async () => replica;
-  const database = await runDefinition(spec, definition.sql, server);
+  const database = await runDefinition(spec, definition.sql, server, isOnly);
   for (const binding of definition.bindings) checkBinding(spec, binding, database.initial);
   return () => assignRoles(spec, definition, database);
 }
@@ -134,10 +135,15 @@ function withSessionPath(schema: string): string {
   return mayUseSchemas(schema) ? `${schema}\n;SET search_path = ${everySchema}` : schema;
 }
 
-async function runDefinition(spec: DatabaseSpec, schema: string, server: DatabaseServer): Promise<Database> {
+async function runDefinition(
+  spec: DatabaseSpec,
+  schema: string,
+  server: DatabaseServer,
+  isOnly: boolean,
+): Promise<Database> {
   const definition = withSeedRows(spec, schema);
   try {
-    return await server.createDatabase(spec.name, definition);
+    return await server.createDatabase(spec.name, definition, isOnly);
   } catch (error) {
     // If built-in SQL alone crashes PostgreSQL, that is our bug and not an error in the scenario.
     const hasUserSql = spec.schema.kind === 'custom' || spec.rows.length > 0;

@@ -169,11 +169,12 @@ export class Servers implements ProcessWorld {
     await postgres?.reset();
     for (const { name, partitions, config, replicas } of topics)
       this.broker.createTopic(name, partitions, config, this.#clock, replicas);
+    const isOnly = databases.length === 1;
     const roleAssignments: (() => Promise<CreatedDatabase>)[] = [];
     const created: CreatedDatabase[] = [];
     for (const spec of databases)
       roleAssignments.push(
-        await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication),
+        await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication, isOnly),
       );
     for (const assignRoles of roleAssignments) created.push(await assignRoles());
     for (const { database } of created) this.#databases.set(database.name, database);

@@ -29,6 +29,7 @@ import { hideKeys, type SurrogateKey } from './surrogate-keys.js';
 interface DefinedDatabase {
   readonly name: string;
   readonly definition: string;
+  readonly isOnly: boolean;
   readonly hasCode: boolean;
   readonly describe: Describer;
   database: Database;
@@ -66,9 +67,9 @@ export class BackingServer {
     return this.#definedDatabases.map(({ database }) => database);
   }
 
-  async define(name: string, definition: string): Promise<Database> {
+  async define(name: string, definition: string, isOnly: boolean): Promise<Database> {
     if (this.#definedDatabases.length === 0) await this.#resetServer();
-    const database = await this.server.createDatabase(name, definition);
+    const database = await this.server.createDatabase(name, definition, isOnly);
     // Initial rows reach the trace with their real keys.
     const hasHiddenKey = (table: string) => this.hiddenKeys.some((key) => key.table === table);
     const hasInitialKeys = database.initial.some(({ table, rows }) => rows.length > 0 && hasHiddenKey(table));
@@ -80,7 +81,7 @@ export class BackingServer {
       if (this.traits.transactionIds) this.forgetState();
       return this.database(name).describe(statement);
     });
-    this.#definedDatabases.push({ name, definition, hasCode: definesCode(definition), describe, database });
+    this.#definedDatabases.push({ name, definition, isOnly, hasCode: definesCode(definition), describe, database });
     return database;
   }
 
@@ -107,7 +108,7 @@ export class BackingServer {
   async #recreateDatabases(): Promise<void> {
     await this.#resetServer();
     for (const defined of this.#definedDatabases)
-      defined.database = await this.server.createDatabase(defined.name, defined.definition);
+      defined.database = await this.server.createDatabase(defined.name, defined.definition, defined.isOnly);
     this.#isReleased = false;
   }
 

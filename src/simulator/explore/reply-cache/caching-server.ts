@@ -94,14 +94,14 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     return this.#cache.rowsIdOf(state);
   }
 
-  async createDatabase(name: string, definition: string): Promise<Database> {
+  async createDatabase(name: string, definition: string, isOnly = false): Promise<Database> {
     const cached = this.#backing.findDatabase(this.#databaseCount, name, definition);
     assert(
       cached || this.#databaseCount === this.#backing.databases.length,
       `database ${name} differs from the cached one`,
     );
     assert(cached || !this.#initial, `database ${name} is created after the first query`);
-    const { initial } = cached ?? (await this.#backing.define(name, definition));
+    const { initial } = cached ?? (await this.#backing.define(name, definition, isOnly));
     this.#databaseCount++;
     return {
       name,

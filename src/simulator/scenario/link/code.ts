@@ -38,11 +38,14 @@ export function linkCode(text: Located<string>, process: ParsedProcess, symbols:
   const { reader } = symbols;
   const code = readCode(text, process.program.value, reader);
   if (!code) return noCode;
+  const lineSpans = locateLines(text, reader);
   for (const unknown of findUnknownLines(code))
-    reader.report('unknown-command', locateLines(text, reader)[unknown.line - 1] ?? text.span, unknown);
+    reader.report('unknown-command', lineSpans[unknown.line - 1] ?? text.span, unknown);
   const topics = symbols.topics.map(({ name }) => name);
   const sendsTo = new Set<string>();
   for (const instruction of listInstructions(code)) {
+    if (instruction.kind === 'sql')
+      reader.sqlTexts.push({ value: instruction.text, span: lineSpans[instruction.line - 1] ?? text.span });
     if (instruction.kind !== 'send') continue;
     const { line, topic: explicitTopic } = instruction;
     const topic = explicitTopic ?? process.topic?.value;

@@ -4,6 +4,7 @@ import type { ReadFile } from '../../../common/yaml/read-file.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { withoutDownSections } from '../../../servers/postgres/migrations/down-sections.js';
 import { filesAt, plainPath } from '../../../servers/postgres/migrations/files.js';
+import { withRequestedCommits } from '../../../servers/postgres/migrations/transactions.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { SchemaFile, SchemaSource } from '../setup.js';
@@ -45,7 +46,7 @@ export function linkSchema(
     if (isMisspelledBuiltIn) return reader.unknownName('schema', { value, span }, Object.keys(builtInSchemas));
     return reader.report('schema-file', span, { file: path, problem: file.problem });
   }
-  const sql = withoutDownSections(file.text);
+  const sql = withRequestedCommits(withoutDownSections(file.text), path, readFile);
   return { kind: 'custom', sql, from: path, files: [{ name: path, start: 0, end: sql.length }] };
 }
 
@@ -98,7 +99,7 @@ function joinFiles(paths: readonly Located<string>[], readFile: ReadFile, reader
       if (sql.length + file.text.length > limits.scenarioBytes) {
         return reader.report('schema-file', span, { file: from, problem: 'too-large' });
       }
-      const text = withoutDownSections(file.text).trimEnd();
+      const text = withRequestedCommits(withoutDownSections(file.text), name, readFile).trimEnd();
       files.push({ name, start: sql.length, end: sql.length + text.length });
       sql += text;
       // Stop at an unclosed quote. A quote in a later file would close it, and PostgreSQL would report the error in the

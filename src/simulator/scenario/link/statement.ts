@@ -52,6 +52,7 @@ export function linkStatement(
   if (kind === 'empty') return reader.wrongValue(source.span, 'sql-statement');
   if (refusal) return reportRefusal(source, refusal, 'step', reader);
   if (second) return reader.report('several-statements', reader.spanWithin(source, second), {});
+  reader.sqlTexts.push(source);
   for (const span of unrepeatable) {
     if (!repeatable.includes(source.value.slice(span.start, span.end).toLowerCase())) {
       reportUnrepeatable(source, span, reader);

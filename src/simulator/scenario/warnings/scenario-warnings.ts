@@ -11,12 +11,18 @@ import { warnOfIdleCleaner, warnOfTransactionOrder } from './kafka-warnings.js';
 import { warnOfKeylessOutbox } from './keyless-outbox.js';
 import { warnOfPendingColumns } from './pending-columns.js';
 import { collectSends, initialSends, warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
+import { warnOfSqlDifferences } from './sql-differences.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
 import { warnOfTopicsWithoutIds } from './topics-without-ids.js';
 import { findEventId, withPlaceholders } from './written-ids.js';
 
 /** Warns about things that are legal but probably mistakes. The scenario must have no errors. */
-export function addWarnings(scenario: Scenario, { parsed, variants }: ExpandedScenario, reader: Reader): void {
+export function addWarnings(
+  scenario: Scenario,
+  { parsed, variants }: ExpandedScenario,
+  reader: Reader,
+  isOnUsersServer: boolean,
+): void {
   const branches = [
     ...branchSteps(scenario, parsed),
     ...variants.flatMap((variant) => branchSteps(scenario, variant.parsed, variant.name.value)),
@@ -38,6 +44,7 @@ export function addWarnings(scenario: Scenario, { parsed, variants }: ExpandedSc
   warnOfKeylessOutbox(scenario, parsed, reader);
   warnOfTopicsWithoutIds(scenario, allSteps, parsed, reader);
   warnOfPendingColumns(scenario, parsed, reader);
+  warnOfSqlDifferences(scenario, parsed, reader, isOnUsersServer);
   warnOfTranslations(collectTexts(parsed), reader);
   if (allSteps.length === 0) reader.report('no-steps', parsed.id.span, {});
   // `nothing-judged` is the stored code for a branch that checks nothing.

@@ -1,0 +1,123 @@
+// Makes the catalogs usable for a database whose schemas are renamed, and that shares them with other databases.
+
+import { present } from '../../../common/base/assert.js';
+import { markExpressions } from '../sql/clauses.js';
+import { functionNameAt, isString } from '../sql/code.js';
+import { findNameType, type SqlCommand } from '../sql/commands.js';
+import { isName } from '../sql/defined-tables.js';
+import type { Token } from '../sql/lexer.js';
+import { identifier, literal } from '../sql/quote.js';
+import type { Edit } from '../sql/rewritten-sql.js';
+import { isOperator, isWord } from '../sql/split.js';
+import { type AdminSteps, createHelperSchema } from './catalog.js';
+import type { SchemaMap } from './schema-map.js';
+
+/** The catalog columns and the function that give a schema's name. */
+export const schemaColumn = /\b(?:nspname|schemaname|schema_name|[a-z]+_schema(?<!information_schema))\b/i;
+export const catalogReference = /\b(?:pg_|information_schema|current_schema)/i;
+
+/** The indexes of the names of the catalog tables and views that a command reads. */
+export function findCatalogs({ tokens, kind }: SqlCommand): number[] {
+  if (kind === 'name') return [];
+  const inExpression = markExpressions(tokens);
+  return [...tokens.keys()].filter((index) => {
+    const token = tokens[index];
+    const qualifier = isOperator(tokens[index - 1], '.') ? tokens[index - 2]?.value : undefined;
+    if (!isName(token) || inExpression[index] || isOperator(tokens[index + 1], '.')) return false;
+    if (functionNameAt(tokens, index) || isOperator(tokens[index - 1], '::')) return false;
+    return (
+      qualifier === 'information_schema' ||
+      (token.value.startsWith('pg_') && (qualifier ?? 'pg_catalog') === 'pg_catalog')
+    );
+  });
+}
+
+/** The strings that are certainly schema names: in `'public'::regnamespace`, or in `table_schema = 'public'`. */
+export function findSchemaStrings(command: SqlCommand, schemas: SchemaMap): Token[] {
+  const { tokens } = command;
+  if (!tokens.some(isString)) return [];
+  const readsCatalog = findCatalogs(command).length > 0;
+  const givesSchemaName = ({ value }: Token) =>
+    value === 'current_schema' ||
+    value === 'tg_table_schema' ||
+    (readsCatalog && schemaColumn.test(value) && !mayBeOwnColumn(value, command, schemas));
+  let isCompared = false;
+  return tokens.filter((token, index) => {
+    if (isName(token) && !isWord(token, 'in', 'not')) isCompared = givesSchemaName(token);
+    const previous = tokens[index - 1];
+    if (isOperator(token, ',') && !isString(previous)) isCompared = false;
+    if (!isString(token)) return false;
+    const isOperand = previous?.kind === 'operator' && ['=', '<>', '!=', '(', ','].includes(previous.value);
+    return (isCompared && isOperand) || findNameType(tokens, index)?.endsWith('regnamespace');
+  });
+}
+
+/** Whether the command names an object of the database, and the definition declares a column of this name. */
+function mayBeOwnColumn(column: string, { tokens }: SqlCommand, schemas: SchemaMap): boolean {
+  if (!tokens.some((token) => isName(token) && schemas.schemasWith(token.value).size > 0)) return false;
+  const declares = (words: readonly Token[]) => (token: Token, index: number) =>
+    token.value === column && (isWord(words[index - 1], 'as', 'to') || isTypeAt(words, index + 1));
+  return schemas.commands.some(
+    ({ tokens: words }) => isWord(words[0], 'create', 'alter') && words.some(declares(words)),
+  );
+}
+
+function isTypeAt(tokens: readonly Token[], index: number): boolean {
+  return isName(tokens[index]) && !isWord(tokens[index], 'in', 'not', 'from', 'and', 'or', 'as', 'like', 'is');
+}
+
+export function replaceCatalogValues(command: SqlCommand, schemas: SchemaMap): Edit[] {
+  const renamed = findSchemaStrings(command, schemas).filter(({ value }) => schemas.realName(value) !== value);
+  return renamed.map((token) => {
+    const realName = schemas.realName(token.value);
+    const isParsed = findNameType(command.tokens, command.tokens.indexOf(token)) !== null;
+    return command.toEdit(token, literal(isParsed ? identifier(realName) : realName));
+  });
+}
+
+/**
+ * Keeps a migration from finding the objects of other databases. It creates a filtered view of each catalog that the
+ * commands read, and returns the edits that make them read the views.
+ */
+export function* hideOtherDatabases(commands: readonly SqlCommand[], schemas: SchemaMap): AdminSteps<Edit[]> {
+  const uses = commands.flatMap((command) =>
+    findCatalogs(command).map((index) => ({ command, index, name: present(command.tokens[index], 'catalog') })),
+  );
+  if (uses.length === 0) return [];
+  const helper = yield* createHelperSchema(schemas);
+  const views = yield viewsQuery([...new Set(uses.map(({ name }) => name.value))], helper, schemas);
+  if (views.length > 0) yield views.map(([, create]) => create).join('; ');
+  const filtered = new Set(views.map(([name]) => name));
+  return uses.flatMap(({ command: { tokens, toEdit }, index, name }) => {
+    const first = isOperator(tokens[index - 1], '.') ? tokens[index - 2] : undefined;
+    const span = { start: (first ?? name).start, end: name.start };
+    return filtered.has(name.value) ? toEdit(span, `${identifier(helper)}.`) : [];
+  });
+}
+
+/** Selects the name and the CREATE VIEW of each catalog that has a column for a schema, a table or a type. */
+function viewsQuery(catalogs: readonly string[], helper: string, schemas: SchemaMap): string {
+  const { addPrefix } = schemas.registry;
+  const ownNames = [...schemas.realNames.values()].map(literal).join(', ');
+  const extensions = [...schemas.extensionPath].map((schema) => ` OR oid = ${literal(schema)}::regnamespace`);
+  const hasSameOwner = ` OR nspowner = (SELECT nspowner FROM pg_catalog.pg_namespace WHERE nspname = ${literal(schemas.home)})`;
+  const own = `FROM pg_catalog.pg_namespace WHERE nspname IN ('pg_catalog', 'information_schema', ${ownNames})
+    ${extensions.join('')} ${addPrefix ? '' : hasSameOwner}`;
+  const filters = Object.entries({
+    namespace$: `SELECT oid ${own}`,
+    '^nspname$|schema(_?name)?$': `SELECT nspname ${own}`,
+    'relid$|^ev_class$': `SELECT oid FROM pg_catalog.pg_class WHERE relnamespace IN (SELECT oid ${own})`,
+    typid$: `SELECT oid FROM pg_catalog.pg_type WHERE typnamespace IN (SELECT oid ${own})`,
+  }).map(([pattern, values]) => `(${literal(pattern)}, ${literal(values)})`);
+  // A view cannot have a column of a pseudo-type.
+  const columns = `SELECT string_agg(quote_ident(attname), ', ' ORDER BY attnum) FROM pg_catalog.pg_attribute
+    WHERE attrelid = c.oid AND attnum > 0 AND atttypid <> 'anyarray'::regtype`;
+  return `SELECT DISTINCT ON (relname) relname, format(
+      'CREATE VIEW %1$I.%2$I WITH (security_invoker) AS SELECT %6$s FROM %3$s WHERE %4$I IN (%5$s); GRANT SELECT ON %1$I.%2$I TO PUBLIC',
+      ${literal(helper)}, relname, c.oid::regclass, attname, own_values, (${columns}))
+    FROM pg_catalog.pg_class c JOIN pg_catalog.pg_attribute ON attrelid = c.oid
+    JOIN (VALUES ${filters.join(', ')}) filters (pattern, own_values) ON attname ~ pattern
+    WHERE relnamespace IN ('pg_catalog'::regnamespace, 'information_schema'::regnamespace)
+      AND relkind IN ('r', 'v') AND relname IN (${catalogs.map(literal).join(', ')})
+    ORDER BY relname, attnum`;
+}

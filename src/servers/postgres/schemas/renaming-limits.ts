@@ -1,0 +1,102 @@
+// Finds the SQL whose result may differ from a server's, because its database shares the catalogs with others and has
+// renamed schemas.
+
+import { functionNameAt, isString } from '../sql/code.js';
+import { findNameType, type SqlCommand } from '../sql/commands.js';
+import { isName } from '../sql/defined-tables.js';
+import { findExecuted } from '../sql/dynamic-sql.js';
+import type { Span, Token } from '../sql/lexer.js';
+import { isOperator, isWord } from '../sql/split.js';
+import { findCatalogs, findSchemaStrings, schemaColumn } from './catalog-edits.js';
+import type { SchemaMap } from './schema-map.js';
+
+export interface Exposure extends Span {
+  /** The catalog, column, function or type that can show a real name or another database. */
+  readonly word: string;
+}
+
+/** These describe the server or a session, and no schema. */
+const serverCatalog =
+  /^pg_(?:locks|settings|cursors|prepared_\w+|roles|user|database|timezone_\w+|replication_slots|stat_(?:activity|database|replication))$/;
+const nameFunction = /^(?:current_schemas?|tg_table_schema|to_regnamespace|regnamespace|pg_get_\w+|pg_\w+_object)$/;
+/** These print a schema's name only if the search path lacks it. */
+const qualifyingName = /^(?:(?:to_)?reg(?:class|type|proc|procedure)|format_type|pg_typeof)$/;
+
+/** The first place in the SQL of a session. Only a definition has filtered catalogs. */
+export function findExposureInSession(commands: readonly SqlCommand[], schemas: SchemaMap): Exposure | null {
+  for (const command of commands) {
+    const catalogs = findCatalogs(command).flatMap((index) => command.tokens[index] ?? []);
+    const token = catalogs.find(({ value }) => !serverCatalog.test(value)) ?? findShownName(command, schemas);
+    if (token) return toExposure(command, token);
+  }
+  return null;
+}
+
+export function findExposureInDefinition(schemas: SchemaMap): Exposure | null {
+  for (const command of schemas.commands) {
+    const token = findShownName(command, schemas);
+    if (token) return toExposure(command, token);
+  }
+  return null;
+}
+
+function toExposure({ toEdit }: SqlCommand, token: Token): Exposure {
+  const { start, end } = toEdit(token, '');
+  return { start, end, word: token.value };
+}
+
+/** A token that gives or takes a schema's name, unless the command only uses that name to find an object. */
+function findShownName(command: SqlCommand, schemas: SchemaMap): Token | undefined {
+  const { tokens } = command;
+  const readsCatalog = findCatalogs(command).length > 0;
+  const replaced = new Set(findSchemaStrings(command, schemas));
+  const executed = findExecuted(tokens);
+  const quotesValues = executed.some(({ value }) => /%[\d$]*L|''|^quote_(?:literal|nullable)$/.test(value));
+  const hasOtherSchemas = schemas.realNames.size > 1;
+  return tokens.find((token, index) => {
+    if (token.value === 'search_path') return readsSetting(tokens, index);
+    if (!isName(token) || (!quotesValues && executed.includes(token))) return false;
+    const hasConstant = isString(tokens[index + 2]) && findNameType(tokens, index + 2) !== null;
+    const isLookup = token.value.startsWith('to_reg') && functionNameAt(tokens, index) !== '';
+    if (isLookup && !(hasConstant && isOperator(tokens[index + 3], ')'))) return true;
+    if (qualifyingName.test(token.value)) return hasOtherSchemas && !onlyFindsObject(tokens, index);
+    const isSchemaName = nameFunction.test(token.value) || (readsCatalog && schemaColumn.test(token.value));
+    return isSchemaName && !isComparedWithName(tokens, index, replaced) && !onlyFindsObject(tokens, index);
+  });
+}
+
+function readsSetting(tokens: readonly Token[], index: number): boolean {
+  return (
+    isWord(tokens[index - 1], 'show') ||
+    functionNameAt(tokens, index - 2) === 'current_setting' ||
+    (isString(tokens[index]) && isOperator(tokens[index - 1], '='))
+  );
+}
+
+/** As in `nextval('s'::regclass)`, `conrelid = 't'::regclass` and `to_regclass('t') IS NULL`. */
+function onlyFindsObject(tokens: readonly Token[], index: number): boolean {
+  if (tokens[index]?.value === 'pg_get_serial_sequence')
+    return /^(?:next|set|curr)val$/.test(functionNameAt(tokens, index - 2));
+  const isCall = tokens[index]?.value.startsWith('to_reg') ?? false;
+  const constantIndex = isCall ? index + 2 : index - 2;
+  if (!isString(tokens[constantIndex])) return false;
+  const start = Math.min(index, constantIndex);
+  const next = tokens[isCall ? index + 4 : index + 1];
+  if (isOperator(next, '::')) return false;
+  const isArgument = /^(?:(?:next|set|curr)val|pg_\w+)$/.test(functionNameAt(tokens, start - 2));
+  return isArgument || isWord(next, 'is') || isOperator(next, '=') || isOperator(tokens[start - 1], '=');
+}
+
+/** Whether the name at `index` is compared with a replaced string, or with another name from the catalogs. */
+function isComparedWithName(tokens: readonly Token[], index: number, replaced: ReadonlySet<Token>): boolean {
+  const isSchemaName = (token: Token | undefined) => isName(token) && schemaColumn.test(token.value);
+  const operandIndex = (start: number) => (isOperator(tokens[start + 1], '.') ? start + 2 : start);
+  const afterIndex = isOperator(tokens[index + 1], '(') ? index + 3 : index + 1;
+  const beforeIndex = isOperator(tokens[index - 1], '.') ? index - 3 : index - 1;
+  if (isOperator(tokens[afterIndex], '=') && isSchemaName(tokens[operandIndex(afterIndex + 1)])) return true;
+  if (isOperator(tokens[beforeIndex], '=') && isSchemaName(tokens[beforeIndex - 1])) return true;
+  const operand = tokens
+    .slice(afterIndex, afterIndex + 4)
+    .find((token) => !isWord(token, 'not', 'in') && token.kind !== 'operator');
+  return operand !== undefined && replaced.has(operand);
+}

@@ -1,0 +1,80 @@
+// Warns about SQL whose result may differ from that on the user's own server.
+
+import type { Span } from '../../../common/model/diagnostic.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { findExposureInDefinition, findExposureInSession } from '../../../servers/postgres/schemas/renaming-limits.js';
+import { SchemaMap, SchemaRegistry } from '../../../servers/postgres/schemas/schema-map.js';
+import { listCommands } from '../../../servers/postgres/sql/commands.js';
+import { findRoleEffect } from '../../../servers/postgres/sql/ignored-roles.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
+import { locateInFiles } from '../link/schema-source.js';
+import type { Scenario } from '../scenario.js';
+import type { SchemaSource } from '../setup.js';
+
+/** Quick filters, which spare most scenarios the lexer. */
+const mayUseRoles = /policy|current_user|session_user|current_role|search_path/i;
+const mayShowNames = /pg_|schema|search_path|reg[a-z]+\b|format_type/i;
+
+interface CustomSchema {
+  readonly source: SchemaSource & { readonly kind: 'custom' };
+  readonly schemas: SchemaMap;
+  /** The value of the key `schema`. */
+  readonly span: Span;
+}
+
+/** `isOnUsersServer` stands for `--postgres URL`, where even a scenario's only database has renamed schemas. */
+export function warnOfSqlDifferences(
+  scenario: Scenario,
+  parsed: ParsedScenario,
+  reader: Reader,
+  isOnUsersServer: boolean,
+): void {
+  const registry = new SchemaRegistry(['inbox_sim']);
+  const customSchemas = scenario.databases.flatMap(({ name, schema: source, replica }): CustomSchema[] => {
+    const span = parsed.databases?.find((database) => database.name.value === name)?.value.schema?.span;
+    if (source.kind !== 'custom' || replica || !span) return [];
+    return [{ source, span, schemas: new SchemaMap(name, source.sql, registry) }];
+  });
+  warnOfIgnoredRole(customSchemas, scenario, reader);
+  if (scenario.databases.length === 1 && !isOnUsersServer) return;
+  for (const schema of customSchemas) {
+    const exposure = mayShowNames.test(schema.source.sql) ? findExposureInDefinition(schema.schemas) : null;
+    if (!exposure) continue;
+    const { span, ...place } = locate(schema, exposure, reader);
+    reader.report('renamed-schema', span, { word: exposure.word, ...place });
+  }
+  // A statement's database is not known here, so the one with the most schemas stands for all.
+  const [largest = new SchemaMap('', '', registry)] = customSchemas
+    .map(({ schemas }) => schemas)
+    .sort((one, other) => other.realNames.size - one.realNames.size);
+  for (const text of reader.sqlTexts) {
+    const exposure = mayShowNames.test(text.value) ? findExposureInSession(listCommands(text.value), largest) : null;
+    if (exposure) reader.report('renamed-schema', reader.spanWithin(text, exposure), { word: exposure.word });
+  }
+}
+
+/** Warns once, about the first object that the scenario may reach. */
+function warnOfIgnoredRole(customSchemas: readonly CustomSchema[], { processes }: Scenario, reader: Reader): void {
+  for (const schema of customSchemas.filter(({ source }) => mayUseRoles.test(source.sql))) {
+    const { commands, database } = schema.schemas;
+    const sessionWords = reader.sqlTexts.flatMap(({ value }) => value.toLowerCase().split(/[^\p{L}\d_$]+/u));
+    // Functions, triggers and views reach other objects.
+    const reaching = commands.filter(
+      ({ kind, tokens }) => kind !== 'statement' || tokens.some(({ value }) => value === 'trigger' || value === 'view'),
+    );
+    const usedWords = new Set([...sessionWords, ...reaching.flatMap(({ tokens }) => tokens.map(({ value }) => value))]);
+    const hasOtherSql = processes.some((process) => process.database === database && process.codeLines.length === 0);
+    const isUsed = (name: string) => hasOtherSql || usedWords.has(name) || usedWords.has(name.toLowerCase());
+    const effect = findRoleEffect(commands, database, isUsed);
+    if (!effect) continue;
+    const { span, ...place } = locate(schema, effect, reader);
+    reader.report('ignored-role', span, { what: effect.kind, name: effect.name, ...place });
+    return;
+  }
+}
+
+function locate({ source, span }: CustomSchema, piece: Span, reader: Reader): { span: Span; file?: string } {
+  const file = locateInFiles(source, piece.start);
+  const text: Located<string> = { value: source.sql, span };
+  return file === null ? { span: reader.spanWithin(text, piece) } : { span, file };
+}
