@@ -224,9 +224,9 @@ steps:
   },
   'ignored-role': {
     wrong:
-      'databases:\n  shop:\n    schema: CREATE TABLE t (id int);\n      ALTER TABLE t ENABLE ROW LEVEL SECURITY;\n      CREATE POLICY mine ON t TO app USING (id = 1)\nactors:\n  A: {database: shop}\nsteps:\n  - A: TABLE t',
+      'databases:\n  history: {schema: history}\n  shop:\n    schema: CREATE TABLE t (id int);\n      ALTER TABLE t ENABLE ROW LEVEL SECURITY;\n      CREATE POLICY mine ON t TO app USING (id = 1)\nactors:\n  A: {database: shop}\nsteps:\n  - A: TABLE t\n  - run: history',
     right:
-      'databases:\n  shop:\n    schema: CREATE TABLE t (id int);\n      ALTER TABLE t ENABLE ROW LEVEL SECURITY;\n      ALTER TABLE t FORCE ROW LEVEL SECURITY;\n      CREATE POLICY mine ON t USING (id = 1)\nactors:\n  A: {database: shop}\nsteps:\n  - A: TABLE t',
+      'databases:\n  history: {schema: history}\n  shop:\n    schema: CREATE TABLE t (id int);\n      ALTER TABLE t ENABLE ROW LEVEL SECURITY;\n      ALTER TABLE t FORCE ROW LEVEL SECURITY;\n      CREATE POLICY mine ON t USING (id = 1)\nactors:\n  A: {database: shop}\nsteps:\n  - A: TABLE t\n  - run: history',
   },
   'skipped-migration': {
     wrong:

@@ -79,7 +79,10 @@ test.each([
   ['DROP TABLE nope', 'db/2.sql:2: PostgreSQL says: table "nope" does not exist\n  DROP TABLE nope\n'],
   ["SELECT 'a", 'db/2.sql:2: PostgreSQL says: unterminated quoted string'],
   ['CREATE EXTENSION postgis', 'db/2.sql:2: CREATE EXTENSION postgis is not allowed'],
-  ["SELECT has_table_privilege('public' || '.a', 'SELECT')", 'db/2.sql:2: the schema public has another name'],
+  [
+    "SELECT has_table_privilege('public' || '.b', 'SELECT')",
+    'db/2.sql:2: PostgreSQL says: relation "public.b" does not',
+  ],
   ['COPY a FROM stdin;\n(1\n', 'db/2.sql:2: COPY is not allowed'],
 ])('%j is one error, with its file and line', (sql, message) => {
   const files = {

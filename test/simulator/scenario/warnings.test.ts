@@ -150,6 +150,14 @@ const rows: Row[] = [
     '7:13 keyless-outbox: relay sends records without a key, because shop.outbox has no column aggregate_id or ticket_id; add one',
   ],
   [
+    'databases: {history: {schema: history}, shop: {schema: "CREATE TABLE t (a text DEFAULT current_schema)"}}',
+    '4:88 renamed-schema: current_schema may give another result than on your server: with several databases or --postgres URL, schemas are renamed and share one catalog',
+  ],
+  [
+    'databases: {history: {schema: "CREATE TABLE t (a text DEFAULT current_user)"}}',
+    '4:63 ignored-role: roles are ignored, so current_user gives a role of the simulator, not one of yours',
+  ],
+  [
     'steps:\n  - run: history\n    fault: {commit: {kind: lost-reply, noticed: there}}\n  - {say: here, label: here}\n  - {say: there, label: there}',
     '12:24 unused-label: no fault waits for the label "here"; leave it out, or name it in a "delay", "late-reply" or "noticed"',
   ],
