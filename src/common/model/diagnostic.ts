@@ -160,7 +160,11 @@ export interface WarningArgs {
   readonly 'unused-actor': { readonly name: string; readonly process: boolean };
   readonly 'keyless-outbox': { readonly process: string; readonly database: string };
   /** `file` is the place in a schema file, as `./shop.sql:12`. */
-  readonly 'renamed-schema': { readonly word: string; readonly file?: string };
+  readonly 'server-difference': {
+    readonly why: 'renamed' | 'own-objects' | 'database-name';
+    readonly word: string;
+    readonly file?: string;
+  };
   readonly 'ignored-role': {
     readonly what: 'policy' | 'definer' | 'current-user' | 'path';
     readonly name: string;
@@ -264,7 +268,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'postgres-spelling': true,
   'unused-actor': true,
   'keyless-outbox': true,
-  'renamed-schema': true,
+  'server-difference': true,
   'ignored-role': true,
   'skipped-migration': true,
   'array-as-record': true,

@@ -216,7 +216,7 @@ steps:
     right:
       'databases:\n  shop:\n    schema: CREATE TABLE outbox (seq serial, event_id text,\n      aggregate_id text, payload jsonb, published_at timestamptz)\nprocesses:\n  relay: {program: relay, database: shop, topic: tickets}',
   },
-  'renamed-schema': {
+  'server-difference': {
     wrong:
       'databases:\n  history: {schema: history}\n  shop:\n    schema: CREATE TABLE log (source text DEFAULT current_schema())',
     right:

@@ -106,12 +106,15 @@ const cases: readonly (readonly [definition: string, query: string, answer: stri
     'SELECT fee(1)',
     'old',
   ],
+  ["CREATE FUNCTION lower(text) RETURNS text RETURN 'mine'", "SELECT lower('A'), public.lower('A')", 'a,mine'],
+  [three + plpgsql('PERFORM FROM t', "SET search_path = ''"), 'SELECT f()', '42P01 relation "t" does not exist'],
   // Bare names that PostgreSQL does not find.
   [jobs + plpgsql('SELECT count(*) INTO r FROM jobs'), 'SELECT f()', '3'],
   [jobs + plpgsql("EXECUTE format('SELECT count(*) FROM %I', 'jo' || 'bs') INTO r"), 'SELECT f()', '3'],
   [`${jobs} CREATE PROCEDURE p() LANGUAGE plpgsql AS 'BEGIN DELETE FROM jobs; COMMIT; END'`, 'CALL p()', ''],
   [`${twins} CREATE TYPE a.e AS ENUM ('x')`, "SELECT 'x'::e, nextval('t_id_seq')", 'x,1'],
   [`${twins} CREATE TABLE a.u ()`, 'SELECT FROM t, u', '42P01 relation "t" does not exist'],
+  [`${twins} CREATE TABLE a.u (t int)`, 'INSERT INTO u (t) VALUES (1) RETURNING t', '1'],
   // Extensions and repeatable values.
   ['CREATE EXTENSION "uuid-ossp"', 'SELECT public.uuid_generate_v4()', firstUuid],
   [
@@ -135,9 +138,8 @@ const ownNameCases: typeof cases = [
     "SELECT pg_get_indexdef('i'::regclass)",
     'CREATE INDEX i ON public.t USING btree (id)',
   ],
-  ["CREATE FUNCTION lower(text) RETURNS text RETURN 'mine'", "SELECT lower('A'), public.lower('A')", 'a,mine'],
   ['CREATE EXTENSION citext', "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'citext'", 'public'],
-  [three + plpgsql('PERFORM FROM t', "SET search_path = ''"), 'SELECT f()', '42P01 relation "t" does not exist'],
+  [three, 'SELECT count(*) FROM pg_trigger WHERE NOT tgisinternal', '0'],
 ];
 
 export function describeSchemas(server: ServerOf, { alone, saves }: EngineTraits): void {

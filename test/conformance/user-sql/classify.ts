@@ -66,7 +66,8 @@ function compareTables(workload: Workload, reference: ReferenceRun, product: Pro
   return { verdict: 'silent', detail: `inbox-sim, relative to PostgreSQL: ${formatRows(difference)}` };
 }
 
-/** Where inbox-sim has the server to itself and one database, it may refuse only what the manual lists. */
+/** Where inbox-sim has the server to itself and one database, it may refuse or warn only as the manual lists. */
 export function isNeedlesslyLoud({ verdict, target, workload, sqlCase }: Finding): boolean {
-  return verdict === 'loud' && target.name !== 'url' && workload.databases.length === 1 && !sqlCase?.isRejected;
+  const isListed = sqlCase?.isRejected || ['current database', 'catalog of everything'].includes(sqlCase?.kind ?? '');
+  return verdict === 'loud' && target.name !== 'url' && workload.databases.length === 1 && !isListed;
 }

@@ -17,11 +17,12 @@ interface Relation {
   readonly database: string;
   readonly schema: string;
   readonly name: string;
-  readonly kind: 'r' | 'v';
+  /** A `relkind`, `f` for a function or `e` for an enum. */
+  readonly kind: string;
 }
 
 /** A table's name is also the name of its row type. */
-const missingName = /^(?:relation|type) "(.+)" does not exist$/;
+const missingName = /^(?:relation|type|function) "?([^"(]+).* does not exist$/;
 const textTypes = { getTypeParser: () => (text: string) => text };
 
 /** Creates a database with an owner who is not a superuser, in place of an earlier one. Returns the owner's URL. */
@@ -74,9 +75,11 @@ async function loadSchema(server: EmbeddedServer, database: DatabaseDefinition):
 
 async function listRelations(client: pg.Client): Promise<Relation[]> {
   const { rows } = await client.query<Relation>(`
-    SELECT current_database() AS database, nspname AS schema, relname AS name, relkind AS kind
-    FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
-    WHERE relkind IN ('r', 'v') AND nspname NOT IN ('pg_catalog', 'information_schema')`);
+    SELECT current_database() AS database, nspname AS schema, name, kind FROM (
+      SELECT relname, relkind, relnamespace FROM pg_class WHERE relkind IN ('r', 'v', 'S')
+      UNION SELECT proname, 'f', pronamespace FROM pg_proc
+      UNION SELECT typname, 'e', typnamespace FROM pg_type WHERE typtype = 'e') objects (name, kind, namespace)
+    JOIN pg_namespace n ON n.oid = namespace WHERE nspname NOT IN ('pg_catalog', 'information_schema')`);
   return rows;
 }
 

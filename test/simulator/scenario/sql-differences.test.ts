@@ -8,7 +8,7 @@ function listWarnings(schema: string, sql: string, where: 'alone' | 'with anothe
   const loaded = loadScenario(JSON.stringify(scenario), undefined, where === 'on a server');
   if (loaded.kind !== 'scenario') throw new Error(JSON.stringify(loaded.diagnostics));
   return loaded.warnings.flatMap(({ code, args }) => {
-    if (code === 'renamed-schema') return args.word;
+    if (code === 'server-difference') return args.word;
     return code === 'ignored-role' ? `${args.what} ${args.name}` : [];
   });
 }
@@ -20,7 +20,7 @@ const block = (body: string) => `${table} DO $$ BEGIN ${body}; END $$`;
 test.each([
   [table, 'SELECT current_schema()', ['current_schema']],
   [table, 'SHOW search_path', ['search_path']],
-  [table, 'SELECT count(*) FROM pg_class', ['pg_class']],
+  [table, "SELECT count(*) FROM pg_class WHERE relname = 't'", ['pg_class']],
   [table, "SELECT to_regclass('public.' || 't')", ['to_regclass']],
   [twoSchemas, "SELECT 't'::regclass::text", ['regclass']],
   [block('INSERT INTO t SELECT length(schemaname) FROM pg_tables'), 'TABLE t', ['schemaname']],
@@ -32,6 +32,14 @@ test.each([
 ])('with renamed schemas, %j and %j warn of %j', (schema, sql, words) => {
   const places = ['alone', 'with another', 'on a server'] as const;
   expect(places.map((where) => listWarnings(schema, sql, where))).toEqual([[], words, words]);
+});
+
+test.each([
+  ['SELECT current_database()', ['current_database']],
+  ["SELECT nspname FROM pg_namespace WHERE nspname !~ '^pg_' AND nspname NOT IN ('a', 'b')", ['pg_namespace']],
+  ['SELECT count(*) FROM pg_stat_activity WHERE datname = current_database()', []],
+])('with one database, %j warns of %j', (sql, words) => {
+  expect(listWarnings(table, sql, 'alone')).toEqual(words);
 });
 
 const secured = `${table} ALTER TABLE t ENABLE ROW LEVEL SECURITY;`;

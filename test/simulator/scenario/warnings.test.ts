@@ -151,7 +151,7 @@ const rows: Row[] = [
   ],
   [
     'databases: {history: {schema: history}, shop: {schema: "CREATE TABLE t (a text DEFAULT current_schema)"}}',
-    '4:88 renamed-schema: current_schema may give another result than on your server: with several databases or --postgres URL, schemas are renamed and share one catalog',
+    '4:88 server-difference: current_schema may give another result than on your server: with several databases or --postgres URL, schemas are renamed and share one catalog',
   ],
   [
     'databases: {history: {schema: "CREATE TABLE t (a text DEFAULT current_user)"}}',

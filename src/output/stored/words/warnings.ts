@@ -28,8 +28,14 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
       : `no step is taken by "${name}"; leave it out`,
   'keyless-outbox': ({ process, database }) =>
     `${process} sends records without a key, because ${database}.outbox has no column aggregate_id or ticket_id; add one`,
-  'renamed-schema': ({ word, file }) =>
-    `${file ? `${file}: ` : ''}${word} may give another result than on your server: with several databases or --postgres URL, schemas are renamed and share one catalog`,
+  'server-difference': ({ why, word, file }) =>
+    `${file ? `${file}: ` : ''}${word} may give another result than on your server: ${
+      {
+        renamed: 'with several databases or --postgres URL, schemas are renamed and share one catalog',
+        'own-objects': "it also lists the simulator's own objects; select yours by name or by schema",
+        'database-name': 'the real database does not have the name from the scenario',
+      }[why]
+    }`,
   'ignored-role': ({ what, name, file }) =>
     `${file ? `${file}: ` : ''}roles are ignored, so ${
       {

@@ -187,9 +187,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'The outbox has no column that the relay can use as the record key.',
     why: 'Without a key, events of one entity may go to different partitions, and key-order cannot check them. A generated column aggregate_id can mirror your own key column.',
   },
-  'renamed-schema': {
-    means: 'The SQL reads a system catalog or the name of a schema, and the schemas have other names in this run.',
-    why: "The databases of a scenario are schemas of one real database, so public gets its database's name, and the catalogs list the objects of all of them. With one database and without --postgres URL, nothing is renamed.",
+  'server-difference': {
+    means:
+      'The SQL reads a system catalog, or the name of a schema or of the database, which may differ from those on your server.',
+    why: "The databases of a scenario are schemas of one real database, so public gets its database's name, and the catalogs list the objects of all of them. With one database and without --postgres URL, schemas keep their names.",
   },
   'ignored-role': {
     means: 'The schema has a policy, a function or a setting whose result depends on the role.',

@@ -65,6 +65,8 @@ export function* listTables(
          FOR EACH STATEMENT EXECUTE FUNCTION ${shared}.capture(${names})`,
     );
   }
+  // Queries for a table's triggers usually skip the internal ones.
+  if (schemas.keepsNames) statements.push(`UPDATE pg_trigger SET tgisinternal = true WHERE tgname ^@ '!inbox_sim_'`);
   if (statements.length > 0) yield statements.join('; ');
   return tables;
 }

@@ -85,10 +85,22 @@ export function* learnHiddenNames(schemas: SchemaMap): AdminSteps {
   for (const [signature, name, kind, body] of routines) {
     const needed = hiddenNames.findSchemas(listCommands(`DO ${literal(body ?? '')}`));
     if (needed.length === 0) continue;
-    if (kind === 'p') hiddenNames.add('function', present(name, 'name'), needed);
+    if (kind === 'p') hiddenNames.add('needs-path', present(name, 'name'), needed);
     else statements.push(`ALTER FUNCTION ${signature} SET search_path = ${schemas.widen(schemas.searchPath, needed)}`);
   }
   if (statements.length > 0) yield statements.join('; ');
+}
+
+/** A renamed database has `pg_catalog` at the end of its search path, whereas a server searches it first. */
+export function* learnBuiltInNamesakes(schemas: SchemaMap): AdminSteps {
+  if (schemas.keepsNames || schemas.writtenPath.includes('pg_catalog')) return;
+  const [shared] = schemas.registry.systemPath;
+  const isIn = (schema: string) => `EXISTS (SELECT FROM pg_proc
+    WHERE (proname, proargtypes, pronamespace) = (p.proname, p.proargtypes, ${schemaOidsSql([schema])}::oid))`;
+  const rows = yield `SELECT proname, bool_and(${isIn(shared)}) FROM pg_proc p
+    WHERE pronamespace IN (${schemaOidsSql(schemas.all)}) GROUP BY proname HAVING bool_and(${isIn('pg_catalog')})`;
+  for (const [name, isReplaced] of rows)
+    schemas.builtInNamesakes.set(present(name, 'name'), isReplaced === 't' ? shared : 'pg_catalog');
 }
 
 export function* createHelperSchema(schemas: SchemaMap): AdminSteps<string> {

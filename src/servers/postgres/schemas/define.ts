@@ -21,6 +21,7 @@ import { dropSchemasSql, type Table } from '../table.js';
 import {
   applyOwnerRowSecurity,
   createHelperSchema,
+  learnBuiltInNamesakes,
   learnExtensions,
   learnHiddenNames,
   learnObjects,
@@ -96,6 +97,7 @@ export function* defineSchemas(target: DefinitionTarget, sql: string): Definitio
   if (hasRowSecurity) yield* applyOwnerRowSecurity(schemas, target.seesEveryRow);
   if (schemas.realNames.size > 1 || /\bexecute\b(?!\s+(?:function|procedure))/i.test(sql)) yield* learnObjects(schemas);
   yield* learnHiddenNames(schemas);
+  if (/function/i.test(sql)) yield* learnBuiltInNamesakes(schemas);
   return yield* listTables(schemas, target.isReplica ? null : { roles });
 }
 

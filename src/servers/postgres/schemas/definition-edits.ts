@@ -70,7 +70,10 @@ function editSearchPath(command: SqlCommand, schemas: SchemaMap, searchesEverySc
   // A function that uses only built-in names needs no other path, except for repeatable UUIDs.
   const isCatalogOnly = setting.schemas[0] === 'pg_catalog' && !setting.schemas.some(isUserSchema);
   if (isCatalogOnly && findBodies(command.tokens).some(({ value }) => !/uuid|seeded_/i.test(value))) return [];
-  const listed = schemas.pathOf(setting.schemas);
+  // Otherwise the definition would create its next objects in the simulator's schema.
+  const setsOwnPath = command.kind === 'statement' && !isWord(command.tokens[0], 'create', 'alter');
+  const needsHome = setsOwnPath && !setting.schemas.some((name) => isUserSchema(name) || name === everySchema);
+  const listed = schemas.pathOf(needsHome ? defaultPath : setting.schemas);
   const path = searchesEverySchema ? schemas.widen(listed) : listed;
   const texts = { list: path, string: literal(path), reset: `SET search_path = ${path}` };
   return [command.toEdit(setting, texts[setting.form])];

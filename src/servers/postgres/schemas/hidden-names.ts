@@ -1,7 +1,7 @@
 // A scenario may use the bare name of an object in a schema that is not on the search path. PostgreSQL would find
 // nothing, so only SQL that has such a name gets the schema appended to its path.
 
-import { markExpressions } from '../sql/clauses.js';
+import { markExpressions, relationClauses } from '../sql/clauses.js';
 import { functionNameAt, isString } from '../sql/code.js';
 import type { SqlCommand } from '../sql/commands.js';
 import { isName } from '../sql/defined-tables.js';
@@ -9,7 +9,8 @@ import { findExecuted } from '../sql/dynamic-sql.js';
 import type { Token } from '../sql/lexer.js';
 import { isOperator, isWord } from '../sql/split.js';
 
-export type NameKind = 'relation' | 'type' | 'function' | 'prepared';
+/** `needs-path` is a procedure or a prepared statement whose own SQL has such names. */
+export type NameKind = 'relation' | 'type' | 'function' | 'needs-path';
 
 /** Dynamic SQL in which a table's bare name comes from a placeholder, or from whatever follows the string. */
 const computedRelation = /\b(?:from|join|into|update|table|truncate|only)\s+(?:%[\d$]*[Is](?![\w%]*\.)|$)/i;
@@ -27,13 +28,14 @@ export class HiddenNames {
     this.#schemas.set(key, new Set([...(this.#schemas.get(key) ?? []), ...schemas]));
   }
 
-  /** The schemas to append. None if a table's name is ambiguous, so that it stays an error. */
+  /** The schemas to append. None if a name is ambiguous, so that it stays an error. */
   findSchemas(commands: readonly SqlCommand[]): string[] {
     const found = new Set(computesTableName(commands) ? this.#listUnambiguousSchemas() : []);
-    for (const [kind, name] of commands.flatMap(listBareNames)) {
+    for (const { kind, name, isCertain } of commands.flatMap(listBareNames)) {
       const schemas = this.#schemas.get(`${kind} ${name}`) ?? new Set();
-      if (kind === 'relation' && schemas.size > 1) return [];
-      for (const schema of schemas) found.add(schema);
+      const isAmbiguous = schemas.size > 1 && kind !== 'needs-path';
+      if (isAmbiguous && isCertain) return [];
+      if (!isAmbiguous) for (const schema of schemas) found.add(schema);
     }
     return [...found];
   }
@@ -53,20 +55,29 @@ function computesTableName(commands: readonly SqlCommand[]): boolean {
   return !commands.some(({ kind }) => kind === 'dynamic') || bodies.some(({ tokens }) => tokens.some(hasComputedName));
 }
 
-/** The unqualified names that PostgreSQL may look up. It also has some that turn out to be columns or aliases. */
-function listBareNames({ tokens, kind, nameType }: SqlCommand): (readonly [NameKind, string])[] {
+interface BareName {
+  readonly kind: NameKind;
+  readonly name: string;
+  /** False if it may be a column, an alias or a variable instead. */
+  readonly isCertain: boolean;
+}
+
+/** The unqualified names that PostgreSQL may look up. */
+function listBareNames({ tokens, kind, nameType }: SqlCommand): BareName[] {
   // `to_regclass` and its relatives answer NULL.
   if (nameType?.startsWith('to_reg')) return [];
-  if (kind === 'statement' && isWord(tokens[0], 'execute')) return [['prepared', tokens[1]?.value ?? '']];
+  if (kind === 'statement' && isWord(tokens[0], 'execute'))
+    return [{ kind: 'needs-path', name: tokens[1]?.value ?? '', isCertain: true }];
   const inExpression = markExpressions(tokens);
   const queryNames = tokens.filter((_, index) => namesQuery(tokens, index)).map(({ value }) => value);
   return tokens.flatMap((token, index) => {
     const isQualifier = isOperator(tokens[index + 1], '.') && !isWord(tokens[index + 4], 'type');
     if (!isName(token) || isQualifier || isOperator(tokens[index - 1], '.')) return [];
-    const kinds: NameKind[] = kind === 'name' || functionNameAt(tokens, index) ? ['function'] : [];
+    const kinds: NameKind[] = kind === 'name' || functionNameAt(tokens, index) ? ['function', 'needs-path'] : [];
     const isType = isOperator(tokens[index - 1], '::') || isCastType(tokens, index) || isString(tokens[index + 1]);
     if ((isType || !inExpression[index]) && !queryNames.includes(token.value)) kinds.push('relation', 'type');
-    return kinds.map((nameKind) => [nameKind, token.value] as const);
+    const isCertain = isType || kinds.includes('function') || isWord(tokens[index - 1], ...relationClauses);
+    return kinds.map((nameKind) => ({ kind: nameKind, name: token.value, isCertain }));
   });
 }
 

@@ -2,7 +2,7 @@
 // that keeps its names, only `database.table` and an extension that the engine installed need that.
 
 import { markExpressions, relationClauses } from '../sql/clauses.js';
-import { isString } from '../sql/code.js';
+import { functionNameAt, isString } from '../sql/code.js';
 import { type SqlCommand, spanOfTokens } from '../sql/commands.js';
 import { isName } from '../sql/defined-tables.js';
 import type { Token } from '../sql/lexer.js';
@@ -29,7 +29,10 @@ export function replaceQualifiers(commands: readonly SqlCommand[], scope: NameSc
     const { tokens, kind, statement, toEdit } = command;
     const inExpression = markExpressions(tokens);
     const edits = tokens.flatMap((token, index): QualifierEdit[] => {
-      if (!isName(token) || !isOperator(tokens[index + 1], '.') || isOperator(tokens[index - 1], '.')) return [];
+      if (!isName(token) || isOperator(tokens[index - 1], '.')) return [];
+      const builtInSchema = scope.own.builtInNamesakes.get(functionNameAt(tokens, index));
+      if (builtInSchema) return [toEdit(token, `${builtInSchema}.${token.text}`)];
+      if (!isOperator(tokens[index + 1], '.')) return [];
       const target = resolveAt(tokens, index, scope);
       if (!target) return [];
       const { schema, qualifier, name, isKnown } = target;

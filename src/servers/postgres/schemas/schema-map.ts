@@ -49,6 +49,8 @@ export class SchemaMap {
   readonly writtenPath: readonly string[];
   /** Known once the definition has run. */
   readonly hiddenNames = new HiddenNames();
+  /** Its functions that only repeat built-in ones, each with the real schema of the one that a server would call. */
+  readonly builtInNamesakes = new Map<string, string>();
   #extensionHosts: ReadonlySet<string> | null = null;
   #schemasByObject: Map<string, Set<string>> | null = null;
   #commands: readonly SqlCommand[] | null = null;
@@ -107,9 +109,8 @@ export class SchemaMap {
     if (schemas.includes(everySchema)) return this.widen(this.pathOf(['public']));
     const { keepsNames } = this;
     const listed = schemas.filter((name) => (keepsNames ? name !== '' : isUserSchema(name)));
-    if (listed.length === 0) listed.push(keepsNames ? 'pg_catalog' : 'public');
     const real = listed.map((name) => identifier(this.realName(name)));
-    return [...real, ...(keepsNames ? [] : this.registry.systemPath), ...this.extensionPath].join(', ');
+    return [...real, ...(keepsNames ? [] : this.registry.systemPath), ...this.extensionPath].join(', ') || "''";
   }
 
   realName(schema: string): string {

@@ -81,7 +81,8 @@ export class SessionSql {
 
   #translate(text: string): SessionStatement {
     const mayNameSchema = /\.|schema|nspname|regnamespace/i.test(text);
-    const commands = mayNameSchema || !this.scope.own.hiddenNames.isEmpty ? listCommands(text) : [];
+    const { hiddenNames, builtInNamesakes } = this.scope.own;
+    const commands = mayNameSchema || !hiddenNames.isEmpty || builtInNamesakes.size > 0 ? listCommands(text) : [];
     return { ...applyNameEdits(text, replaceQualifiers(commands, this.scope)), widePath: this.#findWidePath(commands) };
   }
 
@@ -92,7 +93,7 @@ export class SessionSql {
     const [verb, name] = commands[0]?.tokens ?? [];
     // PostgreSQL parses a prepared statement again whenever the path has changed.
     if (name && isWord(verb, 'prepare')) {
-      own.hiddenNames.add('prepared', name.value, needed);
+      own.hiddenNames.add('needs-path', name.value, needed);
       this.#statements.clear();
     }
     return own.widen(own.searchPath, needed);

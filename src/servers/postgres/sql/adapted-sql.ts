@@ -17,6 +17,7 @@ export function adaptDefinition(definition: string): string {
   const text = withoutPsqlCommands(definition);
   const commands = listCommands(text).filter(({ kind }) => kind === 'statement' || kind === 'body');
   const switchesDatabase = /^\\connect\b/m.test(definition);
+  const copiesPath = /search_path\s+from\s+current/i.test(definition);
   // The grant to the application's role is removed, so the REVOKE before it would lock every session out.
   const grantsFunctions = commands
     .map(readCommand)
@@ -29,7 +30,11 @@ export function adaptDefinition(definition: string): string {
     if (isForRoles || configuresPath || concernsPublications(tokens)) return [command.toEdit(command, '')];
     if (command.kind === 'body') return [];
     const createsOwnDatabase = switchesDatabase && isWord(tokens[0], 'create', 'drop') && isWord(tokens[1], 'database');
-    return createsOwnDatabase || isAdministration(tokens) ? [command] : findConcurrently(tokens);
+    // A dump clears the path, and qualifies every name. The files after it expect the default.
+    const clearsPath = isWord(tokens[0], 'select') && findPathSetting(tokens)?.schemas.some(isUserSchema) === false;
+    return createsOwnDatabase || (clearsPath && !copiesPath) || isAdministration(tokens)
+      ? [command]
+      : findConcurrently(tokens);
   });
   return blankOut(text, spans);
 }
@@ -78,8 +83,6 @@ function concernsPublications([first, second]: readonly Token[]): boolean {
 function isAdministration(tokens: readonly Token[]): boolean {
   const [first, second, third] = tokens;
   if (isWord(first, 'analyze', 'vacuum', 'reindex')) return true;
-  // A dump clears the path, and qualifies every name. The files after it expect the default.
-  if (isWord(first, 'select')) return findPathSetting(tokens)?.schemas.some(isUserSchema) === false;
   // pg_dump 17 writes this setting, which older servers do not know.
   if (isWord(first, 'set')) return isWord(second, 'transaction_timeout') && tokens.at(-1)?.value === '0';
   if (isWord(first, 'comment')) return isWord(third, 'extension', 'publication', 'database');

@@ -5,7 +5,7 @@ import type { SqlCommand } from './commands.js';
 import { listConfiguredPaths } from './configured-path.js';
 import { isName, skipModifiers } from './defined-tables.js';
 import type { Span, Token } from './lexer.js';
-import { findOwners, listPolicies, tableAt } from './policies.js';
+import { findOwners, listPolicies, ownRoles, tableAt } from './policies.js';
 import { isWord } from './split.js';
 
 export interface RoleEffect extends Span {
@@ -119,7 +119,8 @@ function listCurrentUsers(commands: readonly SqlCommand[], isUsed: (name: string
 }
 
 function listCompetingPaths(commands: readonly SqlCommand[], database: string): RoleEffect[] {
-  const paths = listConfiguredPaths(commands, database).filter(({ role }) => role !== null);
+  // The current role is probably one of the named ones.
+  const paths = listConfiguredPaths(commands, database).filter(({ role }) => role !== null && !ownRoles.includes(role));
   const chosen = paths.at(-1);
   const competes = paths.some(({ role, schemas }) => role !== chosen?.role && `${schemas}` !== `${chosen?.schemas}`);
   return chosen?.role && competes ? [toEffect('path', chosen.role, chosen.command, chosen.command)] : [];

@@ -7,7 +7,7 @@ import { isWord } from './split.js';
 
 /** A predefined role that no session is a member of. */
 const otherRole = 'pg_read_server_files';
-const ownRoles = ['public', 'current_user', 'current_role', 'session_user'];
+export const ownRoles = ['public', 'current_user', 'current_role', 'session_user'];
 
 /**
  * Replaces the roles of each policy, which do not exist here. A session stands for the table's owner, so a policy applies

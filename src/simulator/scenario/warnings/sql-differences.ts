@@ -2,7 +2,7 @@
 
 import type { Span } from '../../../common/model/diagnostic.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { findExposureInDefinition, findExposureInSession } from '../../../servers/postgres/schemas/renaming-limits.js';
+import { findExposureInDefinition, findExposureInSession } from '../../../servers/postgres/schemas/exposures.js';
 import { SchemaMap, SchemaRegistry } from '../../../servers/postgres/schemas/schema-map.js';
 import { listCommands } from '../../../servers/postgres/sql/commands.js';
 import { findRoleEffect } from '../../../servers/postgres/sql/ignored-roles.js';
@@ -13,7 +13,7 @@ import type { SchemaSource } from '../setup.js';
 
 /** Quick filters, which spare most scenarios the lexer. */
 const mayUseRoles = /policy|current_user|session_user|current_role|search_path/i;
-const mayShowNames = /pg_|schema|search_path|reg[a-z]+\b|format_type/i;
+const mayShowNames = /pg_|schema|search_path|reg[a-z]+\b|format_type|current_(?:database|catalog)/i;
 
 interface CustomSchema {
   readonly source: SchemaSource & { readonly kind: 'custom' };
@@ -30,26 +30,27 @@ export function warnOfSqlDifferences(
   isOnUsersServer: boolean,
 ): void {
   const registry = new SchemaRegistry(['inbox_sim']);
+  const keepsNames = scenario.databases.length === 1 && !isOnUsersServer;
   const customSchemas = scenario.databases.flatMap(({ name, schema: source, replica }): CustomSchema[] => {
     const span = parsed.databases?.find((database) => database.name.value === name)?.value.schema?.span;
     if (source.kind !== 'custom' || replica || !span) return [];
-    return [{ source, span, schemas: new SchemaMap(name, source.sql, registry) }];
+    return [{ source, span, schemas: new SchemaMap(name, source.sql, registry, keepsNames) }];
   });
   warnOfIgnoredRole(customSchemas, scenario, reader);
-  if (scenario.databases.length === 1 && !isOnUsersServer) return;
   for (const schema of customSchemas) {
     const exposure = mayShowNames.test(schema.source.sql) ? findExposureInDefinition(schema.schemas) : null;
     if (!exposure) continue;
     const { span, ...place } = locate(schema, exposure, reader);
-    reader.report('renamed-schema', span, { word: exposure.word, ...place });
+    reader.report('server-difference', span, { why: exposure.why, word: exposure.word, ...place });
   }
   // A statement's database is not known here, so the one with the most schemas stands for all.
-  const [largest = new SchemaMap('', '', registry)] = customSchemas
+  const [largest = new SchemaMap('', '', registry, keepsNames)] = customSchemas
     .map(({ schemas }) => schemas)
     .sort((one, other) => other.realNames.size - one.realNames.size);
   for (const text of reader.sqlTexts) {
     const exposure = mayShowNames.test(text.value) ? findExposureInSession(listCommands(text.value), largest) : null;
-    if (exposure) reader.report('renamed-schema', reader.spanWithin(text, exposure), { word: exposure.word });
+    if (exposure)
+      reader.report('server-difference', reader.spanWithin(text, exposure), { why: exposure.why, word: exposure.word });
   }
 }
 

@@ -1,5 +1,4 @@
-// Finds the SQL whose result may differ from a server's, because its database shares the catalogs with others and has
-// renamed schemas.
+// Finds the SQL whose result may differ from a server's, because it can see how the simulator stores its databases.
 
 import { functionNameAt, isString } from '../sql/code.js';
 import { findNameType, type SqlCommand } from '../sql/commands.js';
@@ -11,7 +10,13 @@ import { findCatalogs, findSchemaStrings, schemaColumn } from './catalog-edits.j
 import type { SchemaMap } from './schema-map.js';
 
 export interface Exposure extends Span {
-  /** The catalog, column, function or type that can show a real name or another database. */
+  /**
+   * - `renamed`: a real schema name, or an object of another database.
+   * - `own-objects`: an object of the simulator.
+   * - `database-name`: the name of the real database.
+   */
+  readonly why: 'renamed' | 'own-objects' | 'database-name';
+  /** The catalog, column, function or type that can show it. */
   readonly word: string;
 }
 
@@ -26,23 +31,50 @@ const qualifyingName = /^(?:(?:to_)?reg(?:class|type|proc|procedure)|format_type
 export function findExposureInSession(commands: readonly SqlCommand[], schemas: SchemaMap): Exposure | null {
   for (const command of commands) {
     const catalogs = findCatalogs(command).flatMap((index) => command.tokens[index] ?? []);
-    const token = catalogs.find(({ value }) => !serverCatalog.test(value)) ?? findShownName(command, schemas);
-    if (token) return toExposure(command, token);
+    const catalog = catalogs.find(({ value }) => !serverCatalog.test(value));
+    if (catalog && !schemas.keepsNames) return toExposure('renamed', command, catalog);
+    if (catalog && !selectsByValue(command.tokens)) return toExposure('own-objects', command, catalog);
+    const exposure = findExposedName(command, schemas);
+    if (exposure) return exposure;
   }
   return null;
 }
 
 export function findExposureInDefinition(schemas: SchemaMap): Exposure | null {
   for (const command of schemas.commands) {
-    const token = findShownName(command, schemas);
-    if (token) return toExposure(command, token);
+    const exposure = findExposedName(command, schemas);
+    if (exposure) return exposure;
   }
   return null;
 }
 
-function toExposure({ toEdit }: SqlCommand, token: Token): Exposure {
+function findExposedName(command: SqlCommand, schemas: SchemaMap): Exposure | null {
+  const schemaName = schemas.keepsNames ? undefined : findShownName(command, schemas);
+  if (schemaName) return toExposure('renamed', command, schemaName);
+  const { tokens } = command;
+  const databaseName = tokens.find((token) => isWord(token, 'current_database', 'current_catalog'));
+  const onlyFindsDatabase = findCatalogs(command).length > 0 || findExecuted(tokens).length > 0;
+  return databaseName && !onlyFindsDatabase ? toExposure('database-name', command, databaseName) : null;
+}
+
+function toExposure(why: Exposure['why'], { toEdit }: SqlCommand, token: Token): Exposure {
   const { start, end } = toEdit(token, '');
-  return { start, end, word: token.value };
+  return { start, end, why, word: token.value };
+}
+
+/** Whether a condition asks for certain objects. One that only excludes some lets the simulator's through. */
+function selectsByValue(tokens: readonly Token[]): boolean {
+  let isInCondition = false;
+  let isNegated = false;
+  return tokens.some((token, index) => {
+    if (isWord(token, 'where', 'on', 'and', 'or')) {
+      isInCondition = true;
+      isNegated = false;
+    }
+    isNegated ||= isWord(token, 'not') || (token.kind === 'operator' && /^(?:<>|!)/.test(token.value));
+    const isValue = isString(token) || isWord(token, 'current_schema') || isOperator(tokens[index - 1], ':');
+    return isInCondition && !isNegated && (isValue || /^\$/.test(token.text));
+  });
 }
 
 /** A token that gives or takes a schema's name, unless the command only uses that name to find an object. */
