@@ -2,9 +2,9 @@
 
 import { present } from '../../../common/base/assert.js';
 import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
-import { isOperator } from '../../../servers/postgres/sql/split.js';
+import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
 import { hasCommandForm } from './commands.js';
-import { continuesSql, expectsMore } from './sql-words.js';
+import { continuesSql, expectsMore, isNamePrefix } from './sql-words.js';
 
 export interface Line {
   /** The 1-based line on which the instruction starts. */
@@ -22,6 +22,11 @@ const otherVerbs = ['with', 'lock', 'savepoint', 'release', 'start', 'call', 'cr
 /** A query verb after one of these continues the statement, as in DO UPDATE, FOR UPDATE or UNION SELECT. */
 const wordsBeforeNestedQuery = ['do', 'then', 'for', 'union', 'all', 'except', 'intersect'];
 
+/** Of all words that start an instruction, only these cannot also be a name. */
+const reservedWords = ['else', 'end', 'for', 'on', 'select', 'with', 'create', 'do'];
+/** These can follow a name, but not the first word of an instruction. */
+const wordsAfterName = /^(?:[^\w;:("'$-].*|::|->>?|as|is|in|and|or|between|like|from|where|then|asc|desc)$/;
+
 const trailingColonOrThen = / (?::|then)$/;
 
 export function splitInstructions(text: string): Line[] {
@@ -34,7 +39,8 @@ export function splitInstructions(text: string): Line[] {
     if (
       token.text === ';' ||
       (beginsLine &&
-        (startsInstruction(current, token, tokens[index + 1]) || startsCommand(current, tokens, index, text)))
+        (startsInstruction(current, token, tokens.slice(index + 1, index + 3)) ||
+          startsCommand(current, tokens, index, text)))
     ) {
       groups.push(current);
       current = [];
@@ -64,7 +70,7 @@ function continuesDo({ kind, value }: Token): boolean {
 /** Whether a statement cannot end with this token. */
 function continuesExpression(token: Token | undefined): boolean {
   if (token?.kind === 'operator') return ![')', ']', '*'].includes(token.value);
-  return token?.kind === 'word' && ['select', 'set', 'where', 'and', 'or', 'by', 'returning'].includes(token.value);
+  return isWord(token, 'select', 'set', 'from', 'join', 'into', 'where', 'and', 'or', 'by', 'returning');
 }
 
 /** Returns the nesting at the end of `tokens`, and their words outside parentheses. */
@@ -72,10 +78,10 @@ export function scanNesting(tokens: readonly Token[]) {
   let depth = 0;
   let openCases = 0;
   const topLevelWords: string[] = [];
-  for (const { kind, value } of tokens) {
+  for (const [index, { kind, value }] of tokens.entries()) {
     if (kind === 'operator' && value === '(') depth++;
     if (kind === 'operator' && value === ')') depth--;
-    if (kind !== 'word') continue;
+    if (kind !== 'word' || isNamePrefix(tokens[index - 1])) continue;
     if (value === 'case') openCases++;
     if (value === 'end') openCases--;
     if (depth === 0) topLevelWords.push(value);
@@ -89,19 +95,50 @@ function awaitsSetClause(words: readonly string[]): boolean {
   return index >= 0 && words[index] !== 'set' && !['for', 'key'].includes(words[index - 1] ?? '');
 }
 
+/** Whether a JOIN, or the USING of a MERGE, still lacks its ON. */
+function awaitsJoinCondition(words: readonly string[]): boolean {
+  let openJoins = 0;
+  for (const word of words) {
+    if (word === 'join' || (word === 'using' && openJoins === 0 && words.includes('merge'))) openJoins++;
+    else if (word === 'cross' || word === 'natural') openJoins--;
+    else if ((word === 'on' || word === 'using') && openJoins > 0) openJoins--;
+  }
+  return openJoins > 0;
+}
+
+/** Whether a word such as `send` or `release` is a column, a table or an alias that the statement above needs. */
+function isName(statement: readonly Token[], word: string, next: Token | undefined): boolean {
+  if (reservedWords.includes(word)) return false;
+  if (isOperator(next, '.')) return true;
+  if (!expectsMore(statement)) return false;
+  // A stray comma must not swallow the next command, or the error would point at a correct line.
+  if (word === 'respond' || otherVerbs.includes(word)) return continuesExpression(statement.at(-1));
+  return (
+    next !== undefined && wordsAfterName.test(next.text.toLowerCase()) && !(word === 'delete' && isWord(next, 'from'))
+  );
+}
+
+/** Whether WITH belongs to the statement above: to its type, function or FETCH clause, or to an INSERT without a source. */
+function continuesWith(words: readonly string[], [next, afterNext]: readonly Token[]): boolean {
+  if (isWord(next, 'ordinality')) return true;
+  if (isWord(next, 'time', 'ties')) return !isWord(afterNext, 'as') && !isOperator(afterNext, '(');
+  return words.findLast((word) => [...queries, 'values', 'table'].includes(word)) === 'insert';
+}
+
 /** Whether `token`, the first token on its line, starts a new instruction. */
-function startsInstruction(precedingTokens: readonly Token[], token: Token, next: Token | undefined): boolean {
+function startsInstruction(precedingTokens: readonly Token[], token: Token, following: readonly Token[]): boolean {
+  const [next] = following;
   const { depth, openCases, topLevelWords } = scanNesting(precedingTokens);
   const verb = topLevelWords[0] ?? '';
   const word = token.kind === 'word' ? token.value : '';
   if (verb === 'do') return !continuesDo(token);
   if (verb === 'notify') return !isOperator(precedingTokens.at(-1), ',') && !isOperator(token, ',');
   if (![...queries, ...otherVerbs].includes(verb)) return true;
-  // `respond` is also a valid name, such as a column on a line of its own.
-  if (word === 'respond' && (depth > 0 || continuesExpression(precedingTokens.at(-1)))) return false;
+  if (isName(precedingTokens, word, next)) return false;
   // An unclosed parenthesis must not swallow the COMMIT, or the error would point at a correct line.
   if (depth > 0) return ['commit', 'begin', 'send'].includes(word);
-  if (word === 'on') return ['duplicate', 'bad', 'any', 'error'].includes(next?.value ?? '');
+  if (word === 'on') return isWord(next, 'duplicate', 'bad', 'any', 'error') && !awaitsJoinCondition(topLevelWords);
+  if (word === 'with') return !continuesWith(topLevelWords, following);
   if (word === 'do') return next !== undefined && continuesDo(next);
   if (word === 'set')
     return !['alter', 'create'].includes(verb) && !awaitsSetClause(topLevelWords) && !expectsMore(precedingTokens);
@@ -135,8 +172,8 @@ function startsCommand(statement: readonly Token[], tokens: readonly Token[], st
   if (!hasCommandForm(textOf(line))) return false;
   const { depth, openCases } = scanNesting(statement);
   if (depth > 0 || openCases > 0 || expectsMore(statement)) return false;
-  const [next, afterNext] = tokens.slice(start + line.length, start + line.length + 2);
-  if (!next || next.text === ';' || startsInstruction(statement, next, afterNext)) return true;
+  const [next, ...following] = tokens.slice(start + line.length, start + line.length + 3);
+  if (!next || next.text === ';' || startsInstruction(statement, next, following)) return true;
   if (hasCommandForm(textOf(readLine(tokens, start + line.length, text)))) return true;
   // The first word is an alias if more SQL follows it.
   return !continuesSql(line[1] ?? next);

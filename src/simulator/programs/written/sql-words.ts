@@ -24,12 +24,16 @@ const possibleLastWords = toSet(`
   asc cascade continue default desc end first isnull key last locked mode no nothing notnull nowait only restart
   restrict row rows share time update value values zone`);
 
+/** A parameter or a qualified column may have any name, even a keyword. */
+export function isNamePrefix(token: Token | undefined): boolean {
+  return isOperator(token, ':') || isOperator(token, '.');
+}
+
 /** Whether the tokens of a statement cannot be all of it. */
 export function expectsMore(tokens: readonly Token[]): boolean {
   const last = tokens.at(-1);
   const previous = tokens.at(-2);
-  // A parameter or a qualified column may have any name.
-  if (last?.kind === 'word' && (isOperator(previous, ':') || isOperator(previous, '.'))) return false;
+  if (last?.kind === 'word' && isNamePrefix(previous)) return false;
   if (isOperator(last, '*')) return !expectsMore(tokens.slice(-3, -1));
   if (last?.kind === 'operator') return last.value !== ')' && last.value !== ']';
   if (isWord(last, 'update')) return !isWord(previous, 'for', 'key');

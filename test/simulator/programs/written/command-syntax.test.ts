@@ -26,8 +26,32 @@ test.each([
   'INSERT INTO t VALUES (1) ON CONFLICT (a) DO UPDATE|SET local = 1',
   'CALL effect(1)',
   "NOTIFY work,|'payload'",
+  'SELECT * FROM t JOIN errors error|ON error.id = t.id',
+  'SELECT * FROM t JOIN u USING (id) LEFT JOIN v|ON duplicate',
+  'MERGE INTO t USING u bad|ON bad.id = t.id|WHEN MATCHED THEN|DELETE',
+  'SELECT id,|release.name,|start,|send|FROM|call c|WHERE|lock IS NULL',
+  'UPDATE t SET|send = true,|begin = 1,|delete = false|RETURNING|start',
+  'INSERT INTO t (|send,|commit|) VALUES (1, 2)',
+  'SELECT CASE WHEN a < :end THEN t.end|ELSE 0|END',
+  'INSERT INTO t (a)|WITH u AS (SELECT 1)|SELECT * FROM u',
+  'SELECT * FROM unnest(:ids)|WITH ORDINALITY AS u (id, n)',
+  'SELECT * FROM t ORDER BY a FETCH FIRST ROW|WITH TIES',
+  'SELECT a::timestamp|WITH TIME ZONE',
 ])('stays one SQL statement, without a warning: %s', (code) => {
   expect([kindsOf(code), findUnknownLines(parse(code))]).toEqual(['sql', []]);
+});
+
+test.each([
+  ['SELECT * FROM t JOIN u ON true|on error 40001|fail', 'sql fail'],
+  ['SELECT * FROM t NATURAL LEFT JOIN u CROSS JOIN v|on duplicate|fail', 'sql fail'],
+  ['DELETE FROM t USING u|on bad data|fail', 'sql fail'],
+  ['SELECT * FROM search|CALL f()', 'sql sql'],
+  ['SELECT :from|LOCK t', 'sql sql'],
+  ['INSERT INTO t VALUES (1)|WITH ties AS (SELECT 1) TABLE ties', 'sql sql'],
+  ['INSERT INTO t TABLE u|WITH v AS (SELECT 1) TABLE v', 'sql sql'],
+  ['BEGIN|UPDATE t SET a = 1,|COMMIT|SELECT 1', 'begin sql commit sql'],
+])('%s has the instructions %s', (code, kinds) => {
+  expect(kindsOf(code)).toBe(kinds);
 });
 
 const statements = [
