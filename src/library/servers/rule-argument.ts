@@ -23,6 +23,7 @@ import {
   normalizeTable,
   OPERATIONS,
   parseRule,
+  resolveErrorAlias,
   ruleErrors,
   selectsPartitions,
   tokenize,
@@ -98,7 +99,8 @@ function readFault(
   }
   if (kind === 'partition-error') return { kind, code: checkChoice('rule.code', code, ruleErrors.produce) };
   if (kind !== 'error') return { kind };
-  if (operation !== 'commit') return { kind, code: checkChoice('rule.code', code, ruleErrors[operation]) };
+  if (operation !== 'commit')
+    return { kind, code: checkChoice('rule.code', resolveErrorAlias(operation, code), ruleErrors[operation]) };
   if (typeof code === 'string' && errorSqlState.test(code)) return { kind, code };
   throw invalidArgument('rule.code', code, "the SQLSTATE of an error, such as '40001'", 'string');
 }

@@ -20,13 +20,21 @@ export const OPERATIONS = [...KAFKA_OPERATIONS, ...TRANSACTION_OPERATIONS, 'comm
 export const ruleErrors = {
   ...injectableErrors,
   fetch: [
-    ...injectableErrors.fetch,
+    ...injectableErrors.fetch.filter((code) => code !== 'GROUP_AUTHORIZATION_FAILED'),
     'FENCED_LEADER_EPOCH',
     'NOT_LEADER_OR_FOLLOWER',
     'UNKNOWN_LEADER_EPOCH',
     'UNKNOWN_TOPIC_OR_PARTITION',
   ],
 } as const;
+
+/**
+ * A scenario's `fetch` is a whole poll, which also asks the group coordinator. A Fetch request names no group, so its
+ * only authorization error is that of the topic.
+ */
+export function resolveErrorAlias(operation: PortOperation, name: unknown): unknown {
+  return operation === 'fetch' && name === 'GROUP_AUTHORIZATION_FAILED' ? 'TOPIC_AUTHORIZATION_FAILED' : name;
+}
 
 export const maxHoldMilliseconds = 3_600_000;
 
@@ -160,7 +168,7 @@ function parseSqlState(code: string | undefined, messages: RuleMessages): string
 }
 
 function parseKafkaError(operation: PortOperation, name: string | undefined, messages: RuleMessages) {
-  const code = ruleErrors[operation].find((error) => error === name);
+  const code = ruleErrors[operation].find((error) => error === resolveErrorAlias(operation, name));
   if (code) return code;
   throw new UsageError(messages.error(operation, ruleErrors[operation].join(', ')));
 }

@@ -7,6 +7,12 @@ import type { FaultRule } from '../../../src/servers/wire/kafka/faults/fault-rul
 
 const parse = (text: string) => parseRule(text, serve.wrongRule);
 
+test('a fetch gets only the authorization error that a broker returns for it', () => {
+  expect(ruleText(parse('fetch: error GROUP_AUTHORIZATION_FAILED'))).toBe('fetch: error TOPIC_AUTHORIZATION_FAILED');
+  expect(ruleText(parse('join: error GROUP_AUTHORIZATION_FAILED'))).toBe('join: error GROUP_AUTHORIZATION_FAILED');
+  expect(() => parse('fetch: error X')).toThrow(/can return: (?!.*GROUP_)/);
+});
+
 test.each<[string, ServeRule]>([
   ['commit: delay', { operation: 'commit', fault: { kind: 'delay', milliseconds: null } }],
   [
