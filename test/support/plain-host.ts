@@ -1,3 +1,4 @@
+import { assert } from '../../src/common/base/assert.js';
 import type { HostReply, HostSession, SqlHost } from '../../src/common/model/external-handler.js';
 import type { SqlResult } from '../../src/common/model/sql.js';
 import {
@@ -22,7 +23,7 @@ export function plainHost(database: Database): SqlHost {
 function hostSession(session: DriverSession, waiters: Waiters): HostSession {
   let transaction: HostSession['transaction'] = 'none';
   const wake = (resumed: readonly ResumedStatement[]) => {
-    for (const ended of resumed) {
+    for (const ended of resumed.filter(({ answer }) => answer.kind !== 'blocked')) {
       waiters.get(ended.session)?.(ended);
       waiters.delete(ended.session);
     }
@@ -36,6 +37,7 @@ function hostSession(session: DriverSession, waiters: Waiters): HostSession {
     wake(resumed);
     const ended = await ending;
     transaction = ended.transaction;
+    assert(ended.answer.kind !== 'blocked', 'the statement still waits');
     return ended.answer;
   };
   const abort = async () => {

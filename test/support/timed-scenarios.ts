@@ -110,6 +110,25 @@ ${lines([
 ])}`;
 }
 
+/** One statement of B can wait for two locks in turn, with a lock timeout of 2 seconds for each. */
+export const twoLockWaits = `id: two-lock-waits
+databases:
+  db:
+    schema: |
+      CREATE TABLE receipts (n int);
+      CREATE FUNCTION take() RETURNS void LANGUAGE sql SET lock_timeout = '2s'
+        AS 'SELECT pg_advisory_xact_lock(1), pg_advisory_xact_lock(2); INSERT INTO receipts VALUES (1)';
+actors: {A: {database: db}, B: {database: db}}
+steps:
+${lines([
+  'A: SELECT pg_advisory_lock(1), pg_advisory_lock(2)',
+  '{B: SELECT take(), expect: {error: 55P03}}',
+  'advance: 1s',
+  'A: SELECT pg_advisory_unlock(1)',
+  'advance: 1s',
+  'A: SELECT pg_advisory_unlock(2)',
+])}`;
+
 /** A member freezes while it handles a record. After its session timeout the other member gets the partition. */
 export function zombie(hasKey: boolean, time: string): string {
   const insert = (name: string) =>

@@ -16,11 +16,14 @@ export type Answer =
    */
   | { readonly kind: 'blocked'; readonly by: readonly string[]; readonly lockTimeout?: number };
 
-/** A statement that was blocked and has now finished. */
+/**
+ * A statement that was blocked and has now finished, or waits for another lock. PostgreSQL restarts `lock_timeout` for
+ * each lock, so a new wait is reported if it has that timeout, or the previous one had.
+ */
 export interface ResumedStatement {
   /** The same object that executed the statement, so callers can compare by identity. */
   readonly session: Session;
-  readonly answer: Exclude<Answer, { kind: 'blocked' }>;
+  readonly answer: Answer;
   /** The changes that it committed, in write order. Only a COMMIT or a statement outside a transaction has any. */
   readonly changes: readonly RowChange[];
   readonly transaction: SessionResult['transaction'];
@@ -131,7 +134,7 @@ export interface Session {
   raise(code: string): Promise<SessionResult>;
   /**
    * Fails the blocked statement with this error, as a PostgreSQL timeout would. Returns that statement and the ones
-   * that it unblocked. A statement that catches the error goes on, and is not returned if it waits again.
+   * that it unblocked. A statement that catches the error goes on.
    */
   cancel(code: string, message: string): Promise<readonly ResumedStatement[]>;
   /** The changes of this session's open transaction, which other sessions cannot see yet. */

@@ -43,12 +43,19 @@ export function unparkTimeouts(lockSetting: number, statementSetting: number): W
 }
 
 /** Whether a timeout expires before the deadlock check of a wait that begins now. */
-export function expiresBeforeCheck({ lock, statement }: WaitTimeouts, waitedMilliseconds = 0): boolean {
-  return [lock, statement].some((timeout) => timeout > 0 && timeout - waitedMilliseconds <= deadlockMilliseconds);
+export function expiresBeforeCheck(
+  { lock, statement }: WaitTimeouts,
+  now = 0,
+  { sentAt, since } = { sentAt: 0, since: 0 },
+): boolean {
+  const checkAt = now + deadlockMilliseconds;
+  return (lock > 0 && since + lock <= checkAt) || (statement > 0 && sentAt + statement <= checkAt);
 }
 
 export interface TimedWait<Session> {
   readonly session: Session;
+  readonly sentAt: Instant;
+  /** When it began to wait for the current lock. */
   readonly since: Instant;
   readonly timeouts: WaitTimeouts;
   readonly waitsFor: readonly Session[];
@@ -65,13 +72,13 @@ export function chooseVictim<Session extends { readonly name: string }>(
   earlierVictims: readonly Session[],
 ): { readonly session: Session; readonly error: (typeof waitErrors)[keyof typeof waitErrors] } | null {
   const cycle = waits.filter((wait) => isInCycle(wait, waits));
-  const hasRace = cycle.some(({ timeouts, since }) => expiresBeforeCheck(timeouts, now - since));
-  const timers = (hasRace ? cycle : cycle.slice(-1)).flatMap(({ session, since, timeouts }) => {
+  const hasRace = cycle.some((wait) => expiresBeforeCheck(wait.timeouts, now, wait));
+  const timers = (hasRace ? cycle : cycle.slice(-1)).flatMap(({ session, sentAt, since, timeouts }) => {
     const isChecked = hasRace && since + deadlockMilliseconds <= now;
     const delays = { ...timeouts, deadlock: isChecked ? 0 : deadlockMilliseconds };
     return (['statement', 'lock', 'deadlock'] as const)
       .filter((kind) => delays[kind] > 0)
-      .map((kind) => ({ session, kind, instant: since + delays[kind] }));
+      .map((kind) => ({ session, kind, instant: (kind === 'statement' ? sentAt : since) + delays[kind] }));
   });
   const [first] = timers.sort((one, other) => one.instant - other.instant);
   if (!first) return null;

@@ -15,7 +15,7 @@ export const engineRefusals: Readonly<
   'locked-table': (session) =>
     `${session} holds an ACCESS EXCLUSIVE lock on a table, so the simulator cannot read the rows. End its transaction first.`,
   'timeout-order': (session) =>
-    `${session} waits for locks under several timers, and inbox-sim cannot determine which expires first. Use one lock_timeout for the whole statement, and one above 1s in a deadlock.`,
+    `${session} waits for locks under several timers, and inbox-sim cannot determine which expires first. In a deadlock, use timeouts above 1s.`,
   'server-timeout': (session) =>
     `${session} depends on a timeout that a function sets or catches, or that ends a deadlock. A real server cannot run it on the virtual clock. Run the scenario without --postgres.`,
   'saved-state': () => 'saving and restoring a database is not supported on a real server.',

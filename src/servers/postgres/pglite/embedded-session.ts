@@ -22,9 +22,9 @@ export interface BlockedCall {
   readonly call: SessionCall;
   /** Orders calls by when they first waited. */
   readonly order: number;
-  readonly since: Instant;
-  /** That of its first wait, which is the only one that the caller knows. */
-  readonly lockTimeout: number;
+  readonly sentAt: Instant;
+  /** When it began to wait for the current lock. */
+  since: Instant;
   /** Whether it has been woken up, and waits once more. */
   hasWaitedAgain: boolean;
 }

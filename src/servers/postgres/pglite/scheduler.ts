@@ -17,7 +17,7 @@ import type { EmbeddedSession } from './embedded-session.js';
 import { queries } from './exchange.js';
 import { Listeners, type NotificationDelivery } from './listeners.js';
 
-/** The final result of a statement that was blocked. It names its session by id, so it can cross threads. */
+/** A {@link ResumedStatement} that names its session by id, so it can cross threads. */
 export interface ResumedCall extends Omit<ResumedStatement, 'session'> {
   readonly session: number;
   readonly deliveries?: readonly NotificationDelivery[];
@@ -64,7 +64,6 @@ export class Scheduler {
   call(session: EmbeddedSession, call: SessionCall): WorkerCallResult {
     assert(session.blocked === null, `the statement of ${session.name} is blocked`);
     const connection = this.connect(session);
-    const transaction = transactionStates[connection.status];
     const canWait = this.allowsWaits && call.kind !== 'begin' && call.kind !== 'rollback' && call.kind !== 'raise';
     session.mayListen ||= mentionsListen(call.text);
     const now = this.context.now();
@@ -76,24 +75,17 @@ export class Scheduler {
       const result = this.#finish(session, call, hasErrorFields(call));
       return { ...result, resumed: this.#resumeAll() };
     }
-    const lockTimeout = connection.backend.wait?.timeouts.lock ?? 0;
-    session.blocked = { call, since: now, lockTimeout, order: ++this.#lastBlockOrder, hasWaitedAgain: false };
+    session.blocked = { call, sentAt: now, since: now, order: ++this.#lastBlockOrder, hasWaitedAgain: false };
     this.#listeners.addSender(session);
     // The deadlock check may have reordered a lock queue, which can end this wait too.
     const finishedCalls = this.#resumeAll();
-    const ownResult = finishedCalls.find((result) => result.session === session.id);
-    const resumed = finishedCalls.filter((result) => result !== ownResult);
-    if (ownResult) {
+    const ownResult = finishedCalls.findLast((result) => result.session === session.id);
+    const resumed = finishedCalls.filter((result) => result.session !== session.id);
+    if (ownResult && !session.blocked) {
       const { session: _id, ...result } = ownResult;
       return { ...result, resumed };
     }
-    const by = this.#findBlockers(connection);
-    return {
-      answer: { kind: 'blocked', by, ...(lockTimeout > 0 && { lockTimeout }) },
-      changes: [],
-      transaction,
-      resumed,
-    };
+    return { ...this.#describeWait(connection), resumed };
   }
 
   /** Raises `error` where the session's statement waits. If an EXCEPTION clause catches it, the statement goes on. */
@@ -182,7 +174,7 @@ export class Scheduler {
   #hasExpiringWait(): boolean {
     for (const { blocked, connection } of this.sessions.values()) {
       const wait = blocked && connection?.backend.wait;
-      if (wait && expiresBeforeCheck(wait.timeouts, this.context.now() - blocked.since)) return true;
+      if (wait && expiresBeforeCheck(wait.timeouts, this.context.now(), blocked)) return true;
     }
     return false;
   }
@@ -193,28 +185,46 @@ export class Scheduler {
     if (waiters.length < 2 || !waiters.some(({ connection }) => connection?.backend.wait?.isUnchecked)) return null;
     const waits = waiters.map((session) => {
       const { pid, wait } = present(session.connection, 'connection').backend;
-      const holders = this.context.admin.runInternal(`SELECT unnest(pg_blocking_pids(${pid}))`).rows.flat();
+      const holders = this.#findLockHolders(pid);
       const waitsFor = waiters.filter(({ connection }) => holders.includes(String(connection?.backend.pid)));
-      const { since } = present(session.blocked, 'call');
-      return { session, since, timeouts: present(wait, 'wait').timeouts, waitsFor };
+      const { sentAt, since } = present(session.blocked, 'call');
+      return { session, sentAt, since, timeouts: present(wait, 'wait').timeouts, waitsFor };
     });
     return chooseVictim(waits, this.context.now(), earlierVictims);
   }
 
-  /** The result is empty if the statement waits again. */
+  /** The result is empty if the statement waits again, unless that affects a lock timeout. */
   #resume(session: EmbeddedSession, error: WaitError | null): ResumedCall[] {
     const blocked = present(session.blocked, `waiting statement of ${session.name}`);
-    const { backend } = present(session.connection, 'connection');
-    if (backend.wait?.timeouts.lock !== blocked.lockTimeout && this.context.now() > blocked.since)
-      throw new EngineRefusal('timeout-order', [session.name]);
+    const connection = present(session.connection, 'connection');
+    const { backend } = connection;
+    const hasLockTimeout = () => (backend.wait?.timeouts.lock ?? 0) > 0;
+    const hadLockTimeout = hasLockTimeout();
+    const now = this.context.now();
+    // A signal also wakes a backend, which then continues the same wait.
+    const isSameWait =
+      !error && (hadLockTimeout || now > blocked.since) && this.#findLockHolders(backend.pid).length > 0;
     backend.skipsDeadlockCheck = this.#hasExpiringWait();
     backend.resume(error);
     if (backend.isWaiting) {
       blocked.hasWaitedAgain = true;
-      return [];
+      if (isSameWait) return [];
+      blocked.since = now;
+      return hadLockTimeout || hasLockTimeout() ? [{ session: session.id, ...this.#describeWait(connection) }] : [];
     }
     session.blocked = null;
     return [{ session: session.id, ...this.#finish(session, blocked.call, error === null) }];
+  }
+
+  #describeWait(connection: Connection): Omit<ResumedCall, 'session'> {
+    const lockTimeout = connection.backend.wait?.timeouts.lock ?? 0;
+    const by = this.#findBlockers(connection);
+    const transaction = transactionStates[connection.status];
+    return { answer: { kind: 'blocked', by, ...(lockTimeout > 0 && { lockTimeout }) }, changes: [], transaction };
+  }
+
+  #findLockHolders(pid: number): Row {
+    return this.context.admin.runInternal(`SELECT unnest(pg_blocking_pids(${pid}))`).rows.flat();
   }
 
   #findBlockers({ backend: { pid } }: Connection): string[] {

@@ -106,17 +106,28 @@ export class CallExecutor {
     }
     sent.blockOrder = ++this.#lastBlockOrder;
     sent.codeTimeout = await aborter.guard(readCodeTimeout(this.run, connectedSession));
+    sent.wait = { since: sent.sentAt, serverSince: sent.since };
+    return { ...this.#describeWait(connectedSession, sent), resumed: await this.#collectResumed() };
+  }
+
+  #describeWait({ waitsFor, connection }: ConnectedSession, sent: SentCall): CallResult {
     // An unknown timeout stops the run as soon as the clock moves.
     const lockTimeout = sent.codeTimeout === 'unknown' ? 1 : knownTimeouts(sent).lock;
-    const blockers = this.sessions.filter((other) => session.waitsFor.includes(other as ConnectedSession));
-    const names = [...new Set(blockers.map(({ name }) => name))];
-    const resumed = await this.#collectResumed();
-    return {
-      answer: { kind: 'blocked', by: names, ...(lockTimeout > 0 && { lockTimeout }) },
-      changes: [],
-      transaction: transactionStates[statusBefore],
-      resumed,
-    };
+    const blockers = this.#connectedSessions().filter((other) => waitsFor.includes(other));
+    const by = [...new Set(blockers.map(({ name }) => name))];
+    const transaction = transactionStates[connection.status];
+    return { answer: { kind: 'blocked', by, ...(lockTimeout > 0 && { lockTimeout }) }, changes: [], transaction };
+  }
+
+  /** Restarts the timers of the statements that now wait for another lock. Returns those with a lock timeout. */
+  #noteNewWaits(): ResumedStatement[] {
+    return this.#connectedSessions().flatMap((session) => {
+      const { sent } = session;
+      if (!sent || sent.hasEnded || sent.since === sent.wait.serverSince) return [];
+      sent.wait = { since: this.run.now(), serverSince: sent.since };
+      const result = this.#describeWait(session, sent);
+      return 'lockTimeout' in result.answer ? { session, ...result } : [];
+    });
   }
 
   async uncommitted(session: ServerSession): Promise<RowChange[]> {
@@ -176,7 +187,8 @@ export class CallExecutor {
       const waits = waiters.map((session) => {
         const sent = present(session.sent, 'statement');
         const waitsFor = waiters.filter((other) => session.waitsFor.includes(other));
-        return { session, since: sent.sentAt, timeouts: knownTimeouts(sent), waitsFor };
+        const since = sent.since === sent.wait.serverSince ? sent.wait.since : this.run.now();
+        return { session, sentAt: sent.sentAt, since, timeouts: knownTimeouts(sent), waitsFor };
       });
       const victim = chooseVictim(waits, this.run.now(), victims);
       if (!victim) return;
@@ -245,6 +257,7 @@ export class CallExecutor {
       reply: null,
       error: null,
       blockOrder: null,
+      wait: { since: timing.sentAt, serverSince: null },
       codeTimeout: null,
       injectedError: null,
       ...timing,
@@ -287,7 +300,7 @@ export class CallExecutor {
       resumed.push({ session, ...(await this.#finish(session as ConnectedSession, captured)) });
     }
     await this.#collectNotifications();
-    return resumed;
+    return [...resumed, ...this.#noteNewWaits()];
   }
 
   /** A commit signals the listeners before it replies, so one round trip brings each of them its notifications. */

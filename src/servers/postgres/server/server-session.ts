@@ -45,6 +45,8 @@ export interface SentCall extends SentStatement {
   /** The statement's position in the order of blocking; null if it has not blocked. */
   blockOrder: number | null;
   readonly sentAt: Instant;
+  /** The last wait that a call has seen: when it began on the virtual clock, and on the server's. */
+  wait: { readonly since: Instant; readonly serverSince: string | null };
   /** Those of the session before the call. */
   readonly timeouts: WaitTimeouts;
   /** The `lock_timeout` that the waiting code has set, if any. Only that of a function's SET clause can be known. */

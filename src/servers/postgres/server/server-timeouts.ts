@@ -43,7 +43,9 @@ export async function prepareTimeouts(
 }
 
 function hasExpiringWait(run: RunContext, sessions: readonly ConnectedSession[]): boolean {
-  return sessions.some(({ sent }) => sent && expiresBeforeCheck(knownTimeouts(sent), run.now() - sent.sentAt));
+  return sessions.some(
+    ({ sent }) => sent && expiresBeforeCheck(knownTimeouts(sent), run.now(), { ...sent, ...sent.wait }),
+  );
 }
 
 export function knownTimeouts({ timeouts, codeTimeout }: SentCall): SentCall['timeouts'] {

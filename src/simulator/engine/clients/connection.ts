@@ -145,6 +145,11 @@ export class Connection {
     this.lockWaits.addWaiter(this);
   }
 
+  restartLockTimer(now: Instant, lockTimeout: number | undefined): void {
+    this.#timeouts.waitingSince = now;
+    this.#timeouts.lockTimeout = lockTimeout;
+  }
+
   /** Records the result of the blocked statement. Returns a function that resumes the statement's sender. */
   release(resumed: ResumedStatement): () => Promise<void> {
     const backend = present(this.#backend, `backend of ${this.session.name}`);
@@ -207,10 +212,11 @@ export class Connection {
     this.lockWaits.addContinuation(blocked.onRelease(failureResult(failure)));
   }
 
-  async timeOut({ ends, failure, instant }: Timeout): Promise<void> {
+  async timeOut({ setting, ends, failure, instant }: Timeout): Promise<void> {
     if (ends === 'session') return this.kill(failure);
     // A statement that catches the error and waits again gets a new timer.
-    this.#timeouts.statementEnded(instant);
+    if (setting === 'statement_timeout') this.#timeouts.statementEnded(instant);
+    this.#timeouts.waitingSince = instant;
     this.lockWaits.addResumed(await this.session.cancel(failure.code, failure.message));
   }
 

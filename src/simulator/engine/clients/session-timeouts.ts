@@ -75,6 +75,8 @@ export class SessionTimeouts {
   #lastActivity: Instant = 0;
   /** The one that applies to the blocked statement, which a function may have set. */
   lockTimeout: number | undefined;
+  /** When the blocked statement began to wait for the current lock. */
+  waitingSince: Instant = 0;
 
   constructor(readonly session: Session) {}
 
@@ -84,6 +86,7 @@ export class SessionTimeouts {
     const executed = await send();
     const { answer, transaction } = executed;
     this.#lastActivity = now;
+    this.waitingSince = now;
     if (!this.#inTransaction) this.#transactionStart = now;
     this.#inTransaction = transaction !== 'none';
     if (!this.#inTransaction) this.#clear();
@@ -113,12 +116,17 @@ export class SessionTimeouts {
     for (const setting of timeoutSettings) {
       const limit = setting === 'lock_timeout' ? this.lockTimeout : this.#limits[setting];
       if (limit === undefined || inapplicableSettings.includes(setting)) continue;
-      const instant = (setting === 'transaction_timeout' ? this.#transactionStart : this.#lastActivity) + limit;
+      const instant = this.#startOf(setting) + limit;
       const { ends, code, message } = timeoutActions[setting];
       if (nextTimeout && nextTimeout.instant <= instant) continue;
       nextTimeout = { setting, instant, ends, failure: { code, constraint: null, position: null, message } };
     }
     return nextTimeout;
+  }
+
+  #startOf(setting: TimeoutSetting): Instant {
+    if (setting === 'transaction_timeout') return this.#transactionStart;
+    return setting === 'lock_timeout' ? this.waitingSince : this.#lastActivity;
   }
 
   #clear(): void {

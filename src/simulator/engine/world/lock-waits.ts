@@ -1,4 +1,5 @@
 import { present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
 import type { ResumedStatement, Session } from '../../../servers/postgres/database.js';
 
 /** A connection whose statement waits for a lock. */
@@ -6,6 +7,8 @@ export interface Waiter {
   readonly session: Session;
   /** Records the statement's result and returns the continuation of its sender. */
   release(resumed: ResumedStatement): () => Promise<void>;
+  /** The statement has begun to wait for another lock. */
+  restartLockTimer(now: Instant, lockTimeout: number | undefined): void;
 }
 
 /**
@@ -17,13 +20,19 @@ export class LockWaits {
   #resumed: ResumedStatement[] = [];
   #continuations: (() => Promise<void>)[] = [];
 
+  constructor(private readonly now: () => Instant) {}
+
   addWaiter(waiter: Waiter): void {
     this.#waiters.set(waiter.session, waiter);
   }
 
   /** Queues the statements that an operation has unblocked, until that operation is in the trace. */
   addResumed(resumed: readonly ResumedStatement[]): void {
-    this.#resumed.push(...resumed);
+    for (const statement of resumed) {
+      const { session, answer } = statement;
+      if (answer.kind === 'blocked') this.#waiters.get(session)?.restartLockTimer(this.now(), answer.lockTimeout);
+      else this.#resumed.push(statement);
+    }
   }
 
   /** Queues the continuation of a sender whose wait ended because its session was killed. */

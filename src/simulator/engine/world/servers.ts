@@ -46,7 +46,7 @@ export class Servers implements ProcessWorld {
   readonly broker: Broker;
   readonly network: Network;
   readonly inFlight = new InFlightMessages();
-  readonly lockWaits = new LockWaits();
+  readonly lockWaits = new LockWaits(() => this.now());
   readonly driverSessions: DriverSessions = new DriverSessions(this);
   readonly replication: Replication;
   readonly slots: Slots;

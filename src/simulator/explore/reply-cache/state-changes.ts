@@ -63,7 +63,8 @@ export function stateAfter(before: ServerState, query: Query, result: QueryResul
   const change = new StateChange(before, result);
   if (query.kind === 'close') change.close(query.session);
   else if (query.kind !== 'cancel') change.send(query, senderWrites);
-  for (const [index, resumed] of reply.resumed.entries()) change.resume(resumed, query, resumedWrites[index]);
+  for (const [index, resumed] of reply.resumed.entries())
+    if (resumed.answer.kind !== 'blocked') change.resume(resumed, query, resumedWrites[index]);
   const { rows, open, waiting } = change;
   const modeledState = { open, sessions: change.sessionsAfter(query), conflicts: change.conflictsAfter() };
   const counterUse = result.usesCounter ? JSON.stringify([query.text, query.parameters]) : '';

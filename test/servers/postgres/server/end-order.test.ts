@@ -25,6 +25,7 @@ function ended(name: string, blockOrder: number, ...written: readonly string[]):
     deadlockChecksBefore: 0,
     since: null,
     sentAt: 0,
+    wait: { since: 0, serverSince: null },
     timeouts: { lock: 0, statement: 0 },
     codeTimeout: null,
     injectedError: null,

@@ -13,6 +13,16 @@ const limit = (actor: string, value: string, kind = 'lock') => `${actor}: SET LO
 const cycle = (gap: string) => [`A: ${update(2)}`, `advance: ${gap}`, `B: ${update(1)}`];
 const call = ['B: SELECT f()', 'advance: 2h', 'A: COMMIT'];
 const timed = define(update(1), "SET lock_timeout = '1h'");
+/** B waits 2 s for row 1, and then for a lock that C holds. */
+const waitTwice = (setting: string, secondWait: string) => [
+  'C: SELECT pg_advisory_lock(75075)',
+  setting,
+  'B: SELECT pg_advisory_xact_lock(75075) FROM (SELECT FROM t WHERE id = 1 FOR UPDATE) locked',
+  'advance: 2s',
+  'A: COMMIT',
+  `advance: ${secondWait}`,
+  'C: SELECT pg_advisory_unlock(75075)',
+];
 const catching = (condition: string) => define(`${update(1)}; EXCEPTION WHEN ${condition} THEN NULL`);
 
 /** A holds row 1, and B holds row 2. A result is the errors of the run, or the reason why it was refused. */
@@ -64,7 +74,23 @@ const cases: [what: string, code: string, steps: string[], result: string, resul
     'a second wait has another timeout',
     timed,
     ['C: SELECT pg_advisory_lock(75075)', 'B: SELECT f(), pg_advisory_xact_lock(75075)', 'A: COMMIT', 'advance: 2h'],
-    'timeout-order',
+    '',
+    'server-timeout',
+  ],
+  ['each lock has its own timer', '', waitTwice(limit('B', '3s'), '2999ms'), ''],
+  ['the timer of the second lock expires', '', waitTwice(limit('B', '3s'), '3s'), 'B 55P03'],
+  ['a statement has one timer for all locks', '', waitTwice(limit('B', '3s', 'statement'), '1s'), 'B 57014'],
+  [
+    'a deadlock uses the timer of the second lock',
+    '',
+    ['C: BEGIN', ...waitTwice(limit('B', '2500ms'), '100ms').slice(0, -1), `C: ${update(2)}`],
+    'C 40P01',
+  ],
+  [
+    'a caught lock timeout does not restart the statement timeout',
+    define(`${update(1)}; EXCEPTION WHEN lock_not_available THEN ${update(1)}`),
+    [limit('B', '2s'), limit('B', '3s', 'statement'), ...call],
+    'B 57014',
     'server-timeout',
   ],
 ];

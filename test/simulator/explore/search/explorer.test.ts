@@ -257,6 +257,7 @@ describe('an exploration', () => {
     ['a cleanup', timed.inbox(['advance: 3h', timed.clean]), noFaults, true],
     ['an idle timeout', timed.inbox(['advance: 6s', 'advance: 6s'], timed.ignoredIdleTimeout), noFaults, false],
     ['a lock timeout', timed.lockWait(timed.takeOneOrGoOn, ['2s']), noFaults, true],
+    ['a lock timeout for each of two locks', timed.twoLockWaits, noFaults, false],
     ['a session timeout', timed.zombie(false, '1m'), noFaults, true],
     ['auto-commit', timed.autoCommit(['3s', '3s']), crash, true],
     ['retention', `${timed.retention('inbox', '1d', 'latest')}  - advance: 7d`, crash, true],
