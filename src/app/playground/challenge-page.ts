@@ -1,5 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import { findDeclared } from '../../common/model/instance-name.js';
+import { isJsonObject, jsonText, parseJson } from '../../common/model/json.js';
 import type { PageChallenge, PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../output/picture/picture.js';
 import type { Report } from '../../output/report/report.js';
@@ -80,10 +81,9 @@ function toOperationPosition({ step, actor, operation, nth }: Point): PageOperat
 
 function formatValues(value: string | null | undefined): string | null {
   if (!value) return null;
-  try {
-    const values = value.startsWith('{') ? Object.values(JSON.parse(value)) : [value];
-    return values.map((item) => (typeof item === 'string' ? item : JSON.stringify(item))).join(', ');
-  } catch {
-    return value;
-  }
+  const fields = parseJson(value);
+  if (!isJsonObject(fields)) return value;
+  return Object.values(fields)
+    .map((field) => String(jsonText(field)))
+    .join(', ');
 }

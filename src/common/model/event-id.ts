@@ -1,4 +1,4 @@
-import { getJsonField, isJsonObject, parseLossless, parseOrNull, withJsonField } from './json.js';
+import { getJsonField, isJsonNumber, isJsonObject, parseJson, stringifyJson, withJsonField } from './json.js';
 import { isWellFormedText, type NewRecord } from './record.js';
 
 /**
@@ -20,8 +20,8 @@ type RecordContent = Pick<NewRecord, 'key' | 'value' | 'headers'>;
  */
 export function extractEventId(record: RecordContent, paths?: EventIdPaths): string | null {
   for (const path of paths ?? [defaultEventIdPath]) {
-    const id = paths ? readPath(record, path) : getJsonField(parseOrNull(record.value), 'event_id');
-    if (typeof id === 'number' && paths) return String(id);
+    const id = paths ? readPath(record, path) : getJsonField(parseJson(record.value), 'event_id');
+    if (isJsonNumber(id) && paths) return String(id);
     if (typeof id === 'string' && isWellFormedText(id)) return id;
   }
   return null;
@@ -31,7 +31,7 @@ export function extractEventId(record: RecordContent, paths?: EventIdPaths): str
 export function withEventId<R extends RecordContent>(record: R, paths: EventIdPaths | undefined, id: string | null): R {
   const [part, name] = splitPath(paths?.[0] ?? defaultEventIdPath);
   if (part === 'key') return { ...record, key: id };
-  if (part === 'value') return { ...record, value: JSON.stringify(withJsonField(parseOrNull(record.value), name, id)) };
+  if (part === 'value') return { ...record, value: stringifyJson(withJsonField(parseJson(record.value), name, id)) };
   const headerIndex = record.headers.findLastIndex(([header]) => header === name);
   return {
     ...record,
@@ -46,7 +46,7 @@ const endsInPlainId = /\.(uu)?id$/i;
 /** Finds a location that appears to hold an event id, for use in a hint. Returns null if there is none. */
 export function guessEventIdPath(record: RecordContent): string | null {
   const headers = record.headers.map(([name]) => `header.${name}`);
-  const paths = [...listPaths(parseOrNull(record.value), 'value', maxGuessDepth), ...headers];
+  const paths = [...listPaths(parseJson(record.value), 'value', maxGuessDepth), ...headers];
   const findPath = (pattern: RegExp) => paths.find((path) => pattern.test(path) && eventIdPathPattern.test(path));
   return findPath(endsInEventId) ?? findPath(endsInPlainId) ?? null;
 }
@@ -55,7 +55,7 @@ function listPaths(value: unknown, prefix: string, depth: number): string[] {
   if (!isJsonObject(value) || depth === 0) return [];
   const members = Object.entries(value).map(([name, member]) => [`${prefix}.${name}`, member] as const);
   return [
-    ...members.flatMap(([path, member]) => (['string', 'number'].includes(typeof member) ? path : [])),
+    ...members.flatMap(([path, member]) => (typeof member === 'string' || isJsonNumber(member) ? path : [])),
     ...members.flatMap(([path, member]) => listPaths(member, path, depth - 1)),
   ];
 }
@@ -63,7 +63,7 @@ function listPaths(value: unknown, prefix: string, depth: number): string[] {
 function readPath({ key, value, headers }: RecordContent, path: string): unknown {
   const [part, name] = splitPath(path);
   if (part === 'key') return key;
-  if (part === 'value') return getJsonField(parseLossless(value ?? ''), name);
+  if (part === 'value') return getJsonField(parseJson(value), name);
   return headers.findLast(([header]) => header === name)?.[1];
 }
 

@@ -18,7 +18,7 @@ export function withJsonField(root: unknown, name: string, member: unknown): obj
 }
 
 export function isJsonObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof JsonNumber);
 }
 
 function propertyOf(value: unknown, name: string): unknown {
@@ -27,33 +27,52 @@ function propertyOf(value: unknown, name: string): unknown {
     : undefined;
 }
 
-const maxExactDigits = 15;
-const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+/** A JSON number that a double would change, such as a 64-bit id or `1.50`. `String()` gives its text. */
+export class JsonNumber {
+  readonly #text: string;
 
-/**
- * Parses JSON, keeping long numbers as text because JavaScript would round a 64-bit id. Returns undefined for invalid
- * JSON.
- */
-export function parseLossless(text: string): unknown {
-  const keepDigits = (token: string) =>
-    token.startsWith('"') || token.length <= maxExactDigits ? token : `"${token}"`;
+  constructor(text: string) {
+    this.#text = text;
+  }
+
+  toString(): string {
+    return this.#text;
+  }
+}
+
+export function isJsonNumber(value: unknown): value is number | JsonNumber {
+  return typeof value === 'number' || value instanceof JsonNumber;
+}
+
+/** This is only right for valid JSON. */
+const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d[\d.eE+-]*)/g;
+
+/** Parses a user's JSON, so that {@link stringifyJson} writes each number as it was. Returns undefined if it is invalid. */
+export function parseJson(text: string | null | undefined): unknown {
+  const numbers: (number | JsonNumber)[] = [];
+  const toIndex = (token: string, number?: string) => {
+    if (number === undefined) return token;
+    numbers.push(String(Number(number)) === number ? Number(number) : new JsonNumber(number));
+    return String(numbers.length - 1);
+  };
   try {
-    // The pattern is only right for valid JSON.
-    JSON.parse(text);
-    return JSON.parse(text.replace(stringOrNumber, keepDigits));
+    const rounded: unknown = JSON.parse(text ?? '');
+    const withIndexes = (text ?? '').replace(stringOrNumber, toIndex);
+    if (numbers.every((number) => typeof number === 'number')) return rounded;
+    return JSON.parse(withIndexes, (_, value: unknown) => (typeof value === 'number' ? numbers[value] : value));
   } catch {
     return undefined;
   }
 }
 
-/**
- * Parses JSON, or returns null if it is invalid. The parser's error is dropped because it differs between JavaScript
- * engines.
- */
-export function parseOrNull(value: string | null): unknown {
-  try {
-    return JSON.parse(value ?? '');
-  } catch {
-    return null;
-  }
+export function stringifyJson(value: unknown): string {
+  if (value instanceof JsonNumber) return String(value);
+  if (Array.isArray(value)) return `[${value.map(stringifyJson)}]`;
+  if (!isJsonObject(value)) return JSON.stringify(value);
+  return `{${Object.entries(value).map(([name, member]) => `${JSON.stringify(name)}:${stringifyJson(member)}`)}}`;
+}
+
+/** A string as it is, and any other value as JSON. Null and undefined are returned unchanged. */
+export function jsonText(value: unknown): string | null | undefined {
+  return value == null || typeof value === 'string' ? value : stringifyJson(value);
 }

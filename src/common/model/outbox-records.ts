@@ -2,7 +2,7 @@
 // unpublished records.
 
 import { type EventIdPaths, extractEventId, withEventId } from './event-id.js';
-import { isJsonObject } from './json.js';
+import { isJsonNumber, isJsonObject, parseJson, stringifyJson } from './json.js';
 import type { NewRecord } from './record.js';
 import type { SqlValue } from './sql.js';
 
@@ -24,7 +24,9 @@ export interface PublishOptions {
  */
 export function toRecords(row: OutboxRow, publishing: PublishOptions, newId?: () => string): NewRecord[] {
   const { records, eventId } = publishing;
-  const payload: unknown = JSON.parse(row.payload ?? 'null');
+  const text = row.payload ?? 'null';
+  // The second parser only throws the error.
+  const payload: unknown = parseJson(text) ?? JSON.parse(text);
   if (records === 'fan-out' && Array.isArray(payload))
     return payload.map((element) => toRecord(elementRow(row, element, eventId), element, publishing, newId));
   const record = toRecord(row, payload, publishing, newId);
@@ -42,7 +44,7 @@ function toRecord(
 ): NewRecord {
   const type = row.event_type == null ? {} : { event_type: row.event_type };
   const key = row.ticket_id ?? row.aggregate_id ?? null;
-  const value = JSON.stringify({ ...type, ...fieldsOf(payload) });
+  const value = stringifyJson({ ...type, ...fieldsOf(payload) });
   const id = newId ? newId() : (row.event_id ?? row.id ?? null);
   return withEventId<NewRecord>({ topic, partition: null, key, value, headers: [] }, eventId, id);
 }
@@ -51,9 +53,9 @@ function toRecord(
 function elementRow(row: OutboxRow, element: unknown, eventIdPaths: EventIdPaths | undefined): OutboxRow {
   const fields = fieldsOf(element);
   const overrides = ['event_id', 'ticket_id' in row ? 'ticket_id' : 'aggregate_id']
-    .filter((column) => ['string', 'number'].includes(typeof fields[column]))
+    .filter((column) => typeof fields[column] === 'string' || isJsonNumber(fields[column]))
     .map((column) => [column, String(fields[column])]);
-  const id = extractEventId({ key: null, value: JSON.stringify(fields), headers: [] }, eventIdPaths);
+  const id = extractEventId({ key: null, value: stringifyJson(fields), headers: [] }, eventIdPaths);
   return { ...row, ...Object.fromEntries(overrides), ...(id !== null && { event_id: id }) };
 }
 

@@ -4,7 +4,7 @@
 // `ReaperCommand`.
 
 import { createInterface } from 'node:readline';
-import { parseOrNull } from '../model/json.js';
+import { parseJson } from '../model/json.js';
 import {
   type JobReport,
   type ReaperCommand,
@@ -36,7 +36,7 @@ const job = config.job && startJob(config.job);
 try {
   for await (const line of createInterface(process.stdin)) {
     // The last line may be truncated.
-    const command = parseOrNull(line) as ReaperCommand | null;
+    const command = parseJson(line) as ReaperCommand | null | undefined;
     if (command && 'keep' in command)
       registered.set(command.keep.mark, { tree: new ProcessTree(command.keep), folder: command.folder });
     else if (command) registered.delete(command.forget);

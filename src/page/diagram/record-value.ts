@@ -1,3 +1,4 @@
+import { isJsonNumber, isJsonObject, parseJson, stringifyJson } from '../../common/model/json.js';
 import type { PictureRecord } from '../../output/picture/picture.js';
 import { shortenIds } from './short-id.js';
 
@@ -6,12 +7,8 @@ type Fields = Readonly<Record<string, unknown>>;
 const timestamp = /^\d{4}-\d\d-\d\d[ T]\d\d:/;
 
 function parseFields(value: string | null): Fields | null {
-  try {
-    const parsed: unknown = JSON.parse(value ?? '');
-    return typeof parsed === 'object' && !Array.isArray(parsed) ? (parsed as Fields | null) : null;
-  } catch {
-    return null;
-  }
+  const parsed = parseJson(value);
+  return isJsonObject(parsed) ? parsed : null;
 }
 
 /**
@@ -21,7 +18,7 @@ function parseFields(value: string | null): Fields | null {
 export function createValueSummarizer(values: Iterable<string | null>): (record: PictureRecord) => string {
   const parsedValues = [...values].map(parseFields).filter((fields) => fields !== null);
   const variesBetweenRecords = (name: string) =>
-    parsedValues.some((properties) => JSON.stringify(properties[name]) !== JSON.stringify(parsedValues[0]?.[name]));
+    parsedValues.some((properties) => stringifyJson(properties[name]) !== stringifyJson(parsedValues[0]?.[name]));
   return ({ value, event, key }) => {
     if (value === null) return 'tombstone';
     const fields = parseFields(value ?? '');
@@ -31,15 +28,15 @@ export function createValueSummarizer(values: Iterable<string | null>): (record:
       .sort(([one], [other]) => Number(variesBetweenRecords(other)) - Number(variesBetweenRecords(one)));
     // A word such as "paid" explains itself, but a number does not, unless it is an amount after a name.
     const texts = distinctiveFields.map(([name, field], index) =>
-      typeof field === 'string' || (name === 'amount' && typeof field === 'number' && index > 0)
+      typeof field === 'string' || (name === 'amount' && isJsonNumber(field) && index > 0)
         ? field
-        : `${name} ${JSON.stringify(field)}`,
+        : `${name} ${stringifyJson(field)}`,
     );
     return shortenIds(texts.join(', '));
   };
 }
 
-/** Formats JSON with one field per line. Works on the original text, because parsing would round large numbers. */
+/** Formats JSON with one field per line. */
 export function prettyPrintValue(value: string): string {
   if (!parseFields(value)) return value;
   const stringPunctuationOrSpace = /"(?:[^"\\]|\\.)*"|[{}[\],:]|\s+/g;

@@ -1,3 +1,4 @@
+import { parseJson } from '../../common/model/json.js';
 import type { Request } from '../programs/ports.js';
 import { constantPayload } from './grammar/values.js';
 import type { Scenario } from './scenario.js';
@@ -19,16 +20,8 @@ export function findFirstInput({ branches: [branch] }: Scenario): (FirstInput & 
       actor: step.actor,
       topic,
       key: constantPayload(key) ?? null,
-      value: parseObject(constantPayload(value)),
+      value: Object(parseJson(constantPayload(value))),
     };
   }
   return null;
-}
-
-function parseObject(text: string | null | undefined): Record<string, unknown> {
-  try {
-    return Object(JSON.parse(text ?? ''));
-  } catch {
-    return {};
-  }
 }

@@ -1,4 +1,4 @@
-import { isJsonObject, parseLossless } from '../../common/model/json.js';
+import { isJsonObject, parseJson } from '../../common/model/json.js';
 import type { Headers } from '../../common/model/record.js';
 import type { LocalText } from '../../common/model/text.js';
 import { otherFileProblems } from './texts.js';
@@ -19,7 +19,7 @@ export function parseRecordLines(text: string, maxRecords: number): RecordLine[]
   const records: RecordLine[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     if (line.trim() === '') continue;
-    const parsed = parseLossless(line);
+    const parsed = parseJson(line);
     if (parsed === undefined) return isJsonArray(text) ? otherFileProblems.array : otherFileProblems.notJson(index + 1);
     const record = isJsonObject(parsed) && isEnvelope(Object.keys(parsed)) ? fromEnvelope(line) : { value: line };
     if (!record) return otherFileProblems.envelope(index + 1);
@@ -34,7 +34,7 @@ export function parseRecordLines(text: string, maxRecords: number): RecordLine[]
  * batches.
  */
 export function isJsonArray(text: string): boolean {
-  return text.trimStart().startsWith('[') && Array.isArray(parseLossless(text));
+  return text.trimStart().startsWith('[') && Array.isArray(parseJson(text));
 }
 
 /** `$value` alongside unrelated keys does not indicate an envelope, because Json.NET writes it next to `$type`. */

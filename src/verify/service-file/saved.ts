@@ -1,6 +1,7 @@
 // Saved values: parts of a reply that later inputs use.
 
 import { present } from '../../common/base/assert.js';
+import { isJsonNumber, parseJson } from '../../common/model/json.js';
 import { parseTemplate } from '../../common/yaml/template.js';
 import type { HttpInput, SavedPart, SendInput, Template } from './service.js';
 
@@ -12,12 +13,9 @@ export interface SavedValue {
 
 export type SavedValues = ReadonlyMap<string, SavedValue>;
 
-const jsonStringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 /** The scheme and host of a URL, and the slash that starts its path. Both are optional. */
 const originAndSlash = /^(?:https?:\/\/[^/]*)?\/?/;
 const spacesAndNonAscii = /[^!-~]+/g;
-/** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
-const numberMark = '\u0000#';
 
 /**
  * Extracts a value to save from a reply. Returns null if it is missing, or is an object, an array, null or an empty
@@ -31,26 +29,14 @@ export function extractSavedValue(
   const [source, ...path] = from.split('.');
   let value: unknown = body.trim();
   if (source === 'header') value = [headers[path.join('.').toLowerCase()]].flat()[0];
-  if (source === 'json') value = path.reduce(getMember, parseKeepingNumbers(body));
-  if (typeof value === 'boolean') return { text: String(value), isString: false };
-  if (typeof value !== 'string' || value === '') return null;
-  const isNumber = source === 'json' && value.startsWith(numberMark);
-  return { text: isNumber ? value.slice(numberMark.length) : value, isString: !isNumber };
+  if (source === 'json') value = path.reduce(getMember, parseJson(body));
+  if (typeof value === 'boolean' || isJsonNumber(value)) return { text: String(value), isString: false };
+  return typeof value === 'string' && value !== '' ? { text: value, isString: true } : null;
 }
 
 function getMember(value: unknown, name: string): unknown {
-  return typeof value === 'object' && value !== null && Object.hasOwn(value, name) ? Reflect.get(value, name) : null;
-}
-
-function parseKeepingNumbers(text: string): unknown {
-  try {
-    // Throws for invalid JSON, which quoting the numbers could make valid.
-    JSON.parse(text);
-    const mark = (token: string) => (token.startsWith('"') ? token : JSON.stringify(numberMark + token));
-    return JSON.parse(text.replace(jsonStringOrNumber, mark));
-  } catch {
-    return null;
-  }
+  // The `length` of an array is not a member.
+  return typeof value === 'object' && value !== null ? new Map(Object.entries(value)).get(name) : null;
 }
 
 /** Fills in the templates of a record or request, escaping each value for its context. */

@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import { parseDuration } from '../../common/base/time.js';
-import { parseLossless } from '../../common/model/json.js';
+import { parseJson } from '../../common/model/json.js';
 import {
   isRestOfText,
   type Located,
@@ -66,7 +66,7 @@ export function dataRules(root: 'saved' | 'stubs') {
     read: (node, reader) => {
       if (!isScalar(node)) return asJson(node, reader);
       const located = data.read(node, reader);
-      return located && parseLossless(located.value) === undefined ? reader.wrongType(node, expected.json) : located;
+      return located && parseJson(located.value) === undefined ? reader.wrongType(node, expected.json) : located;
     },
   };
   return { data, dataOrNull, payload, json };

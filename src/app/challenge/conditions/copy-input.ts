@@ -1,3 +1,4 @@
+import { parseJson, stringifyJson } from '../../../common/model/json.js';
 import { numberPlaceholder } from '../../../simulator/scenario/challenge.js';
 import type { FirstInput } from '../../../simulator/scenario/first-input.js';
 import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
@@ -15,9 +16,12 @@ export function copyInput(input: FirstInput, fields: Readonly<Record<string, str
   };
   if ('request' in input) return { run: input.actor, request: copyFields(input.request, (literal) => ({ literal })) };
   const { actor, topic, key, value } = input;
-  const copy = copyFields(value, Number);
+  const copy = copyFields(value, parseJson);
   const keyField = Object.keys(fields).find((name) => String(value[name]) === key);
-  const record = { topic, ...(key !== null && { key: keyField ? String(copy[keyField]) : key }), value: copy };
+  // In a mapping, a number such as `1.50` would become a string.
+  const json = stringifyJson(copy);
+  const copiedValue = json === JSON.stringify(copy) ? copy : json;
+  const record = { topic, ...(key !== null && { key: keyField ? String(copy[keyField]) : key }), value: copiedValue };
   const escapedRecord = JSON.stringify(record).replaceAll('${', () => '$${');
   return { yaml: `${actor}: { produce: ${escapedRecord} }` };
 }

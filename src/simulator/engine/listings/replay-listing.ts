@@ -1,7 +1,7 @@
 // A listing cannot lie: the interpreter of inline code runs it on the recorded replies, and it must send what really ran.
 
 import { present } from '../../../common/base/assert.js';
-import { parseOrNull } from '../../../common/model/json.js';
+import { parseJson } from '../../../common/model/json.js';
 import type { Operation } from '../../../common/model/names.js';
 import { type NewRecord, recordName } from '../../../common/model/record.js';
 import { type ConsumedRecord, SqlError } from '../../programs/ports.js';
@@ -176,7 +176,7 @@ function createEmptyKeys(code: Code): Values {
 }
 
 function readFields(json: string | null): Map<string, string | null> {
-  return new Map(Object.entries(Object(parseOrNull(json))).map(([name, value]) => [name, fromJson(value).text]));
+  return new Map(Object.entries(Object(parseJson(json))).map(([name, value]) => [name, fromJson(value).text]));
 }
 
 function isSameEffect(effect: string, key: string | undefined, { name, subject, result }: OperationDone): boolean {

@@ -3,6 +3,7 @@ import type { SqlOperation } from '../../../common/model/names.js';
 import { closesSession, type SentSql, type SqlValue, textOffset } from '../../../common/model/sql.js';
 import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
 import type { TypedStatement } from '../../programs/ports.js';
+import { fitIntegers } from '../../programs/written/parameters.js';
 import type { Connection } from '../clients/connection.js';
 import type { DriverSessions } from '../external-handler/driver-sessions.js';
 import type { Replication } from '../world/replication.js';
@@ -30,6 +31,8 @@ export interface SqlRequest {
   /** The scenario's text, with its expressions; null for a program's statement. */
   readonly source: string | null;
   readonly typed?: TypedStatement | undefined;
+  /** For an actor's statement; see {@link fitIntegers}. */
+  readonly integers?: readonly SqlValue[];
 }
 
 /** BEGIN, COMMIT or ROLLBACK as a program sends them. */
@@ -93,10 +96,13 @@ export class SqlCall implements ServerCall {
     return this.handleAnswer(executed);
   }
 
-  protected execute(): Promise<SessionResult> {
+  protected async execute(): Promise<SessionResult> {
     const { connection } = this;
-    const { statement, parameters, typed } = this.request;
-    const sent = typed ?? { text: statement, parameters };
+    const { statement, parameters, typed, integers = [] } = this.request;
+    const sent = typed ?? {
+      text: statement,
+      parameters: await fitIntegers(statement, parameters, integers, connection.database.describe),
+    };
     this.world.recorder.onStatement({ session: this.session, text: statement, parameters });
     return connection.execute(
       statement,

@@ -1,5 +1,6 @@
 import { present } from '../../../common/base/assert.js';
-import { getJsonField, parseLossless } from '../../../common/model/json.js';
+import { getJsonField, isJsonNumber, jsonText, parseJson } from '../../../common/model/json.js';
+import { toIntegerText } from '../../../common/model/number.js';
 import type { LogRecord, NewRecord } from '../../../common/model/record.js';
 import type { Row } from '../../../common/model/sql.js';
 import {
@@ -136,9 +137,9 @@ export interface Scope {
 
 /**
  * Who receives an evaluated value. PostgreSQL needs the real transaction ids and OIDs; everything else gets the
- * renumbered ones.
+ * renumbered ones. `integer` gets the JSON number `10.0` as `10`.
  */
-type Recipient = 'other' | 'postgres';
+type Recipient = 'other' | 'postgres' | 'integer';
 
 /** @throws NoValue */
 export function evaluate(template: ValueTemplate, scope: Scope, recipient: Recipient = 'other'): string | null {
@@ -160,7 +161,7 @@ const integerPattern = /^-?\d{1,15}$/;
 
 /** @throws NoValue if the value is missing or not an integer. */
 export function evaluateNumber(template: Template, scope: Scope): number {
-  const value = evaluate(template, scope);
+  const value = evaluate(template, scope, 'integer');
   if (value !== null && integerPattern.test(value)) return Number(value);
   throw new NoValue(template.map((part) => (typeof part === 'string' ? part : referenceText(part))).join(''));
 }
@@ -260,7 +261,7 @@ function selectScalar(
     }
     case 'records': {
       const [record, ...others] = value.records;
-      return record && others.length === 0 ? readRecordPart(record, path, scope) : undefined;
+      return record && others.length === 0 ? readRecordPart(record, path, scope, recipient) : undefined;
     }
     case 'queued':
       return undefined;
@@ -274,8 +275,9 @@ function readRecordPart(
   record: LogRecord,
   [part = '', ...rest]: readonly string[],
   scope: Scope,
+  recipient: Recipient,
 ): string | null | undefined {
-  if (part === 'value' && rest.length > 0) return memberText(record.value, rest);
+  if (part === 'value' && rest.length > 0) return memberText(record.value, rest, recipient);
   if (part === 'headers') return lastHeader(record.headers, rest.join('.'));
   if (rest.length > 0) return undefined;
   switch (part) {
@@ -297,21 +299,8 @@ function readRecordPart(
   }
 }
 
-function memberText(value: string | null, path: readonly string[]): string | null | undefined {
-  let member: unknown;
-  try {
-    member = value === null ? undefined : JSON.parse(value);
-  } catch {
-    return undefined;
-  }
-  for (const name of path) {
-    if (typeof member !== 'object' || member === null || !Object.hasOwn(member, name)) return undefined;
-    member = (member as Readonly<Record<string, unknown>>)[name];
-  }
-  if (member === undefined) return undefined;
-  if (member === null) return null;
-  // JSON.parse rounds a 64-bit id, so parse the value again without losing digits.
-  if (Number.isInteger(member) && !Number.isSafeInteger(member))
-    return String(path.reduce(getJsonField, parseLossless(value ?? '')));
-  return typeof member === 'string' ? member : JSON.stringify(member);
+function memberText(value: string | null, path: readonly string[], recipient: Recipient): string | null | undefined {
+  const member = path.reduce(getJsonField, parseJson(value));
+  const integer = recipient === 'integer' && isJsonNumber(member) ? toIntegerText(String(member)) : null;
+  return integer ?? jsonText(member);
 }

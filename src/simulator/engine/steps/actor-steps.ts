@@ -37,11 +37,16 @@ type Requests = Iterable<ActorRequest | null>;
 /** One function per step type in `ACTOR_STEPS`. With `each`, it runs once per row or record. */
 const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, context: Context) => Requests } = {
   *sql({ statement, session, operation }, { world, incarnation, scope, remember }) {
+    const tracedParameters = statement.parameters.map((parameter) => evaluate(parameter, scope));
     const request: SqlRequest = {
       name: operation,
       statement: statement.text,
       parameters: statement.parameters.map((parameter) => evaluate(parameter, scope, 'postgres')),
-      tracedParameters: statement.parameters.map((parameter) => evaluate(parameter, scope)),
+      tracedParameters,
+      integers: statement.parameters.map((parameter, index) => {
+        const integer = evaluate(parameter, scope, 'integer');
+        return integer === tracedParameters[index] ? null : integer;
+      }),
       source: statement.source,
     };
     yield {

@@ -1,6 +1,6 @@
-import { getJsonField, parseLossless } from '../../../common/model/json.js';
+import { getJsonField, jsonText, parseJson } from '../../../common/model/json.js';
 import type { SqlValue } from '../../../common/model/sql.js';
-import { parseExactJson, printExactJson } from '../../trace/values/json.js';
+import { printCanonicalJson } from '../../trace/values/json.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { TableRef } from './spec.js';
 
@@ -42,16 +42,11 @@ export function parseFields(value: string | null): FieldReader {
 }
 
 function createReader(text: string): FieldReader {
-  const root = parseLossless(text);
-  let exactRoot: unknown;
-  const reader: FieldReader = (name) => {
-    const field = getJsonField(root, name);
-    return field == null || typeof field === 'string' ? field : JSON.stringify(field);
-  };
+  const root = parseJson(text);
+  const reader: FieldReader = (name) => jsonText(getJsonField(root, name));
   reader.json = (name) => {
-    exactRoot ??= parseExactJson(text);
-    const field = getJsonField(exactRoot, name);
-    return field === undefined ? undefined : printExactJson(field);
+    const field = getJsonField(root, name);
+    return field === undefined ? undefined : printCanonicalJson(field);
   };
   return reader;
 }

@@ -1,4 +1,4 @@
-import { isJsonObject, parseOrNull } from '../../../common/model/json.js';
+import { isJsonObject, parseJson } from '../../../common/model/json.js';
 import { isWellFormedText } from '../../../common/model/record.js';
 import type { SqlClient } from '../ports.js';
 
@@ -47,7 +47,7 @@ export function sqlHistoryRepository(sql: SqlClient): HistoryRepository {
  * @throws Error if it is not a valid event.
  */
 export function decodeHistoryEvent(value: string | null, eventId?: string): HistoryEvent {
-  const payload = parseOrNull(value);
+  const payload = parseJson(value);
   if (!isJsonObject(payload)) throw new Error('the value is not a JSON object');
   const field = (name: string): string => {
     const fieldValue = payload[name];

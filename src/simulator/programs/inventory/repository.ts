@@ -1,4 +1,4 @@
-import { isJsonObject, parseOrNull } from '../../../common/model/json.js';
+import { isJsonNumber, isJsonObject, parseJson } from '../../../common/model/json.js';
 import { isWellFormedText } from '../../../common/model/record.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import type { SqlClient } from '../ports.js';
@@ -57,12 +57,13 @@ export function sqlInventoryRepository(sql: SqlClient): InventoryRepository {
 
 /** Parses a record's JSON value. @throws Error if it is not a valid event. */
 export function decodeOrderPlaced(eventId: string, value: string | null): OrderPlaced {
-  const payload = parseOrNull(value);
+  const payload = parseJson(value);
   if (!isJsonObject(payload)) throw new Error('the value is not a JSON object');
-  const { product_id: productId, quantity } = payload;
+  const productId = payload.product_id;
+  const quantity = isJsonNumber(payload.quantity) ? Number(payload.quantity) : 0;
   if (typeof productId !== 'string' || !isWellFormedText(productId))
     throw new Error('the value has no text "product_id"');
-  if (typeof quantity !== 'number' || !Number.isSafeInteger(quantity) || quantity < 1) {
+  if (!Number.isSafeInteger(quantity) || quantity < 1) {
     throw new Error('the value has no whole number "quantity" above 0');
   }
   return { eventId, productId, quantity };

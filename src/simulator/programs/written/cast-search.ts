@@ -3,32 +3,58 @@
 import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
 import type { Describer, Description } from '../../../servers/postgres/database.js';
 import { applyCasts, type BoundStatement, type Casts } from './parameters.js';
-import { listTypes } from './values.js';
+import { listTypes, numberTypes } from './values.js';
 
 /** The errors that a parameter's type can cause: indeterminate, ambiguous, undefined, mismatched or not coercible. */
 const typeErrorCodes = ['42P18', '42P08', '42725', '42883', '42804', '42809', '42846', '42704'];
-const numberTypes = ['smallint', 'integer', 'bigint', 'numeric', 'real', 'double precision'];
 /** Bounds the search for a statement that no casts can fix. */
 const maxAttempts = 1000;
 const maxCachedSearches = 1000;
 
+const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?$/i;
+const smallIntegerPattern = /^-?\d{1,9}$/;
+/** These match the text before and after a parameter, as in `0 < $1` and `$1 BETWEEN 1 AND 5`. */
+const constantBeforePattern = /(?<![\w$])\d+\s*(?:[<>!]?=|<>?|>)\s*$/;
+const constantAfterPattern = /^\s*(?:[<>!]?=|<>?|>|(?:not\s+)?(?:between|in\s*\())\s*-?\d/i;
+
 const cachedCasts = new WeakMap<Describer, Map<string, Casts>>();
 
-/** Returns no casts for a statement that PostgreSQL accepts as it is. */
+/** All that the search knows about a value. */
+interface ValueTraits {
+  /** Its own type, and then the alternatives. Empty if the code casts it. */
+  readonly types: readonly string[];
+  /** True also for NULL, and for a string such as "1.50". */
+  readonly fitsNumeric: boolean;
+}
+
+/** Returns the casts with which PostgreSQL accepts the statement, and compares its numbers as numbers. */
 export async function findCasts(statement: BoundStatement, describe: Describer): Promise<Casts> {
   if (statement.parameters.length === 0) return [];
-  const description = await describe(statement.text);
-  if (description.kind !== 'error' || !typeErrorCodes.includes(description.failure.code)) return [];
-  const types: string[][] = [];
-  for (const { value, end } of statement.parameters)
-    types.push(statement.text.startsWith('::', end) ? [] : await listTypes(value, describe));
+  if (!mayNeedCasts(statement, await describe(statement.text))) return [];
+  const traits: ValueTraits[] = [];
+  for (const { value, end } of statement.parameters) {
+    const types = statement.text.startsWith('::', end) ? [] : await listTypes(value, describe);
+    traits.push({ types, fitsNumeric: value.text === null || numberPattern.test(value.text) });
+  }
   const cache = cachedCasts.get(describe) ?? new Map<string, Casts>();
-  const key = JSON.stringify([statement.text, types]);
-  const casts = cache.get(key) ?? (await new CastSearch(statement, types, describe).run());
+  const key = JSON.stringify([statement.text, traits]);
+  const casts = cache.get(key) ?? (await new CastSearch(statement, traits, describe).run());
   if (cache.size > maxCachedSearches) cache.clear();
   cachedCasts.set(describe, cache.set(key, casts));
   return casts;
 }
+
+/** A shortcut: most statements are accepted, and have no number that is read as text or may not fit an integer. */
+function mayNeedCasts({ parameters }: BoundStatement, description: Description): boolean {
+  if (description.kind !== 'done')
+    return description.kind === 'error' && typeErrorCodes.includes(description.failure.code);
+  return parameters.some(({ value: { kind, text } }, index) => {
+    if (kind === 'string' || text === null || !numberPattern.test(text)) return false;
+    return description.parameterTypes[index] === 'text' || !smallIntegerPattern.test(text);
+  });
+}
+
+type ParsedStatement = Description & { readonly kind: 'done' };
 
 interface FailedAttempt {
   readonly casts: Casts;
@@ -42,20 +68,78 @@ class CastSearch {
 
   constructor(
     private readonly statement: BoundStatement,
-    /** For each parameter: its own type, and then the alternatives. */
-    private readonly types: readonly (readonly string[])[],
+    private readonly traits: readonly ValueTraits[],
     private readonly describer: Describer,
   ) {}
 
   async run(): Promise<Casts> {
-    let casts = await this.#resolveErrors(this.types.map(() => null));
+    const casts = await this.#resolveErrors(this.traits.map(() => null));
     if (!casts) return this.#selectFailedAttempt()?.casts ?? [];
-    for (const [index, [type = 'text']] of this.types.entries()) {
+    return this.#castNumbers(casts.some(Boolean) ? await this.#correctGuesses(casts) : casts);
+  }
+
+  async #correctGuesses(resolvingCasts: Casts): Promise<Casts> {
+    let casts = resolvingCasts;
+    for (const [index, { types }] of this.traits.entries()) {
+      const [type = 'text'] = types;
       // Like a quoted constant, a string takes whichever type PostgreSQL infers.
       if (casts[index] || type === 'text') continue;
       if (await this.#isGuessedWrongly(casts, index, type)) casts = casts.with(index, type);
     }
     return casts;
+  }
+
+  /** PostgreSQL compares `:a > :b` as text, and `:a > 0` as integers. */
+  async #castNumbers(earlierCasts: Casts): Promise<Casts> {
+    const { text, parameters } = this.statement;
+    let casts = earlierCasts;
+    const rejected: number[] = [];
+    for (const [index, { start, end }] of parameters.entries()) {
+      const [type = 'text'] = this.traits[index]?.types ?? [];
+      const current = await this.#describe(casts);
+      if (casts[index] || !numberTypes.includes(type) || current.kind !== 'done') continue;
+      const inferredType = current.parameterTypes[index] ?? '';
+      if (inferredType === 'text') {
+        const numericCasts = await this.#castToNumeric(casts, [index]);
+        if (!numericCasts) rejected.push(index);
+        casts = numericCasts ?? casts;
+      } else if (
+        ['integer', 'bigint'].includes(inferredType) &&
+        numberTypes.indexOf(type) > numberTypes.indexOf(inferredType)
+      ) {
+        const facesConstant =
+          constantBeforePattern.test(text.slice(0, start)) || constantAfterPattern.test(text.slice(end));
+        if (facesConstant && (await this.#describe(casts.with(index, type))).kind === 'done')
+          casts = casts.with(index, type);
+      }
+    }
+    // Numbers that meet as the columns of a subquery need their casts together.
+    const pairs = rejected.flatMap((one, position) => rejected.slice(position + 1).map((other) => [one, other]));
+    for (const group of [rejected, ...pairs]) casts = (await this.#castToNumeric(casts, group)) ?? casts;
+    return casts;
+  }
+
+  /** Returns null if the parameters must stay text, and `casts` if their type makes no difference. */
+  async #castToNumeric(casts: Casts, indexes: readonly number[]): Promise<Casts | null> {
+    const castTo = (type: string) => casts.map((cast, index) => (indexes.includes(index) ? type : cast));
+    const current = await this.#describe(casts);
+    const withCasts = await this.#describe(castTo('numeric'));
+    if (current.kind !== 'done' || withCasts.kind !== 'done' || this.#breaksString(current, withCasts)) return null;
+    // A comparison accepts any type. In `:doc ->> :id`, a number would select another operator.
+    if ((await this.#describe(castTo('date'))).kind !== 'done') return null;
+    const parameterTypes = current.parameterTypes.map((type, index) => (indexes.includes(index) ? 'numeric' : type));
+    const hasEffect =
+      indexes.length > 1 || JSON.stringify(withCasts) !== JSON.stringify({ ...current, parameterTypes });
+    return hasEffect ? castTo('numeric') : casts;
+  }
+
+  /** Whether a cast of a number gives its type to a value that may not fit it, as in `:amount = :name`. */
+  #breaksString(before: ParsedStatement, after: ParsedStatement): boolean {
+    return this.traits.some(({ types: [ownType = 'text'], fitsNumeric }, index) => {
+      const type = after.parameterTypes[index];
+      if (type === before.parameterTypes[index] || numberTypes.includes(ownType)) return false;
+      return !fitsNumeric || type !== 'numeric';
+    });
   }
 
   async #describe(casts: Casts): Promise<Description> {
@@ -103,7 +187,7 @@ class CastSearch {
     const others: Casts[] = [];
     for (const index of suspects) {
       if (casts[index]) continue;
-      for (const [rank, type] of (this.types[index] ?? []).entries()) {
+      for (const [rank, type] of (this.traits[index]?.types ?? []).entries()) {
         const group = rank === 0 && type !== 'text' ? preferred : others;
         group.push(casts.with(index, type));
       }
@@ -137,7 +221,8 @@ class CastSearch {
     if (inferredType === 'text') {
       // The target may be a text column, where a cast would reformat any value but a number.
       const withoutEffect = { ...current, parameterTypes: current.parameterTypes.with(index, type) };
-      return numberTypes.includes(type) || JSON.stringify(withCast) !== JSON.stringify(withoutEffect);
+      if (numberTypes.includes(type)) return !this.#breaksString(current, withCast);
+      return JSON.stringify(withCast) !== JSON.stringify(withoutEffect);
     }
     const withOtherCasts = await this.#describe(casts.map((cast) => (cast === inferredType ? type : cast)));
     return withOtherCasts.kind !== 'done' || withOtherCasts.parameterTypes[index] !== inferredType;

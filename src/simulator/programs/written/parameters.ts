@@ -1,6 +1,7 @@
 // Converts between a statement in the code, with `:name`, and the text that PostgreSQL gets, with `$1`.
 
-import type { SqlFailure } from '../../../common/model/sql.js';
+import type { SqlFailure, SqlValue } from '../../../common/model/sql.js';
+import type { Describer } from '../../../servers/postgres/database.js';
 import type { Span } from '../../../servers/postgres/sql/lexer.js';
 import { applyEdits, type RewrittenSql } from '../../../servers/postgres/sql/rewritten-sql.js';
 import type { SqlInstruction } from './code.js';
@@ -60,6 +61,24 @@ export function applyCasts({ text, parameters }: BoundStatement, casts: Casts): 
     casts[index] ? { start, end, text: `($${index + 1}::${casts[index]})` } : [],
   );
   return applyEdits(text, edits);
+}
+
+/** `integers` has `10` for a number such as `10.0`, and otherwise null. It is sent where the type allows no fraction. */
+export async function fitIntegers(
+  text: string,
+  parameters: readonly SqlValue[],
+  integers: readonly SqlValue[],
+  describe: Describer,
+): Promise<readonly SqlValue[]> {
+  let fitted = parameters;
+  for (const [index, integer] of integers.entries()) {
+    if (integer === null) continue;
+    const description = await describe(text);
+    const type = description.kind === 'done' ? description.parameterTypes[index] : undefined;
+    // A list of the integer types would miss the domains.
+    if (type && (await describe(`SELECT '1.0'::${type}`)).kind === 'error') fitted = fitted.with(index, integer);
+  }
+  return fitted;
 }
 
 /** Replaces `$1` with its `:name` in an error about the statement's text. Other errors may quote the user's data. */

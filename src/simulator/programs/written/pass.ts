@@ -2,9 +2,10 @@
 
 import { limits } from '../../../common/base/limits.js';
 import { withEventId } from '../../../common/model/event-id.js';
+import { toIntegerText } from '../../../common/model/number.js';
 import type { NewRecord } from '../../../common/model/record.js';
 import { type Response, toJson } from '../../../common/model/response.js';
-import type { SqlResult } from '../../../common/model/sql.js';
+import type { SqlResult, SqlValue } from '../../../common/model/sql.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
 import { type ConsumedRecord, EffectError, KafkaError, type Ports, SqlError } from '../ports.js';
 import { findCasts } from './cast-search.js';
@@ -17,8 +18,8 @@ import {
   setsRows,
 } from './code.js';
 import { addNullColumns } from './null-columns.js';
-import { applyCasts, type BoundStatement, bindValues, nameParameters } from './parameters.js';
-import { findRowId, fromRow, toParameter, toTexts, type Values } from './values.js';
+import { applyCasts, type BoundStatement, bindValues, fitIntegers, nameParameters } from './parameters.js';
+import { findRowId, fromRow, toInteger, toParameter, toTexts, type Values } from './values.js';
 
 const nullValueNotAllowed = '22004';
 const uniqueViolation = '23505';
@@ -257,6 +258,15 @@ export class CodeExecution {
     return bindValues(instruction, await addNullColumns(values, earlierInstructions, describe));
   }
 
+  async #listParameters(statement: BoundStatement, text: string): Promise<readonly SqlValue[]> {
+    const { describe } = this.ports.sql;
+    const parameters = statement.parameters.map(({ value }) => toParameter(value));
+    if (!describe || parameters.every((parameter) => toIntegerText(parameter) === null)) return parameters;
+    const integers: SqlValue[] = [];
+    for (const { value } of statement.parameters) integers.push(await toInteger(value, describe));
+    return fitIntegers(text, parameters, integers, describe);
+  }
+
   async #query(instruction: SqlInstruction, row: Values | null): Promise<void> {
     const { sql } = this.ports;
     const statement = await this.#bind(instruction, this.#knownValues(row));
@@ -268,7 +278,7 @@ export class CodeExecution {
     );
     const result = await sql.query('sql', statement.text, values, {
       text,
-      parameters: statement.parameters.map(({ value }) => toParameter(value)),
+      parameters: await this.#listParameters(statement, text),
       restoreFailure: (failure) => nameParameters(restorePosition(failure), instruction, statement),
     });
     if (!setsRows(instruction)) return;

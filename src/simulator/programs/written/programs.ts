@@ -1,6 +1,7 @@
 // Programs whose code is written in the scenario. They react to replies just as the built-in programs do.
 
 import { present } from '../../../common/base/assert.js';
+import { parseJson } from '../../../common/model/json.js';
 import type { Response } from '../../../common/model/response.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { OptionValues } from '../option.js';
@@ -59,12 +60,7 @@ async function handleRecord(ports: Ports, code: Code, memory: Memory): Promise<W
 }
 
 export function recordFields({ value, key, partition, offset }: ConsumedRecord): Values {
-  let members: [string, unknown][] = [];
-  try {
-    members = Object.entries(Object(JSON.parse(value ?? '')));
-  } catch {
-    // The value is not JSON, so only its raw text is available.
-  }
+  const members = Object.entries(Object(parseJson(value)));
   const fields = [...Object.entries({ value, key, partition, offset }), ...members];
   return Object.fromEntries(fields.map(([name, field]) => [name.toLowerCase(), fromJson(field)]));
 }

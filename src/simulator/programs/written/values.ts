@@ -1,5 +1,7 @@
 // The values of `:name` parameters, and the types that they can take if PostgreSQL infers none.
 
+import { stringifyJson } from '../../../common/model/json.js';
+import { toIntegerText } from '../../../common/model/number.js';
 import type { Row, SqlResult, SqlValue } from '../../../common/model/sql.js';
 import type { Describer } from '../../../servers/postgres/database.js';
 import type { Request } from '../ports.js';
@@ -21,7 +23,7 @@ export type Values = Readonly<Record<string, Value>>;
 
 export function fromJson(value: unknown): Value {
   if (value === null || typeof value === 'string') return { kind: 'string', text: value };
-  return { kind: 'json', text: JSON.stringify(value) };
+  return { kind: 'json', text: stringifyJson(value) };
 }
 
 export function fromRequest(request: Request): Values {
@@ -44,6 +46,16 @@ export function fromRow(statement: string, columns: SqlResult['columns'], row: R
 /** The value to send to PostgreSQL, which knows a transaction id only by its real number. */
 export function toParameter(value: Value): SqlValue {
   return value.kind === 'column' ? value.rawText : value.text;
+}
+
+export const numberTypes = ['smallint', 'integer', 'bigint', 'numeric', 'real', 'double precision'];
+
+/** The integer that a number such as `10.0` equals; null for any other value. */
+export async function toInteger(value: Value, describe: Describer): Promise<SqlValue> {
+  const integer = toIntegerText(value.text);
+  if (integer === null) return null;
+  const [type = 'text'] = await listTypes(value, describe);
+  return numberTypes.includes(type) ? integer : null;
 }
 
 export function findRowId(values: Values): string | null {
@@ -69,8 +81,9 @@ const jsonContainerPattern = /^[[{]/;
 function listJsonTypes(text: string): string[] {
   if (text === 'true' || text === 'false') return ['boolean', 'numeric'];
   if (jsonContainerPattern.test(text)) return ['jsonb', 'numeric'];
-  const magnitude = Math.abs(Number(text));
-  if (!/^-?\d+$/.test(text) || magnitude >= 2 ** 63) return ['numeric'];
+  if (!/^-?\d+$/.test(text)) return toIntegerText(text) === null ? ['numeric'] : ['numeric', 'integer'];
+  const magnitude = BigInt(text.replace('-', ''));
+  if (magnitude >= 2 ** 63) return ['numeric'];
   return magnitude < 2 ** 31 ? ['integer'] : ['bigint'];
 }
 

@@ -1,8 +1,8 @@
 // The trace keeps SQL values as text, and invariants cannot query a server, so this folder implements SQL equality.
 
+import { canonicalMoney, canonicalNumber } from '../../../common/model/number.js';
 import type { SqlValue, TableInfo } from '../../../common/model/sql.js';
 import { canonicalDocument } from './json.js';
-import { canonicalMoney, canonicalNumber } from './number.js';
 import { canonicalTimestamp } from './timestamp.js';
 
 const upToTrailingSpaces = /^.*[^ ]/s;

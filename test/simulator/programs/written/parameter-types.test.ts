@@ -14,6 +14,31 @@ const uuid = '00000000-0000-4000-8000-000000000001';
 const record = { n: 2, half: 0.5, big: 3e9, yes: true, no: null, doc: { a: 1 }, list: [7], price: '1.50', uuid };
 const recordSteps = [`{ x: { produce: { topic: t, value: '${JSON.stringify(record)}' } } }`, '{ run: h }'];
 
+const exactRecord =
+  '{"id":1234567890123456789,"nine":9,"ten":10.0,"more":10.50,"kilo":1e3,"word":"e1","price":"10.50","doc":{"9":1.50}}';
+const exactSteps = [`{ x: { produce: { topic: t, value: '${exactRecord}' } } }`, '{ run: h }'];
+
+const exactCases = [
+  ['SELECT :id, :ten, :more, :doc', '1234567890123456789|10.0|10.50|{"9":1.50}'],
+  ['SELECT :nine > :ten, :nine > :more, :ten = :offset + 10, :nine BETWEEN :offset AND :id', 'f|f|t|t'],
+  ['SELECT greatest(:nine, :more), :nine < :price, :nine = :word', '10.50|t|f'],
+  ['SELECT -:nine, greatest(:nine, :more), :nine < :price, :nine = :word', '-9|10.50|t|f'],
+  ['SELECT :more > 10, 0 < :id, :more BETWEEN 1 AND 11, :more IN (10, 11)', 't|t|t|f'],
+  ['WITH x AS (SELECT :nine AS a, :ten AS b) SELECT a < b FROM x, accounts WHERE id <> :id', 't'],
+  ['SELECT :nine AS a, count(*) + 9 AS b FROM accounts; SELECT :a < :b', '9|10', 't'],
+  ["SELECT :doc::jsonb ->> :nine, :nine || :ten, :nine = '09'", '1.50|910.0|f'],
+  [
+    'INSERT INTO accounts VALUES (:kilo, :kilo); SELECT * FROM accounts WHERE id = :kilo',
+    'INSERT 0 1',
+    '1e3|1000|null',
+  ],
+  ['UPDATE accounts SET id = :ten, balance = :ten RETURNING id, balance, :ten::int', '10.0|10|10'],
+  ['SELECT :ten AS n; UPDATE accounts SET balance = :n RETURNING balance', '10.0', '10'],
+  ['SELECT :ten::information_schema.cardinal_number, repeat(:word, - -:ten)', `10|${'e1'.repeat(10)}`],
+  ['UPDATE accounts SET balance = :more', '22P02'],
+  ["SELECT '10.0' AS n; UPDATE accounts SET balance = :n", '10.0', '22P02'],
+];
+
 const requestCases = [
   ['SELECT jsonb_build_array(:id, :amount, :rate, :digits, :zip, :paid)', '["e1", 500, 1.50, "500", "007", true]'],
   ['SELECT -:amount, to_jsonb(:amount), to_jsonb(:digits)', '-500|500|"500"'],
@@ -79,6 +104,22 @@ function testOn(open: () => Promise<DatabaseServer>): void {
     expect(await listReplies(server, codeScenario('send', recordSteps, `${code}; commit offset`))).toEqual([reply]);
   });
 
+  test.for(exactCases)('numbers stay exact in %s', async ([code, ...replies]) => {
+    expect(await listReplies(server, codeScenario('send', exactSteps, `${code}; commit offset`))).toEqual(replies);
+  });
+
+  test('numbers stay exact in the statement of an actor', async () => {
+    const update = 'UPDATE accounts SET id = ${r.value.more}, balance = ${r.value.ten} RETURNING id, balance';
+    const steps = [`{ a: { produce: { topic: t, value: '${exactRecord}' } }, as: r }`, `{ a: "${update}" }`];
+    const { trace } = await runCode(server, codeScenario('send', steps));
+    expect(eventsOf(trace, 'operation').at(-1)?.result).toEqual({
+      kind: 'sql',
+      tag: 'UPDATE 1',
+      columns: ['id', 'balance'],
+      rows: [['10.50', '10']],
+    });
+  });
+
   test('an integer column stays a number in a sent record', async () => {
     const relay = 'SELECT balance FROM accounts; for each row; send; end';
     const handler = 'SELECT :value, to_jsonb(:balance); commit offset';
@@ -139,7 +180,7 @@ describe('the simulator', () => {
     expect((await runCode(caching, source)).trace).toEqual(trace);
     const echo = 'SELECT current_query(), :amount; SELECT current_query(), -:amount, :amount + 1, :id';
     expect(await listReplies(server, codeScenario(echo))).toEqual([
-      'SELECT current_query(), $1|500',
+      'SELECT current_query(), ($1::numeric)|500',
       'SELECT current_query(), -($1::integer), $2 + 1, $3|-500|501|e1',
     ]);
   });

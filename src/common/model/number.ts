@@ -24,6 +24,12 @@ export function canonicalNumber(text: string): string | null {
   return minus + placePoint(digits, whole.length - leadingZeros.length + Number(exponent));
 }
 
+/** Writes a whole number such as `10.0` or `1e3` as an integer. Returns null for any other text. */
+export function toIntegerText(text: string | null): string | null {
+  const canonical = text !== null && /[.e]/i.test(text) ? canonicalNumber(text) : null;
+  return canonical !== null && /^-?\d+$/.test(canonical) ? canonical : null;
+}
+
 /** Also accepts PostgreSQL's output for `money`, such as `-$1,500.00`. */
 export function canonicalMoney(text: string): string | null {
   return canonicalNumber(text.replace(/[$,]/g, ''));
