@@ -14,10 +14,12 @@ export function responseText({ status, body }: Pick<Response, 'status' | 'body'>
   return body === null ? String(status) : `${status} ${toJson(body)}`;
 }
 
-/** SQL values are text, so whole numbers are turned back into JSON numbers. */
 export function toJson(fields: Readonly<Record<string, SqlValue>>): string {
-  const isSafeIntegerText = (value: unknown) => typeof value === 'string' && /^(?:0|-?[1-9]\d{0,14})$/.test(value);
-  return JSON.stringify(fields, (key, value: unknown) =>
-    isSafeIntegerText(value) && key !== 'event_id' ? Number(value) : value,
-  );
+  return JSON.stringify(fields, (key, value: unknown) => (typeof value === 'string' ? toJsonValue(key, value) : value));
+}
+
+/** SQL values are text, so whole numbers are turned back into JSON numbers. */
+export function toJsonValue(name: string, value: SqlValue): SqlValue | number {
+  const isSafeInteger = /^(?:0|-?[1-9]\d{0,14})$/.test(value ?? '');
+  return isSafeInteger && name !== 'event_id' ? Number(value) : value;
 }

@@ -19,6 +19,7 @@ const plpgsql = (body: string, clause = '') =>
 
 const overloads = `${jobs} CREATE FUNCTION fee(numeric) RETURNS text RETURN 'new';
   CREATE FUNCTION mq.fee(int) RETURNS text RETURN 'old';`;
+const dumpHeader = "SELECT pg_catalog.set_config('search_path', '', false);";
 const firstUuid = 'c4ca4238-a0b9-4382-8dcc-509a6f75849b';
 
 const cases: readonly (readonly [definition: string, query: string, answer: string])[] = [
@@ -108,6 +109,8 @@ const cases: readonly (readonly [definition: string, query: string, answer: stri
   ],
   ["CREATE FUNCTION lower(text) RETURNS text RETURN 'mine'", "SELECT lower('A'), public.lower('A')", 'a,mine'],
   [three + plpgsql('PERFORM FROM t', "SET search_path = ''"), 'SELECT f()', '42P01 relation "t" does not exist'],
+  [`${dumpHeader} COMMIT; ${three} DROP TABLE IF EXISTS t`, "SELECT to_regclass('t') IS NULL", 't'],
+  [dumpHeader + three, 'SELECT count(*) FROM public.t', '3'],
   // Bare names that PostgreSQL does not find.
   [jobs + plpgsql('SELECT count(*) INTO r FROM jobs'), 'SELECT f()', '3'],
   [jobs + plpgsql("EXECUTE format('SELECT count(*) FROM %I', 'jo' || 'bs') INTO r"), 'SELECT f()', '3'],
@@ -139,6 +142,7 @@ const ownNameCases: typeof cases = [
     'CREATE INDEX i ON public.t USING btree (id)',
   ],
   ['CREATE EXTENSION citext', "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'citext'", 'public'],
+  [`${dumpHeader} CREATE TABLE public.t AS SELECT current_schema IS NULL`, 'TABLE t', 't'],
   [three, 'SELECT count(*) FROM pg_trigger WHERE NOT tgisinternal', '0'],
 ];
 

@@ -63,7 +63,7 @@ export interface DefinitionTarget {
  */
 export function prepareDefinition(schemas: SchemaMap): ReturnType<typeof splitExtensions> {
   const { database, definition } = schemas;
-  const adapted = adaptDefinition(definition);
+  const adapted = adaptDefinition(definition, schemas.keepsNames);
   const error = checkDefinition(database, adapted);
   if (error) throw error;
   return splitExtensions(adapted, (name) => schemas.keepsNames && ownerCanInstall(name, schemas));
@@ -112,7 +112,8 @@ function* runWithFallback(target: DefinitionTarget, sql: string): DefinitionStep
   const [uuidState] = yield `SELECT last_value, is_called FROM ${uuids}`;
   const [lastValue, isCalled] = present(uuidState, 'state of the UUID sequence');
   const first = yield* runOnce(target, sql, false);
-  if (!first.missesName || schemas.realNames.size === 1) return first;
+  const hasOtherPath = schemas.realNames.size > 1 || /search_path/i.test(sql);
+  if (!first.missesName || !hasOtherPath) return first;
   yield `${dropSchemasSql(schemas.all)}; SELECT setval('${uuids}', ${lastValue}, '${isCalled}')`;
   return yield* runOnce(target, sql, true);
 }

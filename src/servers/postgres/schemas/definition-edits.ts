@@ -3,7 +3,7 @@
 import { findBodies } from '../sql/code.js';
 import { readCommand, type SqlCommand, spanOfTokens } from '../sql/commands.js';
 import { findExecuted } from '../sql/dynamic-sql.js';
-import { defaultPath, findPathSetting, isUserSchema, type PathSetting } from '../sql/path-setting.js';
+import { clearsPath, defaultPath, findPathSetting, isUserSchema, type PathSetting } from '../sql/path-setting.js';
 import { replacePolicyRoles } from '../sql/policies.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { Edit } from '../sql/rewritten-sql.js';
@@ -65,8 +65,13 @@ function editSchemaCommand(command: SqlCommand, schemas: SchemaMap): Edit[] {
 }
 
 function editSearchPath(command: SqlCommand, schemas: SchemaMap, searchesEverySchema: boolean): Edit[] {
+  // The files after a dump expect the default path, so its own ends with its transaction.
+  const isLocalArgument = command.tokens.at(-2);
+  const keepsPaths = !searchesEverySchema && schemas.keepsNames && schemas.extensionPath.size === 0;
+  const isDumpHeader = command.kind === 'statement' && clearsPath(command.tokens);
+  if (keepsPaths && isLocalArgument && isDumpHeader) return [command.toEdit(isLocalArgument, 'true')];
   const setting = hasComputedName(command) ? null : findPathSetting(command.tokens);
-  if (!setting || (!searchesEverySchema && worksAsWritten(setting, schemas))) return [];
+  if (!setting || (keepsPaths && worksAsWritten(setting, schemas))) return [];
   // A function that uses only built-in names needs no other path, except for repeatable UUIDs.
   const isCatalogOnly = setting.schemas[0] === 'pg_catalog' && !setting.schemas.some(isUserSchema);
   if (isCatalogOnly && findBodies(command.tokens).some(({ value }) => !/uuid|seeded_/i.test(value))) return [];
@@ -81,6 +86,5 @@ function editSearchPath(command: SqlCommand, schemas: SchemaMap, searchesEverySc
 
 /** The default of the engine's own connection is not the database's. */
 function worksAsWritten({ schemas: names }: PathSetting, schemas: SchemaMap): boolean {
-  if (!schemas.keepsNames || schemas.extensionPath.size > 0 || names === defaultPath) return false;
-  return names.every((name) => name !== everySchema && schemas.realName(name) === name);
+  return names !== defaultPath && names.every((name) => name !== everySchema && schemas.realName(name) === name);
 }

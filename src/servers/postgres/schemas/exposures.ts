@@ -5,6 +5,7 @@ import { findNameType, type SqlCommand } from '../sql/commands.js';
 import { isName } from '../sql/defined-tables.js';
 import { findExecuted } from '../sql/dynamic-sql.js';
 import type { Span, Token } from '../sql/lexer.js';
+import { clearsPath } from '../sql/path-setting.js';
 import { isOperator, isWord } from '../sql/split.js';
 import { findCatalogs, findSchemaStrings, schemaColumn } from './catalog-edits.js';
 import type { SchemaMap } from './schema-map.js';
@@ -41,7 +42,12 @@ export function findExposureInSession(commands: readonly SqlCommand[], schemas: 
 }
 
 export function findExposureInDefinition(schemas: SchemaMap): Exposure | null {
+  // With renamed schemas, the path that a dump clears stays the default.
+  const hasOtherPath = !schemas.keepsNames && schemas.commands.some(({ tokens }) => clearsPath(tokens));
   for (const command of schemas.commands) {
+    const runsNow = !isWord(command.statement.tokens[0], 'create');
+    const currentSchema = command.tokens.find((token) => isWord(token, 'current_schema'));
+    if (hasOtherPath && runsNow && currentSchema) return toExposure('renamed', command, currentSchema);
     const exposure = findExposedName(command, schemas);
     if (exposure) return exposure;
   }

@@ -6,18 +6,18 @@ import { listCommands, readCommand } from './commands.js';
 import { findConfiguredName, hasComputedPath } from './configured-path.js';
 import { isName } from './defined-tables.js';
 import type { Span, Token } from './lexer.js';
-import { findPathSetting, isUserSchema } from './path-setting.js';
+import { clearsPath } from './path-setting.js';
 import { isOperator, isWord } from './split.js';
 
 export function withoutPsqlCommands(definition: string): string {
   return definition.replace(/^\\(?:restrict|unrestrict|connect)\b.*$/gm, toSpaces);
 }
 
-export function adaptDefinition(definition: string): string {
+/** Unless `keepsClearedPath`, it also removes the statement with which a dump clears its search path. */
+export function adaptDefinition(definition: string, keepsClearedPath = false): string {
   const text = withoutPsqlCommands(definition);
   const commands = listCommands(text).filter(({ kind }) => kind === 'statement' || kind === 'body');
   const switchesDatabase = /^\\connect\b/m.test(definition);
-  const copiesPath = /search_path\s+from\s+current/i.test(definition);
   // The grant to the application's role is removed, so the REVOKE before it would lock every session out.
   const grantsFunctions = commands
     .map(readCommand)
@@ -30,11 +30,8 @@ export function adaptDefinition(definition: string): string {
     if (isForRoles || configuresPath || concernsPublications(tokens)) return [command.toEdit(command, '')];
     if (command.kind === 'body') return [];
     const createsOwnDatabase = switchesDatabase && isWord(tokens[0], 'create', 'drop') && isWord(tokens[1], 'database');
-    // A dump clears the path, and qualifies every name. The files after it expect the default.
-    const clearsPath = isWord(tokens[0], 'select') && findPathSetting(tokens)?.schemas.some(isUserSchema) === false;
-    return createsOwnDatabase || (clearsPath && !copiesPath) || isAdministration(tokens)
-      ? [command]
-      : findConcurrently(tokens);
+    if (!keepsClearedPath && clearsPath(tokens)) return [command];
+    return createsOwnDatabase || isAdministration(tokens) ? [command] : findConcurrently(tokens);
   });
   return blankOut(text, spans);
 }

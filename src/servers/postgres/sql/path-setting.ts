@@ -35,6 +35,11 @@ export function findPathSetting(tokens: readonly Token[]): PathSetting | null {
   return { ...spanOfTokens([value]), form: 'string', schemas: items.map((item) => item.value) };
 }
 
+/** Whether it is the `set_config` with which a dump empties its path, because it qualifies every name. */
+export function clearsPath(tokens: readonly Token[]): boolean {
+  return isWord(tokens[0], 'select') && findPathSetting(tokens)?.schemas.some(isUserSchema) === false;
+}
+
 /** `nameIndex` is that of the word `search_path`. */
 export function readSet(tokens: readonly Token[], nameIndex: number): PathSetting | null {
   if (isWord(tokens[0], 'reset')) return { ...spanOfTokens(tokens), form: 'reset', schemas: defaultPath };

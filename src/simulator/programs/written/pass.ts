@@ -4,7 +4,7 @@ import { limits } from '../../../common/base/limits.js';
 import { withEventId } from '../../../common/model/event-id.js';
 import { toIntegerText } from '../../../common/model/number.js';
 import type { NewRecord } from '../../../common/model/record.js';
-import { type Response, toJson } from '../../../common/model/response.js';
+import type { Response } from '../../../common/model/response.js';
 import type { SqlResult, SqlValue } from '../../../common/model/sql.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
 import { type ConsumedRecord, EffectError, KafkaError, type Ports, SqlError } from '../ports.js';
@@ -19,7 +19,7 @@ import {
 } from './code.js';
 import { addNullColumns } from './null-columns.js';
 import { applyCasts, type BoundStatement, bindValues, fitIntegers, nameParameters } from './parameters.js';
-import { findRowId, fromRow, toInteger, toParameter, toTexts, type Values } from './values.js';
+import { findRowId, fromRow, toInteger, toParameter, toRecordValue, toTexts, type Values } from './values.js';
 
 const nullValueNotAllowed = '22004';
 const uniqueViolation = '23505';
@@ -301,12 +301,12 @@ export class CodeExecution {
     const { fields: triggerFields, record: consumed } = this.trigger;
     const producer = this.ports.producerTo(topic);
     const fieldsOutsideLoop = Object.keys(triggerFields).length > 0 ? triggerFields : this.#columns;
-    const fields = toTexts(row ?? fieldsOutsideLoop);
+    const fields = row ?? fieldsOutsideLoop;
     const forwarded = row ? undefined : consumed;
-    const { key, value, headers } = forwarded ?? { key: null, value: toJson(fields), headers: [] };
+    const { key, value, headers } = forwarded ?? { key: null, value: toRecordValue(fields), headers: [] };
     const chosenKey = keyName === null ? key : (this.#knownValues(row)[keyName]?.text ?? null);
     const record: NewRecord = { topic: producer.topic, partition: null, key: chosenKey, value, headers };
-    const id = forwarded ? null : fields.event_id;
+    const id = forwarded ? null : fields.event_id?.text;
     await producer.send(typeof id === 'string' ? withEventId(record, producer.eventId, id) : record);
     this.sentTo.add(producer.topic);
     this.sideEffects.push(value);

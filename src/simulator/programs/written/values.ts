@@ -1,7 +1,8 @@
 // The values of `:name` parameters, and the types that they can take if PostgreSQL infers none.
 
-import { stringifyJson } from '../../../common/model/json.js';
+import { isJsonNumber, parseJson, stringifyJson } from '../../../common/model/json.js';
 import { toIntegerText } from '../../../common/model/number.js';
+import { toJsonValue } from '../../../common/model/response.js';
 import type { Row, SqlResult, SqlValue } from '../../../common/model/sql.js';
 import type { Describer } from '../../../servers/postgres/database.js';
 import type { Request } from '../ports.js';
@@ -64,6 +65,18 @@ export function findRowId(values: Values): string | null {
 
 export function toTexts(values: Values): Record<string, SqlValue> {
   return Object.fromEntries(Object.entries(values).map(([name, { text }]) => [name, text]));
+}
+
+/** The JSON that `send` writes. A request's numbers and strings keep their type. */
+export function toRecordValue(values: Values): string {
+  const toMember = (name: string, { kind, text }: Value) => {
+    if (kind === 'column') return toJsonValue(name, text);
+    const parsed = kind === 'json' && name !== 'event_id' ? parseJson(text) : undefined;
+    return isJsonNumber(parsed) ? parsed : text;
+  };
+  return stringifyJson(
+    Object.fromEntries(Object.entries(values).map(([name, value]) => [name, toMember(name, value)])),
+  );
 }
 
 /** Lists the value's own type, and then those to try if the statement does not accept it. */

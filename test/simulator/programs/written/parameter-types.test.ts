@@ -108,6 +108,12 @@ function testOn(open: () => Promise<DatabaseServer>): void {
     expect(await listReplies(server, codeScenario('send', exactSteps, `${code}; commit offset`))).toEqual(replies);
   });
 
+  test("send keeps a request's numbers and strings", async () => {
+    const steps = ['{ run: p, request: { id: 1234567890123456789, price: 10.50, digits: "9" } }', '{ run: h }'];
+    const scenario = codeScenario('send', steps, 'SELECT jsonb_build_array(:id, :price, :digits); commit offset');
+    expect(await listReplies(server, scenario)).toEqual(['[1234567890123456789, 10.50, "9"]']);
+  });
+
   test('numbers stay exact in the statement of an actor', async () => {
     const update = 'UPDATE accounts SET id = ${r.value.more}, balance = ${r.value.ten} RETURNING id, balance';
     const steps = [`{ a: { produce: { topic: t, value: '${exactRecord}' } }, as: r }`, `{ a: "${update}" }`];
