@@ -143,6 +143,7 @@ const ownNameCases: typeof cases = [
   ],
   ['CREATE EXTENSION citext', "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'citext'", 'public'],
   [`${dumpHeader} CREATE TABLE public.t AS SELECT current_schema IS NULL`, 'TABLE t', 't'],
+  ["CREATE TABLE t AS SELECT current_setting('search_path')", 'TABLE t', '"$user", public'],
   [three, 'SELECT count(*) FROM pg_trigger WHERE NOT tgisinternal', '0'],
 ];
 

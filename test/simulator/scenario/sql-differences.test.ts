@@ -25,6 +25,7 @@ test.each([
   [twoSchemas, "SELECT 't'::regclass::text", ['regclass']],
   [block('INSERT INTO t SELECT length(schemaname) FROM pg_tables'), 'TABLE t', ['schemaname']],
   [block("EXECUTE format('SELECT %L', TG_TABLE_SCHEMA)"), 'TABLE t', ['tg_table_schema']],
+  [block("PERFORM FROM pg_tables WHERE tablename = 't' AND schemaname || '' = 'public'"), 'TABLE t', ['schemaname']],
   [table, 'SELECT relation::regclass FROM pg_locks', []],
   [twoSchemas, "SELECT nextval('s'::regclass), to_regclass('t') IS NULL", []],
   [block("PERFORM FROM pg_tables WHERE schemaname IN ('public') OR schemaname = current_schema()"), 'TABLE t', []],

@@ -117,7 +117,7 @@ function onlyFindsObject(tokens: readonly Token[], index: number): boolean {
     return /^(?:next|set|curr)val$/.test(functionNameAt(tokens, index - 2));
   const isCall = tokens[index]?.value.startsWith('to_reg') ?? false;
   const constantIndex = isCall ? index + 2 : index - 2;
-  if (!isString(tokens[constantIndex])) return false;
+  if (!isString(tokens[constantIndex]) || !(isCall || isOperator(tokens[index - 1], '::'))) return false;
   const start = Math.min(index, constantIndex);
   const next = tokens[isCall ? index + 4 : index + 1];
   if (isOperator(next, '::')) return false;

@@ -55,7 +55,9 @@ async function runAsOwner(run: RunContext, database: ServerDatabase, script: Own
     search_path: script.searchPath,
   };
   const connection = await run.connect(ServerConnection.open(address, `${names.shared} definition`, settings));
-  await aborter.guard(connection.runInternal(setRoleSql(database.roles?.owner ?? null)));
+  // Unlike a startup setting, SET drops the quotes that a name does not need.
+  const setupSql = `SET search_path = ${script.searchPath}; ${setRoleSql(database.roles?.owner ?? null)}`;
+  await aborter.guard(connection.runInternal(setupSql));
   const rewritten = withVirtualClock(script.text, names.shared, run.now());
   const { results, failure, status } = await aborter.guard(connection.script(rewritten.text, limits, script.copyData));
   connection.close();
