@@ -99,7 +99,7 @@ export function describeDriverSql(server: ServerOf): void {
 
     it('is rejected as in a scenario, and the session continues', async () => {
       const [a] = await twoDrivers(server());
-      await expect(a.describe('LISTEN x')).rejects.toThrow('refused-sql: A, LISTEN');
+      await expect(a.describe('VACUUM')).rejects.toThrow('refused-sql: A, VACUUM');
       await expect(a.execute('SELECT set_config($1, $2, false)', ['search_path', 'x'])).rejects.toThrow('search-path');
       await expectAnswers(a, refusals);
     });
