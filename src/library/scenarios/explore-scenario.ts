@@ -53,7 +53,7 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
     throw new RangeError(`crashes must be at most maxFaults (${maxFaults}), because a crash counts as a fault`);
   // A search answers most queries from its cache, so it would block the caller's timers.
   enableYielding(platform.host);
-  return withPrograms(source, options.programs, true, async (loaded) =>
+  return withPrograms(source, options, true, async (loaded) =>
     toResult(await search(loaded, options), loaded.warnings),
   );
 }

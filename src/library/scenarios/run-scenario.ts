@@ -54,8 +54,8 @@ export async function checkAndRun(
   if (isSignal(variantOrOptions)) platform.warn('The AbortSignal is ignored; pass it as { signal }.');
   // Steps without SQL never yield to the event loop on their own, so an abort would go unnoticed.
   if (options.signal) enableYielding(platform.host);
-  const { programs, replay } = options;
-  return withPrograms(source, programs, false, async (loaded) =>
+  const { replay } = options;
+  return withPrograms(source, options, false, async (loaded) =>
     run(replay === undefined ? loaded : await applyReplay(loaded, replay), options),
   );
 }

@@ -1,4 +1,4 @@
-import type { LoadedScenario } from '../../app/load.js';
+import type { LoadedScenario, WarningOptions } from '../../app/load.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { type Check, isObject, wrongType } from '../arguments.js';
 import { ScenarioError } from '../types/errors.js';
@@ -16,14 +16,15 @@ export const checkPrograms: Check = (value, name) => {
 /** Like {@link withScenario}, with the option `programs`. */
 export async function withPrograms<T>(
   source: ScenarioSource,
-  programs: Programs | undefined,
+  options: WarningOptions & { readonly programs?: Programs | undefined },
   isQuiet: boolean,
   work: (loaded: LoadedScenario) => Promise<T>,
 ): Promise<T> {
-  if (!programs) return withScenario(source, work);
+  const { programs } = options;
+  if (!programs) return withScenario(source, options, work);
   const { listUnusedPrograms, withModules } = await import('../modules/loaded-module.js');
   return withModules(programs, isQuiet, () =>
-    withScenario(source, (loaded) => {
+    withScenario(source, options, (loaded) => {
       const [unused] = listUnusedPrograms();
       if (unused === undefined) return work(loaded);
       throw new ScenarioError(

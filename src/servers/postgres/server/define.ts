@@ -24,7 +24,7 @@ export async function defineDatabase(run: RunContext, database: ServerDatabase):
   const query = async (text: string) => (await aborter.guard(admin.runInternal(text))).rows;
   const { extensions, sql } = prepareDefinition(schemas);
   if (roles) await query(`${roleSql(roles)} GRANT USAGE ON SCHEMA ${names.shared} TO ${roles.owner}, ${roles.session}`);
-  if (roles && !schemas.registry.addPrefix && mayUseSchemas(sql))
+  if (roles && !schemas.registry.addPrefix && (schemas.keepsNames || mayUseSchemas(sql)))
     await query(
       `DO $$ BEGIN EXECUTE format('GRANT CREATE ON DATABASE %I TO ${roles.owner}', current_database()); END $$`,
     );
@@ -55,7 +55,9 @@ async function runAsOwner(run: RunContext, database: ServerDatabase, script: Own
     search_path: script.searchPath,
   };
   const connection = await run.connect(ServerConnection.open(address, `${names.shared} definition`, settings));
-  await aborter.guard(connection.runInternal(setRoleSql(database.roles?.owner ?? null)));
+  // Unlike a startup setting, SET drops the quotes that a name does not need.
+  const setupSql = `SET search_path = ${script.searchPath}; ${setRoleSql(database.roles?.owner ?? null)}`;
+  await aborter.guard(connection.runInternal(setupSql));
   const rewritten = withVirtualClock(script.text, names.shared, run.now());
   const { results, failure, status } = await aborter.guard(connection.script(rewritten.text, limits, script.copyData));
   connection.close();

@@ -1,5 +1,8 @@
 // The values of `:name` parameters, and the types that they can take if PostgreSQL infers none.
 
+import { isJsonNumber, parseJson, stringifyJson } from '../../../common/model/json.js';
+import { toIntegerText } from '../../../common/model/number.js';
+import { toJsonValue } from '../../../common/model/response.js';
 import type { Row, SqlResult, SqlValue } from '../../../common/model/sql.js';
 import type { Describer } from '../../../servers/postgres/database.js';
 import type { Request } from '../ports.js';
@@ -21,7 +24,7 @@ export type Values = Readonly<Record<string, Value>>;
 
 export function fromJson(value: unknown): Value {
   if (value === null || typeof value === 'string') return { kind: 'string', text: value };
-  return { kind: 'json', text: JSON.stringify(value) };
+  return { kind: 'json', text: stringifyJson(value) };
 }
 
 export function fromRequest(request: Request): Values {
@@ -46,12 +49,34 @@ export function toParameter(value: Value): SqlValue {
   return value.kind === 'column' ? value.rawText : value.text;
 }
 
+export const numberTypes = ['smallint', 'integer', 'bigint', 'numeric', 'real', 'double precision'];
+
+/** The integer that a number such as `10.0` equals; null for any other value. */
+export async function toInteger(value: Value, describe: Describer): Promise<SqlValue> {
+  const integer = toIntegerText(value.text);
+  if (integer === null) return null;
+  const [type = 'text'] = await listTypes(value, describe);
+  return numberTypes.includes(type) ? integer : null;
+}
+
 export function findRowId(values: Values): string | null {
   return values.event_id?.text ?? values.id?.text ?? null;
 }
 
 export function toTexts(values: Values): Record<string, SqlValue> {
   return Object.fromEntries(Object.entries(values).map(([name, { text }]) => [name, text]));
+}
+
+/** The JSON that `send` writes. A request's numbers and strings keep their type. */
+export function toRecordValue(values: Values): string {
+  const toMember = (name: string, { kind, text }: Value) => {
+    if (kind === 'column') return toJsonValue(name, text);
+    const parsed = kind === 'json' && name !== 'event_id' ? parseJson(text) : undefined;
+    return isJsonNumber(parsed) ? parsed : text;
+  };
+  return stringifyJson(
+    Object.fromEntries(Object.entries(values).map(([name, value]) => [name, toMember(name, value)])),
+  );
 }
 
 /** Lists the value's own type, and then those to try if the statement does not accept it. */
@@ -69,8 +94,9 @@ const jsonContainerPattern = /^[[{]/;
 function listJsonTypes(text: string): string[] {
   if (text === 'true' || text === 'false') return ['boolean', 'numeric'];
   if (jsonContainerPattern.test(text)) return ['jsonb', 'numeric'];
-  const magnitude = Math.abs(Number(text));
-  if (!/^-?\d+$/.test(text) || magnitude >= 2 ** 63) return ['numeric'];
+  if (!/^-?\d+$/.test(text)) return toIntegerText(text) === null ? ['numeric'] : ['numeric', 'integer'];
+  const magnitude = BigInt(text.replace('-', ''));
+  if (magnitude >= 2 ** 63) return ['numeric'];
   return magnitude < 2 ** 31 ? ['integer'] : ['bigint'];
 }
 
