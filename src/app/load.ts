@@ -64,9 +64,10 @@ export function loadFile(
   if (kind === 'course') throw new UsageError(courseMessages().isCourseFile(file.name));
   const { invalidScenario, errors } = diagnosticWordings[lang];
   const errorCount = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
-  const lacksCode = parsed.diagnostics.some(
-    (found) => found.code === 'missing-key' && found.args.keys.join() === 'code',
-  );
   const paragraphs = [invalidScenario(file.name, errors(errorCount)), render(parsed.diagnostics).trimEnd()];
-  throw new UsageError([...paragraphs, ...(lacksCode ? [moduleHint[lang]] : [])].join('\n\n'));
+  throw new UsageError([...paragraphs, ...(lacksCode(parsed.diagnostics) ? [moduleHint[lang]] : [])].join('\n\n'));
+}
+
+export function lacksCode(diagnostics: readonly Diagnostic[]): boolean {
+  return diagnostics.some((found) => found.code === 'missing-key' && found.args.keys.join() === 'code');
 }

@@ -78,7 +78,7 @@ test('a module that cannot be used is a usage error', () =>
     };
     expect([
       await readError('run charges.yaml --module none.mjs'),
-      await readError('explore save-boris --module other.mjs'),
+      await readError('explore charges.yaml --module other.mjs'),
       await readError('run mend-the-relay --module good.mjs'),
       await readError('run save-boris --module good.mjs --solution .'),
     ]).toEqual([

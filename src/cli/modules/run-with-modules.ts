@@ -6,7 +6,7 @@ import { Worker } from 'node:worker_threads';
 import { currentLanguage } from '../../app/cli-messages.js';
 import { explainModuleFailure } from '../../app/error-texts.js';
 import { UsageError } from '../../app/errors.js';
-import { parseFile } from '../../app/load.js';
+import { lacksCode, parseFile } from '../../app/load.js';
 import { readScenario } from '../../app/scenario-files.js';
 import { limits } from '../../common/base/limits.js';
 import { formatDuration } from '../../common/base/time.js';
@@ -35,8 +35,8 @@ export async function runWithModules(
   try {
     const programs = await withoutSignalHandlers(() => importPrograms(paths));
     return await withModules(programs, !showsConsole, async () => {
-      const isValid = target !== null && parseFile(readScenario(target)).kind === 'scenario';
-      if (isValid) checkUsed(programs);
+      const parsed = target === null ? null : parseFile(readScenario(target));
+      if (parsed && (parsed.kind === 'scenario' || lacksCode(parsed.diagnostics))) checkUsed(programs);
       const exitCode = await run().catch((error: unknown) => {
         throw explainModuleFailure(error, currentLanguage(), null);
       });

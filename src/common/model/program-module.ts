@@ -30,6 +30,11 @@ export interface ProgramModule {
   readonly leaksAfterFailedBegin: boolean;
 }
 
+/** Such a process is not restarted at the end of a run. */
+export function isModulePoller({ program, module }: { readonly program: string; readonly module?: unknown }): boolean {
+  return program === 'poller' && module !== undefined;
+}
+
 /** Returns the module for a key under `processes`, or for an instance such as `billing-2`. */
 export type ModuleLookup = (process: string) => ProgramModule | undefined;
 

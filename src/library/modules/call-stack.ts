@@ -74,10 +74,18 @@ export function locateCaller(): string | null {
   const known = locations.get(position);
   if (known) return known;
   // Node and test runners apply source maps only when they format a stack.
-  const formattedLine = listFrameLines(captureStack(Error.prepareStackTrace))[index];
+  // A library's source map may point outside its package.
+  const formattedLine = position.includes('node_modules')
+    ? ''
+    : listFrameLines(captureStack(Error.prepareStackTrace))[index];
   const location = toLocation(formattedLine ?? '') ?? toLocation(position);
   if (location) locations.set(position, location);
   return location;
+}
+
+/** Only the location of a library has a folder. */
+export function isUserLocation(location: string | null): boolean {
+  return location !== null && !location.includes('/');
 }
 
 /** Whether the nearest code outside the simulator and the driver belongs to a package. */

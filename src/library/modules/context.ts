@@ -20,7 +20,7 @@ export async function perform(
 ): Promise<void> {
   const location = locateCaller();
   const failure = await instance.request({
-    site: { label, location },
+    locate: () => ({ label, location }),
     content: [label, content],
     summary: `${label} ${JSON.stringify(content)}`,
     createCall,

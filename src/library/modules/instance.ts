@@ -69,7 +69,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     readonly onTimer: (timer: VirtualTimer) => void,
   ) {
     this.history = new InputHistory(module.reactions, (first, second) =>
-      this.fail(problems.diverged({ name: process.name, location: this.lastLocation }, first, second)),
+      this.defer(() => this.fail(problems.diverged(this.#lastCulprit, first, second))),
     );
   }
 
@@ -95,15 +95,16 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   }
 
   request<Call extends ServerCall, Reply>(request: OperationRequest<Call, Reply>): Promise<Reply> {
-    const { site, content, summary } = request;
+    const { content, summary } = request;
     if (!running.sandbox) this.reportRealResource('a callback from outside the simulation');
     const id = ++this.#callCount;
     const timerOrigin = this.#timerOrigin;
-    this.lastLocation = site.location;
     this.history.addOutput(content, shorten(summary));
     return new Promise((resolve) => {
       if (this.exitedAt) return;
       this.defer(() => {
+        const site = request.locate();
+        this.lastLocation = site.location;
         const call = request.createCall();
         const settle = (result: ClientResult) => {
           const reply = request.toReply(result, call);
@@ -136,10 +137,9 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
       this.#clockReadsInTurn = 0;
       this.#timerOrigin = next.timerOrigin;
       await runTurn(this, next.act);
-      this.history.addOutput(
-        this.timers.pending.map(({ id, delay }) => [id, delay]),
-        this.timers.pending.map(({ delay }) => `timer ${delay} ms`).join(', '),
-      );
+      // The order in which they are due depends on the clock, which is not an input unless the program reads it.
+      const timers = this.timers.pending.toSorted((one, other) => one.id - other.id);
+      for (const { id, delay } of timers) this.history.addOutput([id, delay], `timer ${delay} ms`);
       this.history.checkReaction();
       this.module.usesTimers ||= this.timers.pending.some(({ origin }) => origin !== null);
     }

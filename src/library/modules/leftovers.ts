@@ -20,8 +20,7 @@ export function checkFinished(process: ModuleProcess, world: World): void {
     const blocked = sessions.find(({ connection }) => connection?.blocked);
     const isAlone = world.unfinishedParticipants().every((other) => other === name);
     const hasTransaction = sessions.some((session) => session !== blocked && session.transaction !== 'none');
-    if (blocked && isAlone && hasTransaction)
-      throw problems.blockedByItself({ name, location: blocked.socket.location });
+    if (blocked && isAlone && hasTransaction) throw problems.blockedByItself({ name, location: blocked.location });
     return;
   }
   const hasTimer = instance.timers.pending.some(({ origin }) => origin !== null);
@@ -34,7 +33,7 @@ export function checkFinished(process: ModuleProcess, world: World): void {
   if (leak && !mayKeepClient) throw problems.leakedClient({ name, location: leak.location });
   if (work.isBusy && !maySleep) throw problems.neverFinished({ name, location: instance.lastLocation });
   const open = sessions.find(({ transaction, connection }) => transaction !== 'none' && connection?.inTransaction);
-  if (open && !mayKeepClient) throw problems.openTransaction({ name, location: open.socket.location });
+  if (open && !mayKeepClient) throw problems.openTransaction({ name, location: open.location });
 }
 
 function findLeak({ module }: ModuleProcess, { context }: WorkLoop): { readonly location: string | null } | undefined {

@@ -68,14 +68,6 @@ export class ModuleProcess extends Process {
     return super.closesGracefully || Boolean(this.#state?.work.context?.shutdownHooks.length);
   }
 
-  /** A restart would hide a lost wake-up. */
-  override get waitsOnlyForNotification(): boolean {
-    if (!this.#state?.work.hasOwnLoop || this.waiting) return false;
-    const { sessions, timers, calls } = this.#state.instance;
-    const isListening = [...sessions.values()].some(({ isDedicated }) => isDedicated);
-    return isListening && calls.length === 0 && timers.pending.every(({ origin }) => origin === null);
-  }
-
   /** The pending operations in the order in which they were issued, and then the start of the next unit of work. */
   get choices(): ModuleChoice[] {
     if (!this.#state) return [];
@@ -166,11 +158,13 @@ export class ModuleProcess extends Process {
   }
 
   /** Sends the pending operations, and those that follow from them, without starting a unit of work. */
-  async sendPending(): Promise<void> {
+  async sendPending(isWanted = (_call: PendingCall) => true): Promise<void> {
     await this.settle();
-    for (let count = 0; this.state === 'ready' && this.#state?.instance.calls[0]; count++) {
+    for (let count = 0; this.state === 'ready'; count++) {
+      const index = this.#state?.instance.calls.findIndex(isWanted) ?? -1;
+      if (index < 0) return;
       this.#checkLimit(count);
-      await this.take(0, new FaultPlan([]));
+      await this.take(index, new FaultPlan([]));
     }
   }
 

@@ -12,7 +12,8 @@ export interface ProgramProcess extends Process {
 }
 
 export interface OperationRequest<Call extends ServerCall, Reply> {
-  readonly site: SourceSite;
+  /** Called after the turn. */
+  locate(): SourceSite;
   /** Everything that is sent, as plain data. */
   readonly content: unknown;
   readonly summary: string;

@@ -21,6 +21,7 @@ type RunStep = Step & { action: 'run' };
 /** Runs the module processes of one world, and moves the clock for their timers. */
 export class WorldModules implements ModuleRuntime {
   readonly #processes: ModuleProcess[] = [];
+  #isDraining = false;
 
   constructor(readonly world: World) {}
 
@@ -53,25 +54,39 @@ export class WorldModules implements ModuleRuntime {
     return this.#findNextTimer(states, states, 'search', isEarly);
   }
 
-  async runTimers(phase: 'run' | 'recovery'): Promise<void> {
+  async runTimers(isRecovered?: () => Promise<boolean>): Promise<void> {
+    const phase = isRecovered ? 'recovery' : 'run';
+    if (!this.#isDraining) for (const { current } of this.#processes) current?.timers.reset();
+    this.#isDraining = true;
     for (const process of this.#processes) process.isPaused = false;
     await this.settle();
     if (this.#processes.some(hasBackgroundWork)) await this.#runProcesses();
+    if (await isRecovered?.()) return;
     for (;;) {
       const states = this.#processes.flatMap(({ current, state }) => (state === 'frozen' ? [] : (current ?? [])));
       const milliseconds = this.#findNextTimer(states, states, phase);
       if (milliseconds === null) break;
       const units = this.#describeUnits();
-      await this.world.advance(milliseconds);
+      // A real timer is a little late, which code such as `now() - last_run > interval` relies on.
+      await this.world.advance(isRecovered ? milliseconds + 1 : milliseconds);
       const isSilent = states.every(({ instance }) => instance.calls.length === 0) && units === this.#describeUnits();
-      if (!isSilent) await this.#runProcesses();
+      if (isSilent) continue;
+      await this.#runProcesses();
+      if (await isRecovered?.()) return;
     }
-    if (phase === 'recovery') for (const process of this.#processes) checkGivenUp(process);
+    if (isRecovered) for (const process of this.#processes) checkGivenUp(process);
   }
 
   /** Changes when a unit of work ends. */
   #describeUnits(): string {
     return this.#processes.map(({ current }) => current?.work.isBusy).join();
+  }
+
+  async sendHeartbeats(): Promise<void> {
+    for (const process of this.#processes)
+      await process.sendPending(
+        ({ timerOrigin = null }) => process.current?.timers.isHeartbeat({ origin: timerOrigin }) ?? false,
+      );
   }
 
   checkFinished(): void {

@@ -55,6 +55,13 @@ export class TimerActivity {
     return [[...this.#counts.values()], [...this.#writers], this.#data, this.hadFault];
   }
 
+  /** A schedule and its replay review the timers at different points, so what follows them starts afresh. */
+  reset(): void {
+    this.#counts.clear();
+    this.#writers.clear();
+    this.#data = null;
+  }
+
   countFiring({ origin }: VirtualTimer): void {
     if (origin === null) return;
     // The fingerprint has omitted it until now.
@@ -93,7 +100,7 @@ export class TimerActivity {
   }
 
   /** The clock must not jump over a heartbeat, or a lease would expire without any fault. */
-  isHeartbeat({ origin }: VirtualTimer): boolean {
+  isHeartbeat({ origin }: Pick<VirtualTimer, 'origin'>): boolean {
     return this.#counts.get(origin ?? '')?.isHeartbeat ?? false;
   }
 }

@@ -100,6 +100,7 @@ class Recovery {
     const { world } = this;
     const hasProgressed = await this.#makesProgress(async () => {
       await world.advance(milliseconds);
+      await world.modules?.sendHeartbeats();
       await this.hooks?.afterAdvance(milliseconds);
     });
     if (hasProgressed) await this.#check();
@@ -124,8 +125,17 @@ class Recovery {
         await this.#check();
       }
     }
-    const { modules } = this.world;
-    if (modules && (await this.#makesProgress(() => modules.runTimers('recovery')))) await this.#check();
+    await this.#runTimers();
+  }
+
+  async #runTimers(): Promise<void> {
+    const { modules, recorder } = this.world;
+    let checkedEventCount = recorder.events.length;
+    await modules?.runTimers(async () => {
+      if (recorder.events.slice(checkedEventCount).some(isProgress)) await this.#check();
+      checkedEventCount = recorder.events.length;
+      return this.#missingWork === 0;
+    });
   }
 
   #hasUnitsLeft(process: Process): boolean {

@@ -55,7 +55,8 @@ describe('node-postgres', () => {
   });
 
   test('the report names the lines of the source', async () => {
-    const { text } = await exploreScenario({ yaml: charges }, { programs: { billing: createHandler(true) } });
+    const options = { programs: { billing: createHandler(true) }, faults: ['lost-request'] } as const;
+    const { text } = await exploreScenario({ yaml: charges }, options);
     expect(text).toContain('UPDATE accounts (search.test.ts:36)');
     expect(text).toMatch(/search\.test\.ts:35 INSERT/);
   });
@@ -67,7 +68,7 @@ describe('node-postgres', () => {
   });
 });
 
-describe('Kysely', () => {
+describe('Kysely', { tags: 'slow' }, () => {
   interface Tables {
     inbox: { event_id: string };
     accounts: { customer: string; balance: number };
@@ -188,38 +189,47 @@ describe('concurrency within a process', () => {
 
 describe('a lease', () => {
   const lease = "locked_until = now() + interval '30 seconds'";
+  const claimSql = `UPDATE jobs SET owner = $1, ${lease} WHERE NOT done AND (owner IS NULL OR locked_until < now())`;
+  const finishSql = 'WITH job AS (UPDATE jobs SET done = true) INSERT INTO reports VALUES (1)';
   const createWorker =
-    (heartbeatMilliseconds: number, isAtomic = true): Poller =>
+    ({ heartbeatMilliseconds = 20_000, stopsAfterError = true }): Poller =>
     async ({ pool }) => {
       const owner = randomUUID();
-      const finishSql = 'UPDATE jobs SET done = true WHERE NOT done RETURNING id';
-      const work = async () => {
-        const claimSql = `UPDATE jobs SET owner = $1, ${lease} WHERE NOT done AND (owner IS NULL OR locked_until < now())`;
-        if (!(await pool.query(claimSql, [owner])).rowCount) return;
-        const extend = () => pool.query(`UPDATE jobs SET ${lease} WHERE owner = $1`, [owner]).catch(() => {});
-        const heartbeat = setInterval(extend, heartbeatMilliseconds);
-        await sleep(50_000);
-        clearInterval(heartbeat);
-        if (isAtomic) await pool.query(`WITH job AS (${finishSql}) INSERT INTO reports SELECT id FROM job`);
-        else await pool.query(`WITH job AS (${finishSql}) INSERT INTO reports VALUES (1)`);
-      };
+      const extend = () => pool.query(`UPDATE jobs SET ${lease} WHERE owner = $1`, [owner]).catch(() => {});
       for (;;) {
-        await work().catch(() => {});
-        await sleep(3000);
+        let heartbeat: NodeJS.Timeout | undefined;
+        try {
+          if ((await pool.query(claimSql, [owner])).rowCount) {
+            heartbeat = setInterval(extend, heartbeatMilliseconds);
+            await sleep(45_000);
+            await pool.query(finishSql);
+            clearInterval(heartbeat);
+          }
+        } catch {
+          if (stopsAfterError) clearInterval(heartbeat);
+        }
+        await sleep(7000);
       }
     };
-  const options = { processes: 2, faults: [] };
+  const races = { processes: 2, faults: [] };
+  const faults = { faults: ['crash-before', 'lost-request'] } as const;
 
-  test('a heartbeat keeps it during long work', async () => {
-    expect(await search(jobs, { worker: createWorker(9000, false) }, options)).toEqual(held);
+  test('a heartbeat keeps it during long work', { tags: 'slow' }, async () => {
+    expect(await search(jobs, { worker: createWorker({ heartbeatMilliseconds: 11_000 }) }, races)).toEqual(held);
   });
 
-  test('a heartbeat that is too slow lets a second worker take the job', async () => {
-    expect(await search(jobs, { worker: createWorker(40_000, false) }, options)).toEqual(violated(0, 'one-report'));
+  test('a heartbeat that is too slow lets a second worker take the job', { tags: 'slow' }, async () => {
+    const worker = createWorker({ heartbeatMilliseconds: 40_000 });
+    expect(await search(jobs, { worker }, races)).toEqual(violated(0, 'one-report'));
   });
 
-  test('a job is finished after any fault, once its lease has expired', async () => {
-    expect(await search(jobs, { worker: createWorker(9000) })).toEqual(held);
+  test('a job is finished after a fault, once its lease has expired', { tags: 'slow' }, async () => {
+    expect(await search(jobs, { worker: createWorker({}) }, faults)).toEqual(held);
+  });
+
+  test('a heartbeat that outlives its work keeps the job forever', { tags: 'slow' }, async () => {
+    const worker = createWorker({ stopsAfterError: false });
+    expect(await search(jobs, { worker }, faults)).toEqual(violated(1, 'all-done'));
   });
 });
 

@@ -1,7 +1,7 @@
 // Feedback for a solution that is a module. Its code cannot be read, so only the trace explains a loss.
 
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { findInstanceSpec } from '../../../common/model/instance-name.js';
+import { isModulePoller } from '../../../common/model/program-module.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
 import { operationName } from '../../../output/report/narration/reply.js';
 import type { Run } from '../../../simulator/engine/run.js';
@@ -18,22 +18,18 @@ export function describeModuleFaults({ trace }: Run, language: Language): string
   });
 }
 
-/** Explains that a module's poller sent one record again during the drain of a fault-free run; null if none did. */
+/** A correct poller may send an event again if the challenge submits its request again. */
+const maxSends = 3;
+
+/** Explains that a module's poller keeps sending one event in a fault-free run; null if none does. */
 export function explainRepeatedSend({ trace }: Run, { processes }: Scenario): LocalText | null {
-  const drainStart = trace.findLastIndex((event) => event.kind === 'process' && event.state === 'started');
-  const listSends = (events: Run['trace']) =>
-    eventsOf(events, 'operation').filter(({ name, actor }) => {
-      const spec = findInstanceSpec(actor, processes);
-      return name === 'produce' && spec?.program === 'poller' && spec.module;
-    });
-  const earlierSends = listSends(trace.slice(0, drainStart));
-  const repeated = listSends(trace.slice(drainStart)).find((send) =>
-    earlierSends.some(({ subject }) => subject === send.subject),
-  );
+  const pollers = processes.filter(isModulePoller).map(({ name }) => name);
+  const sends = eventsOf(trace, 'operation').filter(({ name, actor }) => name === 'produce' && pollers.includes(actor));
+  const repeated = sends.find((send) => sends.filter(({ subject }) => subject === send.subject).length > maxSends);
   if (!repeated) return null;
   const sender = `${repeated.actor} (${repeated.source})`;
   return {
-    en: `${sender} sends ${repeated.subject} again after every restart, although nothing has failed.`,
-    ru: `${sender} снова отправляет ${repeated.subject} после каждого перезапуска, хотя сбоев не было.`,
+    en: `${sender} keeps sending ${repeated.subject} again, although nothing has failed.`,
+    ru: `${sender} отправляет ${repeated.subject} снова и снова, хотя сбоев не было.`,
   };
 }

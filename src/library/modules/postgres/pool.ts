@@ -1,10 +1,34 @@
 import pg from 'pg';
-import { isCalledByLibrary, locateCaller } from '../call-stack.js';
+import { isCalledByLibrary, isUserLocation, locateCaller } from '../call-stack.js';
 import type { AnyFunction } from '../sandbox/patches.js';
-import { type MemorySocket, simulatedHost } from './socket.js';
+import { type MemorySocket, type QueryOrigin, simulatedHost } from './socket.js';
 
-/** The location of the `pool.query` call whose client has just become available. */
-let poolQueryLocation: string | null = null;
+/** The origin of the `pool.query` call that is asking for a client, or that has just got one. */
+let poolQuery: QueryOrigin | null = null;
+
+function withPoolQuery<T>(origin: QueryOrigin | null, act: () => T): T {
+  poolQuery = origin;
+  try {
+    return act();
+  } finally {
+    poolQuery = null;
+  }
+}
+
+/**
+ * A query builder that is awaited starts its query in `then`, where the stack does not have the awaiting function. One
+ * tick later, the asynchronous stack does.
+ */
+function refineOrigin(origin: QueryOrigin, result: unknown): unknown {
+  if (isUserLocation(origin.location) || !(result instanceof Promise)) return result;
+  const locateLater = async () => {
+    await new Promise((resolve) => process.nextTick(resolve));
+    const location = locateCaller();
+    if (isUserLocation(location)) origin.location = location;
+    return await result;
+  };
+  return locateLater();
+}
 
 export function buildConnectionString(database: string): string {
   return `postgres://inbox_sim@${simulatedHost}/${encodeURIComponent(database)}?sslmode=disable`;
@@ -23,8 +47,9 @@ class LocatingClient extends pg.Client {
   }
 
   override query = ((...parameters: unknown[]) => {
-    getSocket(this).queuedLocations.push(poolQueryLocation ?? locateCaller());
-    return (super.query as AnyFunction)(...parameters);
+    const origin = poolQuery ?? { location: locateCaller() };
+    getSocket(this).queuedOrigins.push(origin);
+    return refineOrigin(origin, (super.query as AnyFunction)(...parameters));
   }) as pg.Client['query'];
 }
 
@@ -40,8 +65,15 @@ export class SimulatedPool extends pg.Pool {
     this.on('release', (_error, client) => this.checkedOut.delete(client));
   }
 
+  override query = ((...parameters: unknown[]) => {
+    const origin = { location: locateCaller() };
+    const result = withPoolQuery(origin, () => (super.query as AnyFunction)(...parameters));
+    return refineOrigin(origin, result);
+  }) as pg.Pool['query'];
+
   override connect = ((callback?: AnyFunction) => {
-    const location = locateCaller();
+    const origin = poolQuery;
+    const location = origin ? origin.location : locateCaller();
     if (!callback) {
       const isByLibrary = isCalledByLibrary();
       return super.connect().then((client) => {
@@ -51,12 +83,7 @@ export class SimulatedPool extends pg.Pool {
     }
     return super.connect((error, client, release) => {
       if (client) this.checkedOut.set(client, { location, isByLibrary: false });
-      poolQueryLocation = location;
-      try {
-        callback(error, client, release);
-      } finally {
-        poolQueryLocation = null;
-      }
+      withPoolQuery(origin, () => callback(error, client, release));
     });
   }) as pg.Pool['connect'];
 }

@@ -1,5 +1,6 @@
 import { Bug } from '../../../common/base/assert.js';
 import type { HostReply, HostRequest, HostResult, HostSession } from '../../../common/model/external-handler.js';
+import type { SqlOperation } from '../../../common/model/names.js';
 import { sessionName } from '../../../common/model/session-name.js';
 import type { SqlFailure, SqlResult } from '../../../common/model/sql.js';
 import type { ResumedStatement, SessionResult } from '../../../servers/postgres/database.js';
@@ -9,6 +10,7 @@ import type { Connection } from '../../../simulator/engine/clients/connection.js
 import { postgresDriver } from '../../../simulator/engine/operations/client-library.js';
 import type { ClientLibrary, ServerResult } from '../../../simulator/engine/operations/server-call.js';
 import { SqlCall } from '../../../simulator/engine/operations/sql-call.js';
+import { isUserLocation } from '../call-stack.js';
 import type { OperationSource } from '../operation-source.js';
 import type { MemorySocket } from './socket.js';
 
@@ -53,6 +55,9 @@ export class ProgramSession implements HostSession {
   isDedicated = false;
   /** Whether its latest statement was a BEGIN that failed. */
   hasFailedBegin = false;
+  /** Where the program issued the latest statement. */
+  location: string | null = null;
+  #beginLocation: string | null = null;
   #isBusy = false;
   #isClosed = false;
 
@@ -71,7 +76,7 @@ export class ProgramSession implements HostSession {
     this.#isBusy = true;
     this.isDedicated ||= sessionStatePattern.test(statement);
     return instance.request({
-      site: { label, location: this.socket.location },
+      locate: () => ({ label, location: this.#locate(operation) }),
       content: [this.number, statement, parameters],
       summary: parameters.length > 0 ? `${statement} ${JSON.stringify(parameters)}` : statement,
       createCall: () => new ModuleSqlCall(instance.process.world, this.#connect(), request),
@@ -119,6 +124,14 @@ export class ProgramSession implements HostSession {
   toText = rejectCall;
   toBinary = rejectCall;
   cancel = rejectCall;
+
+  /** If a library sends a statement on its own, such as a COMMIT, the place of the transaction is more useful. */
+  #locate(operation: SqlOperation): string | null {
+    const { location } = this.socket.origin;
+    if (this.transaction === 'none') this.#beginLocation = operation === 'begin' ? location : null;
+    this.location = !isUserLocation(location) && isUserLocation(this.#beginLocation) ? this.#beginLocation : location;
+    return this.location;
+  }
 
   #connect(): Connection {
     const { world, name, database } = this.instance.process;

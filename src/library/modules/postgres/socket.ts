@@ -16,6 +16,11 @@ export const simulatedHost = 'inbox-sim.invalid';
 
 const protocolVersion = 196_608;
 
+/** The location is final at the end of the turn. */
+export interface QueryOrigin {
+  location: string | null;
+}
+
 export interface SocketOwner {
   openSession(socket: MemorySocket): HostSession & { readonly number: number };
   reportRealResource(resource: string): void;
@@ -27,9 +32,9 @@ export interface SocketOwner {
 /** The socket of a node-postgres client, with the server behind it. */
 export class MemorySocket extends Duplex implements ProtocolPeer {
   /** Where the program issued the query that is running. */
-  location: string | null = null;
-  /** The locations of the queries that the client has not written yet, if it reports them. */
-  readonly queuedLocations: (string | null)[] = [];
+  origin: QueryOrigin = { location: null };
+  /** Those of the queries that the client has not written yet, if it reports them. */
+  readonly queuedOrigins: QueryOrigin[] = [];
   /** Null until the client has connected. */
   host: HostSession | null = null;
   #session: ProtocolSession | null = null;
@@ -130,7 +135,7 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     }
     const type = messageType(message);
     if (type === requestType.terminate) return;
-    if (this.#isBetweenQueries) this.location = this.queuedLocations.shift() ?? locateCaller();
+    if (this.#isBetweenQueries) this.origin = this.queuedOrigins.shift() ?? { location: locateCaller() };
     this.#isBetweenQueries = type === requestType.query || type === requestType.sync;
     this.#enqueue(() => session.receive(type, new MessageBody(message.subarray(headerBytes))));
   }

@@ -1,9 +1,10 @@
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
+import { isModulePoller } from '../../../common/model/program-module.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { rankByImpact } from '../../../simulator/explore/counterexample/impact.js';
-import { isShutdown } from '../../../simulator/explore/counterexample/shrink-rules.js';
+import { isShutdown, isSlowStep } from '../../../simulator/explore/counterexample/shrink-rules.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { eventsOf, groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
@@ -16,6 +17,7 @@ import { findViolatingStep } from '../run-report/verdicts.js';
 import { findSharedReaders } from './assumptions.js';
 import { describeBugPattern, findHandlerBugs } from './bug-patterns.js';
 import { numberedOperation } from './matrix.js';
+import { nameWithSource, slowStepText } from './modules.js';
 import { violatedInvariants } from './verdict.js';
 
 /** One step of a counterexample. */
@@ -35,7 +37,7 @@ export function shortestTitle(
   if (isWritten) return exploration.written.title(steps.length);
   return faults === 0 && hasCrash(run)
     ? exploration.shortestWithCrash(steps.length)
-    : exploration.shortest(faults, steps.length);
+    : exploration.shortest(faults + steps.filter(isSlowStep).length, steps.length);
 }
 
 /** Whether a process crashed. The search does not count a scenario's `crash` step as a fault, but a reader would. */
@@ -55,7 +57,7 @@ export function summarizeSteps(
   const nameOf = (operation: OperationDone) => {
     const { id, actor, unit, name } = operation;
     const program = scenario.processes.find((process) => process.name === actor)?.program ?? '';
-    if (operation.source) return `${operationName(operation)} (${escapeControlChars(operation.source)})`;
+    if (operation.source) return nameWithSource(operation);
     if (name === 'sql' && isInlineProgram(program)) return operationName(operation);
     const sameNamedOperations = sentOperations.filter(
       (operation) => operation.actor === actor && operation.unit === unit && operation.name === name,
@@ -78,6 +80,7 @@ export function summarizeSteps(
           ? `${faultTexts[operation.fault.kind].sentence(operation.actor, label ?? nameOf(operation))[language]}.`
           : [],
       );
+      if (isSlowStep(scheduled)) faults.push(slowStepText[language]);
       const isImplicitBegin = scheduled && 'part' in scheduled && scheduled.part === 'begin';
       const detail = isImplicitBegin ? wording.exploration.implicitTransaction : '';
       return {
@@ -113,7 +116,9 @@ export function violationTexts(example: Counterexample, result: Exploration, wor
   const { run, schedule, faults, violated, isWritten } = example;
   const { exploration } = wording;
   const counted = [...result.ends.flatMap((end) => end.violated), ...violatedInvariants(result)];
-  const afterSteps = eventsOf(run.trace, 'still-asleep').length > 0 ? '' : exploration.afterRestart;
+  const skipsRestart =
+    eventsOf(run.trace, 'still-asleep').length > 0 || example.scenario.processes.some(isModulePoller);
+  const afterSteps = skipsRestart ? '' : exploration.afterRestart;
   const describeWhen = (step: number) => (step > schedule.steps.length ? afterSteps : wording.atStep(step));
   const findings = run.invariants
     .filter(({ name, verdict }) => verdict === 'violated' && counted.includes(name))
@@ -134,7 +139,9 @@ export function violationTexts(example: Counterexample, result: Exploration, wor
     .filter(({ name, when }) => !when && violated.includes(name))
     .map(({ name }) => name);
   const notes = [
-    ...(faults === 0 && !isWritten && !findSharedReaders(run) ? [faultFreeNote] : []),
+    ...(faults === 0 && !isWritten && !findSharedReaders(run) && !schedule.steps.some(isSlowStep)
+      ? [faultFreeNote]
+      : []),
     ...(unwaitedQueries.length > 0 && !isWritten ? [exploration.suggestEventually(unwaitedQueries.join(', '))] : []),
     ...handlerBugs,
   ];

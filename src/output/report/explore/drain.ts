@@ -9,17 +9,22 @@ import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import { measureRecovery } from '../../../simulator/trace/recovery-events.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Wording } from '../../wording/wordings.js';
-import { operationName } from '../narration/reply.js';
+import { describeModuleDrain, nameWithSource } from './modules.js';
 
 /** Says what happens after the steps of a counterexample, and then lists the units of work that change something there. */
-export function drainTexts({ run: { trace } }: Counterexample, { exploration }: Wording, language: Language): string[] {
+export function drainTexts(
+  { run: { trace }, scenario }: Counterexample,
+  { exploration }: Wording,
+  language: Language,
+): string[] {
   const start = trace.findIndex(({ kind }) => kind === 'drain-began');
   if (start < 0) return [];
   const drain = trace.slice(start);
   const milliseconds = measureRecovery(trace);
   const duration = milliseconds === 0 ? null : durationText(milliseconds, language);
   const sleepers = eventsOf(drain, 'still-asleep').map(({ actor }) => actor);
-  const restartText = duration === null ? exploration.drained : exploration.recovered(duration);
+  const usualText = duration === null ? exploration.drained : exploration.recovered(duration);
+  const restartText = describeModuleDrain(scenario, duration)?.[language] ?? usualText;
   const units = listEffectiveUnits(drain).map(describeUnit);
   const omittedCount = units.length - limits.report.drainUnits;
   return [
@@ -49,8 +54,10 @@ function listEffectiveUnits(events: readonly TraceEvent[]): OperationDone[][] {
 }
 
 function describeUnit(operations: readonly OperationDone[]): string {
-  const names = operations.map((operation) =>
-    [operationName(operation), ...fetchedRecords(operation).flatMap(({ event }) => event ?? [])].join(' '),
+  // A module's own loop is a single unit of work.
+  const shown = operations.some(({ source }) => source) ? operations.slice(0, limits.report.drainUnits) : operations;
+  const names = shown.map((operation) =>
+    [nameWithSource(operation), ...fetchedRecords(operation).flatMap(({ event }) => event ?? [])].join(' '),
   );
   return escapeControlChars(`${operations[0]?.actor}: ${names.join(', ')}`);
 }

@@ -1,8 +1,13 @@
 // What a report adds if a process runs a module.
 
 import { limits } from '../../../common/base/limits.js';
+import { isModulePoller } from '../../../common/model/program-module.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { OperationDone } from '../../../simulator/trace/event.js';
+import { operationName } from '../narration/reply.js';
 
 const { idle: idleFirings, total: firings } = limits.modules.timers.search.resting;
 
@@ -22,8 +27,8 @@ const idleTimers: LocalText = {
 };
 
 const slowOperations: LocalText = {
-  en: 'an operation that outlasts a timer counts as a fault',
-  ru: 'операция, за время которой срабатывает таймер, считается сбоем',
+  en: 'at most one operation outlasts a timer, or one in place of each fault',
+  ru: 'таймер срабатывает во время операции не больше одного раза или по разу вместо каждого сбоя',
 };
 
 const idlePolls: LocalText = {
@@ -60,4 +65,24 @@ export function moduleAssumptionTexts(exploration: Exploration, language: Langua
   const assumptions = listModuleAssumptions(exploration, language);
   const label = { en: 'Assumed', ru: 'Допущения' };
   return assumptions.length === 0 ? [] : [`${label[language]}: ${assumptions.join('; ')}.`];
+}
+
+export const slowStepText: LocalText = {
+  en: 'The operations that are in progress take this long.',
+  ru: 'Столько времени выполняются уже начатые операции.',
+};
+
+export function nameWithSource(operation: OperationDone): string {
+  const name = operationName(operation);
+  return operation.source ? `${name} (${escapeControlChars(operation.source)})` : name;
+}
+
+/** Says what follows the steps of a counterexample; null if every process restarts. */
+export function describeModuleDrain({ processes }: Scenario, duration: string | null): LocalText | null {
+  const pollers = processes.filter(isModulePoller).map(({ name }) => name);
+  if (pollers.length === 0) return null;
+  return {
+    en: `Then the processes run ${duration ? `for ${duration}` : 'until idle'}. Not restarted: ${pollers.join(', ')}.`,
+    ru: `Потом процессы ${duration ? `работают ${duration}` : 'доделывают работу'}. Без перезапуска: ${pollers.join(', ')}.`,
+  };
 }

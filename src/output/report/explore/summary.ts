@@ -121,8 +121,10 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
   if (violated !== '' && violatedInSchedules(exploration).length === 0) return [outcome.violatedAsWritten];
   if (violated !== '') {
     const hasOnlyCode = exploration.scenario.processes.every(({ program }) => isInlineProgram(program));
+    const hasModule = exploration.scenario.processes.some(({ module }) => module);
+    const byCode = hasModule ? outcome.violatedAsWritten : outcome.violatedByCode;
     const results = {
-      holds: hasOnlyCode ? outcome.violatedByCode : outcome.violatedUnexpectedly,
+      holds: hasOnlyCode ? byCode : outcome.violatedUnexpectedly,
       breaks: outcome.violatedAsExpected,
     };
     const result = expected === null ? outcome.violatedByActorOrder : results[expected];

@@ -6,6 +6,8 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'run.process': 'The process to run.',
   'run.until':
     'Pauses the process before this operation; the next "run" continues from there. With "idle", the process does all available work.',
+  'run.order':
+    'For a module: the operations to send, in order. Each number is a position among those that are pending at that point.',
   'run.request': 'The client request that a service handles: {order_id: o1, customer_id: anna}.',
   'until.operation':
     'The operation before which the process pauses. With "implicit-commit", it pauses after an autocommit write has run and before PostgreSQL commits it.',

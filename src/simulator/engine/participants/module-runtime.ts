@@ -21,8 +21,13 @@ export interface ModuleRuntime {
   settle(): Promise<void>;
   /** The time until the next timer that may lead to work; null if all are idle. With `isEarly`, any timer counts. */
   planTick(isEarly: boolean): number | null;
-  /** Runs all processes, and advances the clock from timer to timer until all timers are idle. A recovery waits longer. */
-  runTimers(phase: 'run' | 'recovery'): Promise<void>;
+  /**
+   * Runs all processes, and advances the clock from timer to timer until all timers are idle. A recovery passes
+   * `isRecovered`: it waits longer, but only until that returns true.
+   */
+  runTimers(isRecovered?: () => Promise<boolean>): Promise<void>;
+  /** Call it after a jump of the clock. Sends the heartbeats first, which would have kept their leases meanwhile. */
+  sendHeartbeats(): Promise<void>;
   /** @throws ModuleFailed if a process with nothing left to do has leaked a client or has not finished its work. */
   checkFinished(): void;
 }

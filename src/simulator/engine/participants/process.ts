@@ -139,10 +139,6 @@ export class Process extends Participant<ProcessIncarnation> {
     return this.incarnation?.wait.isAsleep ?? false;
   }
 
-  get waitsOnlyForNotification(): boolean {
-    return this.incarnation?.wait.isAsleepWithoutTimeout ?? false;
-  }
-
   /** Takes the notifications of one commit. Returns whether they end a `wait`. */
   receiveNotifications(connection: Connection, _notifications: readonly ChannelNotification[]): boolean {
     return this.incarnation?.wait.receive(connection) ?? false;

@@ -1,6 +1,7 @@
 import { Bug, unreachable } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import { acceptsProcess, type ProcessStep } from '../../../common/model/actor-step-traits.js';
+import { isModulePoller } from '../../../common/model/program-module.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { ActorAction } from '../../scenario/steps/registry.js';
 import type { ExpectationChecker } from '../expectations/expectation-checker.js';
@@ -58,15 +59,16 @@ export class StepExecutor {
   }
 
   async #finishModules(): Promise<void> {
-    await this.world.modules?.runTimers('run');
+    await this.world.modules?.runTimers();
     this.world.modules?.checkFinished();
   }
 
-  /** A restart would hide a lost wake-up. */
+  /** A restart would hide a lost wake-up, or that a module's loop has died. */
   async #restartUnlessAsleep(process: Process): Promise<void> {
-    if (!process.waitsOnlyForNotification) return process.restart();
+    const isAsleep = process.notificationWait?.isAsleepWithoutTimeout;
+    if (process.state === 'dead' || !(isAsleep || isModulePoller(process.spec))) return process.restart();
     if (process.state === 'frozen') await process.thaw();
-    this.world.recorder.emit({ kind: 'still-asleep', actor: process.name });
+    if (isAsleep) this.world.recorder.emit({ kind: 'still-asleep', actor: process.name });
   }
 
   async #executeActorStep(step: Step & ActorAction, plan: FaultPlan): Promise<void> {

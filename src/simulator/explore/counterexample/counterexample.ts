@@ -153,12 +153,12 @@ function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDro
     'request' in step ||
     ('step' in step && !isAdvance(setup, step)) ||
     ('restart' in step && scenario.actors.some(({ name }) => name === step.restart));
-  // A schedule with a module's timers is long, and each of its steps depends on the clock.
+  // Removing a step before a timer would leave its operations pending while time passes, which is a hidden pause.
   const hasTimers = scenario.processes.some(({ module }) => module?.usesTimers);
   const cutsOnlyEnd = hasTimers && steps.some((step) => 'isLateAdvance' in step);
   for (let count = steps.length - 1; count > 0; count--) {
     for (let from = 0; from + count <= steps.length; from++) {
-      if (cutsOnlyEnd && count > 1 && from + count < steps.length) continue;
+      if (cutsOnlyEnd && from + count < steps.length) continue;
       const removed = steps.slice(from, from + count);
       if (mayDropScript || !removed.some(isScripted)) yield { steps: steps.toSpliced(from, count), without };
     }

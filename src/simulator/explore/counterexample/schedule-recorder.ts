@@ -110,7 +110,8 @@ export class ScheduleRecorder {
     const startedAt = world.now();
     await this.run.take(move).finally(() => {
       const milliseconds = world.now() - startedAt;
-      if (milliseconds > 0) this.#add({ yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true });
+      const step = { yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true } as const;
+      if (milliseconds > 0) this.#add({ ...step, ...(move.isEarly && { isEarly: true }) });
     });
     this.#updateTurns();
   }

@@ -55,7 +55,7 @@ function moveCost(move: Move, previous: Move | undefined): number {
   let cost = isOutage || isImplicitCommit ? 0 : 1;
   if (switchesParticipant) cost += switchCost;
   if (switchesParticipant && isImplicitCommit) cost += overlapCost;
-  if (move.fault !== null) cost += faultCost;
+  if (move.fault !== null || move.isEarly) cost += faultCost;
   return cost;
 }
 

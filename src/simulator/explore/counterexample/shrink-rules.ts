@@ -17,7 +17,7 @@ export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
 export function mergeTicks({ scenario }: RunSetup, steps: readonly ScheduledStep[]): readonly ScheduledStep[] {
   if (!scenario.processes.some(({ module }) => module)) return steps;
   const readDuration = (step: ScheduledStep | undefined) =>
-    step && 'yaml' in step && step.isLateAdvance && !step.label
+    step && 'yaml' in step && step.isLateAdvance && !step.isEarly && !step.label
       ? parseDuration(step.yaml.replace('advance: ', ''))
       : null;
   const merged: ScheduledStep[] = [];
@@ -28,6 +28,10 @@ export function mergeTicks({ scenario }: RunSetup, steps: readonly ScheduledStep
     else merged.splice(-1, 1, { yaml: `advance: ${formatDuration(earlier + later)}`, isLateAdvance: true });
   }
   return merged;
+}
+
+export function isSlowStep(step: ScheduledStep | undefined): boolean {
+  return step !== undefined && 'isEarly' in step;
 }
 
 export function isShutdown(step: ScheduledStep | undefined): boolean {

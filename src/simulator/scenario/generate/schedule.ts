@@ -39,6 +39,8 @@ export type ScheduledStep = {
   | {
       readonly yaml: string;
       readonly isLateAdvance?: true;
+      /** Marks time that passes while operations are pending. */
+      readonly isEarly?: true;
       readonly errors?: readonly string[];
       readonly faults?: readonly ScheduledFault[];
     }
