@@ -144,9 +144,14 @@ function codeErrorAt(
   scenario: Scenario,
 ): StudentCodeError | null {
   const process = findProcessCode(failedOperation.actor, scenario);
-  if (failedOperation.source) {
-    const message = messages.get(failedOperation.id) ?? failedOperation.error?.code;
-    return new StudentCodeError(null, null, challengeTexts.postgres(`${message} (${failedOperation.source})`));
+  const { source } = failedOperation;
+  if (source) {
+    const message = messages.get(failedOperation.id) ?? failedOperation.error?.code ?? '';
+    return new StudentCodeError(
+      null,
+      null,
+      challengeTexts.postgres(message.includes(source) ? message : `${message} (${source})`),
+    );
   }
   if (!failedOperation.sql || !process) return null;
   const { text } = failedOperation.sql;

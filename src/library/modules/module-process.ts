@@ -299,7 +299,7 @@ export class ModuleProcess extends Process {
 
   #explainRefusal(error: unknown, location: string | null): unknown {
     if (!(error instanceof EngineRefusal) || error.reason !== 'refused-sql') return error;
-    const [, words = ''] = error.sessions;
-    return problems.refusedSql({ name: this.name, location }, words);
+    const [, words = '', code = ''] = error.sessions;
+    return problems.refusedSql({ name: this.name, location }, words, code);
   }
 }

@@ -27,6 +27,12 @@ function failWithError(name: string, error: unknown, { en, ru }: LocalText, orig
 const { operations: maxOperations, sessions: maxSessions } = limits.modules;
 const randomResource = /^RANDOM/;
 
+const sleepAdvice: LocalText = { en: 'Use a timer instead.', ru: 'Используйте вместо этого таймер.' };
+const migrationAdvice: LocalText = {
+  en: 'If it is part of a migration, put that SQL into the "schema" of the database, and turn the migration off.',
+  ru: 'Если это часть миграции, перенесите её SQL в ключ "schema" базы и отключите миграцию.',
+};
+
 export const problems = {
   uncaught: (name: string, error: unknown, origin?: string | null) =>
     failWithError(
@@ -106,11 +112,13 @@ export const problems = {
       en: `uses a feature of the PostgreSQL protocol that a module does not have: ${feature}.`,
       ru: `использует возможность протокола PostgreSQL, которой нет у модулей: ${feature}.`,
     }),
-  refusedSql: (culprit: Culprit, words: string) =>
-    fail('unsupported', culprit, {
-      en: `sent ${words}, which inbox-sim does not run for a program. If it is part of a migration, put that SQL into the "schema" of the database, and turn the migration off.`,
-      ru: `отправил ${words}, а программам inbox-sim этого не разрешает. Если это часть миграции, перенесите её SQL в ключ "schema" базы и отключите миграцию.`,
-    }),
+  refusedSql(culprit: Culprit, words: string, code: string): ModuleFailed {
+    const advice = code === 'sleep' ? sleepAdvice : migrationAdvice;
+    return fail('unsupported', culprit, {
+      en: `sent ${words}, which inbox-sim does not run for a program. ${advice.en}`,
+      ru: `отправил ${words}, а программам inbox-sim этого не разрешает. ${advice.ru}`,
+    });
+  },
   realResource(culprit: Culprit, resource: string): ModuleFailed {
     if (resource === 'Timeout' || resource === 'Immediate' || randomResource.test(resource))
       return fail('unsupported', culprit, {

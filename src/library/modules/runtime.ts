@@ -37,7 +37,6 @@ export class WorldModules implements ModuleRuntime {
 
   async runStep(anyProcess: Process, step: RunStep, plan: FaultPlan, origin: StepOrigin): Promise<void> {
     const process = anyProcess as ModuleProcess;
-    await this.settle();
     if (step.order) return this.#runInOrder(process, step, step.order, plan);
     process.passTime = () => this.#passTime(process);
     try {

@@ -197,6 +197,7 @@ export class StepRunner {
     const { driverSessions } = this.world;
     try {
       await this.#interruptWaits();
+      await this.world.modules?.settle();
       await act();
       await this.world.modules?.settle();
       await this.world.checkCommits();

@@ -269,6 +269,16 @@ describe('an outbox', () => {
     expect(await search(outbox, { orderApi, relay })).toEqual(held);
   });
 
+  test('a shutdown right after the start runs the hook, in the replay too', async () => {
+    const hasty: Poller = (context) => {
+      context.onShutdown(() => context.pool.query("INSERT INTO orders VALUES ('lost')"));
+      return relay(context);
+    };
+    expect(await search(outbox, { orderApi, relay: hasty }, { faults: ['shutdown'] })).toEqual(
+      violated(1, 'has-event'),
+    );
+  });
+
   test('a relay must listen before it reads', async () => {
     expect(await search(outbox, { orderApi, relay: createListener(true) }, { faults: [] })).toEqual(held);
     expect(await search(outbox, { orderApi, relay: createListener(false) }, { faults: [] })).toEqual(

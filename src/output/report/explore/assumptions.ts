@@ -8,16 +8,17 @@ import { isShutdown } from '../../../simulator/explore/counterexample/shrink-rul
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { Wording } from '../../wording/wordings.js';
+import { shutsDownOnlyModules } from './modules.js';
 
 /** Names each assumption, and says how to search without it. */
 export function assumptionTexts(
-  { run, schedule, isWritten }: Counterexample,
+  { run, scenario, schedule, isWritten }: Counterexample,
   { bound }: Exploration,
   { exploration: texts }: Wording,
 ): string[] {
   if (isWritten) return [];
   const sentences: string[] = [];
-  if (schedule.steps.some(isShutdown)) {
+  if (schedule.steps.some(isShutdown) && !shutsDownOnlyModules(scenario)) {
     const otherFaults = bound.faults.filter((kind) => kind !== SHUTDOWN).join(',');
     sentences.push(`${texts.shutdown.assumption} ${texts.shutdown.exclude(otherFaults || 'none')}`);
   }

@@ -17,7 +17,7 @@ import { findViolatingStep } from '../run-report/verdicts.js';
 import { findSharedReaders } from './assumptions.js';
 import { describeBugPattern, findHandlerBugs } from './bug-patterns.js';
 import { numberedOperation } from './matrix.js';
-import { nameWithSource, slowStepText } from './modules.js';
+import { describeModuleShutdown, nameWithSource, shutsDownOnlyModules, slowStepText } from './modules.js';
 import { violatedInvariants } from './verdict.js';
 
 /** One step of a counterexample. */
@@ -67,6 +67,10 @@ export function summarizeSteps(
       sites,
     );
   };
+  const describeShutdown = (name: string) =>
+    shutsDownOnlyModules(scenario)
+      ? describeModuleShutdown(name)[language]
+      : wording.exploration.shutdown.sentence(name);
   return groupBySteps(run.trace)
     .filter(({ began }) => began.line !== null)
     .map((step, index) => {
@@ -85,8 +89,11 @@ export function summarizeSteps(
       const detail = isImplicitBegin ? wording.exploration.implicitTransaction : '';
       return {
         heading: headingWithFileLine(step, codeSites, wording, language),
-        operations: step.began.action === 'run' ? operations.map(nameOf).join(', ') : detail,
-        faults: isShutdown(scheduled) ? [wording.exploration.shutdown.sentence(step.began.actor ?? '')] : faults,
+        operations:
+          step.began.action === 'run' || operations.some(({ source }) => source)
+            ? operations.map(nameOf).join(', ')
+            : detail,
+        faults: isShutdown(scheduled) ? [describeShutdown(step.began.actor ?? '')] : faults,
       };
     });
 }

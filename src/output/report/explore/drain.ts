@@ -59,5 +59,6 @@ function describeUnit(operations: readonly OperationDone[]): string {
   const names = shown.map((operation) =>
     [nameWithSource(operation), ...fetchedRecords(operation).flatMap(({ event }) => event ?? [])].join(' '),
   );
-  return escapeControlChars(`${operations[0]?.actor}: ${names.join(', ')}`);
+  const ellipsis = shown.length < operations.length ? ', …' : '';
+  return escapeControlChars(`${operations[0]?.actor}: ${names.join(', ')}${ellipsis}`);
 }

@@ -86,3 +86,18 @@ export function describeModuleDrain({ processes }: Scenario, duration: string | 
     ru: `Потом процессы ${duration ? `работают ${duration}` : 'доделывают работу'}. Без перезапуска: ${pollers.join(', ')}.`,
   };
 }
+
+/** Whether a shutdown only runs hooks, because no Kafka client does anything when it closes. */
+export function shutsDownOnlyModules({ processes, actors }: Scenario): boolean {
+  const closesGracefully = [...processes, ...actors].some(
+    ({ consumer, producer }) => consumer?.config['enable.auto.commit'] === true || 'transactional.id' in producer,
+  );
+  return !closesGracefully && processes.some(({ module }) => module);
+}
+
+export function describeModuleShutdown(name: string): LocalText {
+  return {
+    en: `${name} shuts down gracefully and runs its hooks.`,
+    ru: `${name} штатно останавливается и выполняет свои хуки.`,
+  };
+}

@@ -13,6 +13,7 @@ import type { Wording } from '../../wording/wordings.js';
 import { refusalSentence } from '../errors/failures.js';
 import { stepText } from '../listing/step-text.js';
 import { isInlineProgram } from '../narration/inline-program.js';
+import { shutsDownOnlyModules } from './modules.js';
 import { isGuaranteed, violatedInSchedules, violatedInvariants, violatedOnlyAsWritten } from './verdict.js';
 
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
@@ -267,7 +268,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   const refusedCount = [...refused.values()].reduce((sum, count) => sum + count, 0);
   const sentences = [hasFaults ? texts.bound(bound.maxFaults, namedFaults.join(', '), crashLimit) : texts.noFaults];
   if (bound.maxFaults > 0) sentences.push(...recoveryTexts(exploration, wording));
-  if (fired.includes(SHUTDOWN)) sentences.push(texts.shutdown.meaning);
+  if (fired.includes(SHUTDOWN) && !shutsDownOnlyModules(exploration.scenario)) sentences.push(texts.shutdown.meaning);
   if (replacedSteps !== '') sentences.push(texts.replacedSteps(replacedSteps));
   if (time) sentences.push(texts.time[time]);
   if (exploration.hasLateAdvances) sentences.push(texts.time.late);

@@ -48,7 +48,7 @@ export function findInvalidSql(
     const declared = [...(spec?.expectedErrors ?? []), ...listDeclaredErrors(operation.actor, steps)];
     if (spec?.externalHandler || declared.includes(code) || lacksKnownField(operation, world)) return [];
     const message = world.recorder.serverMessages.get(operation.id) ?? code;
-    return { operation, code, message };
+    return { operation, code, message: operation.source ? `${message} (${operation.source})` : message };
   });
 }
 

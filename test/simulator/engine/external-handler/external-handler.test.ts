@@ -188,6 +188,17 @@ test.each<[string, FakeHandler]>([
   ]);
 });
 
+test('LISTEN is rejected, because a handler would get no notification', async () => {
+  const run = playOwn(world('run: p'), async (record, context) => {
+    await context.query('LISTEN orders').catch(() => {});
+    return inboxHandler(record, context);
+  });
+  await expect(run).rejects.toMatchObject({
+    name: 'StepRefused',
+    refusal: { sessions: ['p', 'LISTEN', 'notification'] },
+  });
+});
+
 test('a rejection reaches the handler with a hint, and stops the run even if the handler ignores it', async () => {
   const seen: string[] = [];
   const run = playOwn(world('run: p'), async (record, context) => {
