@@ -47,6 +47,9 @@ export function isJsonNumber(value: unknown): value is number | JsonNumber {
 /** This is only right for valid JSON. */
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d[\d.eE+-]*)/g;
 
+/** Any other number is a short integer, which a double keeps. */
+const mayBeInexact = /\d[.eE]|\d{16}|-0/;
+
 /** Parses a user's JSON, so that {@link stringifyJson} writes each number as it was. Returns undefined if it is invalid. */
 export function parseJson(text: string | null | undefined): unknown {
   const numbers: (number | JsonNumber)[] = [];
@@ -57,6 +60,7 @@ export function parseJson(text: string | null | undefined): unknown {
   };
   try {
     const rounded: unknown = JSON.parse(text ?? '');
+    if (!mayBeInexact.test(text ?? '')) return rounded;
     const withIndexes = (text ?? '').replace(stringOrNumber, toIndex);
     if (numbers.every((number) => typeof number === 'number')) return rounded;
     return JSON.parse(withIndexes, (_, value: unknown) => (typeof value === 'number' ? numbers[value] : value));

@@ -156,6 +156,14 @@ export function describeSchemas(server: ServerOf, { alone, saves }: EngineTraits
   it.each(cases)('after %j, %j gives %j', check(false));
   if (alone) it.each([...cases, ...ownNameCases])('as the only database, after %j, %j gives %j', check(true));
 
+  it("ignores a driver's search path only if it finds the same tables", async () => {
+    const definition = `${twins} CREATE TABLE t (); ALTER DATABASE d SET search_path = b, public`;
+    const driver = (await server().createDatabase('d', definition, true)).driverSession('S');
+    const answers = [await ask(driver, 'SET search_path = b, public'), await ask(driver, 'SHOW search_path')];
+    expect(answers).toEqual(['', 'b, public']);
+    await expect(driver.execute('SET search_path = public')).rejects.toThrow('search-path');
+  });
+
   it('widens the search path only for the statement that needs it', async () => {
     const session = (await server().createDatabase('d', overloads, true)).session('S');
     const statements = [

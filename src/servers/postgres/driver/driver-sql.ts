@@ -5,7 +5,7 @@ import { catalogReference, schemaColumn } from '../schemas/catalog-edits.js';
 import type { SessionCall } from '../session-call.js';
 import { relationClauses } from '../sql/clauses.js';
 import { type Token, tokenize } from '../sql/lexer.js';
-import { literal } from '../sql/quote.js';
+import { identifier, literal } from '../sql/quote.js';
 import { isWord } from '../sql/split.js';
 import { checkDriverSql } from './driver-refusal.js';
 import { findSkippedTag, withoutSkippedSetConfig } from './skipped-statements.js';
@@ -25,8 +25,9 @@ export class DriverSql {
   readonly schema: string;
 
   constructor(
-    /** See `SchemaMap.realNames`. */
+    /** See `SchemaMap` for the first two. */
     readonly realNames: ReadonlyMap<string, string>,
+    readonly writtenPath: readonly string[],
     readonly tables: readonly TableRows[],
   ) {
     this.schema = present(realNames.get('public'), 'schema');
@@ -77,7 +78,10 @@ export class DriverSql {
 
   #withPublicSchema(result: SqlResult, text: string): SqlResult {
     const { tag, columns, rows } = result;
-    if (tag === 'SHOW' && columns[0] === 'search_path') return { ...result, rows: [['"$user", public']] };
+    if (tag === 'SHOW' && columns[0] === 'search_path') {
+      const names = this.writtenPath.map((name) => (/^[a-z_][a-z\d_]*$/.test(name) ? name : identifier(name)));
+      return { ...result, rows: [[names.join(', ')]] };
+    }
     if (!this.#readsSchemaNames(text)) return result;
     const writtenNames = new Map([...this.realNames].map(([written, real]) => [real, written]));
     const isSchemaColumn = columns.map((name) => /schem|nspname/i.test(name));

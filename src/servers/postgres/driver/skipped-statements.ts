@@ -13,6 +13,7 @@ const setConfigTokenCount = 8;
 
 interface KnownNames {
   readonly realNames: ReadonlyMap<string, string>;
+  readonly writtenPath: readonly string[];
   readonly tables: readonly TableRows[];
 }
 
@@ -62,12 +63,14 @@ function createsIfMissing(tokens: readonly Token[], object: string): boolean {
   return ['create', object, 'if', 'not', 'exists'].every((word, index) => isWord(tokens[index], word));
 }
 
-function changesNothing({ name, value }: SettingAssignment, { realNames, tables }: KnownNames): boolean {
+function changesNothing({ name, value }: SettingAssignment, { realNames, writtenPath, tables }: KnownNames): boolean {
   if (name === 'search_path') {
-    // Every schema is on the path, and PostgreSQL ignores nonexistent ones. Their order matters only for namesakes.
+    // A unique name is found in any schema, and PostgreSQL ignores nonexistent ones. The path matters only for namesakes.
     const schemas = value.split(/[\s",]+/).filter((schema) => realNames.has(schema));
-    const hasNamesakes = schemas.some((schema) => tables.some(({ table }) => table.startsWith(`${schema}.`)));
-    return value === 'default' || (schemas.length > 0 && !hasNamesakes);
+    const ownSchemas = writtenPath.filter((schema) => realNames.has(schema));
+    if (value === 'default' || schemas.join() === ownSchemas.join()) return true;
+    const hasNamesakes = (schema: string) => tables.some(({ table }) => table.startsWith(`${schema}.`));
+    return schemas.length > 0 && ![...schemas, ...ownSchemas].some(hasNamesakes);
   }
   if (name === 'role' || name === 'session_authorization') return value === 'default' || value === 'none';
   // Notices are never forwarded to the handler, and on a real server the engine needs them to detect lock waits.

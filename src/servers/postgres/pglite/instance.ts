@@ -50,6 +50,11 @@ const newRegistry = () => new SchemaRegistry(['inbox_sim', 'pg_catalog']);
 export interface CreatedSchemas {
   readonly initial: readonly InitialTable[];
   readonly realNames: ReadonlyMap<string, string>;
+  readonly writtenPath: readonly string[];
+}
+
+function toCreatedSchemas({ schemas }: DatabaseState, initial: readonly InitialTable[]): CreatedSchemas {
+  return { initial, realNames: schemas.realNames, writtenPath: schemas.writtenPath };
 }
 
 /** The server inside the worker thread. Each session gets a backend; the first backend serves the admin connection. */
@@ -109,7 +114,7 @@ export class Instance {
       this.#databases.set(name, reused);
       this.#registry.claim(name);
       this.#readers.clear();
-      return { initial: this.#readTables(reused), realNames: reused.schemas.realNames };
+      return toCreatedSchemas(reused, this.#readTables(reused));
     }
     const database = this.#register(name, definition, roles, { readOnly: false, isOnly });
     this.#restartPolicy.recordDefinition(adaptDefinition(definition));
@@ -118,7 +123,7 @@ export class Instance {
     const hasOnlyOwnName = database.schemas.all.join() === (isOnly ? 'public' : name);
     database.reusable =
       hasOnlyOwnName && createsOnlyTables(definition) && initialTables.every(({ rows }) => rows.length === 0);
-    return { initial: initialTables, realNames: database.schemas.realNames };
+    return toCreatedSchemas(database, initialTables);
   }
 
   /** A replica is a copy of the primary's schema and rows that afterwards changes only through {@link replay}. */
@@ -128,7 +133,7 @@ export class Instance {
     primaryState.reusable = false;
     const replica = this.#register(name, primaryState.definition, this.#nextRoles(), { readOnly: true, isOnly: false });
     this.#replicas.create(replica, primaryState, () => this.#definer.define(replica));
-    return { initial: this.#readTables(replica), realNames: replica.schemas.realNames };
+    return toCreatedSchemas(replica, this.#readTables(replica));
   }
 
   replay(name: string, count: number): RowChange[][] {

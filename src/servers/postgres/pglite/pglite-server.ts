@@ -110,7 +110,7 @@ export class PgliteServer implements DatabaseServer {
 
   #database(
     name: string,
-    { initial, realNames }: CreatedSchemas,
+    { initial, realNames, writtenPath }: CreatedSchemas,
     { isStandby, definition }: { isStandby: boolean; definition?: string },
   ): Database {
     return {
@@ -118,7 +118,8 @@ export class PgliteServer implements DatabaseServer {
       initial,
       describe: this.#descriptions.describerFor(name, realNames, definition),
       session: (session, scope) => this.#openSession(name, session, isStandby, null, scope),
-      driverSession: (session) => this.#openSession(name, session, isStandby, new DriverSql(realNames, initial)),
+      driverSession: (session) =>
+        this.#openSession(name, session, isStandby, new DriverSql(realNames, writtenPath, initial)),
       tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),
     };
   }

@@ -161,7 +161,8 @@ export class PostgresServer implements DatabaseServer {
       describe: this.#descriptions.describerFor(state.name, state.schemas.realNames, state.definition),
       session: (session, scope) =>
         this.#newSession(session, scope === 'all-databases' ? this.#asReader(state) : state, null),
-      driverSession: (session) => this.#newSession(session, state, new DriverSql(state.schemas.realNames, initial)),
+      driverSession: (session) =>
+        this.#newSession(session, state, new DriverSql(state.schemas.realNames, state.schemas.writtenPath, initial)),
       tables: () => this.#request(() => this.#readTables(state)),
     };
   }
