@@ -37,10 +37,12 @@ export function findSchemaStrings(command: SqlCommand, schemas: SchemaMap): Toke
   const { tokens } = command;
   if (!tokens.some(isString)) return [];
   const readsCatalog = findCatalogs(command).length > 0;
+  const namesOwnObject =
+    readsCatalog && tokens.some((token) => isName(token) && schemas.schemasWith(token.value).size > 0);
   const givesSchemaName = ({ value }: Token) =>
     value === 'current_schema' ||
     value === 'tg_table_schema' ||
-    (readsCatalog && schemaColumn.test(value) && !mayBeOwnColumn(value, command, schemas));
+    (readsCatalog && schemaColumn.test(value) && !(namesOwnObject && schemas.mayHaveColumn(value)));
   let isCompared = false;
   return tokens.filter((token, index) => {
     if (isName(token) && !isWord(token, 'in', 'not')) isCompared = givesSchemaName(token);
@@ -52,25 +54,12 @@ export function findSchemaStrings(command: SqlCommand, schemas: SchemaMap): Toke
   });
 }
 
-/** Whether the command names an object of the database, and the definition declares a column of this name. */
-function mayBeOwnColumn(column: string, { tokens }: SqlCommand, schemas: SchemaMap): boolean {
-  if (!tokens.some((token) => isName(token) && schemas.schemasWith(token.value).size > 0)) return false;
-  const declares = (words: readonly Token[]) => (token: Token, index: number) =>
-    token.value === column && (isWord(words[index - 1], 'as', 'to') || isTypeAt(words, index + 1));
-  return schemas.commands.some(
-    ({ tokens: words }) => isWord(words[0], 'create', 'alter') && words.some(declares(words)),
-  );
-}
-
-function isTypeAt(tokens: readonly Token[], index: number): boolean {
-  return isName(tokens[index]) && !isWord(tokens[index], 'in', 'not', 'from', 'and', 'or', 'as', 'like', 'is');
-}
-
 export function replaceCatalogValues(command: SqlCommand, schemas: SchemaMap): Edit[] {
-  const renamed = findSchemaStrings(command, schemas).filter(({ value }) => schemas.realName(value) !== value);
-  return renamed.map((token) => {
+  const strings = new Set(findSchemaStrings(command, schemas));
+  return command.tokens.flatMap((token, index) => {
     const realName = schemas.realName(token.value);
-    const isParsed = findNameType(command.tokens, command.tokens.indexOf(token)) !== null;
+    if (!strings.has(token) || realName === token.value) return [];
+    const isParsed = findNameType(command.tokens, index) !== null;
     return command.toEdit(token, literal(isParsed ? identifier(realName) : realName));
   });
 }

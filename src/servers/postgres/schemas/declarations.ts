@@ -95,3 +95,14 @@ export function listDeclaredObjects(commands: readonly SqlCommand[]): (readonly 
     return [name.token, ...newNames].map(({ value }) => [name.schema, value] as const);
   });
 }
+
+/** The names of the columns that the commands declare, among some other words. */
+export function listDeclaredColumns(commands: readonly SqlCommand[]): Set<string> {
+  const isType = (token: Token | undefined) =>
+    isName(token) && !isWord(token, 'in', 'not', 'from', 'and', 'or', 'as', 'like', 'is');
+  const declaring = commands.filter(({ tokens }) => isWord(tokens[0], 'create', 'alter'));
+  const columns = declaring.flatMap(({ tokens }) =>
+    tokens.filter((_, index) => isWord(tokens[index - 1], 'as', 'to') || isType(tokens[index + 1])),
+  );
+  return new Set(columns.map(({ value }) => value));
+}

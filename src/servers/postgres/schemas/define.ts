@@ -66,18 +66,20 @@ export function prepareDefinition(schemas: SchemaMap): ReturnType<typeof splitEx
   const adapted = adaptDefinition(definition, schemas.keepsNames);
   const error = checkDefinition(database, adapted);
   if (error) throw error;
-  return splitExtensions(adapted, (name) => schemas.keepsNames && ownerCanInstall(name, schemas));
+  const candidates = schemas.keepsNames && /extension/i.test(adapted) ? trustedExtensions : [];
+  const asWritten = candidates.filter((name) => ownerCanInstall(name, schemas));
+  return splitExtensions(adapted, asWritten);
 }
 
 /**
- * Whether a CREATE EXTENSION can run as written. The extension must need no superuser, stay where it is created, and
- * have its schema, which a hosting platform may provide instead.
+ * Whether the CREATE EXTENSION of a trusted extension can run as written. It must stay where it is created, and have its
+ * schema, which a hosting platform may provide instead.
  */
 function ownerCanInstall(name: string, { commands }: SchemaMap): boolean {
   const hosts = listExtensionHosts(commands);
   const [host, ...others] = hosts.flatMap(([extension, schema]) => (extension === name ? schema : []));
   const isDependency = name === 'cube' && hosts.some(([extension]) => extension === 'earthdistance');
-  if (!trustedExtensions.includes(name) || isDependency || others.some((other) => other !== host)) return false;
+  if (isDependency || others.some((other) => other !== host)) return false;
   return host === undefined || host === 'public' || createsSchema(commands, host);
 }
 

@@ -90,10 +90,11 @@ function findShownName(command: SqlCommand, schemas: SchemaMap): Token | undefin
   const replaced = new Set(findSchemaStrings(command, schemas));
   const executed = findExecuted(tokens);
   const quotesValues = executed.some(({ value }) => /%[\d$]*L|''|^quote_(?:literal|nullable)$/.test(value));
+  const onlyNamesObjects = new Set(quotesValues ? [] : executed);
   const hasOtherSchemas = schemas.realNames.size > 1;
   return tokens.find((token, index) => {
     if (token.value === 'search_path') return readsSetting(tokens, index);
-    if (!isName(token) || (!quotesValues && executed.includes(token))) return false;
+    if (!isName(token) || onlyNamesObjects.has(token)) return false;
     const hasConstant = isString(tokens[index + 2]) && findNameType(tokens, index + 2) !== null;
     const isLookup = token.value.startsWith('to_reg') && functionNameAt(tokens, index) !== '';
     if (isLookup && !(hasConstant && isOperator(tokens[index + 3], ')'))) return true;

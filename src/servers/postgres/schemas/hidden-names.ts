@@ -69,13 +69,13 @@ function listBareNames({ tokens, kind, nameType }: SqlCommand): BareName[] {
   if (kind === 'statement' && isWord(tokens[0], 'execute'))
     return [{ kind: 'needs-path', name: tokens[1]?.value ?? '', isCertain: true }];
   const inExpression = markExpressions(tokens);
-  const queryNames = tokens.filter((_, index) => namesQuery(tokens, index)).map(({ value }) => value);
+  const queryNames = new Set(tokens.filter((_, index) => namesQuery(tokens, index)).map(({ value }) => value));
   return tokens.flatMap((token, index) => {
     const isQualifier = isOperator(tokens[index + 1], '.') && !isWord(tokens[index + 4], 'type');
     if (!isName(token) || isQualifier || isOperator(tokens[index - 1], '.')) return [];
     const kinds: NameKind[] = kind === 'name' || functionNameAt(tokens, index) ? ['function', 'needs-path'] : [];
     const isType = isOperator(tokens[index - 1], '::') || isCastType(tokens, index) || isString(tokens[index + 1]);
-    if ((isType || !inExpression[index]) && !queryNames.includes(token.value)) kinds.push('relation', 'type');
+    if ((isType || !inExpression[index]) && !queryNames.has(token.value)) kinds.push('relation', 'type');
     const isCertain = isType || kinds.includes('function') || isWord(tokens[index - 1], ...relationClauses);
     return kinds.map((nameKind) => ({ kind: nameKind, name: token.value, isCertain }));
   });

@@ -7,7 +7,7 @@ import { listConfiguredPaths } from '../sql/configured-path.js';
 import { extensionSchema } from '../sql/extensions.js';
 import { defaultPath, isUserSchema } from '../sql/path-setting.js';
 import { identifier } from '../sql/quote.js';
-import { listDeclaredObjects, listDeclaredSchemas, listExtensionHosts } from './declarations.js';
+import { listDeclaredColumns, listDeclaredObjects, listDeclaredSchemas, listExtensionHosts } from './declarations.js';
 import { HiddenNames } from './hidden-names.js';
 
 /** Shorter than PostgreSQL's 63 bytes, to leave room for a number. */
@@ -54,6 +54,7 @@ export class SchemaMap {
   #extensionHosts: ReadonlySet<string> | null = null;
   #schemasByObject: Map<string, Set<string>> | null = null;
   #commands: readonly SqlCommand[] | null = null;
+  #columns: ReadonlySet<string> | null = null;
   #helperSchema: string | null = null;
   #isFromCatalog = false;
 
@@ -131,6 +132,11 @@ export class SchemaMap {
   schemasWith(name: string): ReadonlySet<string> {
     this.#schemasByObject ??= groupByName(listDeclaredObjects(this.commands));
     return this.#schemasByObject.get(name) ?? new Set();
+  }
+
+  mayHaveColumn(name: string): boolean {
+    this.#columns ??= listDeclaredColumns(this.commands);
+    return this.#columns.has(name);
   }
 
   /** Replaces the objects that the text of the definition showed with those in the catalog. */

@@ -82,9 +82,10 @@ function readCall(expression: readonly Token[], openingIndex: number): ArgumentL
   const nameToken = expression[openingIndex - 1];
   const name = isWord(nameToken, 'then', 'else', 'values') ? '' : functionNameAt(expression, openingIndex - 1);
   if (name !== 'format') return () => joiningFunctions.includes(name);
-  const end = expression.findIndex((token, index) => index > openingIndex && isOperator(token, ','));
-  const template = expression.slice(openingIndex, end < 0 ? undefined : end).filter(isString);
-  const positions = listSqlArguments(template.map(({ value }) => value).join(''));
+  let template = '';
+  for (let index = openingIndex + 1; isString(expression[index]) || isOperator(expression[index], '||'); index++)
+    template += isString(expression[index]) ? expression[index]?.value : '';
+  const positions = listSqlArguments(template);
   return (position) => position === 0 || positions.has(position);
 }
 

@@ -91,14 +91,14 @@ export function parseCreateExtension(tokens: readonly Token[]): Token | null {
 /** Separates the extensions, which the engine installs first, from the SQL that the database's owner may run. */
 export function splitExtensions(
   definition: string,
-  staysInSql: (name: string) => boolean = () => false,
+  staysInSql: readonly string[] = [],
 ): { extensions: Extension[]; sql: string } {
   if (!/extension/i.test(definition)) return { extensions: [], sql: definition };
   const extensions = listCommands(definition).flatMap((command) => {
     const name = parseCreateExtension(readCommand(command))?.value;
     const runsNow =
       command.kind === 'statement' || (command.kind === 'body' && isWord(command.statement.tokens[0], 'do'));
-    if (name === undefined || !runsNow || !extensionBundles.has(name) || staysInSql(name)) return [];
+    if (name === undefined || !runsNow || !extensionBundles.has(name) || staysInSql.includes(name)) return [];
     const { start, end } = command.toEdit(command, '');
     const withDependencies = name === 'earthdistance' ? ['cube', name] : [name];
     return withDependencies.map((extension) => ({ name: extension, start, end }));

@@ -80,6 +80,9 @@ function listDefiners(
 ): RoleEffect[] {
   if (forcedTables.size === 0) return [];
   const owners = findOwners(commands);
+  const tablesByName = new Map<string, string[]>();
+  for (const table of forcedTables)
+    tablesByName.set(bareName(table), [...(tablesByName.get(bareName(table)) ?? []), table]);
   const namesInDefiners = new Map<SqlCommand['statement'], Set<string>>();
   for (const { statement, tokens } of commands) {
     if (!namesInDefiners.has(statement) && tokens.some((token) => isWord(token, 'definer')))
@@ -96,7 +99,7 @@ function listDefiners(
     const owner = owners.get(name);
     // A superuser bypasses even FORCE.
     const isExempt = (table: string) => owner !== undefined && (owner === 'postgres' || owner !== owners.get(table));
-    const readsExemptTable = [...forcedTables].some((table) => names.has(bareName(table)) && isExempt(table));
+    const readsExemptTable = [...names].some((word) => tablesByName.get(word)?.some(isExempt));
     return readsExemptTable && isUsed(bareName(name)) ? toEffect('definer', bareName(name), command, definer) : [];
   });
 }
