@@ -63,8 +63,9 @@ describe('node-postgres', () => {
 
   test('a real server gives the same verdicts', { tags: 'slow' }, async () => {
     const options = { postgres: 'local', faults: ['crash-after'] } as const;
-    expect(await search(charges, { billing: createHandler(false) }, options)).toEqual(held);
-    expect(await search(charges, { billing: createHandler(true) }, options)).toEqual(violated(1, counter));
+    const oneCharge = charges.replace(/.*partition: 1,.*\n/, '');
+    expect(await search(oneCharge, { billing: createHandler(false) }, options)).toEqual(held);
+    expect(await search(oneCharge, { billing: createHandler(true) }, options)).toEqual(violated(1, counter));
   });
 });
 

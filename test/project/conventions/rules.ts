@@ -219,7 +219,7 @@ export const translationRule: Rule = (sources) =>
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],
-  pg: ['servers/postgres', 'servers/wire', 'library/modules', 'library/types'],
+  pg: ['servers/postgres', 'servers/wire', 'library'],
   hysnappy: ['servers/wire'],
   lz4js: ['servers/wire'],
   zstddec: ['servers/wire'],

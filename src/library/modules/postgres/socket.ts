@@ -141,7 +141,9 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
   }
 
   #start(body: MessageBody): void {
-    const [, version] = [body.int32(), body.int32()];
+    // The length of the message comes first.
+    body.int32();
+    const version = body.int32();
     if (version !== protocolVersion) {
       this.owner.reportUnsupported('SSLRequest, CancelRequest');
       return;

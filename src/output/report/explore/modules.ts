@@ -41,6 +41,11 @@ const atomicShutdown: LocalText = {
   ru: 'во время штатной остановки больше ничего не происходит',
 };
 
+const finalRestart: LocalText = {
+  en: 'a handler or an endpoint whose timers have stopped doing their work gets restarted',
+  ru: 'handler или endpoint, таймеры которого перестали делать свою работу, будет перезапущен',
+};
+
 const libraryLeak: LocalText = {
   en: 'BEGIN fails too rarely to exhaust the pool, although a library does not release the client when it does',
   ru: 'BEGIN падает слишком редко, чтобы исчерпать пул, хотя библиотека при этом не возвращает клиент',
@@ -54,6 +59,7 @@ export function listModuleAssumptions({ scenario, bound, fired }: Exploration, l
     ...(bound.faults.includes('late-reply') ? [] : [replyOrder]),
     ...(specs.some(({ program }) => program !== 'poller') ? [oneAtATime] : []),
     ...(specs.some(({ module }) => module?.usesTimers) ? [idleTimers, slowOperations] : []),
+    ...(specs.some(({ program, module }) => program !== 'poller' && module?.usesTimers) ? [finalRestart] : []),
     ...(specs.some(({ module }) => module?.polls) ? [idlePolls] : []),
     ...(specs.some(({ module }) => module?.leaksAfterFailedBegin) ? [libraryLeak] : []),
     ...(fired.includes('shutdown') ? [atomicShutdown] : []),

@@ -188,8 +188,8 @@ export const help = {
     explore: {
       ...commonExitCodes,
       0: 'as expected: no violation, or one in a deliberately buggy variant',
-      1: 'unexpected: a violation, a bug that stops a module, or no violation in a deliberately buggy variant',
-      3: 'nothing was checked, or your code is not deterministic or cannot be simulated',
+      1: 'unexpected: a violation, a failed module, or a buggy variant that passes',
+      3: 'nothing was checked, or your code is nondeterministic or unsupported',
     },
     check: {
       ...commonExitCodes,
