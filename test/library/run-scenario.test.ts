@@ -243,7 +243,10 @@ describe('the second argument', () => {
   test.each([
     ['varient', 'did you mean variant?'],
     ['statement-timeout', 'did you mean statementTimeout?'],
-    ['kafka', 'the options are variant, statementTimeout, scenarioTimeout, memoryLimit, maxRows, postgres, signal.'],
+    [
+      'kafka',
+      'the options are variant, statementTimeout, scenarioTimeout, memoryLimit, maxRows, postgres, signal, programs, replay.',
+    ],
   ])('with the unknown option %s gives a warning', async (name, advice) => {
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     try {
@@ -325,8 +328,8 @@ test('every type of the trace can be imported by name', () => {
   const document = source('output/json-trace/document.ts');
   const declared = [...document.matchAll(/^export (?:interface|type) (\w+)/gm)].flatMap(([, name]) => name ?? []);
   const imported = [...document.matchAll(/^import type \{(.*?)\}/gm)].flatMap(([, names]) => words(names ?? ''));
-  const exported = [...source('index.ts').matchAll(/^export type \{([^}]*)\} from/gm)].flatMap(([, names]) =>
-    words(names ?? ''),
+  const exported = [...source('index.ts').matchAll(/^export type \{([^}]*)\} from '(?!\.\/library)/gm)].flatMap(
+    ([, names]) => words(names ?? ''),
   );
   expect(exported.sort()).toEqual([...declared, ...imported].sort());
 });

@@ -184,7 +184,9 @@ describe('concurrency within a process', () => {
         clearTimeout(retry);
         await commitOffset();
       };
-    expect(await search(charges, { billing }, { faults: [] })).toEqual(violated(0, counter));
+    expect(await search(charges, { billing }, { faults: [] })).toEqual(held);
+    // Without a hook, no shutdown is injected. The slow operation uses the one fault that is allowed.
+    expect(await search(charges, { billing }, { faults: ['shutdown'] })).toEqual(violated(1, counter));
   });
 });
 

@@ -62,7 +62,7 @@ const oneFault: FaultBound = { faults: ['crash-after', 'lost-reply'], maxFaults:
 const cases: readonly (readonly [string, string, Programs[string], FaultBound, number])[] = [
   ['concurrent queries whose order stays in memory', consumer, remembersReplyOrder, oneFault, 1],
   ['two instances with random values', service, readsThenWrites, noFaults, 2],
-  ['a timer that races with a write', daemon, racesWithTimer, noFaults, 1],
+  ['a timer that races with a write', daemon, racesWithTimer, { ...noFaults, maxFaults: 1 }, 1],
 ];
 
 test.each(cases)('%s', { tags: 'slow' }, (_, source, worker, bound, processes) =>

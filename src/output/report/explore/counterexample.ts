@@ -37,7 +37,7 @@ export function shortestTitle(
   if (isWritten) return exploration.written.title(steps.length);
   return faults === 0 && hasCrash(run)
     ? exploration.shortestWithCrash(steps.length)
-    : exploration.shortest(faults + steps.filter(isSlowStep).length, steps.length);
+    : exploration.shortest(faults, steps.length);
 }
 
 /** Whether a process crashed. The search does not count a scenario's `crash` step as a fault, but a reader would. */
@@ -146,9 +146,7 @@ export function violationTexts(example: Counterexample, result: Exploration, wor
     .filter(({ name, when }) => !when && violated.includes(name))
     .map(({ name }) => name);
   const notes = [
-    ...(faults === 0 && !isWritten && !findSharedReaders(run) && !schedule.steps.some(isSlowStep)
-      ? [faultFreeNote]
-      : []),
+    ...(faults === 0 && !isWritten && !findSharedReaders(run) ? [faultFreeNote] : []),
     ...(unwaitedQueries.length > 0 && !isWritten ? [exploration.suggestEventually(unwaitedQueries.join(', '))] : []),
     ...handlerBugs,
   ];

@@ -27,8 +27,8 @@ const idleTimers: LocalText = {
 };
 
 const slowOperations: LocalText = {
-  en: 'at most one operation outlasts a timer, or one in place of each fault',
-  ru: 'таймер срабатывает во время операции не больше одного раза или по разу вместо каждого сбоя',
+  en: 'an operation that outlasts a timer counts as a fault',
+  ru: 'операция, за время которой срабатывает таймер, считается сбоем',
 };
 
 const idlePolls: LocalText = {
@@ -70,7 +70,12 @@ export function listModuleAssumptions({ scenario, bound, fired }: Exploration, l
 export function moduleAssumptionTexts(exploration: Exploration, language: Language): string[] {
   const assumptions = listModuleAssumptions(exploration, language);
   const label = { en: 'Assumed', ru: 'Допущения' };
-  return assumptions.length === 0 ? [] : [`${label[language]}: ${assumptions.join('; ')}.`];
+  const pollers = exploration.scenario.processes.filter(isModulePoller).map(({ name }) => name);
+  const notRestarted = { en: 'Not restarted at the end', ru: 'В конце не перезапускаются' };
+  return [
+    ...(pollers.length === 0 ? [] : [`${notRestarted[language]}: ${pollers.join(', ')}.`]),
+    ...(assumptions.length === 0 ? [] : [`${label[language]}: ${assumptions.join('; ')}.`]),
+  ];
 }
 
 export const slowStepText: LocalText = {

@@ -18,7 +18,7 @@ import { findSqlTraits } from '../reply-cache/sql-traits.js';
 import { type Description, describeRun } from './description.js';
 import { describeFinalState } from './final-state.js';
 import { type GeneratedRun, runGenerated } from './generated-run.js';
-import { hidesFault, isAdvance, jumpsOverWork, mergeTicks, omitsInput } from './shrink-rules.js';
+import { hidesFault, isAdvance, isSlowStep, jumpsOverWork, mergeTicks, omitsInput } from './shrink-rules.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
 export interface Counterexample extends GeneratedRun {
@@ -253,7 +253,7 @@ export async function toScenario(
   const confirmationRun = await rerun(text, server);
   const isAsExpected = confirmationRun.run.verdict === 'as-announced';
   if (!isAsExpected) return null;
-  const faults = steps.reduce((sum, step) => sum + countFaults(step), 0);
+  const faults = steps.reduce((sum, step) => sum + (isSlowStep(step) ? 1 : countFaults(step)), 0);
   return { schedule: { steps, without }, violated, faults, text, ...confirmationRun };
 }
 

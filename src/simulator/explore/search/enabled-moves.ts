@@ -44,7 +44,7 @@ export class EnabledMoves {
     // The clock is the last participant.
     const mayTick = locals.at(-1)?.state.awaitsTimer && locals.slice(0, -1).some(({ state }) => state.awaitsTimer);
     if (moves.some(({ action }) => action !== 'advance')) {
-      const mayTickEarly = mayTick && faultsUsed.faults < Math.max(1, this.bound.maxFaults);
+      const mayTickEarly = mayTick && faultsUsed.faults < this.bound.maxFaults;
       return this.#withoutLastMovers(mayTickEarly ? [...moves, earlyTick] : moves);
     }
     if (mayTick) return [...moves, tick];
