@@ -3,6 +3,7 @@
 import { expect, inject, test } from 'vitest';
 import { type ExampleName, TEMPLATES, type TemplateName } from '../../../src/cli/commands/new/templates/template.js';
 import { solveHomework } from '../../interop/clients/project.js';
+import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { User } from './user.js';
 
 type Job = (user: User, printed: string) => Promise<void>;
@@ -49,6 +50,20 @@ const templateJobs: Readonly<Record<TemplateName, Job>> = {
   'homework-typescript': homework('typescript'),
   'homework-python': homework('python'),
   'homework-java': homework('java'),
+
+  /** The test fails as the guide shows, at the line with the bug, and passes with the guide's fix. */
+  async module(user, printed) {
+    const testCommand = await build(user, printed);
+    const handler = user.read('mine/billing.ts');
+    const bugLine = handler.split('\n').findIndex((line) => line.includes('pool.query')) + 1;
+    const [, faultTable] = codeBlocks(readText('docs/guide/10-modules.md'), 'console');
+    const { code, err } = await user.attempt(testCommand);
+    expect(code).toBe(1);
+    expect(err).toContain(`INSERT INTO inbox (billing.ts:${bugLine})`);
+    expect(err).toContain(faultTable);
+    user.write('mine/billing.ts', handler.replace('pool.query', 'client.query'));
+    await user.run(testCommand);
+  },
 
   async service(user, printed) {
     const { totals, cases } = JSON.parse(await user.run(`${await build(user, printed)} --yes --reporter json`));

@@ -12,6 +12,7 @@ import { isInCi, resolveLanguage } from '../../terminal/terminal.js';
 import { newCourse } from './new-course.js';
 import { newExample } from './new-example.js';
 import { createFiles, pathExists } from './new-files.js';
+import { newModule } from './new-module.js';
 import { newService } from './new-service.js';
 import { challengeTemplate } from './templates/challenge.js';
 import { codeTemplate } from './templates/code.js';
@@ -40,7 +41,7 @@ const templates: Readonly<Record<ScenarioTemplateName, Template>> = {
   challenge: challengeTemplate,
 };
 
-/** Creates a scenario file, a course, an external handler or a service from a template. Returns the exit code. */
+/** Creates a scenario file, a course, a vitest project, an external handler or a service from a template. Returns the exit code. */
 export async function newScenario(id: string | undefined, flags: NewFlags): Promise<number> {
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   if (id !== undefined) checkId(id);
@@ -51,6 +52,7 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
     return exitCodes.interrupted;
   }
   if (isExample(choice.template)) return print(newExample(choice.template, choice.id, flags));
+  if (choice.template === 'module') return print(await newModule(choice.id, flags));
   if (choice.template === 'service') return print(newService(choice.id, flags));
   if (choice.template === 'course') return print(await newCourse(choice.id, flags));
   const file = `${choice.id}.yaml`;
@@ -87,6 +89,7 @@ interface ScenarioChoice {
 async function resolveChoice(id: string | undefined, flags: NewFlags): Promise<ScenarioChoice | null> {
   const { template } = flags;
   if (isExample(template)) return { id: id ?? 'history', template };
+  if (template === 'module') return { id: id ?? 'billing', template };
   if (template === 'service') return { id: id ?? 'shop', template };
   if (template === 'course') return { id: id ?? 'my-course', template };
   if (id !== undefined && template !== undefined) return { id, template };

@@ -1,5 +1,5 @@
-// A course includes the inbox-sim package that created it, so that its CI workflow and its students can install it from
-// there.
+// A course or a vitest project includes the inbox-sim package that created it, so that its users and its CI workflow can
+// install it from there.
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';

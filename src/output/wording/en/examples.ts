@@ -1,6 +1,7 @@
 /** `inbox-sim new` messages for the example programs. */
 export const examples = {
   choices: {
+    module: 'module: a vitest project with a bug to find in a TypeScript handler',
     go: 'go: your own consumer in Go',
     typescript: 'typescript: your own consumer in TypeScript',
     python: 'python: your own consumer in Python',
@@ -20,6 +21,8 @@ export const examples = {
       `The handler is not written yet. Open ${file}: the task is in the comment above the handler. Write its body, rebuild if necessary, and run check again.`,
     symptom: 'The handler stores nothing and answers "unknown", as the template does.',
   },
+  testNext: 'Install the dependencies and run the test:',
+  findBug: (file: string) => `The test fails until you fix the bug in ${file}.`,
   verifyNext: 'Build the service and verify it:',
   serviceStart: (file: string) => `Start reading at ${file}.`,
   checkAgain: 'After each change, repeat the last command.',

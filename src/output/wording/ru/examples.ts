@@ -2,6 +2,7 @@ import type { examples as en } from '../en/examples.js';
 
 export const examples = {
   choices: {
+    module: 'module: проект на vitest, найдите баг в обработчике на TypeScript',
     go: 'go: свой консьюмер на Go',
     typescript: 'typescript: свой консьюмер на TypeScript',
     python: 'python: свой консьюмер на Python',
@@ -21,6 +22,8 @@ export const examples = {
       `Обработчик ещё не написан. Откройте ${file}: задание в комментарии над обработчиком. Напишите его тело, при необходимости пересоберите программу и снова запустите check.`,
     symptom: 'Обработчик ничего не сохраняет и отвечает «unknown», как в шаблоне.',
   },
+  testNext: 'Установите зависимости и запустите тест:',
+  findBug: (file) => `Тест будет падать, пока вы не исправите баг в ${file}.`,
   verifyNext: 'Соберите сервис и проверьте его:',
   serviceStart: (file) => `Читать код начните с ${file}.`,
   checkAgain: 'После каждой правки повторяйте последнюю команду.',

@@ -11,7 +11,7 @@ export type ExampleName = (typeof EXAMPLES)[number];
 const HOMEWORK = EXAMPLES.map((name) => `homework-${name}` as const);
 export type HomeworkName = (typeof HOMEWORK)[number];
 
-export const TEMPLATES = [...SCENARIO_TEMPLATES, ...EXAMPLES, 'service', 'course', ...HOMEWORK] as const;
+export const TEMPLATES = [...SCENARIO_TEMPLATES, 'module', ...EXAMPLES, 'service', 'course', ...HOMEWORK] as const;
 export type TemplateName = (typeof TEMPLATES)[number];
 
 export function isExample(template: TemplateName | undefined): template is ExampleName | HomeworkName {
