@@ -30,7 +30,7 @@ describe('completion', () => {
     ['steps:\n- crash: ис^ # why', ['история', 'A']],
     ['title: "open\nsteps:\n  - { say: "😀, a: b", crash: ^', ['история', 'A']],
     ['steps: [{ run: { process: ^', ['история']],
-    ['steps:\n  - run: {\n      process: история, # one\n      ^\n    }', ['until', 'request']],
+    ['steps:\n  - run: {\n      process: история, # one\n      ^\n    }', ['until', 'request', 'order']],
     ['steps:\n  - kill-session: ^', ['история', 'A', 'A.second']],
     ['branches:\n  b:\n    steps:\n      - A: { produce: { event: ^ } }', ['e1']],
     ['define:\n  send: { produce: { topic: ^ } }', ['tickets.v1']],
