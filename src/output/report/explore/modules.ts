@@ -26,6 +26,11 @@ const idleTimers: LocalText = {
   ru: `у таймера, который сработал ${idleFirings} раза подряд без изменений в данных или ${firings} раз всего, нет новой работы, если только у процесса не осталась незаконченная запись или запрос`,
 };
 
+const longTimers: LocalText = {
+  en: `a timer of more than ${limits.modules.timerMilliseconds / 60_000} minutes is not waited for`,
+  ru: `таймеров длиннее ${limits.modules.timerMilliseconds / 60_000} минут перебор не ждёт`,
+};
+
 const slowOperations: LocalText = {
   en: 'an operation that outlasts a timer counts as a fault',
   ru: 'операция, за время которой срабатывает таймер, считается сбоем',
@@ -58,7 +63,7 @@ export function listModuleAssumptions({ scenario, bound, fired }: Exploration, l
   const assumptions = [
     ...(bound.faults.includes('late-reply') ? [] : [replyOrder]),
     ...(specs.some(({ program }) => program !== 'poller') ? [oneAtATime] : []),
-    ...(specs.some(({ module }) => module?.usesTimers) ? [idleTimers, slowOperations] : []),
+    ...(specs.some(({ module }) => module?.usesTimers) ? [idleTimers, longTimers, slowOperations] : []),
     ...(specs.some(({ program, module }) => program !== 'poller' && module?.usesTimers) ? [finalRestart] : []),
     ...(specs.some(({ module }) => module?.polls) ? [idlePolls] : []),
     ...(specs.some(({ module }) => module?.leaksAfterFailedBegin) ? [libraryLeak] : []),
