@@ -111,6 +111,7 @@ const cases: readonly (readonly [definition: string, query: string, answer: stri
   [three + plpgsql('PERFORM FROM t', "SET search_path = ''"), 'SELECT f()', '42P01 relation "t" does not exist'],
   [`${dumpHeader} COMMIT; ${three} DROP TABLE IF EXISTS t`, "SELECT to_regclass('t') IS NULL", 't'],
   [dumpHeader + three, 'SELECT count(*) FROM public.t', '3'],
+  [three, "SELECT relname FROM pg_class WHERE relnamespace = 'd'::regnamespace", 't'],
   // Bare names that PostgreSQL does not find.
   [jobs + plpgsql('SELECT count(*) INTO r FROM jobs'), 'SELECT f()', '3'],
   [jobs + plpgsql("EXECUTE format('SELECT count(*) FROM %I', 'jo' || 'bs') INTO r"), 'SELECT f()', '3'],

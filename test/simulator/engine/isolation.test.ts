@@ -156,7 +156,7 @@ const questions = [
   'SELECT nspname FROM pg_namespace ORDER BY 1',
   "SELECT relname, relnamespace::regnamespace FROM pg_class WHERE relkind = 'r' AND oid > 16000 ORDER BY 1, 2",
   'SELECT attname, attstattarget, attmissingval FROM pg_attribute WHERE attrelid IN (SELECT oid FROM pg_class WHERE relname = $$t$$) ORDER BY 1',
-  'SELECT count(*) FROM pg_stats WHERE schemaname = $$shop$$',
+  'SELECT count(*) FROM pg_stats WHERE schemaname = $$public$$',
   'SELECT tgname, tgenabled FROM pg_trigger WHERE tgrelid = $$t$$::regclass AND NOT tgisinternal ORDER BY 1',
 ];
 

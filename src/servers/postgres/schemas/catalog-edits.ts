@@ -54,8 +54,11 @@ export function findSchemaStrings(command: SqlCommand, schemas: SchemaMap): Toke
   });
 }
 
+/** If the schemas keep their names, only a cast of the database's name is replaced, because it would fail. */
 export function replaceCatalogValues(command: SqlCommand, schemas: SchemaMap): Edit[] {
-  const strings = new Set(findSchemaStrings(command, schemas));
+  const isCast = (token: Token, index: number) =>
+    isString(token) && findNameType(command.tokens, index) === 'regnamespace';
+  const strings = new Set(schemas.keepsNames ? command.tokens.filter(isCast) : findSchemaStrings(command, schemas));
   return command.tokens.flatMap((token, index) => {
     const realName = schemas.realName(token.value);
     if (!strings.has(token) || realName === token.value) return [];

@@ -45,7 +45,7 @@ export function replaceQualifiers(commands: readonly SqlCommand[], scope: NameSc
       const edit = toEdit(spanOfTokens(qualifier), identifier(schema));
       return [{ ...edit, names: [`${schema}.${name}`, `${written}.${name}`] }];
     });
-    return scope.own.keepsNames ? edits : [...edits, ...replaceCatalogValues(command, scope.own)];
+    return [...edits, ...replaceCatalogValues(command, scope.own)];
   });
 }
 
