@@ -10,7 +10,7 @@ import { isWord } from '../sql/split.js';
 import { checkDriverSql } from './driver-refusal.js';
 import { findSkippedTag, withoutSkippedSetConfig } from './skipped-statements.js';
 
-/** ORMs list the tables with this call. The simulator's own tables are on the search path too. */
+/** ORMs list the tables with this call. With renamed schemas, the simulator's own tables are on the path too. */
 const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
 
 /** Runs in place of a skipped statement. It fails in an aborted transaction and takes no snapshot. */

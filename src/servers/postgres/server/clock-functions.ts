@@ -24,7 +24,7 @@ export const statementClock = 'inbox_sim.statement_start';
 export const chainClock = 'inbox_sim.chain_start';
 
 /**
- * Creates functions in `schema` that read the virtual clock; that schema precedes `pg_catalog` on the search path. Each
+ * Creates functions in `schema` that read the virtual clock, and that SQL finds instead of the built-in ones. Each
  * clock keyword gets a function with the same name, which preserves result column names. The clock is stored in a
  * setting, so reading it needs no table access.
  */
