@@ -11,6 +11,7 @@ import { pathWordings } from '../../output/wording/path-wordings.js';
 import {
   type CatalogEntry,
   type Chapter,
+  chapterEntries,
   courseLessons,
   isChallenge,
   pathStops,
@@ -126,7 +127,8 @@ class Menu {
 
   #browseChoices(): Choice<Action>[] {
     const { path, chapters } = this.#course;
-    if (!path) return [{ value: () => this.#browse(this.#lessons), name: cliMessages().menu.course }];
+    if (!path)
+      return [{ value: () => this.#browse(chapters.flatMap(chapterEntries)), name: cliMessages().menu.course }];
     const { menu, size } = pathWordings[this.lang];
     return [
       { value: () => this.#browsePath(), name: menu.path(size(path.length, totalMinutes(pathStops(this.#course)))) },
@@ -200,7 +202,7 @@ class Menu {
       [...chapterChoices(this.#course, progress, this.lang), { value: null, name: cliMessages().menu.back }],
       this.#course.chapters.find(({ lessons }) => lessons.some(({ id }) => id === progress.last)),
     );
-    if (chapter) await this.#browse(chapter.lessons);
+    if (chapter) await this.#browse(chapterEntries(chapter));
   }
 
   async #explore(): Promise<void> {

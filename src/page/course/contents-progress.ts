@@ -2,7 +2,7 @@
 
 import type { Language } from '../../common/model/text.js';
 import { cleanName, renderResultsFile, resultsFileName } from '../../simulator/course/results-file.js';
-import { showPath } from './path-progress.js';
+import { showPath, showWins } from './path-progress.js';
 import { type PageProgress, StoredProgress } from './stored-progress.js';
 
 const en = {
@@ -62,7 +62,8 @@ export function showProgress(): void {
     countedLessons.flatMap(({ keys }) => keys),
   );
   const path = showPath(progress);
-  const hasBegun = lessons.some(isRead) || answers !== '' || path?.hasBegun === true;
+  const hasWins = showWins(progress);
+  const hasBegun = lessons.some(isRead) || hasWins || answers !== '' || path?.hasBegun === true;
   const totals = [words().lessons(lessons.filter(isRead).length, countedLessons.length), answers]
     .filter(Boolean)
     .join(' · ');

@@ -112,9 +112,9 @@ export interface PathLink {
   readonly text: string;
 }
 
-/** Returns the next links on the learning path, main link first. Empty if this page is not on the path. */
+/** Returns the links to what comes next, main link first. Empty for a lesson that is not on the learning path. */
 export function pathLinks(course: PageCourse | undefined, lang: Language): PathLink[] {
-  if (!course?.isOnPath) return [];
+  if (!course || !(course.isOnPath || isChallengePage(course))) return [];
   return course.next.map((next) => {
     const text = next.text[lang];
     const page = course.lessons.find(({ id }) => id === next.lesson);
@@ -125,11 +125,11 @@ export function pathLinks(course: PageCourse | undefined, lang: Language): PathL
   });
 }
 
-/** Returns the Next button's target on the learning path or in a course's last lesson; null on any other page. */
+/** Returns the Next button's target on the learning path, in a challenge or in the last lesson; otherwise null. */
 export function nextLink(course: PageCourse | undefined, lang: Language) {
   const [onPath] = pathLinks(course, lang);
   if (onPath) return onPath;
-  if (!course || course.lessons.at(-1)?.id !== course.lesson) return null;
+  if (!course || course.lessons.findLast(({ challenge }) => !challenge)?.id !== course.lesson) return null;
   const [firstSection] = course.next.flatMap((next) => sectionLink(course, next, lang) ?? []);
   return firstSection ?? linkTo(course, 'your_results', lang);
 }

@@ -14,6 +14,17 @@ const pathItems = [...document.querySelectorAll<HTMLElement>('.path [data-minute
   })),
 }));
 
+/** Marks the challenges that the user won, on the learning path and in the chapters. Returns whether there are any. */
+export function showWins({ wins = [] }: PageProgress): boolean {
+  const words = pathWordings[document.documentElement.lang as Language];
+  for (const element of document.querySelectorAll<HTMLElement>('[data-challenge]')) {
+    const isWon = wins.includes(element.dataset.challenge ?? '');
+    element.toggleAttribute('data-won', isWon);
+    element.querySelector('b')?.replaceChildren(isWon ? words.won : '');
+  }
+  return document.querySelector('[data-won]') !== null;
+}
+
 /** Returns the link to the next item and a summary of what remains, or null if the course has no learning path. */
 export function showPath(progress: PageProgress) {
   if (pathItems.length === 0) return null;
@@ -23,11 +34,6 @@ export function showPath(progress: PageProgress) {
   const { next, hasBegun, minutesLeft } = findPathPosition(pathItems, { ...progress, wins });
   for (const { lesson, challenges } of pathItems) {
     for (const entry of [lesson, ...challenges]) entry?.element.toggleAttribute('data-next', entry === next);
-    for (const { id, element } of challenges) {
-      const isWon = progress.wins?.includes(id) === true;
-      element.toggleAttribute('data-won', isWon);
-      element.querySelector('b')?.replaceChildren(isWon ? words.won : '');
-    }
   }
   return {
     hasBegun,

@@ -1,4 +1,4 @@
-import { type CatalogEntry, type Course, courseLessons } from './course.js';
+import { type CatalogEntry, type Course, chapterChallenges, courseLessons } from './course.js';
 import { type CheckScore, type CourseProgress, computeScore, type Score } from './progress.js';
 import { cleanName, type Results } from './results-file.js';
 
@@ -16,10 +16,12 @@ export interface CourseResult extends Score {
   readonly lessons: readonly LessonResult[];
   /** The number of answers to questions that were since reworded or removed. They are not scored. */
   readonly outdated: number;
-  /** How many challenges the course has. */
+  /** How many challenges the learning path has. */
   readonly challenges: number;
   /** The ids of the challenges that the student won, in course order. */
   readonly wins: readonly string[];
+  /** The ids of the chapters' challenges that the student won. Absent if there are none. */
+  readonly optionalWins?: readonly string[];
   readonly check: CheckScore | null;
 }
 
@@ -70,6 +72,9 @@ export function scoreCourse(
   );
   const storedAnswerCount = Object.keys(progress.answers ?? {}).length;
   const currentAnswerCount = lessons.reduce((sum, { answered }) => sum + answered, 0);
+  const optionalWins = chapterChallenges(course)
+    .map(({ id }) => id)
+    .filter((id) => progress.wins?.includes(id));
   return {
     read: lessons.filter(({ isRead, isCounted }) => isRead && isCounted).length,
     ...score,
@@ -77,6 +82,7 @@ export function scoreCourse(
     lessons,
     challenges: challenges.length,
     wins: challenges.filter((id) => progress.wins?.includes(id)),
+    ...(optionalWins.length > 0 && { optionalWins }),
     check: progress.check ?? null,
   };
 }

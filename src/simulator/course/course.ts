@@ -55,6 +55,8 @@ export interface Chapter {
   readonly audience?: LocalText;
   /** The lessons, in reading order. */
   readonly lessons: readonly CatalogEntry[];
+  /** The challenges that follow the last lesson. They are optional, so no total includes them. Never empty. */
+  readonly challenges?: readonly ChallengeEntry[];
 }
 
 /** A task assigned after a stop on the learning path, or after the last lesson. */
@@ -100,14 +102,23 @@ export function stopEntries({ lesson, challenges }: PathStop | FinalStop): reado
   return lesson ? [lesson, ...challenges] : challenges;
 }
 
-/** Returns the challenges in learning path order. */
+/** Returns the challenges of the learning path, in order. */
 export function courseChallenges(course: Pick<Course, 'path' | 'final'>): ChallengeEntry[] {
   return pathStops(course).flatMap(({ challenges }) => challenges);
 }
 
+/** Returns the optional challenges, which end the chapters. */
+export function chapterChallenges({ chapters }: Pick<Course, 'chapters'>): ChallengeEntry[] {
+  return chapters.flatMap(({ challenges = [] }) => challenges);
+}
+
+export function chapterEntries({ lessons, challenges = [] }: Chapter): CatalogEntry[] {
+  return [...lessons, ...challenges];
+}
+
 /** Lessons and challenges in reading order. */
 export function courseEntries(course: Pick<Course, 'path' | 'final' | 'chapters'>): CatalogEntry[] {
-  return [...pathStops(course).flatMap(stopEntries), ...courseLessons({ chapters: course.chapters })];
+  return [...pathStops(course).flatMap(stopEntries), ...course.chapters.flatMap(chapterEntries)];
 }
 
 export function isChallenge(entry: CatalogEntry): entry is ChallengeEntry {

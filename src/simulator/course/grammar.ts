@@ -32,6 +32,10 @@ const chapter = mapping({
     'The lessons in reading order. Each is the id of a bundled lesson, or a scenario path relative to the course file.',
     withSpan(list(lesson)),
   ),
+  challenge: optionalKey(
+    'An optional challenge that ends the chapter, or a list of them. Each is the id of a bundled challenge, or the path of a scenario with the key "challenge".',
+    oneOrMore(challenge),
+  ),
 });
 
 const task = mapping({

@@ -83,7 +83,7 @@ export class CourseLinker {
     const { reader } = this;
     const stops = path?.value ?? [];
     const lessons = [...stops.map(({ lesson }) => lesson), ...chapters.value.flatMap(({ lessons }) => lessons.value)];
-    const challenges = stops.flatMap((stop) => stop.challenge ?? []);
+    const challenges = [...stops, ...chapters.value].flatMap(({ challenge = [] }) => challenge);
     const excessLesson = lessons[courseLimits.lessons];
     const excessChallenge = challenges[courseLimits.challenges];
     if (excessLesson) reader.wrongValue(excessLesson.span, expected.fewerLessons);
@@ -131,7 +131,7 @@ export class CourseLinker {
     return rules;
   }
 
-  #linkChapter({ id, title, audience, lessons }: ParsedChapter, number: number): Chapter {
+  #linkChapter({ id, title, audience, lessons, challenge = [] }: ParsedChapter, number: number): Chapter {
     const name = id?.value ?? `chapter-${number}`;
     if (this.#chapterIds.has(name)) this.reader.report('duplicate-name', (id ?? title).span, { what: 'chapter', name });
     this.#chapterIds.add(name);
@@ -142,6 +142,7 @@ export class CourseLinker {
       title: toLocalText(title),
       ...(audience && { audience: toLocalText(audience) }),
       lessons: lessons.value.flatMap((lesson) => this.#linkLesson(lesson, { isInChapter: true }) ?? []),
+      ...(challenge.length > 0 && { challenges: challenge.flatMap((entry) => this.#linkChallenge(entry) ?? []) }),
     };
   }
 

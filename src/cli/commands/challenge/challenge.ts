@@ -3,7 +3,7 @@ import { present } from '../../../common/base/assert.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { pathArgument, suggestCommand } from '../../../library/suggest-command.js';
 import { Formatter } from '../../../output/report/formatter.js';
-import { nextOnPath } from '../../../output/report/run-report/course-suggestions.js';
+import { nextInCourse } from '../../../output/report/run-report/course-suggestions.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { exitCodes } from '../../exit-codes.js';
 import { LineInput } from '../../terminal/line-input.js';
@@ -101,7 +101,7 @@ export function finishWin(
   if (isOwnWork) recordWin(file.target, flags);
   if (scenario.teaches) screen.show(format.prose(scenario.teaches[lang], 0));
   if (!isOwnWork) screen.say(texts.solution.notStored, format.paint.warning);
-  const nextLessonLines = nextOnPath(currentCourse(), file.target, lang).flatMap(({ command, why }) => [
+  const nextLessonLines = nextInCourse(currentCourse(), file.target, lang).flatMap(({ command, why }) => [
     commandLine(command, flags, format),
     ...format.prose(why, 5).map(format.paint.quiet),
   ]);

@@ -1,4 +1,4 @@
-import { courseChallenges, courseLessons } from '../../../simulator/course/course.js';
+import { courseEntries, courseLessons } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { withAnswer, withDone, withWin } from '../../../simulator/course/progress.js';
 import { type AuthoredQuestion, questionSignature } from '../../../simulator/course/questions.js';
@@ -40,6 +40,6 @@ export function openLessonProgress(target: string, flags: RunFlags): LessonProgr
 export function recordWin(target: string, flags: Pick<RunFlags, 'progress'>): void {
   const course = currentCourse();
   if (flags.progress === false || isInCi(process.env)) return;
-  if (!courseChallenges(course).some(({ id }) => id === target)) return;
+  if (!courseEntries(course).some(({ id, challenge }) => challenge && id === target)) return;
   changeProgress(openProgressFile(process.env), course.id, (progress) => withWin(progress, target));
 }

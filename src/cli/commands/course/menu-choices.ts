@@ -3,7 +3,7 @@
 import { type Language, type LocalText, toOneLine } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { pathWordings } from '../../../output/wording/path-wordings.js';
-import type { CatalogEntry, Chapter, Course } from '../../../simulator/course/course.js';
+import { type CatalogEntry, type Chapter, type Course, chapterChallenges } from '../../../simulator/course/course.js';
 import type { CourseProgress } from '../../../simulator/course/progress.js';
 import type { Choice } from '../../terminal/prompter.js';
 
@@ -11,13 +11,17 @@ export function localizedLine(text: LocalText, lang: Language): string {
   return escapeControlChars(toOneLine(text[lang]));
 }
 
-/** Builds a lesson's menu entry. It shows a number instead of the id, because some ids reveal the answer. */
+/** Builds the menu entry of a lesson or of a chapter's challenge. It omits the id, because some ids reveal the answer. */
 export function lessonChoice(
   course: Course,
   entry: CatalogEntry,
-  { done }: CourseProgress,
+  { done, wins = [] }: CourseProgress,
   lang: Language,
 ): Choice<CatalogEntry> {
+  if (chapterChallenges(course).some(({ id }) => id === entry.id)) {
+    const label = `${wins.includes(entry.id) ? '★' : '☆'} ${pathWordings[lang].optionalChallenge}`;
+    return { value: entry, name: `${label}: ${localizedLine(entry.title, lang)}` };
+  }
   const number = lessonNumber(course, entry);
   return { value: entry, name: `${done.includes(entry.id) ? '✓' : ' '} ${number} ${localizedLine(entry.title, lang)}` };
 }

@@ -2,7 +2,7 @@ import { LANGUAGES, type Language, type LocalText } from '../../../common/model/
 import { bundledCourseId, type Chapter, type Course, courseLessons } from '../../../simulator/course/course.js';
 import { maxNameLength } from '../../../simulator/course/results-file.js';
 import { lessonAttributes, lessonLink, lessonUrl, renderBilingual } from './course-markup.js';
-import { backToPath, pathParts } from './course-path.js';
+import { backToPath, challengeLine, pathParts } from './course-path.js';
 import { renderDuplicatePicture } from './duplicate-picture.js';
 import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 
@@ -103,10 +103,13 @@ function chapterSection(chapter: Chapter, number: number): string {
 <small>${number}.${index + 1}</small>
 </li>`,
   );
+  const challenges = (chapter.challenges ?? []).map(
+    (challenge) => `${challengeLine(challenge, { isOptional: true })}\n`,
+  );
   return `<section id="${chapter.id}">
 <h2>${number}. ${renderBilingual(chapter.title)}</h2>
 ${chapter.audience ? `<p class="audience">${renderBilingual(chapter.audience)}</p>\n` : ''}<ol>${cards.join('\n')}</ol>
-</section>`;
+${challenges.join('')}</section>`;
 }
 
 function homeworkSection(course: Course): string {

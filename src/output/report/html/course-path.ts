@@ -51,7 +51,7 @@ ${chapters.length > 0 ? furtherReadingHeading : ''}`,
 }
 
 function lessonCard(course: Course, { lesson, minutes, challenges, homework }: PathStop, number: number): string {
-  const challengeLines = challenges.map(challengeLine);
+  const challengeLines = challenges.map((challenge) => challengeLine(challenge));
   const tasks = homework
     .flatMap((index) => course.homework[index] ?? [])
     .map(
@@ -66,8 +66,8 @@ ${[...challengeLines, ...tasks].join('\n')}
 </li>`;
 }
 
-function challengeLine(challenge: CatalogEntry): string {
-  const label = renderMessage((words) => words.beforeChallenge);
+export function challengeLine(challenge: CatalogEntry, { isOptional = false } = {}): string {
+  const label = renderMessage((words) => (isOptional ? `${words.optionalChallenge}:` : words.beforeChallenge));
   return `<p data-challenge="${challenge.id}">${label} ${lessonLink(challenge)} <b></b></p>`;
 }
 
@@ -77,7 +77,7 @@ function finalCard({ minutes, challenges }: FinalStop): string {
 <span class="number" aria-hidden="true">⚑</span>
 <h3>${renderMessage((words) => words.final)}</h3>
 <small>${renderMessage((words) => words.minutes(minutes))}</small>
-${challenges.map(challengeLine).join('\n')}
+${challenges.map((challenge) => challengeLine(challenge)).join('\n')}
 </li>`;
 }
 

@@ -6,7 +6,7 @@ import { type Course, courseEntries, courseLessons, stopEntries } from '../../..
 import type { PageCourse, PageData } from '../../json-trace/page-data.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { localText, sentence } from '../picture/local-text.js';
-import { nextInChapters, nextOnPath } from '../run-report/course-suggestions.js';
+import { nextInCourse, nextOnPath } from '../run-report/course-suggestions.js';
 import { renderCourseIndex } from './course-index.js';
 import { lessonUrl } from './course-markup.js';
 import { installSection, packageAddress } from './install-section.js';
@@ -100,6 +100,8 @@ function describePosition(course: Course, id: string, language: Language): strin
     const describe = path[stopIndex]?.lesson.id === id ? position.lesson : position.challenge;
     return describe(stopIndex + 1, path.length);
   }
+  const challengeChapterIndex = chapters.findIndex(({ challenges }) => challenges?.some(hasId));
+  if (challengeChapterIndex >= 0) return position.chapterChallenge(challengeChapterIndex + 1);
   const chapter = course.path && chapters.find(({ lessons }) => lessons.some(hasId));
   const lessons = chapter?.lessons ?? courseLessons(course);
   const number = lessons.findIndex(hasId) + 1;
@@ -109,10 +111,7 @@ function describePosition(course: Course, id: string, language: Language): strin
 }
 
 function suggestNext(course: Course, id: string): PageCourse['next'] {
-  const suggestionsIn = (language: Language) => [
-    ...nextOnPath(course, id, language),
-    ...nextInChapters(course, id, language),
-  ];
+  const suggestionsIn = (language: Language) => nextInCourse(course, id, language);
   return suggestionsIn('en').map(({ command }, index) => ({
     text: sentence(({ language }) => suggestionsIn(language)[index]?.why ?? ''),
     command: `inbox-sim ${command}`,

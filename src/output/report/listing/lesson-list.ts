@@ -9,7 +9,14 @@ import { type CatalogEntry, type Chapter, type Course, courseLessons } from '../
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { firstThatFits, type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
-import { furtherReadingLines, lessonSign, pathOverviews, recapHints, renderPath } from './path-list.js';
+import {
+  formatChallenge,
+  furtherReadingLines,
+  lessonSign,
+  pathOverviews,
+  recapHints,
+  renderPath,
+} from './path-list.js';
 
 /** The lessons in course order, as JSON. */
 export function renderCatalogJson(chapters: readonly Pick<Chapter, 'id' | 'lessons'>[], language: Language): string {
@@ -44,6 +51,7 @@ export function renderChapter(course: Course, chapter: Chapter, options: ListOpt
       ? wrapParagraph(toOneLine(chapter.audience[language]), 3, columns).map(createPalette(color).quiet)
       : []),
     ...chapter.lessons.flatMap((lesson) => lessonLines(lesson, options)),
+    ...(chapter.challenges ?? []).flatMap((challenge) => wrapHanging(formatChallenge(challenge, options), 5, columns)),
   ]);
 }
 
@@ -108,7 +116,7 @@ function overviewLines(
     `${paintText(shorten(text, columns - ` · ${note}`.length))}${paint.quiet(` · ${note}`)}`;
   const allLessons = courseLessons(course);
   const chapters = course.chapters.flatMap((chapter, index) => {
-    const { title, lessons } = chapter;
+    const { title, lessons, challenges = [] } = chapter;
     const heading = `${String(index + 1).padStart(2)}. ${toOneLine(title[language])}`;
     if (!expandedChapters.includes(chapter)) return [withNote(heading, `${countDone(lessons)}/${lessons.length}`)];
     return [
@@ -117,6 +125,7 @@ function overviewLines(
         const sign = lessonSign(lesson, nextLesson, done);
         return shorten(`    ${sign} ${lesson.id} · ${toOneLine(lesson.title[language])}`, columns);
       }),
+      ...challenges.map((challenge) => shorten(`    ${formatChallenge(challenge, options)}`, columns)),
     ];
   });
   const firstCollapsedIndex = course.chapters.findIndex((chapter) => !expandedChapters.includes(chapter));

@@ -23,16 +23,14 @@ const maxOverviewWidth = 100;
 
 /** Renders every lesson and challenge on the learning path, with its id. */
 export function renderPath(course: Course, options: ListOptions): string {
-  const { language, columns, color, wins = [] } = options;
+  const { language, columns, color } = options;
   const paint = createPalette(color);
   const texts = pathWordings[language];
   const stops = pathStops(course).flatMap((stop) => [
     ...(stop.lesson
       ? lessonLines(stop.lesson, options, ` · ${texts.minutes(stop.minutes)}`)
       : wrapHanging(`${texts.final} · ${texts.minutes(stop.minutes)}`, 3, columns)),
-    ...stop.challenges.flatMap(({ id, title }) =>
-      wrapHanging(`${wins.includes(id) ? '★' : '☆'} ${id} · ${toOneLine(title[language])}`, 5, columns),
-    ),
+    ...stop.challenges.flatMap((challenge) => wrapHanging(formatChallenge(challenge, options), 5, columns)),
     ...tasksAt(course, stop, options).flatMap((task) => wrapHanging(task, 5, columns).map(paint.quiet)),
   ]);
   return toText([
@@ -41,6 +39,10 @@ export function renderPath(course: Course, options: ListOptions): string {
     ...hintLines(recapHints(course, options), options).map((line) => `   ${line}`),
     ...wrapParagraph(texts.end, 0, columns).map(paint.good),
   ]);
+}
+
+export function formatChallenge({ id, title }: CatalogEntry, { language, wins = [] }: ListOptions): string {
+  return `${wins.includes(id) ? '★' : '☆'} ${id} · ${toOneLine(title[language])}`;
 }
 
 /** Renders the recap, without its blank lines if it would not fit in `rows` lines otherwise. */

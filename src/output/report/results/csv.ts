@@ -16,6 +16,7 @@ export function renderResultsCsv(
   const lessons = courseLessons(course);
   const questionCount = students[0]?.questions ?? 0;
   const challengeCount = students[0]?.challenges ?? 0;
+  const hasOptionalWins = students.some(({ optionalWins }) => optionalWins);
   const heading = [
     columns.name,
     outOf(columns.read, countLessons(students[0])),
@@ -31,6 +32,8 @@ export function renderResultsCsv(
       `${lesson.id}: ${columns.read}`,
       ...(lesson.questions.length > 0 ? [`${lesson.id}: ${outOf(columns.right, lesson.questions.length)}`] : []),
     ]),
+    // This column comes last, so that the others stay in place when a student wins an optional challenge.
+    ...(hasOptionalWins ? [columns.optionalWon] : []),
   ];
   const rows = students.map((student): Cell[] => [
     student.name,
@@ -47,6 +50,7 @@ export function renderResultsCsv(
       const score = lesson.answered > 0 ? lesson.right : null;
       return [Number(lesson.isRead), ...(lesson.questions > 0 ? [score] : [])];
     }),
+    ...(hasOptionalWins ? [student.optionalWins?.length ?? 0] : []),
   ]);
   return renderCsv([heading, ...rows], separator);
 }

@@ -40,6 +40,7 @@ export function renderClassTable(
     .filter(({ results }) => results.some(({ isCounted, isRead, answered }) => isCounted || isRead || answered > 0));
   const countedLessons = countLessons(students[0]);
   const hasChallenges = students.some(({ challenges }) => challenges > 0);
+  const hasOptionalWins = students.some(({ optionalWins }) => optionalWins);
   const studentHeading = [
     columns.name,
     columns.read,
@@ -47,17 +48,21 @@ export function renderClassTable(
     columns.right,
     columns.percent,
     ...(hasChallenges ? [columns.won] : []),
+    ...(hasOptionalWins ? [columns.optionalWon] : []),
     columns.check,
   ];
-  const byStudent = students.map(({ name, read, answered, right, questions, wins, challenges, check }) => [
-    name,
-    read,
-    answered,
-    right,
-    percent(right, questions),
-    ...(hasChallenges ? [`${wins.length}/${challenges}`] : []),
-    checkCell(check),
-  ]);
+  const byStudent = students.map(
+    ({ name, read, answered, right, questions, wins, challenges, optionalWins, check }) => [
+      name,
+      read,
+      answered,
+      right,
+      percent(right, questions),
+      ...(hasChallenges ? [`${wins.length}/${challenges}`] : []),
+      ...(hasOptionalWins ? [optionalWins?.length ?? 0] : []),
+      checkCell(check),
+    ],
+  );
   const byLesson = lessons.map(({ id, results }) => {
     const readBy = results.filter(({ isRead }) => isRead).length;
     const answered = results.reduce((sum, result) => sum + result.answered, 0);
@@ -96,6 +101,7 @@ export function renderOwnResults(
   const totals = [
     texts.ownSummary(ownResult.read, countLessons(ownResult), ownResult.answered, ownResult.questions, ownResult.right),
     ...(ownResult.challenges > 0 ? [texts.ownWins(ownResult.wins.length, ownResult.challenges)] : []),
+    ...(ownResult.optionalWins ? [texts.ownOptionalWins(ownResult.optionalWins.length)] : []),
     ...(ownResult.check ? [texts.ownCheck(ownResult.check.passed, ownResult.check.total)] : []),
   ];
   return paragraphs([
@@ -103,15 +109,15 @@ export function renderOwnResults(
     renderTable([columns.lesson, columns.read, columns.answered, columns.right], rows, display),
     renderTable(
       [columns.challenge, columns.won],
-      ownResult.wins.map((id) => [id, '✓']),
+      [...ownResult.wins, ...(ownResult.optionalWins ?? [])].map((id) => [id, '✓']),
       display,
     ),
     (isEmpty(ownResult) ? [texts.nothingYet] : totals).flatMap((line) => wrapParagraph(line, 0, display.columns)),
   ]);
 }
 
-export function isEmpty({ read, answered, wins, check }: CourseResult): boolean {
-  return read + answered + wins.length === 0 && check === null;
+export function isEmpty({ read, answered, wins, optionalWins = [], check }: CourseResult): boolean {
+  return read + answered + wins.length + optionalWins.length === 0 && check === null;
 }
 
 function checkCell(check: CheckScore | null): string | null {

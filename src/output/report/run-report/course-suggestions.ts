@@ -1,7 +1,7 @@
 // Suggests what to do after a lesson or challenge in a course.
 
 import type { Language } from '../../../common/model/text.js';
-import { type Course, courseLessons, pathStops, stopEntries } from '../../../simulator/course/course.js';
+import { type Course, chapterEntries, isChallenge, pathStops, stopEntries } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { wordings } from '../../wording/wordings.js';
@@ -40,23 +40,35 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
   return [...recap, ...(homework.length > 0 ? homework : [afterCourse(course, language)])];
 }
 
-/** Suggests a lesson's companion lesson and, if the lesson is in a chapter, what comes next. */
+/** Suggests a lesson's companion lesson and, for a lesson or challenge in a chapter, what comes next. */
 export function nextInChapters(course: Course, id: string, language: Language): Suggestion[] {
   const { suggestions } = wordings[language].runReport;
-  const lessons = courseLessons({ chapters: course.chapters }).map((lesson) => lesson.id);
+  const entries = course.chapters.flatMap(chapterEntries);
+  const index = entries.findIndex((entry) => entry.id === id);
   const companion = course.twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
   const suggestCompanion = ({ isNext }: { isNext: boolean }) =>
     companion ? [{ command: `run ${companion}`, why: suggestions.pairedLesson(isNext) }] : [];
-  if (!lessons.includes(id)) {
+  if (index < 0) {
     const isAlreadySuggested = nextOnPath(course, id, language).some(({ command }) => command === `run ${companion}`);
     return isAlreadySuggested ? [] : suggestCompanion({ isNext: false });
   }
-  const nextLessonId = lessons[lessons.indexOf(id) + 1];
+  const laterEntries = entries.slice(index + 1);
+  const [nextEntry] = laterEntries;
+  // A chapter's challenge is optional, so the lesson after it is suggested too.
+  const nextLessonId = laterEntries.find((entry) => !isChallenge(entry))?.id;
   return [
+    ...(nextEntry?.challenge
+      ? [{ command: `run ${nextEntry.id}`, why: pathWordings[language].next.optionalChallenge }]
+      : []),
     ...suggestCompanion({ isNext: companion === nextLessonId }),
     ...(nextLessonId === undefined ? [afterCourse(course, language)] : []),
     ...(nextLessonId && nextLessonId !== companion ? [{ command: `run ${nextLessonId}`, why: suggestions.next }] : []),
   ];
+}
+
+/** Returns everything that the course suggests after a lesson or challenge, with the main suggestion first. */
+export function nextInCourse(course: Course, id: string, language: Language): Suggestion[] {
+  return [...nextOnPath(course, id, language), ...nextInChapters(course, id, language)];
 }
 
 function afterCourse({ homework }: Course, language: Language): Suggestion {

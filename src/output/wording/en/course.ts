@@ -61,6 +61,7 @@ export const en = {
       files: 'files',
       challenge: 'challenge',
       won: 'won',
+      optionalWon: 'optional',
       check: 'check',
       checkPassed: 'check: passed',
       checkTotal: 'check: total',
@@ -72,6 +73,7 @@ export const en = {
     ownSummary: (readCount: number, lessons: number, answered: number, questions: number, correct: number) =>
       `Lessons read: ${readCount} of ${lessons}. Questions answered: ${answered} of ${questions}. Correct: ${correct}.`,
     ownWins: (wonCount: number, total: number) => `Challenges won: ${wonCount} of ${total}.`,
+    ownOptionalWins: (wonCount: number) => `Optional challenges won: ${wonCount}.`,
     ownCheck: (passed: number, total: number) => `Your last check: ${passed} of ${total} passed.`,
     checkSaved: 'This result is saved in your progress. To view or submit it:',
     wrongAnswer: (question: string, answer: string, students: number) =>

@@ -12,6 +12,7 @@ export const path = {
   advancedSize: (chapters: number, lessons: number) =>
     `${pluralize(lessons, 'lesson')} in ${pluralize(chapters, 'chapter')}; read only what you need`,
   beforeChallenge: 'Challenge:',
+  optionalChallenge: 'Optional challenge',
   final: 'Final challenge',
   recap: {
     name: 'Recap',
@@ -23,6 +24,7 @@ export const path = {
     lesson: (number: number, total: number) => `Lesson ${number} of ${total}`,
     challenge: (number: number, total: number) => `Challenge · ${number} of ${total}`,
     chapter: (chapter: number, number: number, total: number) => `Chapter ${chapter} · ${number} of ${total}`,
+    chapterChallenge: (chapter: number) => `Chapter ${chapter} · challenge`,
   },
   challenge: 'challenge',
   won: 'won',
@@ -30,6 +32,7 @@ export const path = {
   next: {
     /** `mend` is the stored name of a fix challenge. */
     challenge: { break: 'your turn: cause the failure yourself', mend: 'your turn: fix the code' },
+    optionalChallenge: 'an optional challenge: apply what this chapter taught',
     lesson: (number: number, total: number) => `the next lesson, ${number} of ${total} on the path`,
     final: 'the final challenge: apply everything that you learned',
     recap: 'the rules of the learning path on one screen',

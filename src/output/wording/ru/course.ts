@@ -59,6 +59,7 @@ export const ru: CourseWording = {
       files: 'файлов',
       challenge: 'задача',
       won: 'решено',
+      optionalWon: 'доп.',
       check: 'check',
       checkPassed: 'check: пройдено',
       checkTotal: 'check: всего',
@@ -74,6 +75,7 @@ export const ru: CourseWording = {
     ownSummary: (readCount, lessons, answered, questions, correct) =>
       `Прочитано уроков: ${readCount} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${correct}.`,
     ownWins: (wonCount, total) => `Решено задач: ${wonCount} из ${total}.`,
+    ownOptionalWins: (wonCount) => `Решено дополнительных задач: ${wonCount}.`,
     ownCheck: (passed, total) => `Последний check: пройдено ${passed} из ${total}.`,
     checkSaved: 'Результат сохранён в вашем прогрессе. Посмотреть или сдать его:',
     wrongAnswer: (question, answer, students) =>

@@ -13,6 +13,7 @@ export const path = {
   advancedSize: (chapters, lessons) =>
     `${pluralize(lessons, 'урок', 'урока', 'уроков')} в ${pluralize(chapters, 'главе', 'главах', 'главах')}; выбирайте то, что нужно вам`,
   beforeChallenge: 'Задача:',
+  optionalChallenge: 'Дополнительная задача',
   final: 'Итоговая задача',
   recap: {
     name: 'Памятка',
@@ -24,12 +25,14 @@ export const path = {
     lesson: (number, total) => `Урок ${number} из ${total}`,
     challenge: (number, total) => `Задача · ${number} из ${total}`,
     chapter: (chapter, number, total) => `Глава ${chapter} · ${number} из ${total}`,
+    chapterChallenge: (chapter) => `Глава ${chapter} · задача`,
   },
   challenge: 'задача',
   won: 'решена',
   homework: (task) => `Домашнее задание, на потом: ${task}`,
   next: {
     challenge: { break: 'ваш ход: устройте сбой сами', mend: 'ваш ход: исправьте код' },
+    optionalChallenge: 'дополнительная задача: примените то, что узнали в этой главе',
     lesson: (number, total) => `следующий урок маршрута, ${number} из ${total}`,
     final: 'итоговая задача: примените всё, что узнали',
     recap: 'главные правила маршрута на одном экране',
