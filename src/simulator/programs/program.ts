@@ -47,8 +47,8 @@ export interface ProgramVariant<Memory = unknown> extends VariantSchema {
   readonly programOptions?: OptionValues;
   /** Overrides entries of `Program.sends`. */
   readonly sends?: OperationCounts;
-  /** Inline code that does the same. It is shown, and never run. */
-  readonly listing?: string | undefined;
+  /** The lines of inline code that does the same, if the language can express it. They are shown, and never run. */
+  listing?(programOptions: OptionValues, topic: string | null): readonly string[] | undefined;
   newMemory(): Memory;
   /** Present if the program stops polling only so that a run can end. It undoes that stop. */
   keepPolling?(memory: Memory): void;

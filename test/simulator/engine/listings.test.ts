@@ -29,6 +29,8 @@ const insert = (n: number) => `A: insert into t values(${n})`;
 const commit = (offset: number) => `A: { commit-offset: ${offset} }`;
 const send = (topic: string, n: number) => `A: { produce: { topic: ${topic}, value: { n: ${n} } } }`;
 const service = 'INSERT INTO t VALUES (:n)|send to out';
+const routines = `-- write|${service}||-- read|TABLE t`;
+const serializable = 'BEGIN ISOLATION LEVEL SERIALIZABLE';
 
 test.each([
   ['the same work', handler, [fetch, insert(1), commit(1)], '- 1 2'],
@@ -46,6 +48,25 @@ test.each([
     [fetch, 'A: BEGIN', `{ ${insert(1)}, fault: { error: 40001 } }`, 'A: ROLLBACK'],
     '- 1 2 -',
   ],
+  ['one offset commit for a batch', handler, ['A: { fetch: 2 }', insert(1), insert(2), commit(2)], '- 1 1 2'],
+  [
+    'an omitted offset commit that is not the last line',
+    'commit offset|INSERT INTO t VALUES (:n)',
+    ['A: { fetch: 2 }', insert(1), commit(2), insert(2)],
+    '? ? ? ?',
+  ],
+  [
+    'a retry without a fetch',
+    handler,
+    [fetch, `{ ${insert(1)}, fault: { error: 40001 } }`, insert(1), commit(1)],
+    '- 1 1 2',
+  ],
+  ['the same isolation level', `${serializable}|COMMIT`, [`A: ${serializable}`, 'A: COMMIT'], '1 2'],
+  ['an isolation level that it lacks', 'BEGIN|COMMIT', [`A: ${serializable}`, 'A: COMMIT'], '? ?'],
+  ['a lower isolation level', `${serializable}|COMMIT`, ['A: BEGIN', 'A: COMMIT'], '? ?'],
+  ['routines in any order', routines, ['A: TABLE t', insert(1), send('out', 1), 'A: TABLE t'], '6 2 3 6'],
+  ['half of a routine', routines, [insert(1), 'A: TABLE t'], '? ?'],
+  ['a comment inside a transaction', '-- a|BEGIN||-- b|COMMIT', ['A: BEGIN', 'A: COMMIT'], '2 5'],
   ['a crash step', handler, [fetch, insert(1), 'crash: A'], '- 1 -|2'],
   ['a crash after a statement', handler, [fetch, `{ ${insert(1)}, fault: crash-after }`], '- 1|2'],
   ['two requests', service, [insert(1), send('out', 1), insert(2), send('out', 2)], '1 2 1 2'],

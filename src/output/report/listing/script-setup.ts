@@ -5,6 +5,7 @@ import type { Language } from '../../../common/model/text.js';
 import { excerpt } from '../../../common/text/excerpt.js';
 import { widthOf, wrapParagraph } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { findProcessListing } from '../../../simulator/engine/listings/find-listings.js';
 import { processVariant } from '../../../simulator/engine/participants/variant.js';
 import { resolveSchema } from '../../../simulator/engine/world/databases.js';
 import { formatOptionValue } from '../../../simulator/programs/option.js';
@@ -110,8 +111,7 @@ export function branchOverrideLines(
 }
 
 function processEntry(process: ProcessSpec, wording: Wording): Entry {
-  const code = process.programOptions.code ?? processVariant(process, undefined).variant.listing;
-  return { text: processText(process, wording), code, details: [] };
+  return { text: processText(process, wording), code: findProcessListing(process, undefined)?.text, details: [] };
 }
 
 function actorEntry(actor: ActorSpec, wording: Wording): Entry {

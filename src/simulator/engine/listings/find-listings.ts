@@ -1,5 +1,6 @@
 import type { CodeRole } from '../../programs/written/code.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { ProcessSpec } from '../../scenario/setup.js';
 import { processVariant } from '../participants/variant.js';
 
 export interface Listing {
@@ -18,14 +19,19 @@ export function findListings(
   const listings = new Map<string, Listing>();
   for (const spec of branch?.processes ?? scenario.processes) {
     if (spec.externalHandler) continue;
-    const { code } = spec.programOptions;
-    const { listing } = processVariant(spec, variant).variant;
-    if (code !== undefined)
-      listings.set(spec.name, { text: code.trimEnd(), role: spec.program as CodeRole, source: 'inline' });
-    else if (listing) listings.set(spec.name, { text: listing, role: 'handler', source: 'built-in' });
+    const listing = findProcessListing(spec, variant);
+    if (listing) listings.set(spec.name, listing);
   }
   for (const { name, listing, consumer } of branch?.actors ?? scenario.actors)
     if (listing)
       listings.set(name, { text: listing.trimEnd(), role: consumer ? 'handler' : 'poller', source: 'actor' });
   return listings;
+}
+
+export function findProcessListing(spec: ProcessSpec, variantName: string | undefined): Listing | undefined {
+  const { code } = spec.programOptions;
+  if (code !== undefined) return { text: code.trimEnd(), role: spec.program as CodeRole, source: 'inline' };
+  const { variant, programOptions } = processVariant(spec, variantName);
+  const lines = variant.listing?.(programOptions, spec.topic);
+  return lines && { text: lines.join('\n'), role: spec.consumer ? 'handler' : 'poller', source: 'built-in' };
 }

@@ -5,7 +5,7 @@ import { parseJson } from '../../../common/model/json.js';
 import type { Operation } from '../../../common/model/names.js';
 import { type NewRecord, recordName } from '../../../common/model/record.js';
 import { type ConsumedRecord, SqlError } from '../../programs/ports.js';
-import { type Code, type Instruction, listInstructions } from '../../programs/written/code.js';
+import { type Code, type Instruction, listInstructions, parseBeginModes } from '../../programs/written/code.js';
 import { CodeExecution, type CodePorts } from '../../programs/written/pass.js';
 import { recordFields } from '../../programs/written/programs.js';
 import { fromJson, type Values } from '../../programs/written/values.js';
@@ -18,6 +18,17 @@ export interface ReplayedPass {
   readonly instructions: readonly (Instruction | null)[];
   /** The instruction that would have run after the last operation; null if there is none. */
   readonly next: Instruction | null;
+  /** Whether an error was left unhandled. */
+  readonly endsInError: boolean;
+}
+
+/** A fetched record. */
+interface Delivery {
+  readonly record: ConsumedRecord;
+  /** It may come from a header, so the record's value need not have it. */
+  readonly eventId: string | null;
+  /** Whether the same fetch returned a later record of the partition, whose offset commit also covers this one. */
+  readonly hasSuccessor: boolean;
 }
 
 interface ReachedBlock {
@@ -26,18 +37,20 @@ interface ReachedBlock {
   readonly operationsBefore: number;
 }
 
+const noRows = { tag: '', columns: [], rows: [] };
+
 class EndOfRecording extends Error {}
 class Departure extends Error {}
 
 /** Runs the code once, from `operations[start]`. Returns null if it would have sent something else. */
 export async function replayListing(
   code: Code,
-  record: ConsumedRecord | undefined,
+  delivery: Delivery | undefined,
   operations: readonly OperationDone[],
   start: number,
   world: WorldState,
 ): Promise<ReplayedPass | null> {
-  const replay = new ListingReplay(record, operations, start, world);
+  const replay = new ListingReplay(delivery, operations, start, world);
   await replay.run(code);
   return replay.hasDeparted ? null : replay;
 }
@@ -53,28 +66,29 @@ class ListingReplay implements ReplayedPass {
   readonly instructions: (Instruction | null)[] = [];
   readonly blocks: ReachedBlock[] = [];
   next: Instruction | null = null;
+  endsInError = false;
   hasDeparted = false;
   readonly #statements: StatementMatcher;
   #current: Instruction | null = null;
   #hasFailed = false;
 
   constructor(
-    readonly record: ConsumedRecord | undefined,
+    readonly delivery: Delivery | undefined,
     readonly operations: readonly OperationDone[],
     readonly start: number,
     /** Null for inline code, which really sent the operations, so they need no comparison. */
     readonly world: WorldState | null,
   ) {
-    this.#statements = new StatementMatcher(record === undefined);
+    this.#statements = new StatementMatcher(delivery === undefined);
   }
 
   async run(code: Code): Promise<void> {
-    const { record } = this;
+    const { record, eventId = null } = this.delivery ?? {};
     const fieldsWithoutRecord = this.world ? {} : createEmptyKeys(code);
     const execution = new CodeExecution(this.#createPorts(), {
-      fields: record ? recordFields(record) : fieldsWithoutRecord,
+      fields: record ? { event_id: fromJson(eventId), ...recordFields(record) } : fieldsWithoutRecord,
       ...(record && { record }),
-      commitOffset: async () => this.#commitOffset(),
+      commitOffset: async (isLast) => this.#commitOffset(isLast),
       respond: async () => void this.#take(({ name }) => name === 'respond'),
     });
     execution.onInstruction = (instruction) => {
@@ -82,9 +96,11 @@ class ListingReplay implements ReplayedPass {
       if (instruction.kind === 'if' || instruction.kind === 'each')
         this.blocks.push({ block: instruction, operationsBefore: this.instructions.length });
     };
-    await execution.run(code).catch((error: unknown) => {
+    try {
+      this.endsInError = (await execution.run(code)) !== null;
+    } catch (error) {
       if (!(error instanceof EndOfRecording || error instanceof Departure)) throw error;
-    });
+    }
   }
 
   #createPorts(): CodePorts {
@@ -92,14 +108,17 @@ class ListingReplay implements ReplayedPass {
     const expectNamed = (name: Operation) => () => expectCall((sent) => sent.name === name);
     return {
       sql: {
-        begin: expectNamed('begin'),
+        begin: () => expectCall((sent) => this.#isSameBegin(sent)),
         commit: expectNamed('commit'),
         rollback: async () => (this.#current || !this.#hasFailed ? expectNamed('rollback')() : this.#skipRollback()),
         query: async (_name, text, values) => {
+          // The interpreter sets the modes of a BEGIN with a second statement, which a script does not need.
+          const previous = this.operations[this.start + this.instructions.length - 1];
+          if (this.#current?.kind === 'begin' && readModes(previous) !== null) return noRows;
           const { result } = this.#take(
             ({ sql }) => sql !== undefined && this.#statements.matches({ text, values }, sql),
           );
-          return result?.kind === 'sql' ? result : { tag: '', columns: [], rows: [] };
+          return result?.kind === 'sql' ? result : noRows;
         },
       },
       producerTo: (topic) => {
@@ -146,14 +165,21 @@ class ListingReplay implements ReplayedPass {
     throw new SqlError(sent.error?.code ?? '', null, '');
   }
 
-  #commitOffset(): void {
-    this.#take(({ name, result }) => {
-      const { partition, offset } = present(this.record, 'record');
-      return (
-        name === 'commit-offset' &&
-        (result?.kind !== 'offset' || (result.partition === partition && result.offset === offset + 1))
-      );
-    });
+  #isSameBegin(sent: OperationDone): boolean {
+    if (sent.name !== 'begin' || this.#current?.kind !== 'begin') return false;
+    const modes = readModes(sent);
+    if (modes === null) return true;
+    return this.#statements.matches({ text: this.#current.modes ?? '', values: [] }, { text: modes, values: [] });
+  }
+
+  #commitOffset(isLastLine: boolean): void {
+    const { record, hasSuccessor } = present(this.delivery, 'record');
+    const commitsRecord = ({ name, result }: OperationDone) =>
+      name === 'commit-offset' &&
+      (result?.kind !== 'offset' || (result.partition === record.partition && result.offset === record.offset + 1));
+    const sent = this.#nextOperation;
+    const isLeftToSuccessor = isLastLine && hasSuccessor && sent !== undefined && !commitsRecord(sent);
+    if (!isLeftToSuccessor) this.#take(commitsRecord);
   }
 
   /** A script may leave out a column of its row, such as `sent`, so only the fields that both records have are compared. */
@@ -167,6 +193,10 @@ class ListingReplay implements ReplayedPass {
       ([field, value]) => !sentFields.has(field) || sentFields.get(field) === value,
     );
   }
+}
+
+function readModes(operation: OperationDone | undefined): string | null {
+  return operation?.name === 'begin' ? parseBeginModes(operation.sql?.text ?? '') : null;
 }
 
 /** A request is not recorded, and an external call fails without its key. */

@@ -3,12 +3,13 @@
 import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
-import { type Code, type Instruction, lastLineOf, listInstructions, parseCode } from '../../programs/written/code.js';
+import { type Code, type Instruction, lastLineOf, listInstructions } from '../../programs/written/code.js';
 import type { CodePosition } from '../../trace/code-position.js';
 import type { OperationDone, ProcessChanged, RecordRef, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Listing } from './find-listings.js';
 import { type ReplayedPass, replayListing } from './replay-listing.js';
+import { parseRoutines } from './routines.js';
 import { listCountedOperations, listReceivedRecords, type Segment, splitIntoSegments } from './segments.js';
 
 export interface CodeTrace {
@@ -38,7 +39,7 @@ export async function traceCode(
 }
 
 class ParticipantTracer {
-  readonly #code: Code | null;
+  readonly #routines: readonly Code[];
   /** By record: the operations of a pass that a script left at an error, to handle it after a later fetch. */
   readonly #postponedPasses = new Map<string, readonly OperationDone[]>();
   #lastUnit = 0;
@@ -48,7 +49,7 @@ class ParticipantTracer {
     readonly places: Map<number | ProcessChanged, CodePosition>,
     readonly world: WorldState,
   ) {
-    this.#code = listing ? parseCode(listing.text, listing.role) : null;
+    this.#routines = listing ? parseRoutines(listing) : [];
   }
 
   async add(segment: Segment): Promise<void> {
@@ -78,26 +79,20 @@ class ParticipantTracer {
 
   /** Null if the segment departs from the listing, or if there is none. */
   async #findPasses(segment: Segment): Promise<ReplayedPass[] | null> {
-    if (!this.#code) return null;
+    const [code] = this.#routines;
+    if (!code) return null;
     const operations = listCountedOperations(segment);
     if (this.listing?.source === 'inline') {
-      const instructions = listInstructions(this.#code);
+      const instructions = listInstructions(code);
       const findAt = (codeLine?: number | null) => instructions.find(({ line }) => line === codeLine) ?? null;
-      return [
-        { instructions: operations.map(({ codeLine }) => findAt(codeLine)), next: findAt(segment.end?.codeLine) },
-      ];
+      const sentBy = operations.map(({ codeLine }) => findAt(codeLine));
+      return [{ instructions: sentBy, next: findAt(segment.end?.codeLine), endsInError: false }];
     }
     const records = this.listing?.role === 'handler' ? listReceivedRecords(segment) : null;
-    const passes: ReplayedPass[] = [];
-    let used = 0;
-    while (records ? passes.length < records.length : used < operations.length) {
-      const pass = await this.#replay(this.#code, records?.[passes.length], operations, used);
-      if (!pass || (!records && pass.instructions.length === 0)) return null;
-      passes.push(pass);
-      used += pass.instructions.length;
-      if (pass.next) break;
-    }
-    if (used < operations.length) return null;
+    const passes = records
+      ? await this.#replayRecords(code, records, operations)
+      : await this.#replayRequests(operations);
+    if (!passes || countOperations(passes) < operations.length) return null;
     if (!segment.isFinished || !passes.at(-1)?.next) return passes;
     const [record] = records ?? [];
     if (!record || records?.length !== 1 || operations.at(-1)?.client !== 'error') return null;
@@ -105,22 +100,65 @@ class ParticipantTracer {
     return passes;
   }
 
-  async #replay(
+  /** Each request runs the routine that accounts for the most operations. */
+  async #replayRequests(operations: readonly OperationDone[]): Promise<ReplayedPass[] | null> {
+    const passes: ReplayedPass[] = [];
+    for (let used = 0; used < operations.length; ) {
+      let best: ReplayedPass | null = null;
+      for (const routine of this.#routines) {
+        const pass = await replayListing(routine, undefined, operations, used, this.world);
+        if (pass && pass.instructions.length > (best?.instructions.length ?? 0)) best = pass;
+      }
+      if (!best) return null;
+      passes.push(best);
+      used += best.instructions.length;
+    }
+    return passes;
+  }
+
+  async #replayRecords(
     code: Code,
-    reference: RecordRef | undefined,
+    records: readonly RecordRef[],
+    operations: readonly OperationDone[],
+  ): Promise<ReplayedPass[] | null> {
+    const passes: ReplayedPass[] = [];
+    let used = 0;
+    for (const [index, record] of records.entries()) {
+      const hasSuccessor = records.findLastIndex(({ partition }) => partition === record.partition) > index;
+      let pass = await this.#replayRecord(code, record, hasSuccessor, operations, used);
+      if (!pass) return null;
+      while (pass) {
+        passes.push(pass);
+        used += pass.instructions.length;
+        if (pass.next) return passes;
+        // A script can retry a failed record without fetching it again.
+        const mayRetry: boolean = pass.endsInError && pass.instructions.length > 0 && used < operations.length;
+        pass = mayRetry ? await this.#replayRecord(code, record, hasSuccessor, operations, used) : null;
+      }
+    }
+    return passes;
+  }
+
+  async #replayRecord(
+    code: Code,
+    reference: RecordRef,
+    hasSuccessor: boolean,
     operations: readonly OperationDone[],
     start: number,
   ): Promise<ReplayedPass | null> {
-    if (!reference) return replayListing(code, undefined, operations, start, this.world);
     const stored = this.world.stored(reference);
     if (!stored) return null;
-    const record = { ...stored.record, logStart: 0 };
+    const delivery = { record: { ...stored.record, logStart: 0 }, eventId: stored.event, hasSuccessor };
     const earlier = this.#postponedPasses.get(recordName(reference));
     this.#postponedPasses.delete(recordName(reference));
-    if (!earlier) return replayListing(code, record, operations, start, this.world);
-    const pass = await replayListing(code, record, [...earlier, ...operations.slice(start)], 0, this.world);
-    return pass && { instructions: pass.instructions.slice(earlier.length), next: pass.next };
+    if (!earlier) return replayListing(code, delivery, operations, start, this.world);
+    const pass = await replayListing(code, delivery, [...earlier, ...operations.slice(start)], 0, this.world);
+    return pass && { ...pass, instructions: pass.instructions.slice(earlier.length) };
   }
+}
+
+function countOperations(passes: readonly ReplayedPass[]): number {
+  return passes.reduce((sum, { instructions }) => sum + instructions.length, 0);
 }
 
 function locate(instruction: Instruction, { fault }: OperationDone): Omit<CodePosition, 'unit' | 'isListed'> {

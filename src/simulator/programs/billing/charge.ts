@@ -10,6 +10,24 @@ VALUES ($1, now())
 ON CONFLICT (event_id) DO NOTHING
 RETURNING event_id`;
 
+/** `chargeOnce` as inline code, for readers. */
+export const billingListings: Readonly<Record<Deduplication, readonly string[]>> = {
+  events: [
+    'BEGIN',
+    'INSERT INTO processed_events (event_id, processed_at)',
+    '  VALUES (:event_id, now())',
+    '  ON CONFLICT (event_id) DO NOTHING RETURNING event_id  -- tryInbox',
+    'if row',
+    '  effect charge',
+    '  COMMIT',
+    'else',
+    '  ROLLBACK',
+    'end',
+    'commit offset',
+  ],
+  nothing: ['effect charge', 'commit offset'],
+};
+
 /**
  * Charges for the order in `record`. The charge is a call to an external system, so a rollback cannot undo it. It runs
  * before the deduplication marker is committed: a crash in between then causes a second charge rather than a missing

@@ -8,7 +8,7 @@ import {
 import { onUnknownOption } from '../history/program.js';
 import { enumOption } from '../option.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
-import { chargeOnce, type Deduplication } from './charge.js';
+import { billingListings, chargeOnce, type Deduplication } from './charge.js';
 
 const deduplicationOption = enumOption(
   'remembers',
@@ -65,6 +65,7 @@ export const billing: Program = {
     asVariant<ConsumerMemory>({
       ...variant,
       claims: [],
+      listing: ({ remembers }) => billingListings[remembers as Deduplication],
       newMemory: newConsumerMemory,
       unit: (ports, memory, programOptions) =>
         consume(ports, memory, commitStrategy, programOptions['on-unknown'] as OnUnknown, (record) =>

@@ -36,7 +36,7 @@ export const history: Program = {
   variants: historyVariants.map(({ strategy, ...variant }) =>
     asVariant<ConsumerMemory>({
       ...variant,
-      listing: historyListings[variant.name]?.join('\n'),
+      listing: () => historyListings[variant.name],
       newMemory: newConsumerMemory,
       unit: (ports, memory, programOptions) =>
         consumeNextHistoryEvent(ports, memory, strategy, programOptions['on-unknown'] as OnUnknown),

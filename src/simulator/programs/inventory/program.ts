@@ -19,6 +19,7 @@ import {
   reserveEveryTime,
   reserveThenMark,
 } from './handlers.js';
+import { inventoryListings } from './listings.js';
 import { decodeOrderPlaced, sqlInventoryRepository } from './repository.js';
 
 const commitStrategy: OffsetCommitStrategy = {
@@ -127,6 +128,7 @@ export const inventory: Program = {
     asVariant<ConsumerMemory>({
       ...variant,
       claims: [],
+      listing: () => inventoryListings[variant.name],
       newMemory: newConsumerMemory,
       unit: (ports, memory, programOptions) =>
         consume(ports, memory, commitStrategy, programOptions['on-unknown'] as OnUnknown, (record) =>

@@ -1,6 +1,7 @@
 import { enumOption } from '../option.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import type { SchemaAddition } from '../schemas.js';
+import { buildOrderListing } from './listings.js';
 import { handleNextOrder, type WriteStrategy } from './place-order.js';
 
 const writeOption = enumOption(
@@ -75,6 +76,7 @@ export const orderService: Program = {
     asVariant<null>({
       ...variant,
       claims: [],
+      listing: ({ write }, topic) => buildOrderListing(write as WriteStrategy, topic),
       newMemory: () => null,
       unit: (ports, _memory, programOptions) => handleNextOrder(ports, programOptions.write as WriteStrategy),
     }),

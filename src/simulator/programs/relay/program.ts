@@ -1,5 +1,6 @@
 import { asVariant, type OperationCounts, type Program, type ProgramVariant } from '../program.js';
 import { findOptionConflict } from './conflicts.js';
+import { buildRelayListing } from './listings.js';
 import { relayOptions, startSql, toRelayConfig } from './options.js';
 import { newRelayMemory, type RelayMemory, relayNextBatch } from './relay.js';
 import { schemaAdditions } from './strategies.js';
@@ -127,6 +128,7 @@ export const relay: Program = {
     asVariant<RelayMemory>({
       ...variant,
       claims: [],
+      listing: (programOptions, topic) => buildRelayListing(toRelayConfig(programOptions), topic),
       newMemory: newRelayMemory,
       unit: (ports, memory, programOptions) => relayNextBatch(ports, memory, toRelayConfig(programOptions)),
     }),

@@ -183,7 +183,12 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
   if (kind === 'savepoint' || kind === 'release' || kind === 'rollback-to')
     return { line, kind: 'sql', text, tokens, savepoint: kind };
   if (kind !== 'begin') return { line, kind: 'sql', text, tokens };
-  return { line, kind, modes: text.replace(beginKeywordsPattern, '') || null };
+  return { line, kind, modes: parseBeginModes(text) };
+}
+
+/** What follows the keywords of a BEGIN, such as its isolation level. */
+export function parseBeginModes(statement: string): string | null {
+  return statement.replace(beginKeywordsPattern, '').replace(/;\s*$/, '') || null;
 }
 
 /** Returns all instructions except `if` and loops, including those nested in blocks. */
