@@ -25,7 +25,10 @@ events:
   order-7: { topic: orders, key: "7", value: { event_id: order-7 } }
   payment-7: { topic: payments, key: "7", value: { event_id: payment-7 } }
 actors:
-  shop: { producer: { acks: all } }
+  shop:
+    producer: { acks: all }
+    listing: |
+      send to orders  -- acks=all
 invariants:
   - no-lost-event
 
@@ -78,6 +81,10 @@ branches:
       violates: [no-lost-event]
   min-two:
     title: { en: min.insync.replicas=2, ru: min.insync.replicas=2 }
+    actors:
+      shop:
+        listing: |
+          send to payments  -- acks=all
     steps:
       - shop: { produce: payment-7 }
         expect: { error: NOT_ENOUGH_REPLICAS }

@@ -30,8 +30,20 @@ processes:
   relay: { program: relay, variant: cdc, database: tickets, topic: tickets.status.v1 }
   history: { program: history, variant: inbox, group: history, database: history }
 actors:
-  long-request: { database: tickets, formerly: W1 }
-  quick-request: { database: tickets, formerly: W2 }
+  long-request:
+    database: tickets
+    formerly: W1
+    listing: |
+      BEGIN
+      INSERT INTO outbox (event_id, ticket_id, payload)
+        VALUES (:event_id, :ticket_id, :payload)
+      COMMIT
+  quick-request:
+    database: tickets
+    formerly: W2
+    listing: |
+      INSERT INTO outbox (event_id, ticket_id, payload)
+        VALUES (:event_id, :ticket_id, :payload)
 invariants:
   - no-lost-event
   - no-phantom-event

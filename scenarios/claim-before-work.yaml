@@ -51,6 +51,15 @@ steps:
 branches:
   marker-first:
     title: { en: marker committed first, ru: маркер коммитится первым }
+    actors:
+      billing:
+        listing: |
+          INSERT INTO inbox (event_id, status) VALUES (:event_id, 'done')
+            ON CONFLICT DO NOTHING RETURNING event_id
+          if row
+            INSERT INTO charges (event_id, amount) VALUES (:event_id, :amount)
+          end
+          commit offset
     steps:
       - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
@@ -89,6 +98,18 @@ branches:
       violates: [marker-with-row, no-lost-event, honest-outcome]
   deleted-on-error:
     title: { en: marker deleted on error, ru: при ошибке маркер удаляется }
+    actors:
+      billing:
+        listing: |
+          INSERT INTO inbox (event_id, status) VALUES (:event_id, 'done')
+            ON CONFLICT DO NOTHING RETURNING event_id
+          if row
+            INSERT INTO charges (event_id, amount) VALUES (:event_id, :amount)
+          end
+          commit offset
+          on any error
+            DELETE FROM inbox WHERE event_id = :event_id
+            fail
     steps:
       - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
@@ -132,6 +153,17 @@ branches:
       violates: [marker-with-row, no-lost-event, honest-outcome]
   same-transaction:
     title: { en: marker and work in one transaction, ru: маркер и работа в одной транзакции }
+    actors:
+      billing:
+        listing: |
+          BEGIN
+          INSERT INTO inbox (event_id, status) VALUES (:event_id, 'done')
+            ON CONFLICT DO NOTHING RETURNING event_id
+          if row
+            INSERT INTO charges (event_id, amount) VALUES (:event_id, :amount)
+          end
+          COMMIT
+          commit offset
     steps:
       - billing: BEGIN
       - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id

@@ -32,7 +32,25 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 actors:
-  billing: { database: billing, group: billing, formerly: C1 }
+  billing:
+    database: billing
+    group: billing
+    formerly: C1
+    listing: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id)
+        ON CONFLICT DO NOTHING RETURNING event_id
+      if row
+        INSERT INTO charges VALUES (:event_id, :amount)
+        SELECT pg_current_xact_id() AS xid
+        COMMIT
+      else
+        ROLLBACK
+      end
+      commit offset
+      on any error
+        SELECT pg_xact_status(:xid::xid8)
+        fail
 invariants:
   - one-row-per-event
   - no-lost-event
@@ -172,6 +190,13 @@ branches:
       violates: []
   applied-without-inbox:
     title: { en: "reply lost, no inbox", ru: "потерян ответ, inbox нет" }
+    actors:
+      billing:
+        listing: &applied-without-inbox |
+          BEGIN
+          INSERT INTO charges VALUES (:event_id, :amount)
+          COMMIT
+          commit offset
     steps:
       - billing: BEGIN
       - billing: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
@@ -215,6 +240,9 @@ branches:
       violates: [one-row-per-event]
   not-applied-without-inbox:
     title: { en: "COMMIT lost, no inbox", ru: "потерян COMMIT, inbox нет" }
+    actors:
+      billing:
+        listing: *applied-without-inbox
     steps:
       - billing: BEGIN
       - billing: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})

@@ -33,7 +33,12 @@ events:
 groups:
   reports: { topic: accounts, reset: earliest }
 actors:
-  reports: { database: reports, group: reports }
+  reports:
+    database: reports
+    group: reports
+    listing: |
+      INSERT INTO deposits VALUES (:event_id, :amount)
+      commit offset  -- once per batch
 
 steps:
   - relay: { produce: anna-100 }
@@ -99,6 +104,12 @@ branches:
     title: { en: the consumer needs the latest state, ru: консьюмеру нужно последнее состояние }
     invariants:
       - copy-matches-source: { copy: reports.balances, topic: accounts, key: account, columns: [balance] }
+    actors:
+      reports:
+        listing: |
+          INSERT INTO balances VALUES (:key, :balance)
+            ON CONFLICT (account) DO UPDATE SET balance = excluded.balance
+          commit offset  -- once per batch
     steps:
       - reports: >-
           INSERT INTO balances VALUES (${each.key}, ${each.value.balance})

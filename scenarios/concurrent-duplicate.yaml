@@ -38,7 +38,10 @@ processes:
   history-1: { program: history, variant: inbox, group: history, database: history, subscribe: true }
   history-2: { program: history, variant: inbox, group: history, database: history, subscribe: true }
 actors:
-  observer: { database: history }
+  observer:
+    database: history
+    listing: |
+      SELECT event_id FROM inbox
 invariants:
   - one-row-per-event
   - marker-with-row

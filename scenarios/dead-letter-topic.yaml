@@ -58,6 +58,14 @@ steps:
 branches:
   copy-first:
     title: { en: "the copy, then the offset", ru: "сначала копия, потом offset" }
+    actors:
+      billing:
+        listing: &copy-first |
+          INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          commit offset
+          on bad data
+            send to orders.dlq
+            commit offset
     steps:
       - billing: { do: park }
       - billing: { commit-offset: 1 }
@@ -90,6 +98,9 @@ branches:
       violates: []
   crash-after-copy:
     title: { en: "the copy, then a crash", ru: "сначала копия, потом падение" }
+    actors:
+      billing:
+        listing: *copy-first
     steps:
       - billing: { do: park }
       - crash: billing

@@ -42,9 +42,30 @@ groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
   redrive: { topic: orders.dlq, reset: earliest, committed: { 0: 0 } }
 actors:
-  billing: { database: billing, group: billing, formerly: C1 }
+  billing:
+    database: billing
+    group: billing
+    formerly: C1
+    listing: |
+      WITH mark AS (
+        INSERT INTO inbox (event_id) VALUES (:event_id)
+        ON CONFLICT DO NOTHING RETURNING event_id
+      )
+      INSERT INTO charges SELECT event_id, :amount FROM mark
+      commit offset
   operator: { database: billing, group: redrive }
-  cleaner: { sessions: { billing: billing, history: history } }
+  cleaner:
+    sessions: { billing: billing, history: history }
+    listing: |
+      -- cleaner.history
+      DELETE FROM inbox WHERE event_id = :event_id
+
+      -- cleaner.billing
+      SELECT clock, remembers FROM clocks ORDER BY remembers, clock
+
+      -- cleaner.billing
+      DELETE FROM inbox USING clocks
+        WHERE clock = 'inbox' AND seen_at < now() - remembers
 invariants:
   - one-row-per-event
   - no-lost-event
@@ -82,6 +103,11 @@ steps:
 branches:
   dead-letter:
     title: { en: "TTL 7 days, dead letter resent on day 8", ru: "TTL 7 дней, повтор из DLQ через 8 дней" }
+    actors:
+      operator:
+        listing: &dead-letter |
+          send to orders
+          commit offset
     steps:
       - billing: { produce: { topic: orders.dlq, key: "${record.key}", value: "${record.value}" } }
         say:
@@ -185,6 +211,9 @@ branches:
       violates: [one-row-per-event, inbox-remembers-longest]
   remembers-longest:
     title: { en: "TTL 21 days, dead letter resent on day 8", ru: "TTL 21 день, повтор из DLQ через 8 дней" }
+    actors:
+      operator:
+        listing: *dead-letter
     steps:
       - operator: UPDATE clocks SET remembers = interval '21 days' WHERE clock = 'inbox'
         expect: { count: 1 }

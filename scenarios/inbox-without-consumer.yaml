@@ -35,9 +35,38 @@ groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
   shipping: { topic: orders, reset: earliest, committed: { 0: 0 } }
 actors:
-  billing-1: { database: shop, group: billing }
-  billing-2: { database: shop, group: billing }
-  shipping-1: { database: shop, group: shipping }
+  billing-1:
+    database: shop
+    group: billing
+    listing: &billing |
+      BEGIN
+      INSERT INTO inbox_by_event VALUES (:event_id)
+        ON CONFLICT DO NOTHING RETURNING event_id
+      if row
+        INSERT INTO charges VALUES (:event_id)
+        COMMIT
+      else
+        ROLLBACK
+      end
+      commit offset
+  billing-2:
+    database: shop
+    group: billing
+    listing: *billing
+  shipping-1:
+    database: shop
+    group: shipping
+    listing: |
+      BEGIN
+      INSERT INTO inbox_by_event VALUES (:event_id)
+        ON CONFLICT DO NOTHING RETURNING event_id
+      if row
+        INSERT INTO parcels VALUES (:event_id)
+        COMMIT
+      else
+        ROLLBACK
+      end
+      commit offset
 invariants:
   - one-row-per-event
   - no-lost-event
@@ -105,6 +134,33 @@ branches:
       violates: [no-lost-event, honest-outcome]
   consumer-and-event:
     title: { en: "key (group, event_id)", ru: "ключ (группа, event_id)" }
+    actors:
+      billing-1:
+        listing: &consumer-and-event |
+          BEGIN
+          INSERT INTO inbox VALUES ('billing', :event_id)
+            ON CONFLICT DO NOTHING RETURNING event_id
+          if row
+            INSERT INTO charges VALUES (:event_id)
+            COMMIT
+          else
+            ROLLBACK
+          end
+          commit offset
+      billing-2:
+        listing: *consumer-and-event
+      shipping-1:
+        listing: |
+          BEGIN
+          INSERT INTO inbox VALUES ('shipping', :event_id)
+            ON CONFLICT DO NOTHING RETURNING event_id
+          if row
+            INSERT INTO parcels VALUES (:event_id)
+            COMMIT
+          else
+            ROLLBACK
+          end
+          commit offset
     steps:
       - billing-1: BEGIN
       - billing-1: INSERT INTO inbox VALUES ('billing', ${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
@@ -162,6 +218,43 @@ branches:
       violates: []
   instance-and-event:
     title: { en: "key (instance, event_id)", ru: "ключ (инстанс, event_id)" }
+    actors:
+      billing-1:
+        listing: |
+          BEGIN
+          INSERT INTO inbox VALUES ('billing-1', :event_id)
+            ON CONFLICT DO NOTHING RETURNING event_id
+          if row
+            INSERT INTO charges VALUES (:event_id)
+            COMMIT
+          else
+            ROLLBACK
+          end
+          commit offset
+      billing-2:
+        listing: |
+          BEGIN
+          INSERT INTO inbox VALUES ('billing-2', :event_id)
+            ON CONFLICT DO NOTHING RETURNING event_id
+          if row
+            INSERT INTO charges VALUES (:event_id)
+            COMMIT
+          else
+            ROLLBACK
+          end
+          commit offset
+      shipping-1:
+        listing: |
+          BEGIN
+          INSERT INTO inbox VALUES ('shipping-1', :event_id)
+            ON CONFLICT DO NOTHING RETURNING event_id
+          if row
+            INSERT INTO parcels VALUES (:event_id)
+            COMMIT
+          else
+            ROLLBACK
+          end
+          commit offset
     steps:
       - billing-1: BEGIN
       - billing-1: INSERT INTO inbox VALUES ('billing-1', ${record.event}) ON CONFLICT DO NOTHING RETURNING event_id

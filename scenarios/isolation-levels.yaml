@@ -30,8 +30,23 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0, 1: 0 } }
 actors:
-  billing-1: { database: billing, group: billing, partitions: [0] }
-  billing-2: { database: billing, group: billing, partitions: [1] }
+  billing-1:
+    database: billing
+    group: billing
+    partitions: [0]
+    listing: &billing |
+      BEGIN ISOLATION LEVEL READ COMMITTED
+      SELECT amount FROM payments WHERE event_id = :event_id
+      if no row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      COMMIT
+      commit offset
+  billing-2:
+    database: billing
+    group: billing
+    partitions: [1]
+    listing: *billing
 invariants:
   - one-row-per-event
   - no-lost-event
@@ -98,6 +113,18 @@ branches:
       violates: [one-row-per-event]
   repeatable-read:
     title: { en: at REPEATABLE READ, ru: на уровне REPEATABLE READ }
+    actors:
+      billing-1:
+        listing: &repeatable-read |
+          BEGIN ISOLATION LEVEL REPEATABLE READ
+          SELECT amount FROM payments WHERE event_id = :event_id
+          if no row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
+      billing-2:
+        listing: *repeatable-read
     steps:
       - billing-1: BEGIN ISOLATION LEVEL REPEATABLE READ
         say:
@@ -135,6 +162,18 @@ branches:
       violates: [one-row-per-event]
   serializable:
     title: { en: at SERIALIZABLE, ru: на уровне SERIALIZABLE }
+    actors:
+      billing-1:
+        listing: &serializable |
+          BEGIN ISOLATION LEVEL SERIALIZABLE
+          SELECT amount FROM payments WHERE event_id = :event_id
+          if no row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
+      billing-2:
+        listing: *serializable
     steps:
       - billing-1: BEGIN ISOLATION LEVEL SERIALIZABLE
         say:

@@ -53,6 +53,11 @@ steps:
 branches:
   after-the-record:
     title: { en: commit the record's offset + 1, ru: коммит offset записи + 1 }
+    actors:
+      billing:
+        listing: |
+          INSERT INTO charges VALUES (:event_id, :amount)
+          commit offset
     steps:
       - billing: { commit-offset: "${order.next}" }
         expect: { lag: { billing: { orders: { 0: 1 } } } }

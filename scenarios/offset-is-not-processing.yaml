@@ -49,7 +49,13 @@ events:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 0: 0, 1: 0, 2: 0 } }
 actors:
-  history: { database: history, group: history, formerly: C1 }
+  history:
+    database: history
+    group: history
+    formerly: C1
+    listing: |
+      INSERT INTO history_events VALUES (:event_id, :ticket_id)
+      commit offset
 invariants:
   - no-lost-event
   - contiguous-checkpoint
@@ -105,6 +111,11 @@ branches:
       violates: [one-row-per-event]
   committed-is-ahead:
     title: { en: "offset first, then row", ru: "сначала offset, потом строка" }
+    actors:
+      history:
+        listing: |
+          commit offset
+          INSERT INTO history_events VALUES (:event_id, :ticket_id)
     steps:
       - history: { commit-offset: { partition: 1, offset: 1 } }
       - history: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
@@ -141,6 +152,15 @@ branches:
   place-as-key:
     title: { en: dedup by partition and offset, ru: дедупликация по партиции и offset }
     invariants: [one-row-per-event, honest-outcome]
+    actors:
+      history:
+        listing: |
+          WITH mark AS (
+            INSERT INTO inbox_by_place VALUES (:partition, :offset)
+            ON CONFLICT DO NOTHING RETURNING 1
+          )
+          INSERT INTO history_events SELECT :event_id, :ticket_id FROM mark
+          commit offset
     steps:
       - history: |
           WITH mark AS (INSERT INTO inbox_by_place VALUES (${record.partition}, ${record.offset})
@@ -187,6 +207,15 @@ branches:
   offset-as-key:
     title: { en: dedup by offset alone, ru: дедупликация только по offset }
     invariants: [one-row-per-event, honest-outcome]
+    actors:
+      history:
+        listing: |
+          WITH mark AS (
+            INSERT INTO inbox_by_offset VALUES (:offset)
+            ON CONFLICT DO NOTHING RETURNING 1
+          )
+          INSERT INTO history_events SELECT :event_id, :ticket_id FROM mark
+          commit offset
     steps:
       - history: |
           WITH mark AS (INSERT INTO inbox_by_offset VALUES (${record.offset}) ON CONFLICT DO NOTHING RETURNING 1)
@@ -231,6 +260,15 @@ branches:
   event-id:
     title: { en: dedup by event_id, ru: дедупликация по event_id }
     invariants: [one-row-per-event, honest-outcome]
+    actors:
+      history:
+        listing: |
+          WITH mark AS (
+            INSERT INTO inbox VALUES (:event_id)
+            ON CONFLICT DO NOTHING RETURNING 1
+          )
+          INSERT INTO history_events SELECT :event_id, :ticket_id FROM mark
+          commit offset  -- once per batch
     steps:
       - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING 1)

@@ -39,7 +39,27 @@ databases:
     schema: CREATE TABLE order_list (order_id text PRIMARY KEY, customer_id text NOT NULL, status text NOT NULL)
 actors:
   # One client with two devices: read-your-writes checks all sessions of an actor together.
-  anna: { sessions: { phone: phone, orders: orders, laptop: dashboard } }
+  anna:
+    sessions: { phone: phone, orders: orders, laptop: dashboard }
+    listing: |
+      -- anna.phone: onTap
+      INSERT INTO shown VALUES (:order_id, 'sending')
+
+      -- anna.orders: POST /orders
+      BEGIN
+      UPDATE customers SET credit = credit - :amount WHERE id = :customer
+      INSERT INTO orders VALUES (:order_id, :customer, :amount, 'pending')
+      COMMIT
+
+      -- anna.phone: onSuccess
+      INSERT INTO answers VALUES (:order_id, :reply)
+      UPDATE shown SET status = 'pending' WHERE order_id = :order_id
+
+      -- anna.phone: render
+      SELECT order_id, status FROM shown
+
+      -- anna.laptop: GET /dashboard
+      SELECT order_id, status FROM order_list WHERE customer_id = :customer
 invariants:
   - name: screen-follows-the-answer
     database: phone
@@ -108,6 +128,23 @@ branches:
       violates: [read-your-writes]
   rejected:
     title: { en: "rejected, the UI handles it", ru: "UI обрабатывает отказ" }
+    actors:
+      anna:
+        listing: |
+          -- anna.phone: onTap
+          INSERT INTO shown VALUES (:order_id, 'sending')
+
+          -- anna.orders: POST /orders
+          BEGIN
+          UPDATE customers SET credit = credit - :amount WHERE id = :customer
+          INSERT INTO orders VALUES (:order_id, :customer, :amount, 'pending')
+          COMMIT
+
+          -- anna.phone: onError
+          BEGIN
+          INSERT INTO answers VALUES (:order_id, :reply)
+          DELETE FROM shown WHERE order_id = :order_id
+          COMMIT
     steps:
       - anna.phone: INSERT INTO shown VALUES ('order-42', 'sending')
       - anna.orders: BEGIN
@@ -147,6 +184,23 @@ branches:
       violates: []
   rejected-and-kept:
     title: { en: "rejected, the UI waits for events", ru: "отказ, UI ждёт событий" }
+    actors:
+      anna:
+        listing: |
+          -- anna.phone: onTap
+          INSERT INTO shown VALUES (:order_id, 'sending')
+
+          -- anna.orders: POST /orders
+          BEGIN
+          UPDATE customers SET credit = credit - :amount WHERE id = :customer
+          INSERT INTO orders VALUES (:order_id, :customer, :amount, 'pending')
+          COMMIT
+
+          -- anna.phone: onError
+          INSERT INTO answers VALUES (:order_id, :reply)
+
+          -- anna.phone: render
+          SELECT order_id, status FROM shown
     steps:
       - anna.phone: INSERT INTO shown VALUES ('order-42', 'sending')
       - anna.orders: BEGIN
@@ -182,6 +236,24 @@ branches:
       violates: [screen-follows-the-answer]
   no-answer:
     title: { en: the reply is lost, ru: ответ теряется }
+    actors:
+      anna:
+        listing: |
+          -- anna.phone: onTap
+          INSERT INTO shown VALUES (:order_id, 'sending')
+
+          -- anna.orders: POST /orders
+          BEGIN
+          UPDATE customers SET credit = credit - :amount WHERE id = :customer
+          INSERT INTO orders VALUES (:order_id, :customer, :amount, 'pending')
+          COMMIT
+
+          -- anna.orders: GET /orders/:order_id
+          SELECT status FROM orders WHERE id = :order_id
+
+          -- anna.phone: onSuccess
+          INSERT INTO answers VALUES (:order_id, :reply)
+          UPDATE shown SET status = 'pending' WHERE order_id = :order_id
     steps:
       - anna.phone: INSERT INTO shown VALUES ('order-42', 'sending')
       - anna.orders: BEGIN

@@ -32,7 +32,11 @@ databases:
 topics:
   tickets.status.v1: { partitions: 1 }
 actors:
-  ticket-service: { database: tickets, formerly: W1 }
+  ticket-service:
+    database: tickets
+    formerly: W1
+    listing: |
+      INSERT INTO outbox (event_id, ticket_id) VALUES (:event_id, :ticket_id)
   relay: { database: tickets, formerly: R1 }
 invariants:
   - no-lost-event
@@ -197,6 +201,18 @@ branches:
       violates: [no-lost-event]
   marked-after-ack:
     title: { en: "mark after the ack, the broker is down", ru: "отметка после ack, брокер недоступен" }
+    actors:
+      relay:
+        listing: |
+          SELECT seq, event_id, ticket_id FROM outbox
+            WHERE published_at IS NULL ORDER BY seq
+          for each row
+            send to tickets.status.v1 key :ticket_id
+            BEGIN
+            UPDATE outbox SET published_at = now() WHERE seq = :seq
+            UPDATE metrics SET value = value + 1 WHERE name = 'sent'
+            COMMIT
+          end
     steps:
       - broker: down
       - relay: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq

@@ -42,8 +42,23 @@ databases:
     rows:
       order_list: [[order-7, anna, shipped]]
 actors:
-  anna: { sessions: { orders: orders, shipping: shipping, dashboard: dashboard } }
-  boris: { sessions: { dashboard: dashboard } }
+  anna:
+    sessions: { orders: orders, shipping: shipping, dashboard: dashboard }
+    listing: |
+      -- anna.orders: POST /orders
+      BEGIN
+      INSERT INTO orders (id, customer_id, status)
+        VALUES (:order_id, :customer, 'pending')
+      INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)
+        VALUES (gen_random_uuid(), 'order', :order_id, 'OrderPlaced', :payload)
+      COMMIT
+
+      -- anna.orders: GET /orders
+      SELECT id, status FROM orders WHERE customer_id = :customer ORDER BY id
+  boris:
+    sessions: { dashboard: dashboard }
+    listing: |
+      SELECT order_id, status FROM order_list ORDER BY order_id
 invariants: [read-your-writes]
 
 steps:
@@ -101,6 +116,24 @@ branches:
       violates: []
   the-wrong-service:
     title: { en: the page asks the shipping service, ru: страница идёт в сервис доставки }
+    actors:
+      anna:
+        listing: |
+          -- anna.orders: POST /orders
+          BEGIN
+          INSERT INTO orders (id, customer_id, status)
+            VALUES (:order_id, :customer, 'pending')
+          INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)
+            VALUES (gen_random_uuid(), 'order', :order_id, 'OrderPlaced', :payload)
+          COMMIT
+
+          -- anna.shipping: GET /parcels
+          SELECT o.id, coalesce(p.status, 'not shipped') AS status
+            FROM orders o LEFT JOIN parcels p ON p.order_id = o.id
+            WHERE o.customer_id = :customer
+
+          -- anna.orders: GET /orders/:order_id
+          SELECT id, status FROM orders WHERE id = :order_id
     steps:
       - anna.shipping: |
           SELECT o.id, coalesce(p.status, 'not shipped') AS status
@@ -137,6 +170,22 @@ branches:
       violates: [read-your-writes]
   the-owner-is-down:
     title: { en: the order service does not answer, ru: сервис заказов не отвечает }
+    actors:
+      anna:
+        listing: |
+          -- anna.orders: POST /orders
+          BEGIN
+          INSERT INTO orders (id, customer_id, status)
+            VALUES (:order_id, :customer, 'pending')
+          INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)
+            VALUES (gen_random_uuid(), 'order', :order_id, 'OrderPlaced', :payload)
+          COMMIT
+
+          -- anna.orders: GET /orders/:order_id
+          SELECT id, status FROM orders WHERE id = :order_id
+          on any error
+            -- anna.dashboard
+            SELECT order_id, status FROM order_list WHERE customer_id = :customer
     steps:
       - anna.orders: SELECT id, status FROM orders WHERE id = 'order-42'
         fault: lost-request

@@ -32,7 +32,14 @@ processes:
   relay: { program: relay, variant: after-ack, database: tickets, topic: tickets.status.v1 }
   history: { program: history, variant: inbox, group: history, database: history }
 actors:
-  ticket-service: { database: tickets }
+  ticket-service:
+    database: tickets
+    listing: |
+      BEGIN
+      UPDATE tickets SET status = :status WHERE ticket_id = :ticket_id
+      INSERT INTO outbox (event_id, ticket_id, payload)
+        VALUES (:event_id, :ticket_id, :payload)
+      COMMIT
 invariants:
   - one-row-per-event
   - marker-with-row

@@ -26,8 +26,20 @@ topics:
 processes:
   relay: { program: relay, strategy: id-cursor, database: tickets, topic: tickets.status.v1 }
 actors:
-  long-request: { database: tickets, formerly: W1 }
-  quick-request: { database: tickets, formerly: W2 }
+  long-request:
+    database: tickets
+    formerly: W1
+    listing: |
+      BEGIN
+      INSERT INTO outbox (event_id, ticket_id, payload)
+        VALUES (:event_id, :ticket_id, :payload) RETURNING seq
+      COMMIT
+  quick-request:
+    database: tickets
+    formerly: W2
+    listing: |
+      INSERT INTO outbox (event_id, ticket_id, payload)
+        VALUES (:event_id, :ticket_id, :payload) RETURNING seq
 invariants:
   - no-lost-event
   - no-phantom-event

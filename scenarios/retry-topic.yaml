@@ -33,8 +33,22 @@ groups:
   delivery: { topic: moves, reset: earliest }
   retrier: { topic: moves.retry, reset: earliest }
 actors:
-  delivery: { database: delivery, group: delivery }
-  retrier: { database: delivery, group: retrier }
+  delivery:
+    database: delivery
+    group: delivery
+    listing: |
+      UPDATE addresses SET city = :city, version = :version
+        WHERE customer = :key
+      commit offset
+      on error 55P03
+        send to moves.retry
+  retrier:
+    database: delivery
+    group: retrier
+    listing: |
+      UPDATE addresses SET city = :city, version = :version
+        WHERE customer = :key
+      commit offset
 invariants:
   - copy-matches-source: { copy: delivery.addresses, topic: moves, key: customer, columns: [city] }
 define:
@@ -98,6 +112,15 @@ branches:
       violates: [copy-matches-source]
   retry-in-place:
     title: { en: retry in place, ru: ретрай на месте }
+    actors:
+      delivery:
+        listing: |
+          UPDATE addresses SET city = :city, version = :version
+            WHERE customer = :key
+          commit offset
+          on error 55P03
+            UPDATE addresses SET city = :city, version = :version
+              WHERE customer = :key
     steps:
       - advance: 1s
       - delivery: { do: save }
@@ -125,6 +148,19 @@ branches:
       violates: []
   with-version:
     title: { en: the retry topic and a version, ru: retry-топик и версия }
+    actors:
+      delivery:
+        listing: |
+          UPDATE addresses SET city = :city, version = :version
+            WHERE customer = :key AND version < :version
+          commit offset
+          on error 55P03
+            send to moves.retry
+      retrier:
+        listing: |
+          UPDATE addresses SET city = :city, version = :version
+            WHERE customer = :key AND version < :version
+          commit offset
     steps:
       - delivery: { do: postpone }
       - delivery: { do: read }

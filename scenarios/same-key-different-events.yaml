@@ -56,7 +56,18 @@ events:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 1: 0 } }
 actors:
-  history: { database: history, group: history, partitions: [1], formerly: C1 }
+  history:
+    database: history
+    group: history
+    partitions: [1]
+    formerly: C1
+    listing: |
+      WITH mark AS (
+        INSERT INTO inbox VALUES (:key)
+        ON CONFLICT DO NOTHING RETURNING 1
+      )
+      INSERT INTO history_events SELECT :event_id, :ticket_id FROM mark
+      commit offset  -- once per batch
 invariants:
   - one-row-per-event
   - no-lost-event
@@ -144,6 +155,15 @@ branches:
       violates: [no-lost-event, honest-outcome]
   ticket:
     title: { en: dedup by ticket_id, ru: дедупликация по ticket_id }
+    actors:
+      history:
+        listing: |
+          WITH mark AS (
+            INSERT INTO inbox VALUES (:ticket_id)
+            ON CONFLICT DO NOTHING RETURNING 1
+          )
+          INSERT INTO history_events SELECT :event_id, :ticket_id FROM mark
+          commit offset  -- once per batch
     steps:
       - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.value.ticket_id}) ON CONFLICT DO NOTHING RETURNING 1)
@@ -192,6 +212,15 @@ branches:
       violates: [no-lost-event, honest-outcome]
   partition:
     title: { en: dedup by partition, ru: дедупликация по партиции }
+    actors:
+      history:
+        listing: |
+          WITH mark AS (
+            INSERT INTO inbox VALUES (:partition)
+            ON CONFLICT DO NOTHING RETURNING 1
+          )
+          INSERT INTO history_events SELECT :event_id, :ticket_id FROM mark
+          commit offset  -- once per batch
     steps:
       - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.partition}) ON CONFLICT DO NOTHING RETURNING 1)
@@ -245,6 +274,15 @@ branches:
       violates: [no-lost-event, honest-outcome]
   event-id:
     title: { en: dedup by event_id, ru: дедупликация по event_id }
+    actors:
+      history:
+        listing: |
+          WITH mark AS (
+            INSERT INTO inbox VALUES (:event_id)
+            ON CONFLICT DO NOTHING RETURNING 1
+          )
+          INSERT INTO history_events SELECT :event_id, :ticket_id FROM mark
+          commit offset  -- once per batch
     steps:
       - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.event}) ON CONFLICT DO NOTHING RETURNING 1)

@@ -38,13 +38,14 @@ actors:
       consumer: { partition.assignment.strategy: cooperative-sticky },
     }
   billing-2:
-    {
-      formerly: C2,
-      database: billing,
-      group: billing,
-      subscribe: true,
-      consumer: { partition.assignment.strategy: cooperative-sticky },
-    }
+    formerly: C2
+    database: billing
+    group: billing
+    subscribe: true
+    consumer: { partition.assignment.strategy: cooperative-sticky }
+    listing: |
+      INSERT INTO charges VALUES (:event_id, 'billing-2')
+      commit offset
 invariants:
   - one-row-per-event
   - no-lost-event

@@ -36,11 +36,27 @@ topics:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 0: 0 } }
 actors:
-  long-request: { database: tickets, formerly: W1 }
-  quick-request: { database: tickets, formerly: W2 }
+  long-request:
+    database: tickets
+    formerly: W1
+    listing: &long-request |
+      BEGIN
+      INSERT INTO outbox (event_id, ticket_id)
+        VALUES (:event_id, :ticket_id) RETURNING seq
+      COMMIT
+  quick-request:
+    database: tickets
+    formerly: W2
+    listing: *long-request
   poller-1: { database: tickets, memory: { cursor: 0 }, formerly: R1 }
   poller-2: { database: tickets, memory: { cursor: 0 }, formerly: R2 }
-  history: { database: history, group: history, formerly: C1 }
+  history:
+    database: history
+    group: history
+    formerly: C1
+    listing: |
+      INSERT INTO history_events VALUES (:event_id)
+      commit offset  -- once per batch
 invariants:
   - no-lost-event
   - one-row-per-event
@@ -60,6 +76,15 @@ steps:
 branches:
   cursor:
     title: { en: polling by a seq cursor, ru: опрос с курсором по seq }
+    actors:
+      poller-1:
+        listing: |
+          SELECT seq, event_id, ticket_id FROM outbox
+            WHERE seq > :cursor ORDER BY seq
+          for each row
+            send to tickets.status.v1 key :ticket_id
+            SELECT seq FROM outbox WHERE event_id = :event_id  -- the next :cursor
+          end
     steps:
       - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         as: batch
@@ -126,6 +151,15 @@ branches:
       violates: [no-lost-event]
   flag:
     title: { en: polling by published_at, ru: опрос по published_at }
+    actors:
+      poller-1:
+        listing: |
+          SELECT seq, event_id, ticket_id FROM outbox
+            WHERE published_at IS NULL ORDER BY seq
+          for each row
+            send to tickets.status.v1 key :ticket_id
+            UPDATE outbox SET published_at = now() WHERE seq = :seq
+          end
     steps:
       - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: batch

@@ -31,7 +31,14 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 actors:
-  billing: { database: billing, group: billing }
+  billing:
+    database: billing
+    group: billing
+    listing: |
+      INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      commit offset
+      on any error
+        commit offset
 invariants:
   - no-lost-event
 define:

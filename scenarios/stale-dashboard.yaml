@@ -32,9 +32,41 @@ topics:
 groups:
   dashboard: { topic: orders.v1, reset: earliest, committed: { 0: 0 } }
 actors:
-  anna: { sessions: { orders: orders, dashboard: dashboard } }
-  relay: { database: orders }
-  projection: { database: dashboard, group: dashboard, partitions: [0] }
+  anna:
+    sessions: { orders: orders, dashboard: dashboard }
+    listing: |
+      -- anna.orders: POST /orders
+      BEGIN
+      INSERT INTO orders (id, customer_id, status)
+        VALUES (:order_id, :customer, 'pending')
+      INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)
+        VALUES (gen_random_uuid(), 'order', :order_id, 'OrderPlaced', :payload)
+      COMMIT
+
+      -- anna.dashboard: GET /dashboard
+      SELECT order_id, status FROM order_list WHERE customer_id = :customer
+  relay:
+    database: orders
+    listing: |
+      SELECT id, aggregate_id, payload->>'customer_id' AS customer
+        FROM outbox WHERE published_at IS NULL ORDER BY seq
+      for each row
+        send to orders.v1 key :aggregate_id
+        UPDATE outbox SET published_at = now() WHERE id = :id
+      end
+  projection:
+    database: dashboard
+    group: dashboard
+    partitions: [0]
+    listing: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id)
+        ON CONFLICT DO NOTHING RETURNING event_id
+      if row
+        INSERT INTO order_list VALUES (:key, :customer, :status)
+      end
+      COMMIT
+      commit offset
 invariants:
   - read-your-writes
   - monotonic-reads
@@ -141,6 +173,25 @@ branches:
       violates: [read-your-writes]
   an-hour:
     title: { en: the relay is down for an hour, ru: relay лежит целый час }
+    actors:
+      anna:
+        listing: |
+          -- anna.orders: POST /orders
+          BEGIN
+          INSERT INTO orders (id, customer_id, status)
+            VALUES (:order_id, :customer, 'pending')
+          INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)
+            VALUES (gen_random_uuid(), 'order', :order_id, 'OrderPlaced', :payload)
+          COMMIT
+
+          -- anna.dashboard: GET /dashboard
+          SELECT order_id, status FROM order_list WHERE customer_id = :customer
+
+          -- anna.orders: GET /orders/:order_id
+          SELECT id, status FROM orders WHERE id = :order_id
+
+          -- anna.orders: GET /admin/outbox
+          SELECT aggregate_id, event_type, published_at FROM outbox
     steps:
       - advance: 1h
       - anna.dashboard: SELECT order_id, status FROM order_list WHERE customer_id = 'anna'

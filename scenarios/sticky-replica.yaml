@@ -37,8 +37,25 @@ databases:
     rows:
       order_list: [[order-7, anna, shipped]]
 actors:
-  anna: { sessions: { primary: orders, near: near, far: far, dashboard: dashboard } }
-  clerk: { sessions: { near: near, far: far } }
+  anna:
+    sessions: { primary: orders, near: near, far: far, dashboard: dashboard }
+    listing: |
+      -- primary: POST /orders
+      INSERT INTO orders (id, customer_id, status)
+        VALUES (:order_id, :customer, 'pending')
+
+      -- primary or replica: GET /orders
+      SELECT id, status FROM orders WHERE customer_id = :customer ORDER BY id
+
+      -- primary: remember the position of the write
+      SELECT pg_current_wal_lsn() AS lsn
+
+      -- replica: has it replayed the write?
+      SELECT pg_last_wal_replay_lsn() >= :lsn::pg_lsn AS has_it
+  clerk:
+    sessions: { near: near, far: far }
+    listing: |
+      SELECT id, status FROM orders WHERE id = :order_id
 
 steps:
   - anna.primary: INSERT INTO orders (id, customer_id, status) VALUES ('order-42', 'anna', 'pending')
@@ -231,6 +248,17 @@ branches:
   as-far-as-seen:
     title: { en: switching replicas after an LSN check, ru: смена реплики с проверкой LSN }
     invariants: [monotonic-reads]
+    actors:
+      clerk:
+        listing: |
+          -- replica: GET /orders/:order_id
+          SELECT id, status FROM orders WHERE id = :order_id
+
+          -- replica: remember the position of the read
+          SELECT pg_last_wal_replay_lsn() AS lsn
+
+          -- another replica: has it reached that position?
+          SELECT pg_last_wal_replay_lsn() >= :lsn::pg_lsn AS caught_up
     steps:
       - advance: 200ms
       - clerk.near: SELECT id, status FROM orders WHERE id = 'order-42'
@@ -289,6 +317,22 @@ branches:
   projection:
     title: { en: a projection instead of a replica, ru: проекция вместо реплики }
     invariants: [read-your-writes]
+    actors:
+      anna:
+        listing: |
+          -- primary: POST /orders
+          INSERT INTO orders (id, customer_id, status)
+            VALUES (:order_id, :customer, 'pending')
+
+          -- primary: remember the position of the write
+          SELECT pg_current_wal_lsn() AS lsn
+
+          -- replica: has it replayed the write?
+          SELECT pg_last_wal_replay_lsn() >= :lsn::pg_lsn AS has_it
+
+          -- dashboard: GET /dashboard
+          SELECT order_id, status FROM order_list
+            WHERE customer_id = :customer ORDER BY order_id
     steps:
       - anna.primary: SELECT pg_current_wal_lsn() AS lsn
         as: written

@@ -49,7 +49,14 @@ events:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 0: 0 } }
 actors:
-  ticket-service: { database: tickets, formerly: W1 }
+  ticket-service:
+    database: tickets
+    formerly: W1
+    listing: |
+      BEGIN
+      UPDATE tickets SET status = :status WHERE ticket_id = :ticket_id
+      INSERT INTO outbox (event_id, ticket_id) VALUES (:event_id, :ticket_id)
+      COMMIT
   relay: { database: tickets, formerly: R1 }
   consumer: { sessions: { history: history, tickets: tickets }, group: history, formerly: C1 }
 invariants:
@@ -269,6 +276,16 @@ branches:
   own-inbox:
     title: { en: The consumer checks its own inbox, ru: Консьюмер проверяет свой inbox }
     invariants: [one-row-per-event]
+    actors:
+      consumer:
+        listing: |
+          WITH mark AS (
+            INSERT INTO inbox VALUES (:event_id)
+            ON CONFLICT DO NOTHING RETURNING 1
+          )
+          INSERT INTO history_events
+            SELECT :event_id, :from_status, :to_status FROM mark
+          commit offset
     steps:
       - relay: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
       - ticket-service: BEGIN

@@ -44,8 +44,25 @@ topics:
 groups:
   board: { topic: tickets.status.v1, reset: earliest, committed: { 0: 0 } }
 actors:
-  relay-1: { database: tickets, formerly: R1 }
-  relay-2: { database: tickets, formerly: R2 }
+  relay-1:
+    database: tickets
+    formerly: R1
+    listing: &relay |
+      BEGIN
+      SELECT seq, event_id, ticket_id, status FROM outbox
+        WHERE published_at IS NULL ORDER BY seq
+        LIMIT 2 FOR UPDATE SKIP LOCKED
+      for each row
+        send to tickets.status.v1 key :ticket_id
+      end
+      for each row
+        UPDATE outbox SET published_at = now() WHERE seq = :seq
+      end
+      COMMIT
+  relay-2:
+    database: tickets
+    formerly: R2
+    listing: *relay
   board: { database: board, group: board, formerly: C1 }
 invariants:
   - no-lost-event
@@ -158,6 +175,22 @@ branches:
       violates: [key-order]
   waiting:
     title: { en: "FOR UPDATE, relay-2 waits", ru: "FOR UPDATE, relay-2 ждёт" }
+    actors:
+      relay-1:
+        listing: &waiting |
+          BEGIN
+          SELECT seq, event_id, ticket_id, status FROM outbox
+            WHERE published_at IS NULL ORDER BY seq
+            LIMIT 2 FOR UPDATE
+          for each row
+            send to tickets.status.v1 key :ticket_id
+          end
+          for each row
+            UPDATE outbox SET published_at = now() WHERE seq = :seq
+          end
+          COMMIT
+      relay-2:
+        listing: *waiting
     steps:
       - relay-1: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
         as: batch
@@ -239,6 +272,11 @@ branches:
       violates: []
   dies-after-publishing:
     title: { en: "FOR UPDATE, relay-1 crashes after sending", ru: "FOR UPDATE, relay-1 падает после отправки" }
+    actors:
+      relay-1:
+        listing: *waiting
+      relay-2:
+        listing: *waiting
     steps:
       - relay-1: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
         as: batch
