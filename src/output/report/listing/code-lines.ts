@@ -50,6 +50,7 @@ export function listingLines(names: readonly string[], listing: Listing, format:
 
 /** One line of code after its gutter. A long line wraps, with a hanging indent. */
 export function codeLine(gutter: string, text: string, format: Formatter, paint = format.paint.code): string[] {
+  if (text.trim() === '') return [format.paint.quiet(gutter)];
   const margin = gutter.length + 2;
   const indentation = Math.min(text.length - text.trimStart().length, Math.floor(format.columns / 4));
   const [first = '', ...rest] = format.item(text.trim().replaceAll('\t', ' '), margin + indentation);

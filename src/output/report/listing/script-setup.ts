@@ -121,7 +121,7 @@ function actorEntry(actor: ActorSpec, wording: Wording): Entry {
 function entryLines(entries: readonly Entry[], wording: Wording, columns: number): string[] {
   const numberLine = (line: string, index: number) => {
     const [first = '', ...rest] = sqlLines(excerpt(line, limits.report.passageChars, wording), 9, columns);
-    return [String(index + 1).padStart(7) + first.slice(7), ...rest];
+    return [(String(index + 1).padStart(7) + first.slice(7)).trimEnd(), ...rest];
   };
   return entries.flatMap(({ text, sql = [], code, details }, index) => [
     ...wrapIndented(excerpt(text, limits.report.passageChars, wording), 3, columns),
