@@ -46,6 +46,8 @@ export interface InvalidSolution {
   readonly errors: readonly SolutionError[];
   /** A file of the correct shape, if this one does not resemble a solution at all. */
   readonly example?: string;
+  /** The id of the other challenge that the file was saved for. */
+  readonly savedFor?: string;
 }
 
 /** Changes no part. */
@@ -73,8 +75,10 @@ function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): S
   const challenge = present(scenario.challenge, 'challenge');
   // Challenges share the names of their parts, so the keys alone do not reveal a mix-up.
   const savedId = findChallengeId(source.text);
-  if (savedId !== null && savedId !== scenario.id)
-    return { source, errors: [{ line: 1, message: solutionMessages.otherChallenge(savedId, scenario.id)[lang] }] };
+  if (savedId !== null && savedId !== scenario.id) {
+    const message = solutionMessages.otherChallenge(savedId, scenario.id)[lang];
+    return { source, errors: [{ line: 1, message }], savedFor: savedId };
+  }
   const toInvalidSolution = (diagnostics: readonly Diagnostic[]) => ({
     source,
     errors: sortAndDeduplicate(diagnostics).map((diagnostic) => ({

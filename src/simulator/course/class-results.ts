@@ -160,7 +160,7 @@ const invisibleCharacters = /\p{Cf}/gu;
  * Normalizes a name for comparison. Students type their names inconsistently, and pasted text may contain invisible
  * characters.
  */
-function nameKey(name: string): string {
+export function nameKey(name: string): string {
   return cleanName(name.replace(invisibleCharacters, '')).normalize('NFKC').toLowerCase().replaceAll('ё', 'е');
 }
 

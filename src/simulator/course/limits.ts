@@ -11,6 +11,8 @@ export const courseLimits = {
   recapColumns: 80,
   /** The maximum size of a results file. */
   resultsBytes: 1024 * 1024,
+  /** The maximum size of a JSON report that `results` reads. */
+  reportBytes: 32 * 1024 * 1024,
   /** The maximum number of files and directories that `results` scans. */
   resultsFiles: 10_000,
 } as const;

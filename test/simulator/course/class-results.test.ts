@@ -1,12 +1,22 @@
 import { expect, test } from 'vitest';
 import { renderResultsCsv } from '../../../src/output/report/results/csv.js';
 import { renderClassTable, renderOwnResults, renderResultsJson } from '../../../src/output/report/results/tables.js';
-import { scoreClass, scoreCourse, supersedes } from '../../../src/simulator/course/class-results.js';
+import {
+  type StudentResult,
+  scoreClass,
+  scoreCourse,
+  supersedes,
+} from '../../../src/simulator/course/class-results.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import type { Results } from '../../../src/simulator/course/results-file.js';
 
 const course = bundledCourse();
 const challenges = ['pay-twice', 'save-boris', 'lose-an-order'];
+const withoutGrades = (students: readonly StudentResult[]) => ({
+  students: students.map((student) => ({ ...student, grades: [] })),
+  assignments: [],
+  unmatched: [],
+});
 const display = { columns: 80, color: 0 } as const;
 const of = (name: string, rest: Partial<Results> = {}): Results => ({ course: course.id, name, done: [], ...rest });
 const anna = of('Anna', { wins: ['save-boris', 'gone'], check: { passed: 26, total: 26 } });
@@ -18,7 +28,9 @@ const files = [
 
 test("merges a student's files in any order, keeping all wins in the course and the best check result", () => {
   for (const order of [files, files.toReversed()])
-    expect(JSON.parse(renderResultsJson(course, scoreClass(course, order, challenges), [])).students).toMatchObject([
+    expect(
+      JSON.parse(renderResultsJson(course, withoutGrades(scoreClass(course, order, challenges)), [])).students,
+    ).toMatchObject([
       { challenges: 3, wins: ['pay-twice', 'save-boris'], check: { passed: 26, total: 26 } },
       { challenges: 3, wins: [], check: null },
     ]);
@@ -26,10 +38,10 @@ test("merges a student's files in any order, keeping all wins in the course and 
 
 test('the table and the CSV have columns for wins and check', () => {
   const students = scoreClass(course, files, challenges);
-  expect(renderClassTable(course, students, [], 'en', display)).toMatch(
+  expect(renderClassTable(course, withoutGrades(students), [], 'en', display)).toMatch(
     /won +check\nAnna .* 2\/3 +26\/26\nBoris .* 0\/3 +-\n/,
   );
-  const [heading, ...rows] = renderResultsCsv(course, students, 'en', 'comma').split('\r\n');
+  const [heading, ...rows] = renderResultsCsv(course, withoutGrades(students), 'en', 'comma').split('\r\n');
   expect(heading).toContain('"files","won (of 3)","check: passed","check: total",');
   expect(rows.slice(0, 2).map((row) => row.split(',').slice(7, 10).join())).toEqual(['2,26,26', '0,,']);
 });
@@ -53,9 +65,9 @@ test('the totals count the path, and a chapter once half of the class has begun 
   const summarize = (...all: Partial<Results>[]) => {
     const submissions = all.map((overrides, at) => ({ file: `${at}.json`, results: of(`Student ${at}`, overrides) }));
     const students = scoreClass(course, submissions, []);
-    const table = renderClassTable(course, students, [], 'en', display);
+    const table = renderClassTable(course, withoutGrades(students), [], 'en', display);
     const { read, answered, outdated } = students[0]!;
-    const csv = renderResultsCsv(course, students, 'en', 'comma');
+    const csv = renderResultsCsv(course, withoutGrades(students), 'en', 'comma');
     const lessons = [/(\d+) lessons/.exec(table), /read \(of (\d+)/.exec(csv)].map((match) => Number(match?.[1]));
     return { read, answered, outdated, lessons, uncounted: table.match(/^\S+(?= \*)/gm) };
   };

@@ -18,7 +18,7 @@ import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import type { Prompter } from '../../terminal/prompter.js';
 import { detectDisplay, isInCi } from '../../terminal/terminal.js';
 import type { ResultsFlags } from './course-flags.js';
-import { readResults } from './results-folder.js';
+import { readClassFile } from './results-folder.js';
 
 /**
  * Shows the user's progress in the terminal version of the course, and with `--save` writes it to a file. Returns the
@@ -41,9 +41,8 @@ export async function personalResults(flags: ResultsFlags): Promise<number> {
     const name = await resolveStudentName(flags);
     if (name === null) return exitCodes.interrupted;
     const results = { ...progress, course: course.id, name };
-    const existingResults = readResults(flags.save);
-    const hasValidResults = existingResults !== null && typeof existingResults !== 'string';
-    const replaces = hasValidResults && supersedes(results, existingResults) ? 'results' : undefined;
+    const existing = readClassFile(flags.save);
+    const replaces = existing.kind === 'results' && supersedes(results, existing.results) ? 'results' : undefined;
     const file = openNamedOutput('--save', flags.save, { ...flags, inputs: courseInputPaths(), replaces });
     try {
       file.write(renderResultsFile(results));

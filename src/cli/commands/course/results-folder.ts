@@ -1,9 +1,12 @@
 import { readFileSync, statSync } from 'node:fs';
+import { findChallengeId } from '../../../app/challenge/solution-format.js';
+import { solutionMessages } from '../../../app/challenge/solution-texts.js';
 import { fileErrorText } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { decodeText } from '../../../common/base/encoding.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Submission } from '../../../simulator/course/class-results.js';
+import { type GradeReport, parseGradeReport } from '../../../simulator/course/grade-reports.js';
 import { courseLimits } from '../../../simulator/course/limits.js';
 import { parseResultsFile, type Results } from '../../../simulator/course/results-file.js';
 import { toSystemPath } from '../../files/legacy-names.js';
@@ -12,56 +15,92 @@ import { expandWindowsWildcards } from '../../files/wildcards.js';
 
 export interface ResultsFolder {
   readonly submissions: readonly Submission[];
-  /** All results files, including those for other courses. */
+  readonly reports: readonly GradeReport[];
+  /** The ids of the challenges that have solution files, but no report. */
+  readonly ungradedChallenges: readonly string[];
+  /** All recognized files, including results for other courses. */
   readonly inputs: readonly string[];
-  /** One formatted warning per skipped file. */
-  readonly warnings: readonly string[];
+  /** Results files and reports that could not be used. */
+  readonly skipped: readonly { readonly file: string; readonly reason: string }[];
 }
 
-/** Reads the results for `course`. An invalid file is skipped, so that the teacher still gets the table. */
+type FileContent =
+  | { readonly kind: 'results'; readonly results: Results }
+  | { readonly kind: 'report'; readonly report: GradeReport }
+  | { readonly kind: 'solution'; readonly challenge: string }
+  | { readonly kind: 'unusable'; readonly reason: string }
+  /** Such as an image, source code or our own table. */
+  | { readonly kind: 'unrelated' };
+
+/**
+ * Reads the results for `course`, and the reports. An invalid file is skipped, so that the teacher still gets the
+ * table.
+ */
 export function readResultsFolder(paths: readonly string[], course: string): ResultsFolder {
   const texts = courseMessages().results;
   const submissions: Submission[] = [];
+  const reports: GradeReport[] = [];
+  const solvedChallenges: string[] = [];
   const inputs: string[] = [];
-  const warnings: string[] = [];
+  const skipped: { file: string; reason: string }[] = [];
   for (const file of listSubmittedFiles(paths.flatMap(expandWindowsWildcards))) {
-    const results = readResults(file);
-    if (results === null) continue;
-    const skip = (reason: string) => warnings.push(texts.skipped(escapeControlChars(file), reason));
-    if (typeof results === 'string') {
-      skip(results);
+    const content = readClassFile(file);
+    if (content.kind === 'unrelated') continue;
+    if (content.kind === 'unusable') {
+      skipped.push({ file, reason: content.reason });
       continue;
     }
     inputs.push(file);
-    if (results.course === course) submissions.push({ file, results });
-    else skip(texts.otherCourse(escapeControlChars(results.course), course));
+    if (content.kind === 'report') reports.push(content.report);
+    else if (content.kind === 'solution') solvedChallenges.push(content.challenge);
+    else if (content.results.course === course) submissions.push({ file, results: content.results });
+    else skipped.push({ file, reason: texts.otherCourse(escapeControlChars(content.results.course), course) });
   }
-  return { submissions, inputs, warnings };
+  const gradedChallenges = reports.flatMap(({ assignment }) => (assignment.kind === 'check' ? [] : assignment.cases));
+  const submittedChallenges = new Set([...solvedChallenges, ...reports.flatMap((report) => report.otherChallenges)]);
+  const ungradedChallenges = [...submittedChallenges].filter((id) => !gradedChallenges.includes(id)).sort();
+  return { submissions, reports, ungradedChallenges, inputs, skipped };
 }
 
-/**
- * Returns the results, or the reason for skipping the file. Returns null for a clearly unrelated file, such as an image
- * or our own table.
- */
-export function readResults(file: string): Results | string | null {
-  const { problems } = courseMessages().results;
+export function readClassFile(file: string): FileContent {
   const isArchive = /\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file);
-  if (isArchive) return problems.archive;
+  if (isArchive) return { kind: 'unusable', reason: courseMessages().results.problems.archive };
   try {
     const systemPath = toSystemPath(file);
     const stats = statSync(systemPath);
-    const text = stats.isFile() && stats.size <= courseLimits.resultsBytes ? decode(readFileSync(systemPath)) : '';
-    const parsed = parseResultsFile(text);
-    if (typeof parsed !== 'string') return parsed;
-    // Email and chat apps rename files, so detect results by content. The name only decides whether to warn.
-    const fileName = file.replace(/^.*[/\\]/, '');
-    const looksLikeResults = /\.json\b/i.test(fileName) || text.includes('"inbox-sim/results"');
-    const isClassTable = text.includes('"format": "inbox-sim/class"');
-    if (parsed === 'not-results' && (!looksLikeResults || isClassTable)) return null;
-    return problems[parsed];
+    const maxBytes = hasJsonName(file) ? courseLimits.reportBytes : courseLimits.resultsBytes;
+    const text = stats.isFile() && stats.size <= maxBytes ? decode(readFileSync(systemPath)) : '';
+    return parseClassFile(text.replace(/^\ufeff/, ''), file);
   } catch (error) {
-    return fileErrorText(error);
+    return { kind: 'unusable', reason: fileErrorText(error) };
   }
+}
+
+/** Email and chat apps rename files, so this goes by content. The name only decides whether to warn. */
+function parseClassFile(text: string, file: string): FileContent {
+  const { problems } = courseMessages().results;
+  const report = parseGradeReport(text, file);
+  if (typeof report === 'string') return { kind: 'unusable', reason: problems[report] };
+  if (report) return { kind: 'report', report };
+  const challenge = findChallengeId(text);
+  if (challenge !== null) return { kind: 'solution', challenge };
+  if (isCsvClassReport(text)) return { kind: 'unusable', reason: problems['csv-report'] };
+  const results = parseResultsFile(text.length <= courseLimits.resultsBytes ? text : '');
+  if (typeof results !== 'string') return { kind: 'results', results };
+  const looksLikeResults = hasJsonName(file) || text.includes('"inbox-sim/results"');
+  const isClassTable = text.includes('"format": "inbox-sim/class"');
+  if (results === 'not-results' && (!looksLikeResults || isClassTable)) return { kind: 'unrelated' };
+  return { kind: 'unusable', reason: problems[results] };
+}
+
+function hasJsonName(file: string): boolean {
+  return /\.json\b[^/\\]*$/i.test(file);
+}
+
+function isCsvClassReport(text: string): boolean {
+  const [firstLine = ''] = text.split(/\r?\n/, 1);
+  const heading = firstLine.replaceAll('"', '').replaceAll(';', ',');
+  return Object.values(solutionMessages.columns).some((columns) => columns.join() === heading);
 }
 
 /** Falls back to Windows-1251, because an editor on Russian Windows may re-save the file as "ANSI". */

@@ -8,14 +8,9 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import { renderResultsCsv } from '../../../output/report/results/csv.js';
 import { renderClassTable, renderResultsJson } from '../../../output/report/results/tables.js';
 import { collectAuthoredQuestions } from '../../../simulator/course/catalog-entry.js';
-import {
-  findReorderedNames,
-  outdatedLessons,
-  type StudentResult,
-  scoreClass,
-} from '../../../simulator/course/class-results.js';
-import { courseChallenges } from '../../../simulator/course/course.js';
+import { findReorderedNames, outdatedLessons, type StudentResult } from '../../../simulator/course/class-results.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
+import { buildGradebook, type Gradebook } from '../../../simulator/course/gradebook.js';
 import { commonWrongAnswers } from '../../../simulator/course/wrong-answers.js';
 import { exitCodes } from '../../exit-codes.js';
 import { openNamedOutput } from '../../files/named-output.js';
@@ -39,14 +34,17 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   const format = resolveTableFormat(flags);
   const course = currentCourse();
   const lang = currentLanguage();
-  const { submissions, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
-  const students = scoreClass(
-    course,
-    submissions,
-    courseChallenges(course).map(({ id }) => id),
-  );
-  const changedLessons = outdatedLessons(course, submissions);
-  for (const line of [...warnings, ...collectWarnings(students, changedLessons)]) writeStderr(`${line}\n`);
+  const folder = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
+  const { submissions, inputs, skipped } = folder;
+  const gradebook = buildGradebook(course, submissions, folder.reports);
+  const { students } = gradebook;
+  const warnings = [
+    ...skipped.map(({ file, reason }) => texts.skipped(escapeControlChars(file), reason)),
+    ...collectWarnings(students, outdatedLessons(course, submissions)),
+    ...folder.ungradedChallenges.map((id) => texts.ungraded(escapeControlChars(id))),
+    ...collectGradeWarnings(gradebook, submissions.length > 0),
+  ];
+  for (const line of warnings) writeStderr(`${line}\n`);
   if (students.length === 0) throw new UsageError(texts.noFiles(escapeControlChars(paths.join(', '))));
   const wrongAnswers = () =>
     commonWrongAnswers(course, submissions, (id) =>
@@ -58,13 +56,13 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
       ? standardOutput(process.stdout)
       : openNamedOutput('--out', out, { ...flags, inputs: [...inputs, ...courseInputPaths()] });
   try {
-    if (format === 'csv') output.write(renderResultsCsv(course, students, lang, separator));
-    else if (format === 'json') output.write(renderResultsJson(course, students, wrongAnswers()));
+    if (format === 'csv') output.write(renderResultsCsv(course, gradebook, lang, separator));
+    else if (format === 'json') output.write(renderResultsJson(course, gradebook, wrongAnswers()));
     else
       output.write(
         renderClassTable(
           course,
-          students,
+          gradebook,
           wrongAnswers(),
           lang,
           detectDisplay(process.stdout, process.env, out !== undefined),
@@ -76,6 +74,8 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   }
   if (out !== undefined) writeStderr(`${texts.written(escapeControlChars(out))}\n`);
   if (out !== undefined && format === 'csv' && !flags.separator) writeStderr(`${texts.separators[separator]}\n`);
+  if (out !== undefined && format === 'csv' && gradebook.assignments.length === 0)
+    writeStderr(`${texts.allSelfReported}\n`);
   return exitCodes.success;
 }
 
@@ -95,4 +95,23 @@ function collectWarnings(students: readonly StudentResult[], changedLessons: rea
     warnings.push(texts.outdated(outdatedCount, studentsWithOutdatedAnswers.length, lessonList));
   }
   return warnings;
+}
+
+/** Without results files, every name comes from a path, which needs no warning. */
+function collectGradeWarnings({ students, unmatched }: Gradebook, hasResultsFiles: boolean): string[] {
+  const texts = courseMessages().results;
+  const warnings: string[] = [];
+  for (const { name, files, grades } of students) {
+    if (hasResultsFiles && files.length === 0)
+      warnings.push(texts.ownRow(name, grades.map(({ file }) => file).join(', ')));
+    for (const { assignment, file, otherFiles, isSelfReported } of grades) {
+      if (isSelfReported) warnings.push(texts.submittedReport(file));
+      if (otherFiles.length > 0) warnings.push(texts.severalFiles(name, assignment, file, otherFiles.join(', ')));
+    }
+  }
+  for (const { file, assignment, owner } of unmatched) {
+    if (owner.kind === 'nameless') warnings.push(texts.nameless(file, assignment));
+    if (owner.kind === 'ambiguous') warnings.push(texts.ambiguous(file, assignment, owner.names));
+  }
+  return warnings.map(escapeControlChars);
 }

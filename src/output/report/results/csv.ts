@@ -2,23 +2,54 @@ import type { Language } from '../../../common/model/text.js';
 import { type Cell, renderCsv, type Separator } from '../../../common/text/csv.js';
 import type { StudentResult } from '../../../simulator/course/class-results.js';
 import { type Course, courseLessons } from '../../../simulator/course/course.js';
+import type { Gradebook } from '../../../simulator/course/gradebook.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { countLessons, percent } from './tables.js';
 
-/** Renders CSV with one row per student. */
+/**
+ * Renders CSV with one row per student: the name, the grades, and the self-reported columns. Without grades, the
+ * headings have no mark, because spreadsheets that were made for earlier releases refer to them.
+ */
 export function renderResultsCsv(
   course: Course,
-  students: readonly StudentResult[],
+  { students, assignments }: Gradebook,
   language: Language,
   separator: Separator,
 ): string {
+  const { columns, outOf, gradeResults, selfReported } = courseWordings[language].results;
+  const hasResultsFiles = students.some(({ files }) => files.length > 0);
+  const reported = hasResultsFiles ? selfReportedColumns(course, students, language) : { heading: [], rows: [] };
+  const heading = [
+    columns.name,
+    ...assignments.flatMap(({ id, cases }) =>
+      [outOf(columns.score, cases.length), columns.result, columns.file].map((column) => `${id}: ${column}`),
+    ),
+    ...(assignments.length > 0 ? reported.heading.map(selfReported) : reported.heading),
+  ];
+  const rows = students.map(({ name, grades, files }, index): Cell[] => [
+    name,
+    ...assignments.flatMap(({ id }) => {
+      const grade = grades.find(({ assignment }) => assignment === id);
+      if (!grade) return [null, null, null];
+      const result = gradeResults[grade.result];
+      return [grade.score, grade.isSelfReported ? selfReported(result) : result, grade.file];
+    }),
+    ...(reported.rows[index] ?? []).map((cell) => (files.length > 0 ? cell : null)),
+  ]);
+  return renderCsv([heading, ...rows], separator);
+}
+
+function selfReportedColumns(
+  course: Course,
+  students: readonly StudentResult[],
+  language: Language,
+): { heading: string[]; rows: Cell[][] } {
   const { columns, outOf } = courseWordings[language].results;
   const lessons = courseLessons(course);
   const questionCount = students[0]?.questions ?? 0;
   const challengeCount = students[0]?.challenges ?? 0;
   const hasOptionalWins = students.some(({ optionalWins }) => optionalWins);
   const heading = [
-    columns.name,
     outOf(columns.read, countLessons(students[0])),
     outOf(columns.answered, questionCount),
     outOf(columns.right, questionCount),
@@ -36,7 +67,6 @@ export function renderResultsCsv(
     ...(hasOptionalWins ? [columns.optionalWon] : []),
   ];
   const rows = students.map((student): Cell[] => [
-    student.name,
     student.read,
     student.answered,
     student.right,
@@ -52,5 +82,5 @@ export function renderResultsCsv(
     }),
     ...(hasOptionalWins ? [student.optionalWins?.length ?? 0] : []),
   ]);
-  return renderCsv([heading, ...rows], separator);
+  return { heading, rows };
 }

@@ -1,9 +1,11 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import { padEnd, widthOf, wrap, wrapParagraph } from '../../../common/text/layout.js';
 import { type ColorLevel, createPalette } from '../../../common/text/paint.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CourseResult, StudentResult } from '../../../simulator/course/class-results.js';
 import { type Course, courseLessons } from '../../../simulator/course/course.js';
+import type { Gradebook, StudentGrade } from '../../../simulator/course/gradebook.js';
 import type { CheckScore } from '../../../simulator/course/progress.js';
 import type { WrongAnswer } from '../../../simulator/course/wrong-answers.js';
 import { courseWordings } from '../../wording/course-wordings.js';
@@ -26,15 +28,74 @@ export function countLessons(result: CourseResult | undefined): number {
   return result?.lessons.filter(({ isCounted }) => isCounted).length ?? 0;
 }
 
-/** Renders the students, then each lesson that counts or that somebody began, with its most common wrong answer. */
+/** Renders the grades, and then what the students report. */
 export function renderClassTable(
+  course: Course,
+  gradebook: Gradebook,
+  wrongAnswers: readonly WrongAnswer[],
+  language: Language,
+  display: Display,
+): string {
+  const { students } = gradebook;
+  const { size } = courseWordings[language].results;
+  const reporting = students.filter(({ files }) => files.length > 0);
+  const counts = size(students.length, countLessons(students[0]), students[0]?.questions ?? 0);
+  return paragraphs([
+    [...titleLines(course, language, display), ...(reporting.length > 0 ? [counts] : [])],
+    ...gradeTables(gradebook, language, display),
+    ...(reporting.length > 0 ? selfReportedTables(course, reporting, wrongAnswers, language, display) : []),
+  ]);
+}
+
+/** Splits the assignments into as many tables as the width requires. */
+function gradeTables({ students, assignments }: Gradebook, language: Language, display: Display): string[][] {
+  const { columns, gradedHeading, checkCases } = courseWordings[language].results;
+  const nameWidth = Math.min(Math.max(...students.map(({ name }) => widthOf(name))), display.columns / 3);
+  const tables: string[][][] = [];
+  let freeWidth = 0;
+  for (const { id, cases } of assignments) {
+    const grades = students.map((student) => student.grades.find(({ assignment }) => assignment === id));
+    const column = [id, ...grades.map((grade) => (grade ? gradeCell(grade, cases.length, language) : '-'))];
+    const width = columnGap.length + Math.max(...column.map(widthOf));
+    if (width > freeWidth) {
+      tables.push([]);
+      freeWidth = display.columns - Math.max(nameWidth, minFirstColumnWidth);
+    }
+    tables.at(-1)?.push(column);
+    freeWidth -= width;
+  }
+  const checks = assignments.filter(({ kind }) => kind === 'check');
+  const legend = checks.length > 1 ? checks.map(({ id, cases }) => checkCases(id, cases.join(', '))) : [];
+  return [
+    ...tables.map((table, tableIndex) => [
+      ...(tableIndex === 0 ? [createPalette(display.color).heading(gradedHeading)] : []),
+      ...renderTable(
+        [columns.name, ...table.map(([id = '']) => id)],
+        students.map(({ name }, index) => [name, ...table.map((column) => column[index + 1] ?? null)]),
+        display,
+      ),
+    ]),
+    legend.flatMap((line) => wrapParagraph(escapeControlChars(line), 0, display.columns)),
+  ];
+}
+
+function gradeCell({ result, score, isSelfReported }: StudentGrade, total: number, language: Language): string {
+  const { gradeResults, selfReported } = courseWordings[language].results;
+  const hasCount = total > 1 && score !== null && result !== 'error';
+  const parts = hasCount ? [`${score}/${total}`] : [];
+  if (!hasCount || result === 'undecided') parts.push(gradeResults[result]);
+  return isSelfReported ? selfReported(parts.join(', ')) : parts.join(', ');
+}
+
+/** Renders the students, then each lesson that counts or that somebody began, with its most common wrong answer. */
+function selfReportedTables(
   course: Course,
   students: readonly StudentResult[],
   wrongAnswers: readonly WrongAnswer[],
   language: Language,
   display: Display,
-): string {
-  const { columns, size, wrongAnswer, notCounted } = courseWordings[language].results;
+): string[][] {
+  const { columns, selfReportedHeading, wrongAnswer, notCounted } = courseWordings[language].results;
   const lessons = courseLessons(course)
     .map(({ id }, index) => ({ id, results: students.flatMap((student) => student.lessons[index] ?? []) }))
     .filter(({ results }) => results.some(({ isCounted, isRead, answered }) => isCounted || isRead || answered > 0));
@@ -80,12 +141,11 @@ export function renderClassTable(
       )
     );
   });
-  return paragraphs([
-    [...titleLines(course, language, display), size(students.length, countedLessons, students[0]?.questions ?? 0)],
-    renderTable(studentHeading, byStudent, display),
+  return [
+    [createPalette(display.color).heading(selfReportedHeading), ...renderTable(studentHeading, byStudent, display)],
     renderTable([columns.lesson, columns.readBy, columns.answered, columns.right], byLesson, display, notes),
     lessons.length > countedLessons ? wrapParagraph(notCounted, 0, display.columns) : [],
-  ]);
+  ];
 }
 
 export function renderOwnResults(
@@ -126,11 +186,12 @@ function checkCell(check: CheckScore | null): string | null {
 
 export function renderResultsJson(
   course: Course,
-  students: readonly StudentResult[],
+  { students, assignments, unmatched }: Gradebook,
   wrongAnswers: readonly WrongAnswer[],
 ): string {
+  const selfReported = ['read', 'answered', 'right', 'outdated', 'lessons', 'wins', 'optionalWins', 'check'];
   const document = { format: 'inbox-sim/class', version: 1, course: course.id, students, wrongAnswers };
-  return `${JSON.stringify(document, null, 2)}\n`;
+  return `${toEscapedJson({ ...document, assignments, unmatched, selfReported }, 2)}\n`;
 }
 
 function titleLines({ title }: Course, language: Language, { columns, color }: Display): string[] {

@@ -13,8 +13,8 @@ export const en = {
     noCheckProgress: 'do not save the result in your progress',
     results: 'show or export course progress, yours or for a whole class',
     details:
-      'Without a folder, results shows what you have read and answered in the terminal, and --save writes that to a file for your teacher. With a folder of such files, it builds a results table for the class.',
-    paths: 'student results files, or folders that contain them',
+      'Without a folder, results shows what you have read and answered in the terminal, and --save writes that to a file for your teacher. With folders, it builds one table for the class from such files and from the JSON reports of "run --solution" and "check". It never runs a student\'s code.',
+    paths: 'results files and JSON reports, or folders that contain them',
     save: 'save your own results to this file',
     name: 'your name, for --save',
     format: 'output format (default: csv or json from the --out extension, otherwise text)',
@@ -65,7 +65,16 @@ export const en = {
       check: 'check',
       checkPassed: 'check: passed',
       checkTotal: 'check: total',
+      score: 'score',
+      result: 'result',
+      file: 'file',
     },
+    gradeResults: { won: 'passed', lost: 'failed', error: 'cannot run', undecided: 'undecided' },
+    selfReported: (column: string) => `${column} [self-reported]`,
+    gradedHeading: 'Graded, from reports',
+    selfReportedHeading: 'Self-reported, from results files',
+    allSelfReported: 'All scores in it are self-reported, because they come from results files.',
+    checkCases: (id: string, cases: string) => `${id} ran: ${cases}`,
     outOf: (column: string, total: number) => `${column} (of ${total})`,
     size: (students: number, lessons: number, questions: number) =>
       [pluralize(students, 'student'), pluralize(lessons, 'lesson'), pluralize(questions, 'question')].join(', '),
@@ -109,7 +118,22 @@ export const en = {
       newer: 'it was saved by a newer inbox-sim; upgrade to read it',
       'no-name': 'it has no student name',
       archive: 'it is an archive; unpack it',
+      'damaged-report': 'it is a damaged or incomplete report; grade the work again',
+      'not-check': 'it is a report of "test" or "verify", not of "check"',
+      'csv-report': 'a CSV report does not name its challenge; grade again with --out FILE.json',
     },
+    ungraded: (id: string) =>
+      `warning: the solutions of ${id} have no report. To grade them: inbox-sim run ${id} --solution FOLDER --out ${id}.json`,
+    ownRow: (name: string, files: string) =>
+      `warning: "${name}" matches no results file, and has a separate row: ${files}. If this student has another row, use that name for the file or folder.`,
+    nameless: (file: string, assignment: string) =>
+      `warning: not counted: ${file} (${assignment}) has no student's name in its path. Rename it, and grade it again.`,
+    ambiguous: (file: string, assignment: string, names: readonly string[]) =>
+      `warning: not counted: ${file} (${assignment}) may belong to ${names.map((name) => `"${name}"`).join(' or ')}. Use one full name in its path, and grade it again.`,
+    severalFiles: (name: string, assignment: string, best: string, others: string) =>
+      `warning: ${name} has several grades for ${assignment}. Counted: ${best}. Not counted: ${others}`,
+    submittedReport: (file: string) =>
+      `warning: ${file} is in a student's folder, so its grade is marked as self-reported. If you wrote this report, move it to another folder.`,
     otherCourse: (found: string, expected: string) =>
       `it belongs to the course "${found}", not to "${expected}"; pass that course's file with --course`,
     conflicts: (name: string, count: number, files: string) =>

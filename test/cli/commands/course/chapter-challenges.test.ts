@@ -78,7 +78,16 @@ test('results report an optional win without changing the totals or moving a CSV
     'Challenges won: 1 of 1.\nOptional challenges won: 1.\n',
   );
   const csvLines = (result: typeof won) =>
-    renderResultsCsv(course, [{ ...result, name: 'Anna', files: [], conflicts: 0 }], 'en', 'comma')
+    renderResultsCsv(
+      course,
+      {
+        students: [{ ...result, name: 'Anna', files: ['a.json'], conflicts: 0, grades: [] }],
+        assignments: [],
+        unmatched: [],
+      },
+      'en',
+      'comma',
+    )
       .trim()
       .split('\r\n');
   const [heading, row] = csvLines(plain);

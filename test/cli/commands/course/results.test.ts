@@ -107,6 +107,7 @@ test('class results handle two files from one student, unrelated files and an ed
         "Spring
         3 students, 2 lessons, 2 questions
 
+        Self-reported, from results files
         name          read  answered  right  right, %  check
         Boris            1         1      0         0      -
         Carl             1         1      0         0      -
@@ -235,5 +236,64 @@ test('a lesson shows the wrong answer that most students chose, each student onc
     expect(JSON.parse((await run('results r --format json')).out).wrongAnswers).toEqual([
       { lesson: 'first', question: question.text, answer: both('Two'), chosenBy: 2 },
     ]);
+  });
+});
+
+test('the reports of a challenge and of check join the results files in one table', () => {
+  const moves = '# inbox-sim challenge: make-boris-pay-twice\nmoves: ';
+  const files = {
+    'in/ap/r.json': fileOf('Анна Петрова'),
+    'in/ap/make-boris-pay-twice-solution.yaml': `${moves}[{ step: 4, operation: commit-offset, fault: crash-before }]`,
+    'in/bi/r.json': fileOf('Борис Иванов', { [first]: 1 }),
+    'in/bi/save-boris-solution.yaml': '# inbox-sim challenge: save-boris\n',
+    'in/=Вера/mine.yaml': `${moves}[]`,
+    'in/make-boris-pay-twice-solution.yaml': `${moves}[]`,
+    'out/old.csv': '\ufeff"файл";"результат";"балл";"сообщение";"подробности"\r\n',
+  };
+  return withFiles(files, async (run, cwd) => {
+    await run('run make-boris-pay-twice --solution in --out out/make-boris-pay-twice.json');
+    const check = await run('check ./missing duplicate-900 --reporter json');
+    writeFiles(cwd, { 'out/иванов борис.json': Buffer.from(`\ufeff${check.out}`, 'utf16le') });
+    const { code, out, err } = await run('results in out');
+    expect(code).toBe(0);
+    expect(out).toMatchInlineSnapshot(`
+      "Spring
+      3 students, 2 lessons, 2 questions
+
+      Graded, from reports
+      name          make-boris-pay-twice   check
+      =Вера                       failed       -
+      Анна Петрова                passed       -
+      Борис Иванов                     -  failed
+
+      Self-reported, from results files
+      name          read  answered  right  right, %  check
+      Анна Петрова     1         1      1        50      -
+      Борис Иванов     1         1      0         0      -
+
+      lesson  read by  answered  right
+      first         2         2      1
+        Most common wrong answer (1 student): "None", to "How many rows?"
+      last          0         0      0
+      "
+    `);
+    expect(toForwardSlashes(err)).toMatchInlineSnapshot(`
+      "warning: skipped out/old.csv: a CSV report does not name its challenge; grade again with --out FILE.json
+      warning: the solutions of save-boris have no report. To grade them: inbox-sim run save-boris --solution FOLDER --out save-boris.json
+      warning: "=Вера" matches no results file, and has a separate row: in/=Вера/mine.yaml. If this student has another row, use that name for the file or folder.
+      warning: not counted: in/make-boris-pay-twice-solution.yaml (make-boris-pay-twice) has no student's name in its path. Rename it, and grade it again.
+      "
+    `);
+    await run('results in out --out class.csv --lang ru');
+    expect(toForwardSlashes(readFileSync(join(cwd, 'class.csv'), 'utf8')).split('\r\n')).toMatchInlineSnapshot(`
+      [
+        "﻿"имя";"make-boris-pay-twice: балл (из 1)";"make-boris-pay-twice: результат";"make-boris-pay-twice: файл";"check: балл (из 1)";"check: результат";"check: файл";"прочитано (из 2) [со слов студента]";"ответов (из 2) [со слов студента]";"верных (из 2) [со слов студента]";"верных, % [со слов студента]";"устаревших ответов [со слов студента]";"файлов [со слов студента]";"check: пройдено [со слов студента]";"check: всего [со слов студента]";"first: прочитано [со слов студента]";"first: верных (из 1) [со слов студента]";"last: прочитано [со слов студента]";"last: верных (из 1) [со слов студента]"",
+        ""'=Вера";0;"неверно";"in/=Вера/mine.yaml";;;;;;;;;;;;;;;",
+        ""Анна Петрова";1;"верно";"in/ap/make-boris-pay-twice-solution.yaml";;;;1;1;1;50;0;1;;;1;1;0;",
+        ""Борис Иванов";;;;0;"неверно";"out/иванов борис.json";1;1;0;0;0;1;;;1;0;0;",
+        "",
+      ]
+    `);
+    expect((await run('results in out --out out/make-boris-pay-twice.json --force')).code).toBe(2);
   });
 });

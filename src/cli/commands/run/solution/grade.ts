@@ -31,7 +31,13 @@ export interface GradeRecord extends GradeDetails {
 }
 
 export function toGradeRecord(grade: GradeOrErrors, solution: string, lang: Language): GradeRecord {
-  return 'errors' in grade
-    ? { solution, result: 'error', message: solutionMessages.cannotRun[lang], errors: grade.errors }
-    : { solution, result: grade.result, ...grade.details };
+  if (!('errors' in grade)) return { solution, result: grade.result, ...grade.details };
+  const { errors, savedFor } = grade;
+  return {
+    solution,
+    result: 'error',
+    message: solutionMessages.cannotRun[lang],
+    errors,
+    ...(savedFor && { savedFor }),
+  };
 }

@@ -1,0 +1,151 @@
+// Joins what students report about themselves with the teacher's own grades.
+
+import { compareStrings } from '../../common/base/compare.js';
+import { nameKey, type StudentResult, type Submission, scoreClass, scoreCourse } from './class-results.js';
+import { type Course, courseChallenges, courseEntries, courseLessons, isChallenge } from './course.js';
+import { type FileOwner, FileOwners, wordsKey } from './file-owners.js';
+import { type Assignment, GRADE_RESULTS, type GradedFile, type GradeReport } from './grade-reports.js';
+
+interface GradebookAssignment extends Assignment {
+  /** The challenge's id, or `check`, which is numbered if the reports ran different lessons. */
+  readonly id: string;
+}
+
+interface Grade extends GradedFile {
+  /** The assignment's id. */
+  readonly assignment: string;
+  /** Whether the report was among a student's own files. */
+  readonly isSelfReported: boolean;
+}
+
+export interface StudentGrade extends Grade {
+  /** The student's other files for this assignment, which do not count. */
+  readonly otherFiles: readonly string[];
+}
+
+interface GradebookRow extends StudentResult {
+  readonly grades: readonly StudentGrade[];
+}
+
+/** A graded file that matches no results file. It has a row only if its path has a name. */
+interface UnmatchedFile extends Grade {
+  readonly owner: Exclude<FileOwner, { kind: 'student' }>;
+}
+
+export interface Gradebook {
+  /** In alphabetical order. A student without a results file has no `files`. */
+  readonly students: readonly GradebookRow[];
+  readonly assignments: readonly GradebookAssignment[];
+  readonly unmatched: readonly UnmatchedFile[];
+}
+
+export function buildGradebook(
+  course: Course,
+  submissions: readonly Submission[],
+  reports: readonly GradeReport[],
+): Gradebook {
+  const challenges = courseChallenges(course).map(({ id }) => id);
+  const students = scoreClass(course, submissions, challenges);
+  const assignments = listAssignments(course, reports);
+  const courseIds = courseEntries(course).flatMap((entry) => (isChallenge(entry) ? entry.id : []));
+  const owners = new FileOwners(students, [course.id, ...courseIds, ...assignments.map(({ id }) => id)]);
+  const graded = assignments.flatMap((assignment) => {
+    const ownReports = reports.filter((report) => assignmentKey(report.assignment) === assignmentKey(assignment));
+    return identifyOwners(assignment.id, ownReports, owners);
+  });
+  const unmatched = graded.flatMap(({ owner, ...grade }) => (owner.kind === 'student' ? [] : { ...grade, owner }));
+
+  const countedLessons = courseLessons(course).filter((_, index) => students[0]?.lessons[index]?.isCounted);
+  const noResults = { files: [], conflicts: 0, ...scoreCourse(course, { done: [] }, challenges, countedLessons) };
+  const rows = new Map(students.map((student) => [rowKey({ kind: 'student', name: student.name }), student]));
+  const gradesByRow = new Map<string, Grade[]>();
+  for (const { owner, ...grade } of graded) {
+    if (!('name' in owner)) continue;
+    const key = rowKey(owner);
+    if (!rows.has(key)) rows.set(key, { name: owner.name, ...noResults });
+    gradesByRow.set(key, [...(gradesByRow.get(key) ?? []), grade]);
+  }
+  return {
+    students: [...rows]
+      .map(([key, student]) => ({ ...student, grades: bestGrades(gradesByRow.get(key) ?? []) }))
+      .sort((one, other) => compareStrings(nameKey(one.name), nameKey(other.name))),
+    assignments,
+    unmatched,
+  };
+}
+
+function rowKey({ kind, name }: Extract<FileOwner, { name: string }>): string {
+  return `${kind} ${kind === 'student' ? name : wordsKey(name)}`;
+}
+
+function assignmentKey({ kind, cases }: Assignment): string {
+  return JSON.stringify([kind, ...cases]);
+}
+
+/**
+ * Lists the challenges in course order, and then the runs of `check`. Runs of different lessons are separate
+ * assignments, because a pass in one lesson must not replace a failure in the whole homework.
+ */
+function listAssignments(course: Course, reports: readonly GradeReport[]): GradebookAssignment[] {
+  const byKey = new Map(reports.map(({ assignment }) => [assignmentKey(assignment), assignment]));
+  const assignments = [...byKey]
+    .sort(([one], [other]) => compareStrings(one, other))
+    .map(([, assignment]) => assignment);
+  const courseIds = courseEntries(course).map(({ id }) => id);
+  const position = (id: string) => (courseIds.includes(id) ? courseIds.indexOf(id) : courseIds.length);
+  const challenges = assignments
+    .filter(({ kind }) => kind === 'challenge')
+    .map((assignment) => ({ id: assignment.cases.join(), ...assignment }))
+    .sort((one, other) => position(one.id) - position(other.id));
+  const checks = assignments
+    .filter(({ kind }) => kind === 'check')
+    .sort((one, other) => other.cases.length - one.cases.length);
+  const isNumbered = checks.length > 1 || challenges.some(({ id }) => id === 'check');
+  return [
+    ...challenges,
+    ...checks.map((check, index) => ({ id: isNumbered ? `check ${index + 1}` : 'check', ...check })),
+  ];
+}
+
+/** Each class report has its own folder layout. The reports of single files are compared with each other. */
+function identifyOwners(
+  assignment: string,
+  reports: readonly GradeReport[],
+  owners: FileOwners,
+): (Grade & { owner: FileOwner })[] {
+  const groups: Grade[][] = [];
+  const singleFiles: Grade[] = [];
+  const submittedFiles: Grade[] = [];
+  for (const report of reports) {
+    const isSelfReported = owners.isSubmitted(report.file);
+    const grades = report.grades.map((grade) => ({ assignment, ...grade, isSelfReported }));
+    // A student's own report counts for that student, whatever paths it lists.
+    if (isSelfReported) submittedFiles.push(...grades.map((grade) => ({ ...grade, file: report.file })));
+    else if (report.isClassReport) groups.push(grades);
+    else singleFiles.push(...grades);
+  }
+  return [...groups, singleFiles, submittedFiles].flatMap((grades) => {
+    const fileOwners = owners.identify(grades.map(({ file }) => file));
+    return grades.map((grade, index) => ({ ...grade, owner: fileOwners[index] ?? { kind: 'nameless' } }));
+  });
+}
+
+/** Reports have no timestamp, so the best grade for each assignment counts. A self-reported one never replaces another. */
+function bestGrades(grades: readonly Grade[]): StudentGrade[] {
+  const assignments = new Set(grades.map(({ assignment }) => assignment));
+  return [...assignments].flatMap((id) => {
+    const [best, ...others] = grades.filter(({ assignment }) => assignment === id).sort(compareGrades);
+    if (!best) return [];
+    const isRepeat = (other: Grade) => compareGrades(best, other) === 0;
+    return { ...best, otherFiles: others.filter((other) => !isRepeat(other)).map(({ file }) => file) };
+  });
+}
+
+function compareGrades(one: Grade, other: Grade): number {
+  return (
+    Number(one.isSelfReported) - Number(other.isSelfReported) ||
+    (other.score ?? 0) - (one.score ?? 0) ||
+    GRADE_RESULTS.indexOf(one.result) - GRADE_RESULTS.indexOf(other.result) ||
+    compareStrings(one.file, other.file)
+  );
+}
