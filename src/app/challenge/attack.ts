@@ -237,7 +237,7 @@ class Attacker {
     });
     const stop = this.#explainStoppedRun(withoutFaults);
     if (stop) return stop;
-    if (hasFailed(withoutFaults) || (await sendsForever(withoutFaults, scenario, this.#challenge)))
+    if (hasFailed(withoutFaults) || sendsForever(withoutFaults, scenario, this.#challenge))
       return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, whyStuck);
     const repeatedSend = explainRepeatedSend(withoutFaults, scenario);
     if (repeatedSend) return undecided(repeatedSend);
@@ -315,7 +315,7 @@ class Attacker {
       source: this.#asPlainScenario(replay.source),
       branch: replay.branch,
       isOtherInput: attacked !== scenario.branches[0],
-      ...(await explainLoss(run, whyStuck, scenario, this.#challenge)),
+      ...explainLoss(run, whyStuck, scenario, this.#challenge),
     };
   }
 

@@ -13,6 +13,7 @@ import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
 import { attackPart } from './attack-part.js';
+import { renderFeedback } from './feedback-text.js';
 import { billing, usual, withInbox } from './solutions.js';
 
 const server = openServer();
@@ -80,10 +81,10 @@ withSlowRows(test, { except: ['inbox-ttl-30m', 'outbox-seq-watermark'] }).each([
   ['range-acknowledge', 'mend-the-relay', 'two-customers', noConditions, 'every-order-is-paid'],
   ['quarantine-first-then-delete', 'get-past-the-bad-order', 'main', noConditions, 'only-bad-orders-are-set-aside'],
 ])('%s loses %s in %s', async (name, id, branch, changes, invariant) => {
-  expect(await attackPart(server, id, readSolution(name), [branch], changes)).toMatchObject({
-    kind: 'lost',
-    violations: [{ invariant }],
-  });
+  const texts = readSolution(name);
+  const result = await attackPart(server, id, texts, [branch], changes);
+  expect(result).toMatchObject({ kind: 'lost', violations: [{ invariant }] });
+  expect(renderFeedback(result, texts)).toMatchSnapshot();
 });
 
 test("a replay does not replace a branch with a producer's duplicate, which has a new offset", {

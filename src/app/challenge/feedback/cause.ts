@@ -1,10 +1,14 @@
 // Chooses the explanation for a harm. Each sentence states only what the trace shows.
 
-import { describeResult, explainDuplicate, explainRace, explainRedelivery } from './duplicate-cause.js';
-import { describeSend, describeWrite, explainMissing, explainPending } from './missing-cause.js';
+import { explainRepeatedCall } from './call-cause.js';
+import { explainOutdatedCopy } from './copy-cause.js';
+import { explainDuplicate, explainRedelivery } from './duplicate-cause.js';
+import { describeSend, explainMissing, explainPending } from './missing-cause.js';
 import type { Narrator } from './narrator.js';
+import { explainOtherHarm } from './other-cause.js';
 import { listOutboxTables } from './outbox.js';
 import { isApplied, type Pass } from './passes.js';
+import { describeEventWrite, describeResult, describeWrite, explainStaleWrite } from './row-cause.js';
 import { findFailure, findGuard, flatten, listWrites } from './writes.js';
 
 /** Returns sentences without a capital letter or a period; none if no known pattern fits. */
@@ -19,6 +23,10 @@ export function explainCause(narrator: Narrator): string[] {
   if (harm.evidence?.code === 'row-pending') return explainPending(narrator, tables[0] ?? '');
   const isWrongResponse = !harm.evidence && process.role === 'endpoint' && harm.table === '';
   if (isWrongResponse) return explainResponse(narrator);
+  if (harm.effect && harm.kind === 'duplicated') return explainRepeatedCall(narrator);
+  if (harm.effect) return explainMissing(narrator, { tables: [], maySend: false, effect: harm.effect });
+  if (harm.newestEvent && harm.kind !== 'duplicated' && process.role === 'handler')
+    return explainOutdatedCopy(narrator, harm.newestEvent, tables);
   switch (harm.kind) {
     case 'duplicated':
       return explainRepeatedWork(narrator, tables);
@@ -41,7 +49,7 @@ export function explainCause(narrator: Narrator): string[] {
     case 'stuck':
       return [];
     default:
-      return explainOtherHarm(narrator, tables);
+      return explainOtherHarm(narrator, harm.table ? tables : (harm.queriedTables ?? []).flatMap(inOwnDatabase));
   }
 }
 
@@ -59,13 +67,11 @@ function explainRepeatedWork(narrator: Narrator, tables: readonly string[]): str
   if (first && second) {
     const otherEventWrite = [second, first].find(({ pass }) => !narrator.attempts.includes(pass));
     if (!otherEventWrite) return explainDuplicate(narrator, first, second);
-    return [
-      narrator.texts.forEvent(otherEventWrite.pass.record?.event ?? '', describeWrite(narrator, otherEventWrite)),
-    ];
+    return [describeEventWrite(narrator, otherEventWrite)];
   }
   const resend = listSends(narrator).at(1);
   return resend
-    ? [...describeFaults(narrator), narrator.texts.sentAgain(narrator.mention(resend), narrator.event)]
+    ? [...narrator.describeFaults(), narrator.texts.sentAgain(narrator.mention(resend), narrator.event)]
     : [];
 }
 
@@ -81,6 +87,8 @@ function explainValues(narrator: Narrator, tables: readonly string[] = []): stri
   const first = tableWrites[0];
   const last = tableWrites.at(-1);
   if (first && last) {
+    const staleWrite = explainStaleWrite(narrator, last);
+    if (staleWrite) return staleWrite;
     const firstEvent = first.pass.record?.event;
     const isRedelivery = first.pass !== last.pass && firstEvent && firstEvent === last.pass.record?.event;
     return [
@@ -90,35 +98,6 @@ function explainValues(narrator: Narrator, tables: readonly string[] = []): stri
   }
   const [send] = listSends(narrator);
   return send ? describeSend(narrator, send) : writes.slice(-2).map((write) => describeWrite(narrator, write));
-}
-
-/** Explains a wrong counter, a custom invariant or an unmet expectation from how often each event changed the table. */
-function explainOtherHarm(narrator: Narrator, tables: readonly string[]): string[] {
-  const passes = narrator.attempts.length > 0 ? narrator.attempts : narrator.passes;
-  const writes = listWrites(passes).filter(({ change }) => change.after && tables.includes(change.table));
-  for (const [index, second] of writes.entries()) {
-    const event = second.pass.record?.event;
-    const first = writes.slice(0, index).find(({ pass }) => pass !== second.pass && pass.record?.event === event);
-    if (event && first) return explainDuplicate(narrator.focusOn(event), first, second);
-  }
-  for (const [index, second] of writes.entries()) {
-    const first = writes[index - 1];
-    const race = first && explainRace(narrator, first, second);
-    if (race) return race;
-  }
-  if (tables.length === 0) return [];
-  const passesWithoutWrite = passes.filter(
-    ({ record }) => record?.event && writes.every(({ pass }) => pass.record?.event !== record.event),
-  );
-  const event = (passesWithoutWrite.find(findFailure) ?? passesWithoutWrite[0])?.record?.event;
-  const last = writes.at(-1);
-  if (last && !event) return [...describeFaults(narrator), describeWrite(narrator, last)];
-  return explainMissing(event ? narrator.focusOn(event) : narrator, { tables, maySend: false });
-}
-
-export function describeFaults(narrator: Narrator): string[] {
-  const lines = narrator.passes.flatMap((pass) => pass.lines);
-  return lines.flatMap((line) => (line.operation.fault ? narrator.describeFailure(line) : []));
 }
 
 /** Explains how a process got to the attempt that it now repeats forever, and marks the line that fails. */

@@ -1,8 +1,21 @@
 // Explains why an event was applied twice.
 
+import { recordName } from '../../../common/model/record.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, type Pass, rowCount } from './passes.js';
-import { findFailure, findGuard, isQuery, listWrites, sqlWords, type Write } from './writes.js';
+import { findStaleRead, listRelatedWrites } from './related-writes.js';
+import { describeResult, explainStaleWrite } from './row-cause.js';
+import {
+  findCheck,
+  findFailure,
+  findSnapshot,
+  flatten,
+  isQuery,
+  listWrites,
+  sqlWords,
+  suppliesValue,
+  type Write,
+} from './writes.js';
 
 export function explainDuplicate(narrator: Narrator, first: Write, second: Write): string[] {
   const { texts, event } = narrator;
@@ -10,49 +23,68 @@ export function explainDuplicate(narrator: Narrator, first: Write, second: Write
     return [
       texts.twiceInOnePass(narrator.mention(first.line), narrator.mention(second.line), event, second.change.table),
     ];
-  const race = explainRace(narrator, first, second);
-  return race ?? [explainRedelivery(narrator, first.pass, second.pass), explainSecondWrite(narrator, first, second)];
+  const [older, newer] = first.pass.startedAt < second.pass.startedAt ? [first, second] : [second, first];
+  const takeover = explainTakeover(narrator, older) ?? explainTakeover(narrator, newer);
+  const race = takeover ?? explainRace(narrator, first, second);
+  const sentences = race ?? [
+    explainRedelivery(narrator, first.pass, second.pass),
+    explainSecondWrite(narrator, first, second),
+    ...explainSkippedUndo(narrator, first, second),
+  ];
+  return [...sentences, ...explainSharedRecord(narrator, first.pass, second.pass)];
+}
+
+/** Returns null unless the pass had committed a claim of its row, and then lost that row to another instance. */
+function explainTakeover(narrator: Narrator, write: Write): string[] | null {
+  const staleRead = findStaleRead(narrator, write.pass, write.line);
+  const isClaim = listWrites([write.pass]).some(({ commit }) => staleRead && commit.endedAt <= staleRead.read.endedAt);
+  return isClaim ? explainStaleWrite(narrator, write) : null;
+}
+
+function isSameRecord({ record: one }: Pass, { record: other }: Pass): boolean {
+  return Boolean(one && other && recordName(one) === recordName(other));
+}
+
+/** Returns a clause if two instances worked on one record at the same time, although the code gave it a key. */
+function explainSharedRecord(narrator: Narrator, one: Pass, other: Pass): string[] {
+  const startsDuring = (pass: Pass, { startedAt, lines }: Pass) =>
+    pass.startedAt > startedAt && lines.some(({ endedAt }) => endedAt > pass.startedAt);
+  const overlaps = startsDuring(one, other) || startsDuring(other, one);
+  if (one.actor === other.actor || !isSameRecord(one, other) || !overlaps) return [];
+  const sendsWithKey = narrator.allPasses.some(({ lines }) =>
+    lines.some(({ instruction }) => instruction.kind === 'send' && instruction.key !== null),
+  );
+  return sendsWithKey ? [narrator.texts.race.keyedRecord] : [];
+}
+
+/** Returns a clause if the first attempt deleted what it had written, but the second one skipped that line. */
+function explainSkippedUndo(narrator: Narrator, first: Write, { pass }: Write): string[] {
+  const undo = listWrites([first.pass]).find(
+    ({ change }) => change.kind === 'delete' && String(change.before) === String(first.change.after),
+  );
+  if (!undo || pass.lines.some(({ instruction }) => instruction === undo.line.instruction)) return [];
+  const decision = pass.decisions.findLast(({ block }) => flatten([block]).includes(undo.line.instruction));
+  if (decision?.block.kind !== 'if') return [];
+  const condition = rowCount(decision.tested) ? 'if no row' : 'if row';
+  const result = describeResult(narrator, decision.tested);
+  return [narrator.texts.skippedUndo(narrator.mention(undo.line), condition, result)];
 }
 
 const readsRows = (line: ExecutedLine) =>
   isQuery(line) || sqlWords(line.instruction).some((word) => ['exists', 'from', 'merge', 'call'].includes(word));
 
 /** Finds the statement that read the data on which a write depends. */
-function findCheck({ pass, line }: Write): ExecutedLine | undefined {
-  const suppliesParameter = ({ operation: { result }, sentAt }: ExecutedLine) =>
-    sentAt < line.sentAt &&
-    result?.kind === 'sql' &&
-    result.columns.some((column) => line.instruction.kind === 'sql' && line.instruction.text.includes(`:${column}`));
-  const candidates = [findGuard(pass, line.instruction), pass.lines.findLast(suppliesParameter), line];
+function findRead({ pass, line }: Write): ExecutedLine | undefined {
+  const source = pass.lines.findLast((other) => other.sentAt < line.sentAt && suppliesValue(other, line.instruction));
+  const candidates = [findCheck(pass, line.instruction), source, line];
   return candidates.find((candidate) => candidate && readsRows(candidate));
-}
-
-/** The commands that can precede the snapshot of a transaction. */
-const setupCommands = ['set', 'lock', 'savepoint'];
-
-/** The statement that took the snapshot of `check`; undefined unless its transaction is REPEATABLE READ. */
-function findSnapshot({ lines }: Pass, check: ExecutedLine): ExecutedLine | undefined {
-  const earlier = lines.slice(0, lines.indexOf(check) + 1);
-  const transactionStart = earlier.findLastIndex(({ instruction }) =>
-    ['begin', 'commit', 'rollback'].includes(instruction.kind),
-  );
-  const transaction = earlier.slice(Math.max(transactionStart, 0));
-  const firstQueryIndex = transaction.findIndex(
-    ({ instruction }) => instruction.kind === 'sql' && !setupCommands.includes(sqlWords(instruction)[0] ?? ''),
-  );
-  const isRepeatableRead = transaction
-    .slice(0, firstQueryIndex)
-    .some(({ instruction }) =>
-      /repeatable/i.test(instruction.kind === 'begin' ? `${instruction.modes}` : sqlWords(instruction).join()),
-    );
-  return isRepeatableRead ? transaction[firstQueryIndex] : undefined;
 }
 
 /** Returns null unless one instance read the data, or took its snapshot, before the other one committed its change. */
 export function explainRace(narrator: Narrator, first: Write, second: Write): string[] | null {
   const { race } = narrator.texts;
-  const firstCheck = findCheck(first);
-  const secondCheck = findCheck(second);
+  const firstCheck = findRead(first);
+  const secondCheck = findRead(second);
   if (first.pass.actor === second.pass.actor || !secondCheck) return null;
   const findCommit = (write: Write) => {
     const checkedWrite = listWrites([write.pass]).find(({ change }) =>
@@ -94,14 +126,18 @@ function explainEmptyLock(narrator: Narrator, { pass, line: write }: Write): str
 
 /** Explains why the code ran for the same event again. */
 export function explainRedelivery(narrator: Narrator, first: Pass, second: Pass): string {
-  const { texts, event } = narrator;
-  if (!first.record || !second.record) return texts.repeatedDelivery.handled(event);
-  const { topic, partition, offset } = first.record;
-  if (topic !== second.record.topic || partition !== second.record.partition || offset !== second.record.offset)
-    return texts.repeatedDelivery.duplicate(event, second.clock - first.clock);
+  const { texts } = narrator;
+  const event = first.record?.event ?? narrator.event;
   const failure = findFailure(first);
-  if (failure && failure.endedAt < second.startedAt)
-    return texts.repeatedDelivery.afterFailure(narrator.describeFailure(failure), event);
+  const hasFailed = failure && failure.endedAt < second.startedAt;
+  if (hasFailed && first.process.role === 'poller')
+    return texts.repeatedDelivery.nextPoll(narrator.describeFailure(failure), event);
+  if (!first.record || !second.record) return texts.repeatedDelivery.handled(event);
+  if (!isSameRecord(first, second)) {
+    const newId = second.record.event === first.record.event ? null : second.record.event;
+    return texts.repeatedDelivery.duplicate(event, second.clock - first.clock, newId);
+  }
+  if (hasFailed) return texts.repeatedDelivery.afterFailure(narrator.describeFailure(failure), event);
   if (first.actor !== second.actor) return texts.repeatedDelivery.bothInstances(event);
   const commitsOffset = first.lines.some(({ instruction }) => instruction.kind === 'commit-offset');
   return commitsOffset ? texts.repeatedDelivery.handled(event) : texts.repeatedDelivery.noOffsetCommit(event);
@@ -109,17 +145,25 @@ export function explainRedelivery(narrator: Narrator, first: Pass, second: Pass)
 
 function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, change: { table } }: Write): string {
   const { secondWrite } = narrator.texts;
-  const guard = findGuard(pass, line.instruction);
+  const guard = findCheck(pass, line.instruction);
   const check = guard ?? line;
   const lineNumber = narrator.mention(line);
+  const isBetweenAttempts = (position: number) => position >= first.commit.endedAt && position < check.endedAt;
+  const relatedWrites = listRelatedWrites(narrator, pass, check, isBetweenAttempts);
   const deletesCheckedRow = (write: Write) =>
     write.change.after === null &&
-    (write.change.kind === 'truncate' || narrator.isAffected(write)) &&
+    (write.change.kind === 'truncate' ||
+      narrator.isAffected(write) ||
+      relatedWrites.some(({ change }) => change === write.change)) &&
     sqlWords(check.instruction).includes(write.change.table);
-  const isBetweenAttempts = (write: Write) =>
-    write.commit.endedAt >= first.commit.endedAt && write.line.sentAt <= check.sentAt;
-  const cleanup = listWrites(narrator.passes).find((write) => deletesCheckedRow(write) && isBetweenAttempts(write));
-  if (cleanup) return secondWrite.afterCleanup(narrator.mention(cleanup.line), cleanup.change.table, lineNumber, table);
+  const cleanup = listWrites(narrator.passes).find(
+    (write) =>
+      deletesCheckedRow(write) && write.commit.endedAt >= first.commit.endedAt && write.line.sentAt <= check.sentAt,
+  );
+  // An undo in the first attempt is no cleanup.
+  const isUndo = cleanup?.pass === first.pass && cleanup.change.table === table;
+  if (cleanup && !isUndo)
+    return secondWrite.afterCleanup(narrator.mention(cleanup.line), cleanup.change.table, lineNumber, table);
   if (guard && insertedWithoutConflict(guard))
     return secondWrite.noConflict(narrator.mention(guard), lineNumber, table);
   if (guard) return secondWrite.afterCheck(describeResult(narrator, guard), lineNumber, table);
@@ -136,14 +180,4 @@ function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, chan
 /** Whether an `INSERT ... ON CONFLICT DO NOTHING` inserted its row. */
 function insertedWithoutConflict(line: ExecutedLine): boolean {
   return !readsRows(line) && Boolean(rowCount(line)) && sqlWords(line.instruction).includes('nothing');
-}
-
-/** Returns a clause that says whether a statement found or changed a row. */
-export function describeResult(narrator: Narrator, line: ExecutedLine): string {
-  const words = sqlWords(line.instruction);
-  const isInsert = words[0] === 'insert' && !words.includes('update');
-  const writeKind = isInsert ? 'insert' : 'change';
-  const results = narrator.texts.result[isQuery(line) ? 'query' : writeKind];
-  const lineNumber = narrator.mention(line);
-  return rowCount(line) ? results.some(lineNumber) : results.none(lineNumber);
 }

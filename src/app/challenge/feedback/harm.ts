@@ -17,6 +17,12 @@ export interface Harm {
   readonly kind: LossKind | undefined;
   /** The affected table, as `database.table`; empty if unknown. */
   readonly table: string;
+  /** All tables that a custom invariant reads, in the same form. */
+  readonly queriedTables?: readonly string[];
+  /** The name of the affected external call. */
+  readonly effect?: string | undefined;
+  /** The event with the highest version, which a copy's row should match. */
+  readonly newestEvent?: string | undefined;
   /** The ids of the affected events. One fact can have several. */
   readonly events: readonly string[];
   /** Identifies the affected rows, as in `order_id=7`; empty if unknown. */
@@ -25,10 +31,18 @@ export interface Harm {
   readonly fields: FieldReader;
 }
 
+interface Input {
+  readonly id: string | null | undefined;
+  readonly fields: FieldReader;
+}
+
 const lossKindByEvidence: Partial<Record<EvidenceCode, LossKind>> = {
   'rows-of-one-fact': 'duplicated',
   'rows-of-one-event': 'duplicated',
   'copy-repeats-row': 'duplicated',
+  'effect-again': 'duplicated',
+  'calls-for-one-fact': 'duplicated',
+  'fact-without-call': 'missing',
   'fact-without-row': 'missing',
   'response-without-row': 'missing',
   'copy-lacks-row': 'missing',
@@ -111,11 +125,16 @@ function readEvidence(invariant: string, evidence: Evidence<EvidenceCode>, run: 
   );
   const input = inputs.find(({ fields }) => hasKey(fields, key)) ?? inputs[0];
   const counterTable = args.counter?.replace(/\.[^.]+$/, '');
+  const queriedTables = listQueriedTables(invariant, run);
+  const onlyQueriedTable = queriedTables.length === 1 ? queriedTables[0] : undefined;
   const harm: Harm = {
     invariant,
     evidence,
     kind: laggingEvent?.outcome === 'unknown' ? 'stuck' : lossKindByEvidence[evidence.code],
-    table: args.table ?? args.copy ?? counterTable ?? findQueriedTable(invariant, run),
+    table: args.table ?? args.copy ?? counterTable ?? onlyQueriedTable ?? '',
+    queriedTables,
+    effect: args.effect,
+    newestEvent: findNewestEvent(invariant, inputs, run),
     events: [...new Set([...namedEvents, ...inputs.flatMap(({ id }) => id ?? [])])],
     key,
     fields: input?.fields ?? (() => undefined),
@@ -124,6 +143,17 @@ function readEvidence(invariant: string, evidence: Evidence<EvidenceCode>, run: 
   if (unsentRequestId) return { ...harm, kind: 'missing', table: '', events: [unsentRequestId], key: '' };
   // `once-per-fact` reports a row with a wrong value as a missing fact.
   return evidence.code === 'fact-without-row' && affectedRows(harm, run).length > 0 ? { ...harm, kind: 'wrong' } : harm;
+}
+
+function findNewestEvent(invariant: string, inputs: readonly Input[], { branch }: Run): string | undefined {
+  const spec = branch.dataInvariants.find(({ name }) => name === invariant);
+  if (spec?.kind !== 'copy-matches-source' || !('topic' in spec.source) || spec.version === null) return undefined;
+  const { version } = spec;
+  const versionOf = ({ fields }: Input) => fields(version) ?? '';
+  const sorted = inputs.toSorted((one, other) =>
+    versionOf(one).localeCompare(versionOf(other), 'en', { numeric: true }),
+  );
+  return sorted.at(-1)?.id ?? undefined;
 }
 
 /** A custom invariant names no event. The likely cause is a request that was stored, but never reached Kafka. */
@@ -143,7 +173,7 @@ function findUnsentRequest({ branch, trace, world }: Run): string | undefined {
 }
 
 /** Requests come first, because the student's code may have put other values into the records. */
-function listInputs({ branch, trace }: Run): { id: string | null | undefined; fields: FieldReader }[] {
+function listInputs({ branch, trace }: Run): Input[] {
   const requests = branch.steps.flatMap((step) =>
     step.action === 'run' && step.request ? [requestTexts(step.request)] : [],
   );
@@ -156,14 +186,13 @@ function listInputs({ branch, trace }: Run): { id: string | null | undefined; fi
   ];
 }
 
-/** Returns the table that a custom invariant reads, if it reads only one, or only one that a consumer can write. */
-function findQueriedTable(invariant: string, run: Run): string {
+/** Lists the tables that a custom invariant reads; of several databases, only those that a consumer can write. */
+function listQueriedTables(invariant: string, run: Run): string[] {
   const custom = run.branch.customInvariants.find(({ name }) => name === invariant);
   const sqlWords = new Set(custom?.sql.toLowerCase().match(/\w+/g));
   const consumerDatabase = [...run.world.processes.values()].find(
     ({ group, database }) => group && sqlWords.has(database ?? ''),
   )?.database;
   const database = custom?.scope && consumerDatabase ? consumerDatabase : custom?.database;
-  const tables = [...sqlWords].map((name) => `${database}.${name}`).filter((name) => findTable(run, name));
-  return tables.length === 1 ? (tables[0] ?? '') : '';
+  return [...sqlWords].map((name) => `${database}.${name}`).filter((name) => findTable(run, name));
 }

@@ -11,7 +11,7 @@ import type { Instruction } from '../../../simulator/programs/written/code.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
-import { describeFaults, explainCause, explainHowItGotStuck } from './cause.js';
+import { explainCause, explainHowItGotStuck } from './cause.js';
 import { findEndlessSend, findEndlessWait } from './endless-work.js';
 import { affectedRows, findHarm, type Harm } from './harm.js';
 import { describeModuleFaults } from './module.js';
@@ -26,22 +26,22 @@ export interface LossFeedback {
   readonly why: LocalText;
   /** The number of faults in the run, including restarts that interrupt the code. */
   readonly faults: number;
-  /** The lines of the instructions that `why` names. `line` is 1-based within the part. */
+  /** The lines of the instructions that `why` names; none if the cause is unknown. `line` is 1-based within the part. */
   readonly lines: readonly { readonly part: string; readonly line: number }[];
   /** The first one is the violation that `what` describes. */
   readonly violations: readonly { readonly invariant: string; readonly details: readonly LocalText[] }[];
 }
 
 /** `scenario` is the challenge with the student's code. `whyStuck` explains why work remains, if it does. */
-export async function explainLoss(
+export function explainLoss(
   run: Run,
   whyStuck: LocalText | null,
   scenario: Scenario,
   challenge: FixChallenge,
-): Promise<LossFeedback> {
+): LossFeedback {
   const harm = findHarm(run, challenge.losses);
   const processes = listDeclared(listCodeProcesses(scenario));
-  const passes = await tracePasses(run.trace, processes);
+  const passes = tracePasses(run.trace, processes);
   const editableProcesses = listEditable(processes, challenge);
   const hasHarm = harm.evidence
     ? harm.evidence.code !== 'unfinished'
@@ -62,12 +62,14 @@ export async function explainLoss(
     const cause = explain(narrator);
     const isCauseKnown = Boolean(stuckReason) || cause.length > 0;
     const names = [...run.world.processes.keys(), narrator.event];
-    const clauses = isCauseKnown ? cause : describeFaults(narrator);
+    const clauses = isCauseKnown ? cause : narrator.describeFaults();
     const sentences = clauses.map((clause) => toSentence(clause, names));
     if (stuckReason) sentences.push(stuckReason);
     if (!isCauseKnown) sentences.push(texts.unknown);
     const isProcessAmbiguous = editableProcesses.length !== 1 && processes.length > 1;
     if (isProcessAmbiguous && mentionedInstructions.size > 0) sentences.push(texts.linesBelongTo(process.name));
+    // A fault can hit any line, so without a cause, its line is not to blame.
+    if (!isCauseKnown) mentionedInstructions.clear();
     return sentences.join(' ');
   });
   const lineNumbers = [...new Set([...mentionedInstructions].flatMap(listLineNumbers))].sort(
@@ -86,9 +88,9 @@ export async function explainLoss(
 }
 
 /** Whether a poller that the student wrote repeats a send on every poll. */
-export async function sendsForever(run: Run, scenario: Scenario, challenge: FixChallenge): Promise<boolean> {
+export function sendsForever(run: Run, scenario: Scenario, challenge: FixChallenge): boolean {
   const pollers = listEditable(listCodeProcesses(scenario), challenge).filter(({ role }) => role === 'poller');
-  return pollers.length > 0 && findEndlessSend(run, await tracePasses(run.trace, pollers)) !== null;
+  return pollers.length > 0 && findEndlessSend(run, tracePasses(run.trace, pollers)) !== null;
 }
 
 export function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge): CodeProcess[] {
@@ -152,7 +154,7 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   if (!evidence) return describeImpact(run, format) ?? '';
   const { code, args, shownArgs } = evidence;
   if (code === 'query-found-rows') return toOneLine(args[language] ?? '');
-  const count = Number(args.count ?? affectedRows(harm, run).length);
+  const count = Number(args.count ?? (harm.effect ? countCalls(harm, run) : affectedRows(harm, run).length));
   const template = losses.find((loss) => loss.invariant === invariant && loss.kind === kind)?.text[language];
   // An author may write one sentence for both languages.
   const templateLanguage = /\p{Script=Cyrillic}/u.test(template ?? '') ? 'ru' : 'en';
@@ -167,8 +169,13 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   if (event && code === 'row-pending') return texts.pending(event, table);
   if (event && code === 'offset-behind' && !kind) return texts.offsetBehind(event);
   if (event && kind === 'missing' && invariant === 'no-lost-event') return texts.lost(event);
-  if (event && kind) return texts[kind]({ event, table, times: texts.times(count), source: args.source ?? '' });
+  if (event && kind && !harm.effect)
+    return texts[kind]({ event, table, times: texts.times(count), source: args.source ?? '' });
   return format.wording.evidence[code](args, shownArgs);
+}
+
+function countCalls({ effect, events }: Harm, { world }: Run): number {
+  return world.ledger.filter((call) => call.effect === effect && events.includes(call.event ?? '')).length;
 }
 
 /** Returns null if a placeholder has no value. */

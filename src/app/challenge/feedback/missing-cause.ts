@@ -2,15 +2,28 @@
 
 import type { Instruction } from '../../../simulator/programs/written/code.js';
 import { receivedResponse } from '../../../simulator/trace/step-facts.js';
-import { describeResult } from './duplicate-cause.js';
+import { explainIgnoredCall } from './call-cause.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, isApplied, type Pass, rowCount } from './passes.js';
-import { findFailure, findGuard, flatten, isQuery, listWrites, type Write, writesTo } from './writes.js';
+import { findStaleRead } from './related-writes.js';
+import { describeResult, describeStaleRead, describeWrite, explainOrigin } from './row-cause.js';
+import {
+  findCheck,
+  findFailure,
+  findGuard,
+  flatten,
+  isQuery,
+  listWrites,
+  sqlWords,
+  type Write,
+  writesTo,
+} from './writes.js';
 
-/** The work that was not done: a write to one of the tables, or else a send. */
+/** The work that was not done: a write to one of the tables, a send or an external call. */
 export interface MissingWork {
   readonly tables: readonly string[];
   readonly maySend: boolean;
+  readonly effect?: string;
 }
 
 const onlySend: MissingWork = { tables: [], maySend: true };
@@ -25,11 +38,11 @@ export function explainMissing(narrator: Narrator, work: MissingWork): string[] 
   const failedPass = attempts.find((pass) => findFailure(pass)?.operation.fault) ?? attempts.findLast(findFailure);
   const failure = failedPass && findFailure(failedPass);
   if (!failedPass || !failure) {
-    if (process.role === 'poller') return explainUnsent(narrator, work);
+    if (process.role === 'poller' && (work.maySend || attempts.length === 0)) return explainUnsent(narrator, work);
     const onlyRequest = process.role === 'endpoint' && narrator.passes.length === 1 ? narrator.passes : [];
     const [first] = attempts.length > 0 ? attempts : onlyRequest;
     if (first) return explainSkippedWork(narrator, first, work);
-    return process.role === 'endpoint' ? [texts.noWork(event, work.tables, work.maySend)] : [];
+    return process.role === 'endpoint' ? [describeNoWork(narrator, work)] : [];
   }
   return (
     explainLostRecovery(narrator, failedPass, failure, work) ?? explainInterruption(narrator, failedPass, failure, work)
@@ -83,7 +96,8 @@ function explainInterruption(narrator: Narrator, failedPass: Pass, failure: Exec
 
 const isStatement = ({ instruction }: ExecutedLine) => instruction.kind === 'sql';
 
-function isWork(instruction: Instruction, { tables, maySend }: MissingWork): boolean {
+function isWork(instruction: Instruction, { tables, maySend, effect }: MissingWork): boolean {
+  if (instruction.kind === 'effect') return instruction.name === effect;
   return (maySend && instruction.kind === 'send') || tables.some((table) => writesTo(instruction, table));
 }
 
@@ -118,16 +132,13 @@ function describeEffect(narrator: Narrator, pass: Pass, line: ExecutedLine): str
   const response = receivedResponse(line.operation);
   if (response) return effect.response(narrator.mention(line), response.status);
   if (kind === 'commit-offset') return effect.offset(narrator.mention(line));
+  if (line.instruction.kind === 'effect') return effect.call(narrator.mention(line), line.instruction.name);
   if (kind === 'send') return narrator.carriesEvent(line) ? effect.send(narrator.mention(line), narrator.event) : null;
   const writes = listWrites([pass]).filter(
     (write) => write.commit === line && (pass.record || narrator.isAffected(write)),
   );
   const tables = [...new Set(writes.map(({ change }) => change.table))];
   return tables.length > 0 ? effect.commit(narrator.mention(line), tables.join(', ')) : null;
-}
-
-export function describeWrite(narrator: Narrator, { line, change: { table, after } }: Write): string {
-  return narrator.texts.wrote(narrator.mention(line), (after ?? []).map((value) => value ?? 'NULL').join(', '), table);
 }
 
 /** Explains why a pass did not do the work, although no fault interrupted it. */
@@ -137,8 +148,8 @@ function explainSkippedWork(
   work: MissingWork,
   introduce = (clause: string) => narrator.texts.forEvent(narrator.event, clause),
 ): string[] {
-  const { texts, event } = narrator;
-  const { tables, maySend } = work;
+  const { texts } = narrator;
+  const { tables } = work;
   const doesWork = (instruction: Instruction) => isWork(instruction, work);
   const toClauses = (clause: string) => [introduce(clause)];
   const write = listWrites([pass]).find(({ change }) => change.after && tables.includes(change.table));
@@ -147,15 +158,52 @@ function explainSkippedWork(
   if (failure) return toClauses(narrator.describeFailure(failure));
   const workLine = pass.lines.findLast(({ instruction }) => doesWork(instruction));
   if (workLine?.instruction.kind === 'send') return describeSend(narrator, workLine);
-  if (workLine && rowCount(workLine) === 0) return toClauses(describeResult(narrator, workLine));
+  if (workLine?.instruction.kind === 'effect') return explainIgnoredCall(narrator, workLine).flatMap(toClauses);
+  if (workLine && rowCount(workLine) === 0)
+    return (
+      explainStaleCondition(narrator, pass, workLine) ?? [
+        ...toClauses(describeResult(narrator, workLine)),
+        ...explainOrigin(narrator, pass, workLine, tables),
+      ]
+    );
   if (workLine) return explainRollback(narrator, pass, workLine).flatMap(toClauses);
-  const instruction = flatten(pass.process.code.main).find(doesWork);
-  const guard = instruction && findGuard(pass, instruction);
-  if (!guard) return [texts.noWork(event, tables, maySend)];
+  const skipped = findSkippedWork(pass, work);
+  if (!skipped) return [describeNoWork(narrator, work)];
+  const { instruction, check } = skipped;
+  const staleCondition = rowCount(check) === 0 && explainStaleCondition(narrator, pass, check);
+  if (staleCondition) return staleCondition;
+  const sharedKey = explainSharedKey(narrator, pass, check);
   return [
-    ...toClauses(texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction }))),
-    ...explainSharedKey(narrator, pass, guard),
+    ...toClauses(texts.skipped(describeResult(narrator, check), narrator.mention({ instruction }))),
+    ...(sharedKey.length > 0 ? sharedKey : explainOrigin(narrator, pass, check, tables)),
   ];
+}
+
+function describeNoWork({ texts, event }: Narrator, { tables, maySend, effect }: MissingWork): string {
+  return effect ? texts.call.none(effect, event) : texts.noWork(event, tables, maySend);
+}
+
+/** Of the lines that would have done the work, finds the one that the pass came closest to, and what kept it away. */
+export function findSkippedWork(pass: Pass, work: MissingWork) {
+  const candidates = flatten(pass.process.code.main).flatMap((instruction) => {
+    const guard = isWork(instruction, work) && findGuard(pass, instruction);
+    return guard ? { instruction, guard, check: findCheck(pass, instruction) ?? guard } : [];
+  });
+  return candidates.sort((one, other) => other.guard.sentAt - one.guard.sentAt)[0];
+}
+
+/** Returns null unless a write matched no row because another instance had changed that row since the pass read it. */
+function explainStaleCondition(narrator: Narrator, pass: Pass, line: ExecutedLine): string[] | null {
+  const { texts } = narrator;
+  const staleRead = isQuery(line) ? undefined : findStaleRead(narrator, pass, line);
+  if (!staleRead) return null;
+  const sentences = [
+    ...describeStaleRead(narrator, pass, staleRead),
+    texts.stale.matchedNothing(pass.actor, describeResult(narrator, line)),
+  ];
+  const laterLines = pass.lines.filter(({ sentAt }) => sentAt > line.sentAt);
+  const effects = laterLines.flatMap((later) => describeEffect(narrator, pass, later) ?? []);
+  return effects.length > 0 ? [...sentences, texts.continuedAnyway(effects)] : sentences;
 }
 
 /** Returns clauses if the check mistook the event for an earlier one, because both have the same parameter values. */
@@ -211,10 +259,10 @@ function explainUnsent(narrator: Narrator, work: MissingWork): string[] {
   const sends = attempts.flatMap(({ lines }) => lines).filter(({ instruction }) => instruction.kind === 'send');
   const sendWithoutId = sends.find((line) => !sentEventId(line));
   if (sendWithoutId) return describeSend(narrator, sendWithoutId);
-  const outboxWrite = listWrites(allPasses).find(
+  const storedRows = listWrites(allPasses).filter(
     (write) => write.pass.process !== process && narrator.isAffected(write),
   );
-  const storedAt = outboxWrite?.commit.endedAt ?? 0;
+  const storedAt = storedRows[0]?.commit.endedAt ?? 0;
   const sentMarkWrite = listWrites(attempts).find((write) => narrator.isAffected(write));
   if (sentMarkWrite) {
     const query = sentMarkWrite.pass.lines.findLast((line) => isQuery(line) && line.sentAt < sentMarkWrite.line.sentAt);
@@ -225,12 +273,43 @@ function explainUnsent(narrator: Narrator, work: MissingWork): string[] {
   }
   if (attempts[0]) return explainSkippedWork(narrator, attempts[0], work);
   const query = passes.at(-1)?.decisions.at(-1)?.tested ?? passes.at(-1)?.lines.find(isQuery);
-  if (!query) return [texts.noWork(event, onlySend.tables, onlySend.maySend)];
+  if (!query) return [describeNoWork(narrator, work)];
+  const outboxWrite = storedRows.find(({ change }) => sqlWords(query.instruction).includes(change.table));
+  const passedCursor = outboxWrite && explainPassedCursor(narrator, outboxWrite, query);
+  if (passedCursor) return passedCursor;
   const allSends = passes.flatMap(({ lines }) => lines).filter(({ instruction }) => instruction.kind === 'send');
   const laterSentId = allSends
     .map(sentEventId)
     .find((id) => id && id.localeCompare(event, 'en', { numeric: true }) > 0);
-  return [texts.neverSelected(narrator.mention(query), event, laterSentId ?? null)];
+  const comparesOrder =
+    query.instruction.kind === 'sql' && query.instruction.tokens.some(({ text }) => /^[<>]=?$/.test(text));
+  return [texts.neverSelected(narrator.mention(query), event, (comparesOrder && laterSentId) || null)];
+}
+
+/** Returns null unless the poller had stored a higher value of the row's column before that row was committed. */
+function explainPassedCursor(narrator: Narrator, stored: Write, query: ExecutedLine): string[] | null {
+  const { texts, event, allPasses } = narrator;
+  const words = sqlWords(query.instruction);
+  const earlierWrites = listWrites(allPasses).filter(
+    ({ commit, change }) => commit.endedAt < stored.commit.endedAt && words.includes(change.table),
+  );
+  const overtakingRows = earlierWrites.filter(({ change }) => change.table === stored.change.table && !change.before);
+  const move = earlierWrites.findLast(
+    ({ pass, change }) => pass.process === narrator.process && change.table !== stored.change.table,
+  );
+  if (!move) return null;
+  for (const [index, column] of narrator.columnsOf(stored).entries()) {
+    const value = stored.change.after?.[index];
+    const cursor = overtakingRows
+      .map(({ change }) => change.after?.[index])
+      .findLast((candidate) => candidate && move.change.after?.includes(candidate));
+    if (value && cursor && value.localeCompare(cursor, 'en', { numeric: true }) < 0)
+      return [
+        texts.cursor.moved(narrator.mention(move.line), `${column}=${cursor}`),
+        texts.cursor.committedLate(event, `${column}=${value}`, narrator.mention(query)),
+      ];
+  }
+  return null;
 }
 
 /** Explains why an outbox row is still pending. */

@@ -48,6 +48,10 @@ export class Narrator {
     return isAffectedRow(this.harm, this.run, `${pass.process.database}.${table}`, after ?? before);
   }
 
+  columnsOf({ pass, change }: Write): readonly string[] {
+    return this.run.world.databases.get(pass.process.database)?.get(change.table)?.info.columns ?? [];
+  }
+
   /** Whether the line sent or received the affected event's id. */
   carriesEvent({ operation: { sql, values = [], result } }: ExecutedLine): boolean {
     const carriedValues = [...values, ...(sql?.values ?? []), ...(result?.kind === 'sql' ? result.rows.flat() : [])];
@@ -66,6 +70,11 @@ export class Narrator {
     if (isLoss(fault?.kind) && !wasExecuted) return failure.lostRequest(lineNumber);
     if (isLoss(fault?.kind)) return server === 'done' ? failure.lostSuccess(lineNumber) : failure.lostReply(lineNumber);
     return fault ? failure.transient(lineNumber) : failure.error(lineNumber, error?.code ?? '');
+  }
+
+  describeFaults(): string[] {
+    const lines = this.passes.flatMap((pass) => pass.lines);
+    return lines.flatMap((line) => (line.operation.fault ? this.describeFailure(line) : []));
   }
 
   #handlesEvent(pass: Pass): boolean {

@@ -3,18 +3,17 @@
 import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { parseRowCount, type RowChange } from '../../../common/model/sql.js';
-import { listReachedBlocks } from '../../../simulator/engine/listings/replay-listing.js';
 import {
   type Code,
   type CodeRole,
   type Instruction,
   listInstructions,
   parseCode,
-  setsRows,
 } from '../../../simulator/programs/written/code.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { type Decision, findDecisions } from './decisions.js';
 
 /** All trace events of one operation. Positions are indexes into the trace. */
 interface TracedOperation {
@@ -31,12 +30,6 @@ interface TracedOperation {
 
 export interface ExecutedLine extends Readonly<TracedOperation> {
   readonly instruction: Instruction;
-}
-
-/** An `if` or a loop that was reached, and the statement whose result it tested. */
-interface Decision {
-  readonly block: Instruction;
-  readonly tested: ExecutedLine;
 }
 
 export interface CodeProcess {
@@ -56,7 +49,7 @@ export interface Pass {
   readonly startedAt: number;
   readonly clock: number;
   readonly lines: readonly ExecutedLine[];
-  readonly decisions: readonly Decision[];
+  readonly decisions: readonly Decision<ExecutedLine>[];
 }
 
 export const rowCount = ({ operation: { result } }: ExecutedLine) =>
@@ -73,7 +66,7 @@ export function listCodeProcesses(scenario: Scenario): CodeProcess[] {
 }
 
 /** Lists the passes in the order in which they started. */
-export async function tracePasses(trace: readonly TraceEvent[], processes: readonly CodeProcess[]): Promise<Pass[]> {
+export function tracePasses(trace: readonly TraceEvent[], processes: readonly CodeProcess[]): Pass[] {
   const passes: Pass[] = [];
   for (const operations of groupByUnit(trace)) {
     const [first] = operations;
@@ -87,7 +80,7 @@ export async function tracePasses(trace: readonly TraceEvent[], processes: reado
     if (!process || (process.role === 'handler' && !record)) continue;
     const restart = findRestart(trace, operations.at(-1) ?? first);
     const lines = toLines(process.code, restart ? [...operations, restart] : operations);
-    const decisions = await findDecisions(process.code, lines);
+    const decisions = findDecisions(process.code, lines);
     passes.push({ process, actor, record, startedAt: first.sentAt, clock: first.clock, lines, decisions });
   }
   return passes;
@@ -160,18 +153,5 @@ function toLines(code: Code, operations: readonly TracedOperation[]): ExecutedLi
   return operations.flatMap((traced) => {
     const instruction = instructions.find(({ line }) => line === traced.codeLine);
     return instruction ? { ...traced, instruction } : [];
-  });
-}
-
-async function findDecisions(code: Code, lines: readonly ExecutedLine[]): Promise<Decision[]> {
-  const blocks = await listReachedBlocks(
-    code,
-    lines.map(({ operation }) => operation),
-  );
-  return blocks.flatMap(({ block, operationsBefore }) => {
-    const tested = lines
-      .slice(0, operationsBefore)
-      .findLast(({ instruction, operation }) => setsRows(instruction) && operation.client === 'ok');
-    return tested ? { block, tested } : [];
   });
 }

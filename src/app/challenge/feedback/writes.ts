@@ -12,6 +12,8 @@ export interface Write {
   readonly change: RowChange;
 }
 
+export const eventOf = ({ pass }: Write) => pass.record?.event;
+
 /** Lists the instructions together with those nested in them. */
 export function flatten(instructions: readonly Instruction[]): Instruction[] {
   return instructions.flatMap((instruction) => [instruction, ...flatten(nestedInstructions(instruction))]);
@@ -77,6 +79,32 @@ export function findGuard({ decisions }: Pass, instruction: Instruction): Execut
   return decisions.findLast(({ block }) => flatten([block]).includes(instruction))?.tested;
 }
 
+/** Like `findGuard`, but it passes over a test of the input alone, such as `SELECT 1 WHERE :type = 'placed'`. */
+export function findCheck(pass: Pass, instruction: Instruction): ExecutedLine | undefined {
+  const guard = findGuard(pass, instruction);
+  if (!guard || !ignoresTables(guard)) return guard;
+  const sources = pass.lines.filter(
+    (line) =>
+      line.sentAt < guard.sentAt &&
+      !ignoresTables(line) &&
+      (suppliesValue(line, guard.instruction) || pass.decisions.some(({ tested }) => tested === line)),
+  );
+  return sources.at(-1) ?? guard;
+}
+
+/** A query with parentheses may call a function that reads tables. */
+export function ignoresTables(line: ExecutedLine): boolean {
+  return isQuery(line) && !/\(|\bfrom\b/i.test(line.operation.sql?.text ?? '');
+}
+
+/** Whether the instruction uses a column that the line returned. */
+export function suppliesValue({ operation: { result } }: ExecutedLine, instruction: Instruction): boolean {
+  const columns = result?.kind === 'sql' ? result.columns : [];
+  if (instruction.kind === 'effect') return columns.includes(instruction.key ?? '');
+  const tokens = instruction.kind === 'sql' ? instruction.tokens : [];
+  return tokens.some(({ text }, index) => columns.includes(text) && tokens[index - 1]?.text === ':');
+}
+
 export const isQuery = ({ operation: { result } }: ExecutedLine) =>
   result?.kind === 'sql' && result.tag.startsWith('SELECT');
 
@@ -84,4 +112,25 @@ export const isQuery = ({ operation: { result } }: ExecutedLine) =>
 export function findFailure({ lines }: Pass): ExecutedLine | undefined {
   const failures = lines.filter(({ operation }) => operation.client !== 'ok' && (operation.fault || operation.error));
   return failures.find(({ operation }) => operation.fault) ?? failures[0];
+}
+
+/** The commands that can precede the snapshot of a transaction. */
+const setupCommands = ['set', 'lock', 'savepoint'];
+
+/** The statement that took the snapshot of `check`; undefined unless its transaction is REPEATABLE READ. */
+export function findSnapshot({ lines }: Pass, check: ExecutedLine): ExecutedLine | undefined {
+  const earlier = lines.slice(0, lines.indexOf(check) + 1);
+  const transactionStart = earlier.findLastIndex(({ instruction }) =>
+    ['begin', 'commit', 'rollback'].includes(instruction.kind),
+  );
+  const transaction = earlier.slice(Math.max(transactionStart, 0));
+  const firstQueryIndex = transaction.findIndex(
+    ({ instruction }) => instruction.kind === 'sql' && !setupCommands.includes(sqlWords(instruction)[0] ?? ''),
+  );
+  const isRepeatableRead = transaction
+    .slice(0, firstQueryIndex)
+    .some(({ instruction }) =>
+      /repeatable/i.test(instruction.kind === 'begin' ? `${instruction.modes}` : sqlWords(instruction).join()),
+    );
+  return isRepeatableRead ? transaction[firstQueryIndex] : undefined;
 }

@@ -12,6 +12,9 @@ const formatList = (items: readonly string[], type: Intl.ListFormatType = 'conju
 const numberWords: Readonly<Record<number, string>> = { 2: 'two', 3: 'three', 4: 'four' };
 const spellNumber = (count: number) => numberWords[count] ?? String(count);
 const millisecondsPerDay = 86_400_000;
+/** A line number, or the name of another program. */
+type Author = number | string;
+const authorText = (author: Author) => (typeof author === 'number' ? `line ${author}` : author);
 const unseenChangeClause = "so neither saw the other's change";
 
 /** Messages about the result of a fix challenge. Most of `why` are clauses, without a capital letter or a period. */
@@ -63,6 +66,7 @@ export const challengeFeedback = {
     effect: {
       offset: (line: number) => `line ${line} committed the offset`,
       send: (line: number, event: string) => `line ${line} sent ${event}`,
+      call: (line: number, name: string) => `line ${line} called ${name}`,
       response: (line: number, status: number) => `line ${line} responded with ${status}`,
       commit: (line: number, tables: string) => `line ${line} committed a change to ${tables}`,
     },
@@ -79,8 +83,62 @@ export const challengeFeedback = {
         `${reader} took its snapshot on line ${snapshotLine}, before ${writer} committed on line ${commitLine}, so line ${checkLine} did not see that change`,
       snapshot:
         "REPEATABLE READ does not help here: its snapshot hides the other transaction's rows, and it reports a conflict only if both change or lock the same row",
+      keyedRecord:
+        "a record key does not prevent this: after a rebalance, the partition's old owner can still be working on a record that the new owner also receives",
       missingRow: (clause: string, line: number) =>
         `${clause} does not help here: line ${line} found no row, and a missing row cannot be locked`,
+    },
+    change: {
+      wrote: (author: Author, values: string, table: string) => `${authorText(author)} wrote (${values}) to ${table}`,
+      kept: (author: Author, values: string, table: string) =>
+        `${authorText(author)} left (${values}) unchanged in ${table}`,
+      replaced: (author: Author, before: string, after: string, table: string) =>
+        `${authorText(author)} changed (${before}) to (${after}) in ${table}`,
+      deleted: (author: Author, values: string, table: string) =>
+        `${authorText(author)} deleted ${values ? `(${values})` : 'all rows'} from ${table}`,
+    },
+    stale: {
+      returned: (line: number, cells: string) => `line ${line} returned (${cells})`,
+      read: (actor: string, result: string) => `in ${actor}, ${result}`,
+      changed: (instance: string | null, gapMilliseconds: number, change: string) =>
+        `that result became stale${later(gapMilliseconds)}: ${instance ? `in another instance, ${instance}, ` : ''}${change}`,
+      unnoticed: (result: string) => `the check did not notice that: ${result}`,
+      usedAnyway: (actor: string, change: string) => `${actor} continued with the stale result, and ${change}`,
+      next: (actor: string, result: string, gapMilliseconds = 0) =>
+        `${later(gapMilliseconds).trim() || 'then'}, in ${actor}, ${result}`,
+      matchedNothing: (actor: string, result: string) => `so in ${actor}, ${result}`,
+    },
+    origin: {
+      earlier: (change: string) => `earlier, ${change}`,
+      later: (change: string) => `the row did not exist yet: only later, ${change}`,
+      uncommitted: (change: string) => `the row was not visible yet: ${change}, but committed it only later`,
+    },
+    overwritten: (event: string, result: string | null, change: string) =>
+      `the older event ${event} was handled later: ${result ? `${result}, and ` : ''}${change}`,
+    list: (clauses: readonly string[]) => formatList(clauses),
+    thisTime: (result: string, change: string) => `this time, ${result}, so ${change}`,
+    skippedUndo: (line: number, condition: string, result: string) =>
+      `line ${line} would delete that row, but it is inside "${condition}", and this time ${result}`,
+    cursor: {
+      moved: (line: number, position: string) => `line ${line} moved the cursor to ${position}`,
+      committedLate: (event: string, position: string, line: number) =>
+        `${event} has the lower ${position}, but was committed only after that, so line ${line} never returned it`,
+    },
+    call: {
+      none: (name: string, event: string) => `no line called ${name} for ${event}`,
+      twice: (first: number, second: number, event: string) =>
+        first === second
+          ? `line ${first} made several calls for ${event}`
+          : `lines ${first} and ${second} both made the call for ${event}`,
+      noKey: (line: number) =>
+        `the call on line ${line} has no idempotency key, so the service could not recognize the repeat`,
+      nullKey: (line: number, name: string) =>
+        `the idempotency key :${name} on line ${line} was NULL, so the service could not recognize the repeat`,
+      otherKey: (line: number, first: string, second: string) =>
+        `the first call had the idempotency key ${first}, but line ${line} then sent ${second}, so the service took it for a new call`,
+      keySource: (line: number) => `that key came from line ${line}`,
+      sharedKey: (line: number, key: string, otherEvent: string) =>
+        `the service ignored line ${line}, because the call for ${otherEvent} had the same idempotency key, ${key}`,
     },
     lock: {
       taken: (line: number) => `line ${line} took a session-level lock`,
@@ -95,8 +153,9 @@ export const challengeFeedback = {
     },
     repeatedDelivery: {
       handled: (event: string) => `the code ran for ${event} again`,
-      duplicate: (event: string, gapMilliseconds: number) =>
-        `a duplicate of ${event} arrived in a new record${gapMilliseconds > 0 ? ` ${delayText(gapMilliseconds)} later` : ''}`,
+      duplicate: (event: string, gapMilliseconds: number, newId: string | null) =>
+        `a duplicate of ${event} arrived in a new record${later(gapMilliseconds)}${newId ? `, with the new id ${newId}` : ''}`,
+      nextPoll: (failure: string, event: string) => `${failure}, and a later poll picked up ${event} again`,
       afterFailure: (failure: string, event: string) => `${failure}, so ${event} was redelivered`,
       bothInstances: (event: string) => `both instances received ${event}`,
       noOffsetCommit: (event: string) =>
@@ -142,7 +201,6 @@ export const challengeFeedback = {
       return `no line ${missingActions.join(' or ')}`;
     },
     deleted: (line: number, event: string, table: string) => `line ${line} deleted ${event} from ${table}`,
-    wrote: (line: number, values: string, table: string) => `line ${line} wrote (${values}) to ${table}`,
     sent: (line: number, value: string) => `line ${line} sent ${value}`,
     sentAgain: (line: number, event: string) => `line ${line} sent ${event} a second time`,
     selectedAgain: (line: number, event: string) => `line ${line} still returns ${event} after it was sent`,
@@ -179,10 +237,8 @@ export const challengeFeedback = {
     outage: 'an outage of 20 attempts or an hour',
     backlog: 'a backlog',
     outOfOrder: 'ids out of order',
-    duplicate: (gapMilliseconds: number) =>
-      `a duplicate${gapMilliseconds > 0 ? ` ${delayText(gapMilliseconds)} later` : ''}`,
-    repeatedRequest: (gapMilliseconds: number) =>
-      `a repeated request${gapMilliseconds > 0 ? ` ${delayText(gapMilliseconds)} later` : ''}`,
+    duplicate: (gapMilliseconds: number) => `a duplicate${later(gapMilliseconds)}`,
+    repeatedRequest: (gapMilliseconds: number) => `a repeated request${later(gapMilliseconds)}`,
     replay: (backlog: number | null) =>
       `a replay of all records (at once and up to 25 hours later${backlog ? `, also after a backlog of ${backlog}` : ''})`,
     lateResend: 'a late duplicate in a new record',
@@ -190,6 +246,10 @@ export const challengeFeedback = {
     lateDuplicate: 'a late duplicate',
   },
 };
+
+function later(milliseconds: number): string {
+  return milliseconds > 0 ? ` ${delayText(milliseconds)} later` : '';
+}
 
 /** Rounds a long delay down to whole days. */
 function delayText(milliseconds: number): string {

@@ -9,6 +9,7 @@ const genitiveNumberWords: Readonly<Record<number, string>> = { 2: 'двух', 3
 /** Spells out the small number that a masculine noun phrase starts with. */
 const spellCount = (phrase: string) => phrase.replace(/^\d+/, (digits) => numberWords[digits] ?? digits);
 const millisecondsPerDay = 86_400_000;
+const authorText = (author: number | string) => (typeof author === 'number' ? `запрос в строке ${author}` : author);
 const unseenChangeClause = 'поэтому не увидели изменений друг друга';
 /** The course's customers have Latin names in the data, and Russian ones in the text. */
 const customers = new Map([
@@ -64,6 +65,7 @@ export const challengeFeedback: FeedbackWording = {
     effect: {
       offset: (line) => `строка ${line} закоммитила offset`,
       send: (line, event) => `строка ${line} отправила событие ${event}`,
+      call: (line, name) => `строка ${line} вызвала ${name}`,
       response: (line, status) => `строка ${line} ответила клиенту ${status}`,
       commit: (line, tables) => `строка ${line} закоммитила изменения в ${tables}`,
     },
@@ -80,8 +82,59 @@ export const challengeFeedback: FeedbackWording = {
         `${reader} взял снапшот в строке ${snapshotLine} раньше, чем ${writer} сделал коммит в строке ${commitLine}, поэтому строка ${checkLine} не увидела его изменений`,
       snapshot:
         'REPEATABLE READ здесь не помогает: снапшот скрывает строки другой транзакции, а конфликт возникает, только если обе меняют или блокируют одну и ту же строку',
+      keyedRecord:
+        'ключ записи от этого не защищает: после ребаланса прежний владелец партиции ещё может обрабатывать запись, которую уже получил новый',
       missingRow: (clause, line) =>
         `${clause} здесь не помогает: запрос в строке ${line} ничего не нашёл, а заблокировать то, чего ещё нет в таблице, нельзя`,
+    },
+    change: {
+      wrote: (author, values, table) => `${authorText(author)} записал в ${table} значения (${values})`,
+      kept: (author, values, table) => `${authorText(author)} оставил в ${table} прежние значения (${values})`,
+      replaced: (author, before, after, table) => `${authorText(author)} заменил в ${table} (${before}) на (${after})`,
+      deleted: (author, values, table) =>
+        `${authorText(author)} удалил из ${table} ${values ? `(${values})` : 'все данные'}`,
+    },
+    stale: {
+      returned: (line, cells) => `запрос в строке ${line} вернул (${cells})`,
+      read: (actor, result) => `у ${actor} ${result}`,
+      changed: (instance, gapMilliseconds, change) =>
+        `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)}` : 'потом'} этот результат устарел: ${instance ? `в другом инстансе, ${instance}, ` : ''}${change}`,
+      unnoticed: (result) => `проверка этого не заметила: ${result}`,
+      usedAnyway: (actor, change) => `${actor} продолжил работу с устаревшим результатом, и ${change}`,
+      next: (actor, result, gapMilliseconds = 0) =>
+        `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)}` : 'после этого'} у ${actor} ${result}`,
+      matchedNothing: (actor, result) => `поэтому у ${actor} ${result}`,
+    },
+    origin: {
+      earlier: (change) => `до этого ${change}`,
+      later: (change) => `этих данных ещё не было: только потом ${change}`,
+      uncommitted: (change) => `эти данные ещё не были видны: ${change}, но коммит прошёл позже`,
+    },
+    overwritten: (event, result, change) =>
+      `позже обработалось более старое событие ${event}: ${result ? `${result}, а ` : ''}${change}`,
+    list: (clauses) => clauses.join(', а '),
+    thisTime: (result, change) => `на этот раз ${result}, и ${change}`,
+    skippedUndo: (line, condition, result) =>
+      `строка ${line} удалила бы эти данные, но она стоит внутри «${condition}», а на этот раз ${result}`,
+    cursor: {
+      moved: (line, position) => `строка ${line} передвинула курсор на ${position}`,
+      committedLate: (event, position, line) =>
+        `у события ${event} значение меньше (${position}), но закоммитили его позже, поэтому запрос в строке ${line} его так и не вернул`,
+    },
+    call: {
+      none: (name, event) => `код не вызвал ${name} для ${event}`,
+      twice: (first, second, event) =>
+        first === second
+          ? `строка ${first} сделала несколько вызовов для ${event}`
+          : `строки ${first} и ${second} обе сделали вызов для ${event}`,
+      noKey: (line) => `у вызова в строке ${line} нет ключа идемпотентности, поэтому сервис не распознал повтор`,
+      nullKey: (line, name) =>
+        `ключ идемпотентности :${name} в строке ${line} оказался NULL, поэтому сервис не распознал повтор`,
+      otherKey: (line, first, second) =>
+        `первый вызов ушёл с ключом идемпотентности ${first}, а потом строка ${line} передала ${second}, и сервис счёл вызов новым`,
+      keySource: (line) => `этот ключ вернул запрос в строке ${line}`,
+      sharedKey: (line, key, otherEvent) =>
+        `сервис проигнорировал вызов из строки ${line}: с тем же ключом идемпотентности (${key}) уже был вызов для ${otherEvent}`,
     },
     lock: {
       taken: (line) => `строка ${line} взяла сессионную блокировку`,
@@ -96,8 +149,9 @@ export const challengeFeedback: FeedbackWording = {
     },
     repeatedDelivery: {
       handled: (event) => `код обработал событие ${event} ещё раз`,
-      duplicate: (event, gapMilliseconds) =>
-        `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)} ` : ''}отдельной записью пришёл дубль ${event}`,
+      duplicate: (event, gapMilliseconds, newId) =>
+        `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)} ` : ''}отдельной записью пришёл дубль ${event}${newId ? ` с новым id ${newId}` : ''}`,
+      nextPoll: (failure, event) => `${failure}, и событие ${event} снова попало в выборку`,
       afterFailure: (failure, event) => `${failure}, поэтому событие ${event} пришло повторно`,
       bothInstances: (event) => `событие ${event} получили оба инстанса`,
       noOffsetCommit: (event) =>
@@ -141,7 +195,6 @@ export const challengeFeedback: FeedbackWording = {
       return `код ${missingActions.join(' и ')}`;
     },
     deleted: (line, event, table) => `строка ${line} удалила ${event} из ${table}`,
-    wrote: (line, values, table) => `строка ${line} записала в ${table} значения (${values})`,
     sent: (line, value) => `строка ${line} отправила ${value}`,
     sentAgain: (line, event) => `строка ${line} отправила ${event} второй раз`,
     selectedAgain: (line, event) => `запрос в строке ${line} возвращает ${event} и после отправки`,

@@ -5,10 +5,10 @@ import { parseJson } from '../../../common/model/json.js';
 import type { Operation } from '../../../common/model/names.js';
 import { type NewRecord, recordName } from '../../../common/model/record.js';
 import { type ConsumedRecord, SqlError } from '../../programs/ports.js';
-import { type Code, type Instruction, listInstructions, parseBeginModes } from '../../programs/written/code.js';
+import { type Code, type Instruction, parseBeginModes } from '../../programs/written/code.js';
 import { CodeExecution, type CodePorts } from '../../programs/written/pass.js';
 import { recordFields } from '../../programs/written/programs.js';
-import { fromJson, type Values } from '../../programs/written/values.js';
+import { fromJson } from '../../programs/written/values.js';
 import type { OperationDone } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { StatementMatcher } from './same-statement.js';
@@ -31,12 +31,6 @@ interface Delivery {
   readonly hasSuccessor: boolean;
 }
 
-interface ReachedBlock {
-  /** An `if` or a loop. */
-  readonly block: Instruction;
-  readonly operationsBefore: number;
-}
-
 const noRows = { tag: '', columns: [], rows: [] };
 
 class EndOfRecording extends Error {}
@@ -55,16 +49,8 @@ export async function replayListing(
   return replay.hasDeparted ? null : replay;
 }
 
-/** Finds the path that inline code took. A trace has the lines that sent operations, but no `if` and no loop. */
-export async function listReachedBlocks(code: Code, operations: readonly OperationDone[]): Promise<ReachedBlock[]> {
-  const replay = new ListingReplay(undefined, operations, 0, null);
-  await replay.run(code);
-  return replay.blocks;
-}
-
 class ListingReplay implements ReplayedPass {
   readonly instructions: (Instruction | null)[] = [];
-  readonly blocks: ReachedBlock[] = [];
   next: Instruction | null = null;
   endsInError = false;
   hasDeparted = false;
@@ -76,25 +62,21 @@ class ListingReplay implements ReplayedPass {
     readonly delivery: Delivery | undefined,
     readonly operations: readonly OperationDone[],
     readonly start: number,
-    /** Null for inline code, which really sent the operations, so they need no comparison. */
-    readonly world: WorldState | null,
+    readonly world: WorldState,
   ) {
     this.#statements = new StatementMatcher(delivery === undefined);
   }
 
   async run(code: Code): Promise<void> {
     const { record, eventId = null } = this.delivery ?? {};
-    const fieldsWithoutRecord = this.world ? {} : createEmptyKeys(code);
     const execution = new CodeExecution(this.#createPorts(), {
-      fields: record ? { event_id: fromJson(eventId), ...recordFields(record) } : fieldsWithoutRecord,
+      fields: record ? { event_id: fromJson(eventId), ...recordFields(record) } : {},
       ...(record && { record }),
       commitOffset: async (isLast) => this.#commitOffset(isLast),
       respond: async () => void this.#take(({ name }) => name === 'respond'),
     });
     execution.onInstruction = (instruction) => {
       this.#current = instruction;
-      if (instruction.kind === 'if' || instruction.kind === 'each')
-        this.blocks.push({ block: instruction, operationsBefore: this.instructions.length });
     };
     try {
       this.endsInError = (await execution.run(code)) !== null;
@@ -154,7 +136,7 @@ class ListingReplay implements ReplayedPass {
       this.next = this.#current;
       throw new EndOfRecording();
     }
-    this.hasDeparted ||= this.world !== null && !matches(sent);
+    this.hasDeparted ||= !matches(sent);
     if (this.hasDeparted) throw new Departure();
     this.instructions.push(this.#current);
     if (sent.client === 'crashed' || sent.client === 'waiting') throw new EndOfRecording();
@@ -185,7 +167,7 @@ class ListingReplay implements ReplayedPass {
   /** A script may leave out a column of its row, such as `sent`, so only the fields that both records have are compared. */
   #isSameRecord(listed: NewRecord, { name, subject, result }: OperationDone): boolean {
     if (name !== 'produce') return false;
-    const stored = result?.kind === 'record' && result.record ? this.world?.stored(result.record)?.record : undefined;
+    const stored = result?.kind === 'record' && result.record ? this.world.stored(result.record)?.record : undefined;
     if (stored && listed.topic !== '' && listed.topic !== stored.topic) return false;
     if (stored && listed.key !== null && listed.key !== stored.key) return false;
     const sentFields = stored ? readFields(stored.value) : new Map([['event_id', subject]]);
@@ -197,12 +179,6 @@ class ListingReplay implements ReplayedPass {
 
 function readModes(operation: OperationDone | undefined): string | null {
   return operation?.name === 'begin' ? parseBeginModes(operation.sql?.text ?? '') : null;
-}
-
-/** A request is not recorded, and an external call fails without its key. */
-function createEmptyKeys(code: Code): Values {
-  const names = listInstructions(code).flatMap((line) => (line.kind === 'effect' && line.key) || []);
-  return Object.fromEntries(names.map((name) => [name, fromJson(null)]));
 }
 
 function readFields(json: string | null): Map<string, string | null> {

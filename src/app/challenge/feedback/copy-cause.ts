@@ -1,0 +1,54 @@
+// Explains why a copy does not match the event with the highest version.
+
+import { explainMissing } from './missing-cause.js';
+import type { Narrator } from './narrator.js';
+import { type Pass, rowCount } from './passes.js';
+import { describeEventWrite, describeResult, describeWrite, explainStaleWrite, findOrigin } from './row-cause.js';
+import { eventOf, findCheck, findFailure, ignoresTables, isQuery, listWrites, type Write } from './writes.js';
+
+export function explainOutdatedCopy(narrator: Narrator, newestEvent: string, tables: readonly string[]): string[] {
+  const writes = listWrites(narrator.passes).filter(
+    (write) => tables.includes(write.change.table) && narrator.isAffected(write),
+  );
+  const attempts = narrator.attempts.filter(({ record }) => record?.event === newestEvent);
+  const newest = writes.findLast((write) => eventOf(write) === newestEvent);
+  const [firstAttempt] = attempts;
+  const explainSkip = () => explainMissing(narrator.focusOn(newestEvent), { tables, maySend: false });
+  if (!firstAttempt || (!newest && attempts.some(findFailure))) return explainSkip();
+  const laterWrites = newest
+    ? writes.slice(writes.indexOf(newest) + 1)
+    : writes.filter(({ commit }) => commit.endedAt > firstAttempt.startedAt);
+  const overwrite = laterWrites.find(({ pass }) => narrator.attempts.includes(pass));
+  if (!overwrite && !newest) return explainSkip();
+  const lastWrite = overwrite ?? laterWrites[0] ?? newest;
+  const staleWrite = lastWrite && explainStaleWrite(narrator, lastWrite);
+  if (staleWrite) return staleWrite;
+  const outcome = newest ? [describeEventWrite(narrator, newest)] : describeAttempt(narrator, firstAttempt);
+  // A write for another row's event, such as a cleanup.
+  const sideEffect = laterWrites[0] === overwrite ? undefined : laterWrites[0];
+  return [
+    ...outcome,
+    ...(sideEffect ? [describeEventWrite(narrator, sideEffect)] : []),
+    ...(overwrite ? explainOverwrite(narrator, overwrite, [newest, sideEffect]) : []),
+  ];
+}
+
+/** Tells what a pass that left the copy unchanged did instead. */
+function describeAttempt(narrator: Narrator, pass: Pass): string[] {
+  const emptyWrites = pass.lines.filter((line) => rowCount(line) === 0 && !isQuery(line));
+  const lines = emptyWrites.length > 0 ? emptyWrites : pass.decisions.slice(-1).map(({ tested }) => tested);
+  const clauses = lines.filter((line) => !ignoresTables(line)).map((line) => describeResult(narrator, line));
+  return clauses.length > 0 ? [narrator.texts.forEvent(pass.record?.event ?? '', narrator.texts.list(clauses))] : [];
+}
+
+function explainOverwrite(narrator: Narrator, write: Write, described: readonly (Write | undefined)[]): string[] {
+  const guard = findCheck(write.pass, write.line.instruction);
+  const check = guard && !ignoresTables(guard) ? guard : undefined;
+  const origin = check && findOrigin(narrator, write.pass, check);
+  const isCleanup = origin?.change.after === null && described.every((other) => other?.change !== origin.change);
+  const result = check ? describeResult(narrator, check) : null;
+  return [
+    ...(isCleanup ? [describeEventWrite(narrator, origin)] : []),
+    narrator.texts.overwritten(eventOf(write) ?? '', result, describeWrite(narrator, write)),
+  ];
+}

@@ -1,0 +1,96 @@
+// Explains a violation that does not say what went wrong with which event.
+
+import { explainDuplicate, explainRace, explainRedelivery } from './duplicate-cause.js';
+import { explainMissing, findSkippedWork } from './missing-cause.js';
+import type { Narrator } from './narrator.js';
+import { type Pass, rowCount } from './passes.js';
+import { listRelatedWrites } from './related-writes.js';
+import {
+  changesValues,
+  describeEventWrite,
+  describeResult,
+  describeWrite,
+  explainContention,
+  explainStaleWrite,
+  findOrigin,
+} from './row-cause.js';
+import { eventOf, findCheck, findFailure, listWrites, type Write, writesTo } from './writes.js';
+
+/** Explains a wrong counter, a custom invariant or an unmet expectation from how often each event changed the tables. */
+export function explainOtherHarm(narrator: Narrator, tables: readonly string[]): string[] {
+  const events = new Set(narrator.attempts.flatMap(({ record }) => record?.event ?? []));
+  const passes = narrator.passes.filter(
+    (pass) =>
+      narrator.attempts.length === 0 || narrator.attempts.includes(pass) || events.has(pass.record?.event ?? ''),
+  );
+  const allWrites = listWrites(passes).filter((write) => tables.includes(write.change.table) && changesValues(write));
+  const writes = allWrites.filter(({ change }) => change.after);
+  for (const [index, second] of writes.entries()) {
+    const event = eventOf(second);
+    const first = writes
+      .slice(0, index)
+      .find(
+        (write) => write.pass !== second.pass && eventOf(write) === event && write.change.table === second.change.table,
+      );
+    if (event && first) return explainDuplicate(narrator.focusOn(event), first, second);
+  }
+  for (const [index, second] of writes.entries()) {
+    const first = writes[index - 1];
+    const cause =
+      explainStaleWrite(narrator, second) ??
+      (first && explainRace(narrator, first, second)) ??
+      explainChangedDecision(narrator, second);
+    if (cause) return cause;
+  }
+  const contention = narrator.process.role === 'poller' && writes[0] ? explainContention(narrator, writes[0]) : [];
+  if (contention.length > 0) return contention;
+  if (tables.length === 0) return [];
+  const event = findUnappliedEvent(narrator, passes, allWrites, tables);
+  const last = writes.at(-1);
+  // Nothing shows which of several tables is wrong.
+  if (tables.length > 1 && !passes.some(findFailure)) return [];
+  if (last && !event) {
+    if (tables.length > 1) return [];
+    // The changed values of an update do not show which event it was for.
+    const describe = last.change.before ? describeEventWrite : describeWrite;
+    return [...narrator.describeFaults(), describe(narrator, last)];
+  }
+  return explainMissing(event ? narrator.focusOn(event) : narrator, { tables, maySend: false });
+}
+
+/** Returns null unless a duplicate passed a check only because of what the first delivery had written. */
+function explainChangedDecision(narrator: Narrator, write: Write): string[] | null {
+  const { pass, line } = write;
+  const check = findCheck(pass, line.instruction);
+  const origin = check && listRelatedWrites(narrator, pass, check, (at) => at < check.endedAt).at(-1);
+  if (!origin || !eventOf(write) || eventOf(origin) !== eventOf(write)) return null;
+  const firstCheck = origin.pass.lines.find(({ instruction }) => instruction === check.instruction);
+  if (!firstCheck || Boolean(rowCount(firstCheck)) === Boolean(rowCount(check))) return null;
+  return [
+    describeEventWrite(narrator, origin),
+    explainRedelivery(narrator, origin.pass, pass),
+    narrator.texts.thisTime(describeResult(narrator, check), describeWrite(narrator, write)),
+  ];
+}
+
+/**
+ * Two events may rightly cancel out without a write. So this prefers an event that met a failure, and then one whose row
+ * belongs to an event that did write.
+ */
+function findUnappliedEvent(
+  narrator: Narrator,
+  passes: readonly Pass[],
+  writes: readonly Write[],
+  tables: readonly string[],
+) {
+  const appliedEvents = new Set(writes.map(eventOf));
+  const candidates = passes.filter(({ record }) => record?.event && !appliedEvents.has(record.event));
+  const meetsAppliedEvent = (pass: Pass) => {
+    const line =
+      pass.lines.findLast(({ instruction }) => tables.some((table) => writesTo(instruction, table))) ??
+      findSkippedWork(pass, { tables, maySend: false })?.check;
+    const origin = line && findOrigin(narrator, pass, line);
+    return origin && appliedEvents.has(eventOf(origin));
+  };
+  return (candidates.find(findFailure) ?? candidates.find(meetsAppliedEvent) ?? candidates[0])?.record?.event;
+}

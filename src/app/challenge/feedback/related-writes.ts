@@ -1,0 +1,77 @@
+// Connects a statement with the changes that other passes made to the rows that it looked for.
+
+import type { Row, SqlValue } from '../../../common/model/sql.js';
+import type { Narrator } from './narrator.js';
+import type { ExecutedLine, Pass } from './passes.js';
+import { findSnapshot, listWrites, sqlWords, suppliesValue, type Write } from './writes.js';
+
+/** A result that the code relied on, and the change that made it stale. */
+export interface StaleRead {
+  readonly read: ExecutedLine;
+  readonly change: Write;
+}
+
+/** Finds the latest stale result among those that the pass tested or used, up to and including `line`. */
+export function findStaleRead(narrator: Narrator, pass: Pass, line: ExecutedLine): StaleRead | undefined {
+  const earlierLines = pass.lines.filter(({ sentAt }) => sentAt < line.sentAt);
+  const isUsed = (read: ExecutedLine) =>
+    pass.decisions.some(({ tested }) => tested === read) ||
+    [...earlierLines, line].some((later) => later.sentAt > read.sentAt && suppliesValue(read, later.instruction));
+  for (const read of earlierLines.filter(isUsed).reverse()) {
+    const readAt = (findSnapshot(pass, read) ?? read).endedAt;
+    const changes = listRelatedWrites(narrator, pass, read, (at) => at > readAt && at < line.endedAt);
+    const change = changes.find((write) => write.pass.actor !== pass.actor);
+    if (change) return { read, change };
+  }
+  return undefined;
+}
+
+/** Lists the changes of other passes to the statement's row, in commit order. `isInPeriod` gets a commit's position. */
+export function listRelatedWrites(
+  narrator: Narrator,
+  pass: Pass,
+  line: ExecutedLine,
+  isInPeriod: (position: number) => boolean,
+): Write[] {
+  const words = sqlWords(line.instruction);
+  const otherPasses = narrator.allPasses.filter(
+    (other) => other !== pass && other.process.database === pass.process.database,
+  );
+  const rated = listWrites(otherPasses)
+    .filter(({ change, commit }) => words.includes(change.table) && isInPeriod(commit.endedAt))
+    .map((write) => {
+      const { before, after } = write.change;
+      const columns = narrator.columnsOf(write);
+      return { write, rating: Math.max(rateRow(line, columns, before), rateRow(line, columns, after)) };
+    });
+  const bestRating = rated.reduce((best, { rating }) => Math.max(best, rating), 1);
+  return rated.filter(({ rating }) => rating === bestRating).map(({ write }) => write);
+}
+
+/**
+ * A trace does not say which rows a statement examined, so this goes by the first value that identifies one: a
+ * `column = :name` condition, a returned column, or a parameter. Returns 0 for any other row, and otherwise the number
+ * of values that the row shares with the statement.
+ */
+function rateRow(line: ExecutedLine, columns: readonly string[], row: Row | null): number {
+  if (!row) return 0;
+  const { sql, result } = line.operation;
+  const parameters = sql?.values ?? [];
+  const condition = listConditions(line).find(({ column }) => columns.includes(column));
+  if (condition) return Number(row[columns.indexOf(condition.column)] === condition.value);
+  if (result?.kind === 'sql' && result.rows.length > 0) {
+    const index = result.columns.findIndex((column) => columns.includes(column));
+    const value = row[columns.indexOf(result.columns[index] ?? '')];
+    if (index >= 0) return Number(result.rows.some((returned) => returned[index] === value));
+  }
+  const [firstParameter] = parameters;
+  return firstParameter && row.includes(firstParameter) ? parameters.filter((value) => row.includes(value)).length : 0;
+}
+
+function listConditions({ operation: { sql } }: ExecutedLine): { column: string; value: SqlValue | undefined }[] {
+  const conditions = sql?.text.matchAll(/\b(?:where|and)[\s(]+(?:\w+\.)?(\w+)\s*=\s*\$(\d+)/gi) ?? [];
+  return [...conditions].map(([, column = '', number]) => ({
+    column: column.toLowerCase(),
+    value: sql?.values[Number(number) - 1],
+  }));
+}

@@ -1,0 +1,126 @@
+// Explains a result by the history of its row: which read became stale, who changed the row, and in which order.
+
+import type { Row } from '../../../common/model/sql.js';
+import type { Narrator } from './narrator.js';
+import { type ExecutedLine, type Pass, rowCount } from './passes.js';
+import { findStaleRead, listRelatedWrites, type StaleRead } from './related-writes.js';
+import { findCheck, ignoresTables, isQuery, listWrites, sqlWords, type Write, writesTo } from './writes.js';
+
+/** Returns a clause that says whether a statement found or changed a row. */
+export function describeResult(narrator: Narrator, line: ExecutedLine): string {
+  const words = sqlWords(line.instruction);
+  const isInsert = words[0] === 'insert' && !words.includes('update');
+  const writeKind = isInsert ? 'insert' : 'change';
+  const results = narrator.texts.result[isQuery(line) ? 'query' : writeKind];
+  const lineNumber = narrator.mention(line);
+  return rowCount(line) ? results.some(lineNumber) : results.none(lineNumber);
+}
+
+const formatRow = (row: Row | null) => (row ?? []).map((value) => value ?? 'NULL').join(', ');
+
+const formatCells = (columns: readonly string[], row: Row, isShown = (_index: number) => true) =>
+  columns.flatMap((column, index) => (isShown(index) ? `${column}=${row[index] ?? 'NULL'}` : [])).join(', ');
+
+export const changesValues = ({ change: { before, after } }: Write) => formatRow(before) !== formatRow(after);
+
+/** Returns a clause with the values that a write stored, replaced or deleted. */
+export function describeWrite(narrator: Narrator, write: Write): string {
+  const { change } = narrator.texts;
+  const { table, before, after } = write.change;
+  const { process } = write.pass;
+  const author = process === narrator.process ? narrator.mention(write.line) : process.name;
+  if (!after) return change.deleted(author, formatRow(before), table);
+  if (!before) return change.wrote(author, formatRow(after), table);
+  if (!changesValues(write)) return change.kept(author, formatRow(after), table);
+  const formatChanged = (row: Row) =>
+    formatCells(narrator.columnsOf(write), row, (index) => before[index] !== after[index]);
+  return change.replaced(author, formatChanged(before), formatChanged(after), table);
+}
+
+/** Like `describeWrite`, but it also names the event, if the pass had one. */
+export function describeEventWrite(narrator: Narrator, write: Write): string {
+  const event = write.pass.record?.event;
+  const clause = describeWrite(narrator, write);
+  return event ? narrator.texts.forEvent(event, clause) : clause;
+}
+
+/** Tells what the pass read, and who changed it before the pass reached `line`. */
+export function describeStaleRead(narrator: Narrator, pass: Pass, { read, change }: StaleRead): string[] {
+  const { stale } = narrator.texts;
+  const { result } = read.operation;
+  const [row] = result?.kind === 'sql' && !result.columns.includes('?column?') ? result.rows : [];
+  const outcome =
+    row && result?.kind === 'sql' && result.rows.length === 1
+      ? stale.returned(narrator.mention(read), formatCells(result.columns, row))
+      : describeResult(narrator, read);
+  return [stale.read(pass.actor, outcome), describeInterference(narrator, { read, change })];
+}
+
+function describeInterference(narrator: Narrator, { read, change }: StaleRead): string {
+  const otherInstance = change.pass.process === narrator.process ? change.pass.actor : null;
+  return narrator.texts.stale.changed(otherInstance, change.line.clock - read.clock, describeWrite(narrator, change));
+}
+
+/** Returns null unless the write relied on a result that had become stale. */
+export function explainStaleWrite(narrator: Narrator, write: Write): string[] | null {
+  const staleRead = findStaleRead(narrator, write.pass, write.line);
+  if (!staleRead) return null;
+  const check = findCheck(write.pass, write.line.instruction);
+  const isLaterCheck = check && !ignoresTables(check) && check.sentAt > staleRead.read.sentAt;
+  return [
+    ...describeStaleRead(narrator, write.pass, staleRead),
+    ...(isLaterCheck ? [narrator.texts.stale.unnoticed(describeResult(narrator, check))] : []),
+    narrator.texts.stale.usedAnyway(write.pass.actor, describeWrite(narrator, write)),
+  ];
+}
+
+/** Finds the change for another event that left the statement's row as it was, or else the one that created it too late. */
+export function findOrigin(narrator: Narrator, pass: Pass, line: ExecutedLine): Write | undefined {
+  const isForOtherEvent = (write?: Write) => write?.pass.record?.event !== pass.record?.event;
+  const earlierWrite = listRelatedWrites(narrator, pass, line, (at) => at < line.endedAt).at(-1);
+  if (earlierWrite) return isForOtherEvent(earlierWrite) ? earlierWrite : undefined;
+  const [laterWrite] = rowCount(line) === 0 ? listRelatedWrites(narrator, pass, line, (at) => at > line.endedAt) : [];
+  return laterWrite?.change.kind === 'insert' && isForOtherEvent(laterWrite) ? laterWrite : undefined;
+}
+
+/** Explains why a statement had its result. `tables` are those whose rows are wrong. */
+export function explainOrigin(narrator: Narrator, pass: Pass, line: ExecutedLine, tables: readonly string[]): string[] {
+  const { origin: texts } = narrator.texts;
+  const origin = findOrigin(narrator, pass, line);
+  if (!origin) return [];
+  if (origin.commit.endedAt < line.endedAt) return [texts.earlier(describeEventWrite(narrator, origin))];
+  const nextWrite = pass.lines.find(
+    ({ endedAt, instruction }) => endedAt > origin.commit.endedAt && writesTo(instruction, origin.change.table),
+  );
+  if (nextWrite)
+    return [
+      describeInterference(narrator, { read: line, change: origin }),
+      narrator.texts.stale.next(pass.actor, describeResult(narrator, nextWrite)),
+    ];
+  const clause = describeEventWrite(narrator, origin);
+  const harmfulWrite = tables.includes(origin.change.table)
+    ? undefined
+    : listWrites([origin.pass]).find(({ change }) => tables.includes(change.table));
+  return [
+    origin.line.sentAt < line.sentAt ? texts.uncommitted(clause) : texts.later(clause),
+    ...(harmfulWrite ? [describeEventWrite(narrator, harmfulWrite)] : []),
+  ];
+}
+
+/** Tells what another instance got from the statement with which a poller had claimed a row that it was still working on. */
+export function explainContention(narrator: Narrator, claim: Write): string[] {
+  const { stale } = narrator.texts;
+  const { pass, line, commit } = claim;
+  const endedAt = pass.lines.at(-1)?.endedAt ?? 0;
+  const isRival = (other: ExecutedLine) =>
+    other.instruction === line.instruction && other.sentAt > commit.endedAt && other.sentAt < endedAt;
+  const otherPasses = narrator.passes.filter(({ actor }) => actor !== pass.actor);
+  const takeover = listWrites(otherPasses).find((write) => isRival(write.line) && narrator.isAffected(write));
+  const rival = takeover?.line ?? otherPasses.flatMap(({ lines }) => lines).findLast(isRival);
+  if (!rival) return [];
+  const result = takeover ? describeWrite(narrator, takeover) : describeResult(narrator, rival);
+  return [
+    stale.read(pass.actor, describeWrite(narrator, claim)),
+    stale.next(rival.operation.actor, result, rival.clock - line.clock),
+  ];
+}
