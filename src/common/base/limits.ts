@@ -115,6 +115,8 @@ export const limits = {
     reconnectMilliseconds: 1000,
     /** Real time that the handler waits for a background transaction to end. */
     otherTransactionMilliseconds: 300,
+    /** Schedules per search when `check` grades a fix challenge. Each starts the handler anew. */
+    searchSchedules: { race: 1000, faults: 250 },
   },
   modules: {
     /** Operations or callbacks in a row, without a wait for a timer or for work. */

@@ -13,6 +13,8 @@ export const externalHandlerVariantName = 'own-program';
 export interface ExternalHandler {
   /** The command as the user typed it. */
   readonly command: string;
+  /** Treats every statement that it sends during a record as part of that record, and none as background work. */
+  readonly tracesAllSql?: boolean;
   /** The language of the hints in the simulator's SQL errors. The default is English. */
   readonly language?: Language;
   /**

@@ -14,7 +14,8 @@ const version = '1';
 /** The keys are stored in tokens. `asWritten` marks a schedule from a manual run or from `check`, not from a search. */
 interface TokenPayload
   extends Schedule,
-    Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'asWritten' | 'recovery'> {
+    Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'partitions' | 'asWritten' | 'recovery'> {
+  readonly instances?: readonly (readonly [process: string, count: number])[];
   readonly violates: readonly string[];
   /** Set if the schedule was found with an external handler. The token never contains the handler's command. */
   readonly needsProgram?: true;
@@ -26,7 +27,7 @@ interface TokenPayload
 
 /** Encodes a schedule for `run --replay`. The token is valid only while the scenario's setup and steps are unchanged. */
 export function encodeReplayToken(
-  { source, scenario, branch, variant, processes, asWritten, recovery }: BaseScenario,
+  { source, scenario, branch, variant, processes, instances, partitions, asWritten, recovery }: BaseScenario,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
   needsProgram = false,
 ): string {
@@ -36,11 +37,13 @@ export function encodeReplayToken(
     branch,
     variant,
     processes,
+    ...(instances && { instances: [...instances] }),
+    ...(partitions && { partitions }),
     ...(needsProgram ? { violates: [], needsProgram } : { violates: violated }),
     ...(asWritten && { asWritten }),
     ...(recovery && { recovery }),
     ...(hasModule(scenario) && { needsModule: true }),
-    ...((hasInlineCode || hasModule(scenario)) && processes > 1 && { byCode: true }),
+    ...((hasInlineCode || hasModule(scenario)) && (processes > 1 || instances) && { byCode: true }),
   };
   const packed = platform.deflate(JSON.stringify(payload));
   return [version, computeReplayHash(source, scenario), packed].join('.');
@@ -75,7 +78,7 @@ export function applyReplayToken(
   if (!payload || !scenario.branches.some(({ name }) => name === branch)) return { problem: 'no-token' };
   if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
   if (payload.needsModule && !hasModule(scenario)) return { problem: 'needs-module' };
-  const { variant, processes, violates, recovery } = payload;
+  const { variant, processes, instances, partitions, violates, recovery } = payload;
   try {
     const base = {
       source,
@@ -83,6 +86,8 @@ export function applyReplayToken(
       branch,
       variant,
       processes,
+      instances: instances && new Map(instances),
+      partitions,
       recovery,
       ignoresCode: !payload.byCode,
       asWritten: payload.asWritten === true,

@@ -8,6 +8,7 @@ import { StepRefused } from '../engine/step-runner.js';
 import type { World } from '../engine/world/world.js';
 import { withBuiltInHandlers, withExternalHandlers } from '../scenario/external-handlers.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
+import { isSolvedByHandler } from '../scenario/handler-challenge.js';
 import type { Scenario, Step } from '../scenario/scenario.js';
 import { type Counterexample, toScenario } from './counterexample/counterexample.js';
 import { KafkaLosses } from './free-run/kafka-losses.js';
@@ -66,7 +67,8 @@ export async function checkWrittenSteps(
   const hasChosen = Object.values(chosen).some((limit) => limit !== undefined);
   const withinBound =
     hasViolations && hasChosen ? await runSteps(scenario, (world) => withoutExcludedFaults(world, chosen)) : null;
-  const builtIn = hasViolations && programs.size > 0 ? await runSteps(withBuiltInHandlers(scenario)) : null;
+  const hasReference = programs.size > 0 && !isSolvedByHandler(scenario);
+  const builtIn = hasViolations && hasReference ? await runSteps(withBuiltInHandlers(scenario)) : null;
   const findExcuse = (invariant: string) => {
     if (withinBound && !withinBound.violated.includes(invariant)) return 'excluded-fault';
     return unavoidable.includes(invariant) || builtIn?.violated.includes(invariant) ? 'unavoidable' : null;

@@ -8,11 +8,13 @@ import { type CheckedInvariant, type Run, runBranch } from '../engine/run.js';
 import { StepRefused } from '../engine/step-runner.js';
 import { matchesBuiltIn } from '../invariants/matches-built-in.js';
 import { replacedProgram, withBuiltInHandlers, withExternalHandlers } from '../scenario/external-handlers.js';
+import { isSolvedByHandler, type Unsolvable } from '../scenario/handler-challenge.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { eventsOf } from '../trace/steps.js';
 import { autocommitVariations } from './autocommit-variations.js';
 import { type BugPatternKind, findBugPatterns } from './bug-patterns.js';
 import { findRunDivergence, type RunDivergence } from './run-divergence.js';
+import type { SearchResult } from './search-result.js';
 import {
   applyVariation,
   extraVariations,
@@ -34,6 +36,17 @@ export interface LessonGrade {
   readonly schedules: number;
   /** Why some rows were not compared with those of the built-in variant. */
   readonly notCompared?: CheckedInvariant;
+  readonly challenge?: ChallengeSearches;
+}
+
+export interface ChallengeSearches {
+  readonly searches: readonly SearchResult[];
+  /** Set if no search ran for this reason. */
+  readonly unsolvable: Unsolvable | null;
+  /** The databases whose schema the reference solution changes. The handler gets the starter schema. */
+  readonly fixedSchemas: readonly string[];
+  /** Whether a search left out races that happen inside a single statement. */
+  readonly skipsInnerRaces: boolean;
 }
 
 export interface Failure {
@@ -51,6 +64,8 @@ export interface Failure {
   readonly violated: readonly CheckedInvariant[];
   /** Set if a second run did not fail in the same way. */
   readonly divergence?: RunDivergence | null;
+  /** The replay token of a schedule that a search found. `variation` is then only its branch. */
+  readonly token?: string;
 }
 
 export interface GradeOptions {
@@ -64,6 +79,8 @@ export interface GradeOptions {
   readonly hasStarted?: boolean;
   /** Called before each schedule. `plannedCount` grows as the runs reveal which statements the program sends. */
   readonly onSchedule?: (finishedCount: number, plannedCount: number) => void;
+  /** Called with the run of each branch as written. */
+  readonly onBranch?: (run: Run) => void;
 }
 
 /** Runs a lesson with `program` as its consumers, and stops at the first failure. Errors from `runBranch` propagate. */
@@ -94,7 +111,10 @@ export async function gradeLesson(
     const bugs = findBugPatterns({ trace: run.trace, invariants: failure?.violated ?? [] }).map(
       (pattern) => pattern.kind,
     );
-    if (isUnchanged(variation)) unchangedRuns.push({ variation, run });
+    if (isUnchanged(variation)) {
+      unchangedRuns.push({ variation, run });
+      options.onBranch?.(run);
+    }
     if (failure?.kind === 'stopped') return { failure, bugs, ...summary() };
     const isFirstRun = !hasStarted && schedules === 1;
     if (failure?.kind === 'program' && isFirstRun && failsAtOnce(run))
@@ -153,7 +173,8 @@ async function findFailure(
   const [stop] = eventsOf(run.trace, 'run-stopped');
   if (stop) return { kind: stop.why === 'program' ? 'program' : 'stopped', variation, run, violated: [] };
   if (violatedInvariants(run).length === 0) return null;
-  const reference = canBuiltInRun(run.invariants) ? await runReference(withHandler, variation, server) : null;
+  const hasReference = canBuiltInRun(run.invariants) && !isSolvedByHandler(withHandler);
+  const reference = hasReference ? await runReference(withHandler, variation, server) : null;
   if (reference?.trace.some(({ kind }) => kind === 'run-stopped'))
     return { kind: 'stopped', variation, run: reference, violated: [] };
   const violatedByBuiltIn = reference ? violatedInvariants(reference).map(({ name }) => name) : [];

@@ -21,12 +21,22 @@ export function withExternalHandlers(scenario: Scenario, handlers: ExternalHandl
     const why = whyNotReplaceable(scenario, name);
     if (why) throw new Bug(why.en);
   }
+  const adaptedHandlers = adaptHandlers(scenario, handlers);
   return {
     ...scenario,
     teaches: null,
-    processes: scenario.processes.map((spec) => replaceHandler(spec, handlers.get(spec.name))),
+    processes: scenario.processes.map((spec) => replaceHandler(spec, adaptedHandlers.get(spec.name))),
     branches: scenario.branches.map((branch) => adaptBranch(branch, handlers)),
   };
+}
+
+/**
+ * A fix challenge has its own tables, so a racing statement may contain no value of the record: `UPDATE totals SET
+ * amount = 30`. As background work, it could not be paused, and a search would miss the race.
+ */
+export function adaptHandlers({ challenge }: Scenario, handlers: ExternalHandlers): ExternalHandlers {
+  if (challenge?.kind !== 'mend') return handlers;
+  return new Map([...handlers].map(([name, handler]) => [name, { ...handler, tracesAllSql: true }]));
 }
 
 /** Replaces each external handler with the default variant of the built-in program, such as `inbox`. */

@@ -3,6 +3,7 @@ import { canBuiltInRun } from '../engine/external-handler/built-in-reference.js'
 import { type Run, type RunOptions, runBranch, runVerdict } from '../engine/run.js';
 import { StepRefused } from '../engine/step-runner.js';
 import { listExternalHandlers, withBuiltInHandlers } from '../scenario/external-handlers.js';
+import { isSolvedByHandler } from '../scenario/handler-challenge.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 
 /**
@@ -18,7 +19,7 @@ export async function runBranchWithReference(
   const run = await runBranch(scenario, branch, server, options);
   const isAsExpected = run.verdict === 'as-announced';
   if (isAsExpected || listExternalHandlers(scenario).size === 0 || isStopped(run)) return run;
-  if (!canBuiltInRun(run.invariants)) return run;
+  if (!canBuiltInRun(run.invariants) || isSolvedByHandler(scenario)) return run;
   const reference = await runBuiltIn(scenario, branch, server, options.variant);
   if (!reference || isStopped(reference)) return run;
   const invariants = run.invariants.map((invariant) => {

@@ -2,8 +2,10 @@ import type { Command } from 'commander';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import type { LimitOptions } from '../../../app/limits.js';
+import { limits } from '../../../common/base/limits.js';
 import { SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
 import { programTimeoutOption } from '../../external-handler/program-options.js';
+import { parseInteger } from '../../flag-parsers.js';
 import { exitCodesHelp } from '../../help.js';
 import { addEngineOptions, forceOption, languageOption } from '../../shared-options.js';
 import { parseReporter, parseWorkers, type TestFlags } from '../test/test-flags.js';
@@ -12,6 +14,7 @@ export interface CheckFlags
   extends LimitOptions,
     Pick<TestFlags, 'bail' | 'workers' | 'reporter' | 'force' | 'lang' | 'postgres' | 'programTimeout'> {
   readonly everyFault?: boolean;
+  readonly budget?: number;
   readonly course?: string;
   /** False with `--no-progress`. */
   readonly progress: boolean;
@@ -20,6 +23,7 @@ export interface CheckFlags
 /** Defines the `check` command. The caller attaches its action. */
 export function defineCheck(program: Command): Command {
   const { help, grade } = cliMessages();
+  const { race, faults } = limits.externalHandler.searchSchedules;
   return addEngineOptions(
     program
       .command('check')
@@ -28,6 +32,9 @@ export function defineCheck(program: Command): Command {
       .argument('<command>', grade.help.command)
       .argument('[lessons...]', grade.help.lessons)
       .option('--every-fault', grade.help.everyFault)
+      .option('--budget <n>', grade.help.budget(race, faults), (text) =>
+        parseInteger(text, [1, limits.grading.schedules]),
+      )
       .option('--bail', grade.help.bail)
       .option('--workers <n>', help.test.workers, parseWorkers, 1)
       .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)

@@ -1,3 +1,4 @@
+import { checkHandler, type HandlerCheckOptions } from '../../../app/challenge/check-handler.js';
 import { cliMessages } from '../../../app/cli-messages.js';
 import type { PostgresEngine } from '../../../app/engine.js';
 import { UsageError } from '../../../app/errors.js';
@@ -7,18 +8,20 @@ import { present } from '../../../common/base/assert.js';
 import { FAULT_KINDS, type Fault } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import type { Language } from '../../../common/model/text.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { unlessAborted } from '../../../library/abort.js';
 import { flagArguments, pathArgument, suggestCommand } from '../../../library/suggest-command.js';
 import { gradeReporter } from '../../../output/report/grade/grade-reporter.js';
 import { type LessonResult, toLessonResult } from '../../../output/report/grade/lesson-result.js';
+import { nameSearch } from '../../../output/report/grade/search-lines.js';
 import { worstStatus } from '../../../output/report/reporters/reporter.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { StartupRefusal } from '../../../simulator/engine/external-handler/driver-sessions.js';
 import { StepRefused } from '../../../simulator/engine/step-runner.js';
 import { createFault } from '../../../simulator/explore/free-run/move.js';
 import { encodeReplayToken } from '../../../simulator/explore/replay.js';
-import { type GradeOptions, gradeLesson } from '../../../simulator/grade/grade.js';
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
+import type { SearchResult } from '../../../simulator/grade/search-result.js';
 import { isUnchanged, type Variation, variationToSchedule } from '../../../simulator/grade/variations.js';
 import { replacedProgram } from '../../../simulator/scenario/external-handlers.js';
 import { whyImpossible } from '../../../simulator/scenario/grammar/fault.js';
@@ -68,6 +71,11 @@ export async function checkLessons(
   const results: LessonResult[] = [];
   const setupError = () => findSetupError(results[0]);
   const reportEnded = new AbortController();
+  const showProgress = (text: string) => {
+    // Once the report has ended, a lesson in progress must start no further process.
+    reportEnded.signal.throwIfAborted();
+    status.update(() => text);
+  };
   try {
     const startedEngines = (await unlessAborted(Promise.all(engines), signal)) ?? [];
     const isServerShared = flags.postgres !== undefined && startedEngines.length > 1;
@@ -80,10 +88,11 @@ export async function checkLessons(
       async (lesson, { server }) => {
         if (needsExclusiveServer(lesson)) await endAllSessions(startedEngines.map((engine) => engine.server));
         const start = performance.now();
-        const result = await checkLesson(request, lesson, server, (executed, planned) => {
-          // Once the report has ended, a lesson in progress must start no further process.
-          reportEnded.signal.throwIfAborted();
-          status.update(() => cliMessages().grade.progress(lesson.scenario.id, executed + 1, planned));
+        const { id } = lesson.scenario;
+        const result = await checkLesson(request, lesson, server, {
+          signal: reportEnded.signal,
+          onSchedule: (executed, planned) => showProgress(cliMessages().grade.progress(id, executed + 1, planned)),
+          onSearch: (search, budget) => showProgress(`${id}: ${describeProgress(search, budget, lang)}`),
         });
         return { ...result, durationMs: Math.round(performance.now() - start) };
       },
@@ -114,6 +123,12 @@ export async function checkLessons(
   }
 }
 
+function describeProgress(search: SearchResult, budget: number, lang: Language): string {
+  const { shortening, progress } = cliMessages().grade.searches;
+  if (search.status === 'failed') return shortening;
+  return progress(escapeControlChars(nameSearch(search, lang)), Math.min(search.schedules + 1, budget), budget);
+}
+
 /** Detects a failure in the first lesson that would repeat in every other lesson. */
 function findSetupError(firstResult: LessonResult | undefined): 'no-start' | 'not-written' | null {
   if (firstResult?.cannotStart) return 'no-start';
@@ -130,20 +145,22 @@ async function checkLesson(
   request: CheckRequest,
   loaded: LoadedScenario,
   server: DatabaseServer,
-  onSchedule: NonNullable<GradeOptions['onSchedule']>,
+  progress: Pick<HandlerCheckOptions, 'signal' | 'onSchedule' | 'onSearch'>,
 ): Promise<LessonResult> {
   const { command, lessons, flags, lang } = request;
   const { scenario, file } = loaded;
   const lesson = { name: scenario.id, file: file.name, title: scenario.title[lang] };
   try {
-    const grade = await gradeLesson(scenario, childProgram(command, flags), server, {
+    const grade = await checkHandler(loaded, childProgram(command, flags), server, {
       kind: targetKind(file.target),
       everyFault: flags.everyFault,
       faultsOf: applicableFaults,
       hasStarted: file.target !== lessons[0],
-      onSchedule,
+      budget: flags.budget,
+      ...progress,
     });
-    const result = toLessonResult(lesson, grade, (variation) => commandToShow(request, loaded, variation), lang);
+    const commandFor = (variation: Variation, token?: string) => commandToShow(request, loaded, variation, token);
+    const result = toLessonResult(lesson, grade, commandFor, lang);
     return { ...result, ...detectStubHandler(grade) };
   } catch (error) {
     const { status, code, text } = classifyError(error, file.name, lang, undefined);
@@ -167,6 +184,7 @@ function commandToShow(
   { command, flags }: CheckRequest,
   { scenario, file }: LoadedScenario,
   variation: Variation,
+  token: string | undefined,
 ): string {
   const branch = present(scenario.branches[variation.branch], 'branch');
   const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1, asWritten: true };
@@ -174,9 +192,10 @@ function commandToShow(
     schedule: variationToSchedule(branch, variation),
     violated: variation.withDrain ? ['drained'] : [],
   };
-  const selectionFlags = isUnchanged(variation)
-    ? { branch: branch.name ?? undefined }
-    : { replay: encodeReplayToken(base, replayed) };
+  const selectionFlags =
+    isUnchanged(variation) && token === undefined
+      ? { branch: branch.name ?? undefined }
+      : { replay: token ?? encodeReplayToken(base, replayed) };
   // `--program` would read `debug=1 ./history` as the command of a process named debug.
   const startsWithAssignment = /^[a-z]\w*=/.test(command);
   const program = startsWithAssignment ? `env ${command}` : command;

@@ -148,7 +148,11 @@ async function loadReplay(original: LoadedScenario, token: string, flags: RunFla
   const applied = applyReplayToken(file.text, scenario, token, flags.program !== undefined);
   if ('problem' in applied) throw new UsageError(cliMessages().replay[applied.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
-  return { ...(await loadAndWarn(replay, lang, flags)), file };
+  const loaded = await loadAndWarn(replay, lang, flags);
+  // Without the challenge, the starter code would excuse the violations of an external handler.
+  const { challenge } = scenario;
+  const keepsChallenge = flags.program !== undefined && challenge?.kind === 'mend';
+  return { ...loaded, file, ...(keepsChallenge && { scenario: { ...loaded.scenario, challenge } }) };
 }
 
 /** Runs `--step`. The exit code reflects the run's verdict only if the user reaches the end without changes. */

@@ -9,6 +9,7 @@ import { signs, statusColor } from '../reporters/default.js';
 import { type SuiteReporter, type SuiteSummary, worstStatus } from '../reporters/reporter.js';
 import { gradeMessages } from './grade-messages.js';
 import type { LessonResult } from './lesson-result.js';
+import { describeSearch } from './search-lines.js';
 
 interface Layout {
   readonly lang: Language;
@@ -36,7 +37,7 @@ export function gradeReporter(
   };
 }
 
-function lessonLines({ name, title, status, findings }: LessonResult, layout: Layout): string[] {
+function lessonLines({ name, title, status, findings, searches = [] }: LessonResult, layout: Layout): string[] {
   const { lang, paint, columns } = layout;
   const statusLabel = status === 'invalid' ? gradeMessages[lang].notRun : wordings[lang].suite.status[status];
   const note = status === 'passed' || status === 'failed' ? title : statusLabel;
@@ -45,6 +46,9 @@ function lessonLines({ name, title, status, findings }: LessonResult, layout: La
   const line = `${sign} ${escapeControlChars(label)}`;
   return [
     ...wrapHanging(line, 0, columns).map(statusColor(status, paint)),
+    ...searches.flatMap((search) =>
+      wrapHanging(escapeControlChars(describeSearch(search, lang)), 4, columns).map(paint.quiet),
+    ),
     ...findings.flatMap(({ code, text }) => (code === 'note' ? textLines(text, 4, layout).map(paint.warning) : [])),
   ];
 }

@@ -8,6 +8,7 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CheckedInvariant } from '../../../simulator/engine/run.js';
 import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import type { Failure, LessonGrade } from '../../../simulator/grade/grade.js';
+import { listUndecided } from '../../../simulator/grade/search-result.js';
 import type { Variation } from '../../../simulator/grade/variations.js';
 import { matchesBuiltIn, rowDifference } from '../../../simulator/invariants/matches-built-in.js';
 import { invariantTexts } from '../../../simulator/invariants/registry.js';
@@ -19,6 +20,7 @@ import { comparisonNotes, renderList } from '../findings/external-handler.js';
 import type { CaseResult, Finding } from '../reporters/result.js';
 import { bugPatternText } from './bug-pattern-text.js';
 import { gradeMessages } from './grade-messages.js';
+import { describeSearch, scheduleLines, searchNotes } from './search-lines.js';
 
 /** A graded lesson, in the form that the `test` reporters accept. */
 export interface LessonResult extends CaseResult {
@@ -42,13 +44,14 @@ const findingCodeByFailure = {
 /** Converts a grade to a test case result. `commandFor` returns the shell command that shows a schedule. */
 export function toLessonResult(
   lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
-  { failure, bugs: bugKinds, seenIn, schedules, notCompared }: LessonGrade,
-  commandFor: (variation: Variation) => string,
+  { failure, bugs: bugKinds, seenIn, schedules, notCompared, challenge }: LessonGrade,
+  commandFor: (variation: Variation, token?: string) => string,
   lang: Language,
 ): LessonResult {
-  const baseResult = { ...lesson, schedules, snapshot: null };
+  const baseResult = { ...lesson, schedules, snapshot: null, ...(challenge && { searches: challenge.searches }) };
   const finding = (code: Finding['code'], text: string): Finding => ({ code, line: null, frame: [], text });
   const notes = comparisonNotes(notCompared ? [notCompared] : [], wordings[lang]);
+  if (challenge) notes.push(...searchNotes(challenge, failure, lang));
   const adviceAndNotes = [
     ...buildAdvice(bugKinds, failure, lang).map((text, index) => {
       const variation = seenIn?.[index];
@@ -59,13 +62,19 @@ export function toLessonResult(
     }),
     ...notes.map((text) => finding('note', escapeControlChars(text))),
   ];
-  if (!failure) return { ...baseResult, status: 'passed', findings: adviceAndNotes };
+  if (!failure) {
+    const undecided = listUndecided(challenge?.searches ?? []).map((search) => describeSearch(search, lang));
+    if (undecided.length === 0) return { ...baseResult, status: 'passed', findings: adviceAndNotes };
+    const text = renderList(gradeMessages[lang].searches.undecided, undecided.map(escapeControlChars)).join('\n');
+    return { ...baseResult, status: 'inconclusive', findings: [finding('challenge', text), ...adviceAndNotes] };
+  }
   const brief = [
     ...reasonLines(failure, lang),
     ...addedFaultLines(failure, lang),
+    ...scheduleLines(failure, lang),
     ...outputLines(failure, lang),
     ...divergenceLines(failure, lang),
-    `$ ${commandFor(failure.variation)}`,
+    `$ ${commandFor(failure.variation, failure.token)}`,
   ]
     .map(escapeControlChars)
     .join('\n');

@@ -17,13 +17,14 @@ function suiteDocument({ results, notRun, endedBy, obsolete, pruned, skipped, in
     totals: { ...statusCounts(results), notRun: notRun.length, ...(skipped && { skipped: skipped.length }) },
     endedBy,
     durationMs: totalDurationMs(results),
-    cases: results.map(({ name, file, status, snapshot, durationMs = 0, findings }) => ({
+    cases: results.map(({ name, file, status, snapshot, durationMs = 0, findings, searches }) => ({
       name,
       file,
       status,
       snapshot,
       durationMs,
       findings: findings.map(({ code, line, text, included }) => ({ code, line, text, ...(included && { included }) })),
+      ...(searches && { searches }),
     })),
     notRun: notRun.map(({ name, file }) => ({ name, file })),
     ...(skipped && { skipped }),

@@ -1,6 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { overallVerdict } from '../../../simulator/engine/run.js';
+import type { SearchResult } from '../../../simulator/grade/search-result.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { CaseStatus } from '../../../simulator/suite/case-status.js';
 import type { SuiteCase } from '../../../simulator/suite/cases.js';
@@ -30,6 +31,8 @@ export interface CaseResult {
   readonly hint?: string;
   /** Wall-clock time; absent if nothing ran. */
   readonly durationMs?: number;
+  /** Present if `check` graded a fix challenge. */
+  readonly searches?: readonly SearchResult[];
 }
 
 export interface Finding extends LinkedFinding<FindingCode> {

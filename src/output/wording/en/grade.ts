@@ -16,6 +16,8 @@ export const grade = {
       'ids of lessons or trials, or your own scenario files and folders (default: all lessons about the history consumer, and all trials)',
     everyFault:
       'rerun each lesson with every fault at every operation, one at a time (slow: the whole course takes thousands of runs)',
+    budget: (race: number, faults: number) =>
+      `the maximum number of schedules in each search of a fix challenge (default: ${race} without faults, ${faults} with faults)`,
     bail: 'stop at the first lesson that does not pass',
   },
   noCommand:
@@ -44,6 +46,36 @@ export const grade = {
   diverged: (step: number) =>
     `A confirmation run had a different result. The runs diverged at step ${step} (- first, + second):`,
   nothing: '(no statement and no answer)',
+  searches: {
+    faults: (maxFaults: number) => (maxFaults === 0 ? 'no faults' : `up to ${pluralize(maxFaults, 'fault')}`),
+    status: {
+      passed: (count: number) => `passed (${pluralize(count, 'schedule')})`,
+      failed: () => 'failed',
+      'out-of-budget': (count: number) => `not finished after ${pluralize(count, 'schedule')}`,
+      diverged: () => 'not finished: the handler acted differently in two runs of one schedule',
+      refused: () => 'not finished: some schedules need a real server (--postgres)',
+      endless: () => 'not finished: some schedules did not end',
+      'not-run': () => 'not run',
+    },
+    progress: (search: string, number: number, budget: number) => `${search}: schedule ${number} of at most ${budget}`,
+    shortening: 'shortening the failing schedule',
+    undecided: 'No violation was found, but a pass needs these searches:',
+    raiseBudget: 'An unfinished search may have missed a bug. --budget allows more schedules.',
+    conditions: 'Outages, backlogs and replays run only with inline code.',
+    innerRaces: 'Races inside a single statement or function were not tested.',
+    unsolvable: {
+      'other-code': (processes: string) =>
+        `The searches cannot run: the challenge needs a fix in ${processes}, and your handler replaces only a consumer.`,
+      'several-consumers': (processes: string) =>
+        `The searches cannot run: one handler cannot replace different consumers (${processes}).`,
+      'not-only-sql': (processes: string) =>
+        `The searches cannot run: ${processes} must send a record or call a service, and the simulator sees only your handler's SQL.`,
+    },
+    starterSchema: (databases: string) =>
+      `This challenge also lets you change the schema of ${databases}. Your handler uses the schema in the file, so edit it in a copy of the file.`,
+    schedule: 'The failing schedule:',
+    waits: 'waits for a lock',
+  },
   suggestedFix: 'Suggested fix',
   noVerdict: 'Why there is no verdict',
   notRun: 'not run',

@@ -196,7 +196,7 @@ export const help = {
       0: 'your handler passed every lesson',
       1: 'your handler failed a lesson or did not start',
       2: 'usage error, or your handler needs --postgres',
-      3: 'a lesson could not run to completion',
+      3: 'a lesson or a search for races could not run to completion',
     },
     verify: {
       ...commonExitCodes,

@@ -64,6 +64,7 @@ export class StatementClassifier {
   #belongsToHandler(operation: SqlOperation, request: DriverRequest, driver: DriverConnection): boolean {
     if (driver.currentTransaction.belongsToHandler) return true;
     if (operation === 'begin') return this.#isHandlersBegin(request, driver);
+    if (this.program.tracesAllSql && !request.isBetweenRecords) return true;
     return relatesToRecord(operation, request, this.#values);
   }
 

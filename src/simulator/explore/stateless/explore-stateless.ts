@@ -4,6 +4,7 @@
 import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { adaptHandlers } from '../../scenario/external-handlers.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import { type Counterexample, toScenario } from '../counterexample/counterexample.js';
 import { findErrors } from '../counterexample/find-errors.js';
@@ -27,8 +28,9 @@ export async function exploreStateless(
   server: DatabaseServer,
   options: StatelessOptions,
 ): Promise<Exploration> {
-  const { bound, shouldStop, chooser, programs } = options;
-  const setup = { ...setupWithPrograms(await planRecovery(base, server), programs), tracksErrors: true };
+  const { bound, shouldStop, chooser, ignoresErrors } = options;
+  const programs = adaptHandlers(base.scenario, options.programs);
+  const setup = { ...setupWithPrograms(await planRecovery(base, server), programs), tracksErrors: !ignoresErrors };
   const search = new StatelessSearch(setup, server, options);
   const { tree, violations, divergences, refused, unavoidable } = search;
   // A program that cannot handle a record even without faults would fail in the same way in every schedule.

@@ -8,6 +8,7 @@ import type { Run } from '../../engine/run.js';
 import { StepRefused } from '../../engine/step-runner.js';
 import { listExternalHandlers, withBuiltInHandlers } from '../../scenario/external-handlers.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
+import { isSolvedByHandler } from '../../scenario/handler-challenge.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Counterexample, countFaults, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
@@ -43,6 +44,8 @@ export async function shorten(
 class Shortener {
   readonly #tried = new Set<string>();
   readonly #programs: ExternalHandlers;
+  /** Whether correct programs exist that can run a schedule for comparison. */
+  readonly #hasControlRun: boolean;
 
   constructor(
     readonly setup: RunSetup,
@@ -52,6 +55,7 @@ class Shortener {
     readonly signal: AbortSignal | undefined,
   ) {
     this.#programs = listExternalHandlers(setup.scenario);
+    this.#hasControlRun = this.#programs.size > 0 ? !isSolvedByHandler(setup.base.scenario) : runsBuggyVariant(setup);
   }
 
   get #steps(): readonly ScheduledStep[] {
@@ -100,8 +104,7 @@ class Shortener {
     if (!executed?.violated.includes(this.invariant) || !followsSchedule(executed.run)) return false;
     if (executed.unavoidable.includes(this.invariant) || hidesFault(executed.run, schedule)) return false;
     if (jumpsOverWork(this.best, executed)) return false;
-    const hasControlRun = this.#programs.size > 0 || runsBuggyVariant(this.setup);
-    if (!hasControlRun && omitsInput(this.setup, this.#steps, steps, executed.run)) return false;
+    if (!this.#hasControlRun && omitsInput(this.setup, this.#steps, steps, executed.run)) return false;
     if (this.#reasonOf(executed) !== this.#reasonOf(this.best)) return false;
     this.best = executed;
     return true;
@@ -120,11 +123,11 @@ class Shortener {
     const isScripted = (step: ScheduledStep) =>
       !isAdvance(setup, step) && !setup.scenario.processes.some(({ name }) => name === participantOf(step));
     const script = steps.filter(isScripted);
-    if (this.#programs.size === 0) {
+    if (this.#programs.size === 0 || !this.#hasControlRun) {
       const keepsDefinitions = without === this.best.schedule.without;
       const keepsScript = script.length === this.#steps.filter(isScripted).length;
       if (keepsDefinitions && keepsScript) return true;
-      if (!runsBuggyVariant(setup)) return false;
+      if (!this.#hasControlRun) return false;
     } else if ([...this.#programs.keys()].every((name) => without.processes?.includes(name))) return false;
     const controlViolations = await violatedByCorrectVariants(setup, { steps, without }, this.server);
     return controlViolations !== null && !controlViolations.includes(this.invariant);

@@ -4,6 +4,7 @@ import { canBuiltInRun, checkExternalHandlers } from '../../engine/external-hand
 import { ProgramStopped } from '../../engine/external-handler/program-stopped.js';
 import type { NamedVerdict } from '../../invariants/registry.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import { isSolvedByHandler } from '../../scenario/handler-challenge.js';
 import { topicsOf } from '../../trace/world-event.js';
 import { withFailedSchedule } from '../counterexample/failed-module.js';
 import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
@@ -152,7 +153,8 @@ export class StatelessSearch {
       ...evaluation.violated,
       ...comparisonVerdicts.flatMap(({ name, verdict }) => (verdict === 'violated' ? name : [])),
     ];
-    if (evaluation.violated.length === 0 || !canBuiltInRun(comparisonVerdicts)) return violated;
+    const hasReference = canBuiltInRun(comparisonVerdicts) && !isSolvedByHandler(setup.base.scenario);
+    if (evaluation.violated.length === 0 || !hasReference) return violated;
     const referenceViolations = await violatedByReference(setup, moves, this.#enabled, this.server);
     const violatedByBoth = violated.filter((name) => referenceViolations.includes(name));
     // Sampling can reach the same end twice.
