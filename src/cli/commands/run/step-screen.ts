@@ -114,7 +114,7 @@ export class StepScreen {
       // The text of a finished step already includes its operations.
       if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#format));
     }
-    this.#printNotes(unfiredFaults(trace.slice(this.#shownEvents, traceIndex)));
+    this.showNotes(unfiredFaults(trace.slice(this.#shownEvents, traceIndex)));
     this.#moveTo(run, traceIndex);
     // With `--tables all`, the text of a finished step includes the uncommitted rows.
     if (!isWithinStep && this.textOptions.tables === 'all') this.#shownUncommitted = this.#uncommitted;
@@ -180,7 +180,7 @@ export class StepScreen {
   showStep(manualRun: ManualRun, stepNumber: number): void {
     const { scenario, run } = manualRun;
     this.#write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, stepNumber));
-    this.#printNotes(stepNotes(manualRun, stepNumber, this.lang));
+    this.showNotes(stepNotes(manualRun, stepNumber, this.lang));
   }
 
   /** Prints the verdict once per run. The scenario's expectations apply only if the user changed nothing. */
@@ -199,7 +199,7 @@ export class StepScreen {
     return this.#report.format;
   }
 
-  #printNotes(notes: readonly string[]): void {
+  showNotes(notes: readonly string[]): void {
     for (const note of notes) this.#print(wrapParagraph(note, 3, this.columns).map(this.#format.paint.warning));
   }
 

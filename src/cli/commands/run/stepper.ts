@@ -3,15 +3,12 @@ import { explainStepFailure } from '../../../app/error-texts.js';
 import { assert, present } from '../../../common/base/assert.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { stepText } from '../../../output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { findPlace } from '../../../simulator/engine/listings/trace-code.js';
 import { createFault } from '../../../simulator/explore/free-run/move.js';
 import { selectedBranch } from '../../../simulator/explore/free-run/setup.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { Step } from '../../../simulator/scenario/scenario.js';
 import {
   guestStep,
   insertBefore,
@@ -24,6 +21,7 @@ import {
   withFault,
   withoutNarration,
 } from '../../../simulator/stepping/manual-run.js';
+import { isStepOfDeadParticipant, withRestart } from '../../../simulator/stepping/restart.js';
 import { findStops, type Stop } from '../../../simulator/stepping/stops.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
@@ -32,6 +30,7 @@ import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import type { Choice, Prompter } from '../../terminal/prompter.js';
 import { rowMenuLines } from '../../terminal/row-menu.js';
 import { armedFaults } from './step-notes.js';
+import { describeNext } from './step-prompt.js';
 import type { StepScreen } from './step-screen.js';
 
 /** An undo record for a change by the user. */
@@ -123,51 +122,50 @@ export class Stepper {
   }
 
   #promptText(stop: Stop | undefined): string {
-    if (!stop) return cliMessages().stepping.scenarioEnded;
+    const { scenarioEnded, isDown, nextStep, actions } = cliMessages().stepping;
+    if (!stop) return scenarioEnded;
+    const deadName = this.#findDeadParticipant(stop);
+    if (deadName !== null) return `${isDown(deadName)} ${nextStep(actions.restart(deadName))}`;
     const step = present(this.manualRun.run.branch.steps[stop.step], 'step');
-    return [this.#nextLine(stop, step), ...armedFaults(step, stop).map(escapeControlChars)].join('\n  ');
-  }
-
-  #nextLine(stop: Stop, step: Step): string {
-    const texts = cliMessages().stepping;
-    if (stop.sentOperations.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
-    const { events } = this.manualRun.scenario;
-    this.screen.showQuestion(step);
-    const listedStep = this.#describeListedStep(stop);
-    const text =
-      step.action === 'say' ? texts.authorComment : escapeControlChars(stepText({ ...step, faults: [] }, events));
-    const prompt = listedStep ? texts.next(stop.actor, listedStep) : texts.nextStep(text);
+    if (stop.sentOperations.length === 0) this.screen.showQuestion(step);
+    const next = describeNext(this.manualRun, stop, step, !this.screen.hasPanel);
     // Keep the prompt on one line.
     const maxLength = this.screen.columns - marginColumns;
-    return prompt.length > maxLength ? `${prompt.slice(0, maxLength - 1)}…` : prompt;
+    const firstLine = next.length > maxLength ? `${next.slice(0, maxLength - 1)}…` : next;
+    return [firstLine, ...armedFaults(step, stop).map(escapeControlChars)].join('\n  ');
   }
 
-  /** Names the line of an actor's listing instead of the step as its author wrote it. Without a panel, quotes it. */
-  #describeListedStep({ at, actor, next }: Stop): string | null {
+  /** The participant of the step at `stop`, if it has crashed. */
+  #findDeadParticipant({ actor, step }: Stop): string | null {
+    return isStepOfDeadParticipant(this.manualRun.run, step) ? actor : null;
+  }
+
+  /** A restart for each actor with code that is down after the last step. */
+  #finalRestartChoices(): Choice<MenuAction>[] {
+    const { actions, labels } = cliMessages().stepping;
     const { trace, code } = this.manualRun.run;
-    const listing = code?.listings.get(actor ?? '');
-    if (listing?.source !== 'actor') return null;
-    const { codeLine, skippedLine } = cliMessages().stepping;
-    const began = trace[at];
-    if (!next) return began?.kind === 'step-began' && began.subject.skippedBy ? skippedLine : null;
-    const operation = eventsOf(trace.slice(at), 'operation').find((event) => event.actor === actor && !event.arrived);
-    const line = operation && findPlace(code, operation)?.line;
-    if (!line) return null;
-    const text = escapeControlChars(listing.text.split('\n')[line - 1]?.trim() ?? '');
-    return this.screen.hasPanel ? codeLine(line) : `${codeLine(line)}: ${text}`;
+    const step = this.#steps.length;
+    const at = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step) + 1;
+    const isDown = (name: string) => eventsOf(trace, 'process').findLast((event) => event.name === name)?.state === 'crashed';
+    return [...(code?.listings ?? [])]
+      .filter(([name, { source }]) => this.isChanged && source === 'actor' && isDown(name))
+      .map(([name]) => ({ value: () => this.#restart(name, { at, step }), name: actions.restart(name), label: labels.restart }));
   }
 
   #menuChoices(stop: Stop | undefined): Choice<MenuAction>[] {
-    const { choices, labels, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } =
+    const { choices, labels, actions, isDead, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } =
       cliMessages().stepping;
     const textsOf = (key: keyof typeof choices) => ({ name: choices[key], label: labels[key] });
     const otherProcesses = this.base.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
     const isUnsplittable = stop && stepsUpTo(this.#steps, selectedBranch(this.base), stop) === null;
     const whyUnsplittable = isUnsplittable ? runsUntilIdle : false;
+    const deadName = stop ? this.#findDeadParticipant(stop) : null;
     const forwardChoices: Choice<MenuAction>[] = stop
       ? [
-          { value: () => this.#moveTo(this.#stopIndex + 1), ...textsOf('on') },
-          { value: () => this.#moveTo(this.#stopAfter(stop)), ...textsOf('step') },
+          deadName === null
+            ? { value: () => this.#moveTo(this.#stopIndex + 1), ...textsOf('on') }
+            : { value: () => this.#restart(deadName, stop), name: actions.restart(deadName), label: labels.restart },
+          { value: () => this.#moveTo(this.#stopAfter(stop)), ...textsOf('step'), disabled: deadName !== null && isDead },
           { value: () => this.#moveTo(this.#stops.length), ...textsOf('end') },
           { value: () => this.#injectFault(stop), ...textsOf('fault'), disabled: stop.next ? false : noOperation },
           {
@@ -176,7 +174,7 @@ export class Stepper {
             disabled: otherProcesses.length === 0 ? noOtherProcess : whyUnsplittable,
           },
         ]
-      : [];
+      : this.#finalRestartChoices();
     return [
       ...forwardChoices,
       { value: () => this.#inspect(stop), ...textsOf('look') },
@@ -276,13 +274,21 @@ export class Stepper {
       );
   }
 
-  /** Replays the branch with `steps`. The trace up to `stop` stays the same. */
-  async #applyChange(stop: Stop, steps: readonly ScheduledStep[]): Promise<void> {
+  async #restart(name: string, place: Pick<Stop, 'at' | 'step'>): Promise<undefined> {
+    const current = { steps: this.#steps, run: this.manualRun.run };
+    const { steps, isCutShort } = await withRestart(this.base, current, name, place.step, this.server);
+    if (!(await this.#applyChange(place, steps))) return;
+    if (isCutShort) this.screen.showNotes([cliMessages().stepping.scriptEnds(name)]);
+    this.#stopIndex++;
+  }
+
+  /** Replays the branch with `steps`, unless they are invalid. The trace up to `stop` stays the same. */
+  async #applyChange(stop: Pick<Stop, 'at' | 'step'>, steps: readonly ScheduledStep[]): Promise<boolean> {
     const stepsWithoutNarration = withoutNarration(steps, selectedBranch(this.base), stop.step);
     const outcome = await runWithSessions(this.base, stepsWithoutNarration, this.server);
     if ('problems' in outcome) {
       writeStderr(`${cliMessages().stepping.impossible}\n${explainStepFailure(outcome, this.screen.lang)}\n`);
-      return;
+      return false;
     }
     this.#changes.push({ traceIndex: stop.at, stepsBefore: this.#steps });
     this.#setRun(stepsWithoutNarration, outcome);
@@ -290,6 +296,7 @@ export class Stepper {
     // Splitting a step shifts the stops, so continue at the first stop at or after the change.
     const shiftedIndex = this.#stops.findIndex((newStop) => newStop.at >= stop.at);
     this.#stopIndex = Math.max(0, shiftedIndex);
+    return true;
   }
 
   #setRun(steps: readonly ScheduledStep[], outcome: ManualRun): void {

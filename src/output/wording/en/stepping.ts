@@ -15,6 +15,9 @@ export const stepping = {
   armed: (fault: string, operation: string) => `Fault scheduled: ${fault} at ${operation}`,
   faultNotTriggered: (fault: string, operation: string, step: number) =>
     `The fault ${fault} never triggered: step ${step} did not send ${operation}. A fault applies only to its own step.`,
+  isDown: (name: string) => `${name} has crashed.`,
+  scriptEnds: (name: string) =>
+    `The scenario's later steps for ${name} no longer fit what it receives, so they are left out.`,
   scenarioEnded: 'End of the scenario',
   choices: {
     on: 'continue',
@@ -29,6 +32,7 @@ export const stepping = {
   },
   labels: {
     on: 'next',
+    restart: 'restart',
     step: 'step',
     end: 'end',
     fault: 'fault',

@@ -8,6 +8,8 @@ export const stepping = {
   armed: (fault, operation) => `Запланирован сбой: ${fault} на ${operation}`,
   faultNotTriggered: (fault, operation, step) =>
     `Сбой ${fault} не сработал: на шаге ${step} до ${operation} дело не дошло. На следующие шаги сбой не переносится.`,
+  isDown: (name) => `${name} упал.`,
+  scriptEnds: (name) => `Дальнейшие шаги ${name} в сценарии рассчитаны на другие данные, поэтому они пропущены.`,
   scenarioEnded: 'Сценарий закончился',
   choices: {
     on: 'продолжить',
@@ -22,6 +24,7 @@ export const stepping = {
   },
   labels: {
     on: 'дальше',
+    restart: 'рестарт',
     step: 'шаг',
     end: 'конец',
     fault: 'сбой',

@@ -76,3 +76,31 @@ steps:
     expect((await cli(['run', 'mine.yaml'], { cwd })).code).toBe(0);
   });
 });
+
+test('--step offers to restart a crashed actor, which then runs its code from the first line', async () => {
+  await inFolder(async (cwd) => {
+    const terminal = new SimulatedTerminal(['run', 'two-billings-race', '--branch', 'fix', '--step', '--plain'], { cwd });
+    const prompts: string[] = [];
+    const choose = async (entry: string) => {
+      const screen = await terminal.shown(/A number from.*: /);
+      prompts.push(...(/^.*Next: .*$/m.exec(screen) ?? []));
+      terminal.press(`${new RegExp(`^(\\d+) ${entry}`, 'm').exec(screen)?.[1]}\r`);
+      return screen;
+    };
+    for (let count = 0; count < 5; count++) await choose('continue');
+    for (const entry of ['inject', 'crash-after', 'continue', 'restart billing-1']) await choose(entry);
+    for (let count = 0; count < 4; count++) await choose('continue');
+    await choose('to the end of the scenario');
+    await choose('quit');
+    expect(prompts.slice(6)).toEqual([
+      'Next: billing-1 · line 2: INSERT INTO inbox VALUES (:event_id)',
+      'billing-1 has crashed. Next: restart billing-1',
+      'Next: billing-1 · fetch',
+      'Next: billing-1 · line 1: BEGIN',
+      'Next: billing-1 · line 2: INSERT INTO inbox VALUES (:event_id)',
+      expect.stringContaining('Next: billing-1 · line 5: INSERT INTO payments'),
+      'Next: billing-2 · line 1: BEGIN',
+    ]);
+    expect(await terminal.ended).toBe(0);
+  });
+});

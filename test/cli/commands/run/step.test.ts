@@ -187,7 +187,7 @@ describe('run --step', () => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await failTheCommit(terminal, 1);
       terminal.choose(actions.step);
-      await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
+      await terminal.shown(/history has crashed\. Next: restart history[\s\S]*↑ ↓/);
       terminal.choose(actions.other);
       await terminal.shown(/❯ restart history[\s\S]*- run history \(it crashed\)[\s\S]*↑ ↓/);
       terminal.choose(0);
