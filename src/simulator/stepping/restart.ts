@@ -68,7 +68,9 @@ function findInterruptedSteps(run: Run, name: string, index: number): number[] {
   const unitSteps = dropUntil(done, (step) => listPlaces(run, step).some(({ unit }) => unit === place.unit));
   // Unlike a record, a request whose transaction has committed does not arrive again.
   const hasCommitted = unitSteps.some(({ events }) =>
-    eventsOf(events, 'operation').some((sent) => sent.actor === name && sent.name === 'commit' && sent.server === 'done'),
+    eventsOf(events, 'operation').some(
+      (sent) => sent.actor === name && sent.name === 'commit' && sent.server === 'done',
+    ),
   );
   return hasCommitted ? [] : unitSteps.map(indexOf);
 }

@@ -24,7 +24,12 @@ export function describeNext({ scenario, run }: ManualRun, stop: Stop, step: Ste
   );
 }
 
-function describeWork({ trace, code }: ManualRun['run'], { at, actor, next }: Stop, step: Step, quotesCode: boolean): string {
+function describeWork(
+  { trace, code }: ManualRun['run'],
+  { at, actor, next }: Stop,
+  step: Step,
+  quotesCode: boolean,
+): string {
   const { codeLine, skippedLine } = cliMessages().stepping;
   const began = trace[at];
   const operation =

@@ -4,6 +4,7 @@ import { assert, present } from '../../../common/base/assert.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { isActorStep } from '../../../simulator/engine/steps/actor-steps.js';
 import { createFault } from '../../../simulator/explore/free-run/move.js';
 import { selectedBranch } from '../../../simulator/explore/free-run/setup.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
@@ -140,33 +141,61 @@ export class Stepper {
     return isStepOfDeadParticipant(this.manualRun.run, step) ? actor : null;
   }
 
+  /** The end of the run, or the first step of an actor that the user has crashed: its script needs a restart. */
+  #findLastReachableStop(): number {
+    const { run } = this.manualRun;
+    const needsRestart = ({ step }: Stop, index: number) =>
+      index >= this.#stopIndex && isActorStep(present(run.branch.steps[step], 'step')) && isStepOfDeadParticipant(run, step);
+    const index = this.isChanged ? this.#stops.findIndex(needsRestart) : -1;
+    return index < 0 ? this.#stops.length : index;
+  }
+
   /** A restart for each actor with code that is down after the last step. */
   #finalRestartChoices(): Choice<MenuAction>[] {
     const { actions, labels } = cliMessages().stepping;
     const { trace, code } = this.manualRun.run;
     const step = this.#steps.length;
     const at = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step) + 1;
-    const isDown = (name: string) => eventsOf(trace, 'process').findLast((event) => event.name === name)?.state === 'crashed';
+    const isDown = (name: string) =>
+      eventsOf(trace, 'process').findLast((event) => event.name === name)?.state === 'crashed';
     return [...(code?.listings ?? [])]
       .filter(([name, { source }]) => this.isChanged && source === 'actor' && isDown(name))
-      .map(([name]) => ({ value: () => this.#restart(name, { at, step }), name: actions.restart(name), label: labels.restart }));
+      .map(([name]) => ({
+        value: () => this.#restart(name, { at, step }),
+        name: actions.restart(name),
+        label: labels.restart,
+      }));
   }
 
   #menuChoices(stop: Stop | undefined): Choice<MenuAction>[] {
-    const { choices, labels, actions, isDead, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } =
-      cliMessages().stepping;
+    const {
+      choices,
+      labels,
+      actions,
+      isDead,
+      noOperation,
+      noOtherProcess,
+      runsUntilIdle,
+      isBeginning,
+      nothingChanged,
+    } = cliMessages().stepping;
     const textsOf = (key: keyof typeof choices) => ({ name: choices[key], label: labels[key] });
     const otherProcesses = this.base.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
     const isUnsplittable = stop && stepsUpTo(this.#steps, selectedBranch(this.base), stop) === null;
     const whyUnsplittable = isUnsplittable ? runsUntilIdle : false;
     const deadName = stop ? this.#findDeadParticipant(stop) : null;
+    const lastStopIndex = this.#findLastReachableStop();
     const forwardChoices: Choice<MenuAction>[] = stop
       ? [
           deadName === null
             ? { value: () => this.#moveTo(this.#stopIndex + 1), ...textsOf('on') }
             : { value: () => this.#restart(deadName, stop), name: actions.restart(deadName), label: labels.restart },
-          { value: () => this.#moveTo(this.#stopAfter(stop)), ...textsOf('step'), disabled: deadName !== null && isDead },
-          { value: () => this.#moveTo(this.#stops.length), ...textsOf('end') },
+          {
+            value: () => this.#moveTo(this.#stopAfter(stop)),
+            ...textsOf('step'),
+            disabled: deadName !== null && isDead,
+          },
+          { value: () => this.#moveTo(lastStopIndex), ...textsOf('end'), disabled: lastStopIndex === this.#stopIndex && isDead },
           { value: () => this.#injectFault(stop), ...textsOf('fault'), disabled: stop.next ? false : noOperation },
           {
             value: () => this.#insertStep(stop),

@@ -79,7 +79,9 @@ steps:
 
 test('--step offers to restart a crashed actor, which then runs its code from the first line', async () => {
   await inFolder(async (cwd) => {
-    const terminal = new SimulatedTerminal(['run', 'two-billings-race', '--branch', 'fix', '--step', '--plain'], { cwd });
+    const terminal = new SimulatedTerminal(['run', 'two-billings-race', '--branch', 'fix', '--step', '--plain'], {
+      cwd,
+    });
     const prompts: string[] = [];
     const choose = async (entry: string) => {
       const screen = await terminal.shown(/A number from.*: /);
@@ -88,7 +90,7 @@ test('--step offers to restart a crashed actor, which then runs its code from th
       return screen;
     };
     for (let count = 0; count < 5; count++) await choose('continue');
-    for (const entry of ['inject', 'crash-after', 'continue', 'restart billing-1']) await choose(entry);
+    for (const entry of ['inject', 'crash-after', 'to the end of the scenario', 'restart billing-1']) await choose(entry);
     for (let count = 0; count < 4; count++) await choose('continue');
     await choose('to the end of the scenario');
     await choose('quit');
