@@ -43,7 +43,7 @@ async function crashAndRestart(script: readonly string[], crashed: number, kind:
   const source = `${setup}\nsteps: [${script.join(', ')}]`;
   const scenario = loadValidScenario(source);
   const branch = present(scenario.branches[0], 'branch');
-  const base = { source, scenario, branch: null, variant: null };
+  const base = { source, scenario, branch: null, variant: null, processes: 1 };
   const execute = async (schedule: readonly ScheduledStep[]) => {
     const outcome = await runManually(base, schedule, server);
     if ('problems' in outcome) throw new Error(JSON.stringify(outcome.problems));

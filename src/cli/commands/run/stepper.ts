@@ -145,7 +145,9 @@ export class Stepper {
   #findLastReachableStop(): number {
     const { run } = this.manualRun;
     const needsRestart = ({ step }: Stop, index: number) =>
-      index >= this.#stopIndex && isActorStep(present(run.branch.steps[step], 'step')) && isStepOfDeadParticipant(run, step);
+      index >= this.#stopIndex &&
+      isActorStep(present(run.branch.steps[step], 'step')) &&
+      isStepOfDeadParticipant(run, step);
     const index = this.isChanged ? this.#stops.findIndex(needsRestart) : -1;
     return index < 0 ? this.#stops.length : index;
   }
@@ -195,7 +197,11 @@ export class Stepper {
             ...textsOf('step'),
             disabled: deadName !== null && isDead,
           },
-          { value: () => this.#moveTo(lastStopIndex), ...textsOf('end'), disabled: lastStopIndex === this.#stopIndex && isDead },
+          {
+            value: () => this.#moveTo(lastStopIndex),
+            ...textsOf('end'),
+            disabled: lastStopIndex === this.#stopIndex && isDead,
+          },
           { value: () => this.#injectFault(stop), ...textsOf('fault'), disabled: stop.next ? false : noOperation },
           {
             value: () => this.#insertStep(stop),

@@ -90,7 +90,8 @@ test('--step offers to restart a crashed actor, which then runs its code from th
       return screen;
     };
     for (let count = 0; count < 5; count++) await choose('continue');
-    for (const entry of ['inject', 'crash-after', 'to the end of the scenario', 'restart billing-1']) await choose(entry);
+    for (const entry of ['inject', 'crash-after', 'to the end of the scenario', 'restart billing-1'])
+      await choose(entry);
     for (let count = 0; count < 4; count++) await choose('continue');
     await choose('to the end of the scenario');
     await choose('quit');
