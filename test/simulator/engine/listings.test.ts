@@ -1,6 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
+import { findListings } from '../../../src/simulator/engine/listings/find-listings.js';
 import { findPlace } from '../../../src/simulator/engine/listings/trace-code.js';
-import { play } from '../../support/play.js';
+import { bundledText } from '../../support/bundled.js';
+import { loadValidScenario, play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();
@@ -74,4 +76,12 @@ test.each([
   ['another topic', service, [insert(1), send('in', 1)], '? ?'],
 ])('a listing and %s', async (_, listing, steps, expected) => {
   expect(await traceLines(listing, steps.join(', '))).toBe(expected);
+});
+
+test.each([
+  ['status', ['relay', 'history']],
+  ['a--b', ['history']],
+])('a built-in listing names the topic %s only if code can spell it', (topic, names) => {
+  const scenario = loadValidScenario(bundledText('relay-marks-first').replaceAll('tickets.status.v1', topic));
+  expect([...findListings(scenario, undefined, undefined).keys()]).toEqual(names);
 });

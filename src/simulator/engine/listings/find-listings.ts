@@ -31,6 +31,8 @@ export function findListings(
 export function findProcessListing(spec: ProcessSpec, variantName: string | undefined): Listing | undefined {
   const { code } = spec.programOptions;
   if (code !== undefined) return { text: code.trimEnd(), role: spec.program as CodeRole, source: 'inline' };
+  // In code, the rest of such a name would be a comment.
+  if (spec.topic?.includes('--')) return undefined;
   const { variant, programOptions } = processVariant(spec, variantName);
   const lines = variant.listing?.(programOptions, spec.topic);
   return lines && { text: lines.join('\n'), role: spec.consumer ? 'handler' : 'poller', source: 'built-in' };
