@@ -1,6 +1,5 @@
 // A listing cannot lie: the interpreter of inline code runs it on the recorded replies, and it must send what really ran.
 
-import { present } from '../../../common/base/assert.js';
 import { parseJson } from '../../../common/model/json.js';
 import type { Operation } from '../../../common/model/names.js';
 import { type NewRecord, recordName } from '../../../common/model/record.js';
@@ -155,7 +154,9 @@ class ListingReplay implements ReplayedPass {
   }
 
   #commitOffset(isLastLine: boolean): void {
-    const { record, hasSuccessor } = present(this.delivery, 'record');
+    // Inline code is replayed without its record.
+    if (!this.delivery) return void this.#take(({ name }) => name === 'commit-offset');
+    const { record, hasSuccessor } = this.delivery;
     const commitsRecord = ({ name, result }: OperationDone) =>
       name === 'commit-offset' &&
       (result?.kind !== 'offset' || (result.partition === record.partition && result.offset === record.offset + 1));
