@@ -187,6 +187,18 @@ test.each<[string, Setup, string[], unknown[]]>([
     finish('SELECT 1').with(3, 'UPDATE jobs SET done = true WHERE id = :id AND NOT done'),
     outliveLease,
   ],
+  [
+    'a fenced write whose result is ignored',
+    jobs,
+    [
+      claim,
+      'if row',
+      'UPDATE jobs SET done = true WHERE id = :id AND NOT done',
+      'INSERT INTO parcels VALUES (:id)',
+      'end',
+    ],
+    outliveLease,
+  ],
   ['a call after the lease expired', { ...jobs, invariant: 'effect-once' }, finish('effect ship'), outliveLease],
   [
     'nothing, and marks no line, if no rule fits',

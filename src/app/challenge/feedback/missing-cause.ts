@@ -132,7 +132,6 @@ function describeEffect(narrator: Narrator, pass: Pass, line: ExecutedLine): str
   const response = receivedResponse(line.operation);
   if (response) return effect.response(narrator.mention(line), response.status);
   if (kind === 'commit-offset') return effect.offset(narrator.mention(line));
-  if (line.instruction.kind === 'effect') return effect.call(narrator.mention(line), line.instruction.name);
   if (kind === 'send') return narrator.carriesEvent(line) ? effect.send(narrator.mention(line), narrator.event) : null;
   const writes = listWrites([pass]).filter(
     (write) => write.commit === line && (pass.record || narrator.isAffected(write)),

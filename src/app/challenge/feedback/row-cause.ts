@@ -65,13 +65,28 @@ function describeInterference(narrator: Narrator, { read, change }: StaleRead): 
 export function explainStaleWrite(narrator: Narrator, write: Write): string[] | null {
   const staleRead = findStaleRead(narrator, write.pass, write.line);
   if (!staleRead) return null;
-  const check = findCheck(write.pass, write.line.instruction);
-  const isLaterCheck = check && !ignoresTables(check) && check.sentAt > staleRead.read.sentAt;
   return [
     ...describeStaleRead(narrator, write.pass, staleRead),
-    ...(isLaterCheck ? [narrator.texts.stale.unnoticed(describeResult(narrator, check))] : []),
+    ...describeLaterCheck(narrator, write, staleRead),
     narrator.texts.stale.usedAnyway(write.pass.actor, describeWrite(narrator, write)),
   ];
+}
+
+/** Returns a clause about a statement between the stale read and the write that could have stopped the write. */
+function describeLaterCheck(narrator: Narrator, { pass, line }: Write, { read, change }: StaleRead): string[] {
+  const { stale } = narrator.texts;
+  const ignoredResult = pass.lines.findLast(
+    (other) =>
+      other.endedAt > change.commit.endedAt &&
+      other.sentAt < line.sentAt &&
+      rowCount(other) === 0 &&
+      writesTo(other.instruction, change.change.table) &&
+      pass.decisions.every(({ tested }) => tested !== other),
+  );
+  if (ignoredResult) return [stale.untested(describeResult(narrator, ignoredResult))];
+  const check = findCheck(pass, line.instruction);
+  const isLaterCheck = check && !ignoresTables(check) && check.sentAt > read.sentAt;
+  return isLaterCheck ? [stale.unnoticed(describeResult(narrator, check))] : [];
 }
 
 /** Finds the change for another event that left the statement's row as it was, or else the one that created it too late. */

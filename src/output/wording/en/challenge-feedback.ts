@@ -66,7 +66,6 @@ export const challengeFeedback = {
     effect: {
       offset: (line: number) => `line ${line} committed the offset`,
       send: (line: number, event: string) => `line ${line} sent ${event}`,
-      call: (line: number, name: string) => `line ${line} called ${name}`,
       response: (line: number, status: number) => `line ${line} responded with ${status}`,
       commit: (line: number, tables: string) => `line ${line} committed a change to ${tables}`,
     },
@@ -103,6 +102,7 @@ export const challengeFeedback = {
       changed: (instance: string | null, gapMilliseconds: number, change: string) =>
         `that result became stale${later(gapMilliseconds)}: ${instance ? `in another instance, ${instance}, ` : ''}${change}`,
       unnoticed: (result: string) => `the check did not notice that: ${result}`,
+      untested: (result: string) => `${result}, but no "if row" tests that`,
       usedAnyway: (actor: string, change: string) => `${actor} continued with the stale result, and ${change}`,
       next: (actor: string, result: string, gapMilliseconds = 0) =>
         `${later(gapMilliseconds).trim() || 'then'}, in ${actor}, ${result}`,

@@ -65,7 +65,6 @@ export const challengeFeedback: FeedbackWording = {
     effect: {
       offset: (line) => `строка ${line} закоммитила offset`,
       send: (line, event) => `строка ${line} отправила событие ${event}`,
-      call: (line, name) => `строка ${line} вызвала ${name}`,
       response: (line, status) => `строка ${line} ответила клиенту ${status}`,
       commit: (line, tables) => `строка ${line} закоммитила изменения в ${tables}`,
     },
@@ -100,6 +99,7 @@ export const challengeFeedback: FeedbackWording = {
       changed: (instance, gapMilliseconds, change) =>
         `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)}` : 'потом'} этот результат устарел: ${instance ? `в другом инстансе, ${instance}, ` : ''}${change}`,
       unnoticed: (result) => `проверка этого не заметила: ${result}`,
+      untested: (result) => `${result}, но «if row» после него нет`,
       usedAnyway: (actor, change) => `${actor} продолжил работу с устаревшим результатом, и ${change}`,
       next: (actor, result, gapMilliseconds = 0) =>
         `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)}` : 'после этого'} у ${actor} ${result}`,
