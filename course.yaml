@@ -176,6 +176,7 @@ chapters:
       - skip-on-error
       - dead-letter-topic
       - retry-topic
+    challenge: keep-the-newest-price
 
   - id: concurrency
     title:
@@ -191,6 +192,7 @@ chapters:
       - batch-deadlock
       - inbox-without-consumer
       - fencing-token
+    challenge: outlive-the-lease
 
   - id: dual-write
     title:
@@ -235,6 +237,7 @@ chapters:
       - reserved-twice
       - idempotency-key
       - payment-provider
+    challenge: charge-the-card-once
 
   - id: kafka-answers
     title:

@@ -72,6 +72,11 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
       problem.code === 'wrong-code' ? problem.args.why : why,
     );
   }
+  // A step of the challenge pauses or fails at a command that the student removed.
+  if (problem.code === 'fault-not-in-step')
+    throw new StudentCodeError(null, null, challengeTexts.keepCommand(problem.args.operation));
+  if (problem.code === 'unknown-name' && problem.args.what === 'end-of-run')
+    throw new StudentCodeError(null, null, challengeTexts.keepCommand(problem.args.name));
   throw new StudentCodeError(null, null, asSchemaMessage(why));
 }
 

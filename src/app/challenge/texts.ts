@@ -24,6 +24,10 @@ export const challengeTexts = {
     en: `the text may have at most ${max} characters`,
     ru: `в тексте может быть не больше ${max} символов`,
   }),
+  keepCommand: (operation: string) => ({
+    en: `the challenge tests the operation "${operation}", but no line of the code performs it`,
+    ru: `задача проверяет операцию «${operation}», но в коде нет строки, которая её выполняет`,
+  }),
   noValue: (name: string, known: string) => ({
     en: `:${name} has no value here; you can use ${known}, and the columns that an earlier statement returned`,
     ru: `у :${name} здесь нет значения; есть ${known} и колонки, которые вернул один из прежних запросов`,

@@ -79,6 +79,16 @@ test.each<[PartTexts, string]>([
   expect(end.kind === 'mistake' ? `${end.part} ${end.line} ${end.why.en}`.slice(0, start.length) : end).toBe(start);
 });
 
+test.each([
+  ['charge-the-card-once', 'code:billing', 'commit offset'],
+  ['outlive-the-lease', 'code:worker', 'UPDATE jobs SET done = true'],
+])('in %s, code without the external call is rejected', async (id, part, code) => {
+  expect(await attacked(id, { [part]: code })).toMatchObject({
+    kind: 'mistake',
+    why: { en: 'the challenge tests the operation "effect", but no line of the code performs it' },
+  });
+});
+
 test('a failed solution reports the line where the code is stuck', { tags: 'slow', timeout: 60_000 }, async () => {
   expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
     kind: 'lost',

@@ -27,13 +27,13 @@ const fixChallenges = scenarios.flatMap(({ id, branches, processes, challenge })
   challenge?.kind === 'mend' ? { id, branches, processes, challenge } : [],
 );
 
-/** The customer of each distinct input. */
+/** The customer or item of each distinct input. */
 function listCustomers({ steps }: BranchSpec): string[] {
   const inputs = steps.flatMap((step) => {
     if (step.action === 'run' && step.request) return requestTexts(step.request);
     return step.action === 'produce' ? JSON.parse(constantPayload(step.record.value) ?? '') : [];
   });
-  return [...new Map(inputs.map((input) => [input.event_id, input.customer])).values()];
+  return [...new Map(inputs.map((input) => [input.event_id, input.customer ?? input.item])).values()];
 }
 
 test.each(fixChallenges)('$id races two inputs both for one customer and for two', ({ branches, challenge }) => {

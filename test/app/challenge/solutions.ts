@@ -1,6 +1,7 @@
 // For each bundled fix challenge: solutions that must win, and plausible ones that must lose.
 
 import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
+import { consumerSolutions } from './consumer-solutions.js';
 import { finalSolutions } from './final-solutions.js';
 
 const payments = 'CREATE TABLE payments (event_id text, customer text, amount integer);';
@@ -66,6 +67,7 @@ const keep = 'INSERT INTO bad_orders VALUES (:event_id, :value)';
 const tryKeep = `${keep} ON CONFLICT DO NOTHING`;
 
 export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record<string, PartTexts>>>> = {
+  ...consumerSolutions,
   'build-it-all': finalSolutions,
   'save-boris': {
     right: {

@@ -7,6 +7,7 @@ import { nextInChapters, nextOnPath } from '../../../src/output/report/run-repor
 import {
   type CatalogEntry,
   type Course,
+  chapterChallenges,
   courseChallenges,
   courseEntries,
   courseLessons,
@@ -51,11 +52,11 @@ twins: [[two, deep]]
 homework: [{ title: Late, text: X }]
 `);
 
-test('the bundled path takes 115 minutes, as the course says, and has every bundled challenge', () => {
+test('the bundled path takes 115 minutes, as the course says, and the course has every bundled challenge', () => {
   const bundled = bundledCourse();
   expect(totalMinutes(pathStops(bundled))).toBe(115);
   for (const text of Object.values(bundled.about ?? { en: '' })) expect(text).toContain(' 115 ');
-  expect(idsOf(courseChallenges(bundled)).toSorted()).toEqual(bundledChallengeIds());
+  expect(idsOf([...courseChallenges(bundled), ...chapterChallenges(bundled)]).toSorted()).toEqual(bundledChallengeIds());
   expect(bundled.chapters.filter(({ audience }) => !audience)).toEqual([]);
 });
 

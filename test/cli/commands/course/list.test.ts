@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { LANGUAGES, toOneLine } from '../../../../src/common/model/text.js';
 import { renderCourseIndex } from '../../../../src/output/report/html/course-index.js';
 import { renderCatalog, renderOverview } from '../../../../src/output/report/listing/lesson-list.js';
-import { courseEntries, courseLessons } from '../../../../src/simulator/course/course.js';
+import { chapterChallenges, courseEntries, courseLessons } from '../../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../../src/simulator/course/current-course.js';
 import { courseIds } from '../../../support/bundled.js';
 import { cli, inFolder } from '../../../support/cli.js';
@@ -17,7 +17,9 @@ describe.each(LANGUAGES)('in %s', (language) => {
   const options = { language, columns: 80, color: 0, done: [], launcher: 'inbox-sim', toCommand } as const;
 
   test('the overview fits 80 x 24 with the prompt, and names the next lesson, wherever the student is', () => {
-    const ids = courseEntries(course).map(({ id }) => id);
+    // A chapter's challenge is optional, so the overview never waits for it.
+    const optional = new Set(chapterChallenges(course).map(({ id }) => id));
+    const ids = courseEntries(course).flatMap(({ id }) => (optional.has(id) ? [] : id));
     for (const [count, next] of ids.entries()) {
       const text = renderOverview(course, { ...options, done: ids.slice(0, count), wins: ids.slice(0, count) }, 23);
       expect(text.split('\n').length).toBeLessThanOrEqual(24);

@@ -1,0 +1,205 @@
+id: outlive-the-lease
+title:
+  en: Make the lease safe
+  ru: Сделайте lease безопасным
+teaches:
+  en: >-
+    A worker can stall right after any check, so checking a lease before the write proves nothing. The transaction that
+    does the work must itself verify that the job is still this worker's to finish, for example with a fencing token.
+  ru: >-
+    Воркер может зависнуть сразу после любой проверки, поэтому проверять lease перед записью бесполезно. Транзакция,
+    которая делает работу, должна сама убедиться, что воркер ещё вправе завершить задачу, например по fencing token.
+
+challenge:
+  goal:
+    en: >-
+      Two workers ship orders, and either can stall at any line for longer than its lease. Give every order exactly one
+      label and one row in shipments. Keep the lease: while a worker is stuck in "effect label", the other must leave
+      that order alone for 30 seconds, and then ship it within two minutes. Orders can pile up, and a shipment can fail
+      20 times in a row.
+    ru: >-
+      Заказы отгружают два воркера, и любой может зависнуть на любой строке дольше, чем длится его lease. На каждый заказ
+      нужна ровно одна этикетка (label) и одна строка в shipments. Сохраните lease: пока один воркер висит на «effect
+      label», другой 30 секунд не трогает этот заказ, а потом отгружает его в течение двух минут. Заказы могут копиться,
+      а отгрузка может не пройти 20 раз подряд.
+  outage: warehouse.shipments
+  backlog: { event_id: "order-${n}" }
+  searches:
+    main: { instances: { worker: 2 }, max-faults: 0 }
+    one-worker: { instances: { worker: 1 }, runs-last: [worker] }
+  scripted: [takeover, other-orders, two-customers]
+  losses:
+    every-order-ships-once:
+      duplicated:
+        en: ${customer}'s ${event_id} was shipped ${times}.
+        ru: Заказ ${event_id} (${customer}) отгрузили ${times}.
+      missing:
+        en: ${customer}'s ${event_id} was never shipped.
+        ru: Заказ ${event_id} (${customer}) так и не отгрузили.
+      wrong:
+        en: The shipment of ${event_id} is not addressed to ${customer}.
+        ru: В отгрузке заказа ${event_id} указан не тот получатель, а нужен ${customer}.
+    every-order-has-one-label:
+      duplicated:
+        en: The label for ${customer}'s ${event_id} was printed ${times}.
+        ru: Этикетку для заказа ${event_id} (${customer}) напечатали ${times}.
+      missing:
+        en: ${customer}'s ${event_id} never got a label.
+        ru: Заказ ${event_id} (${customer}) остался без этикетки.
+  hints:
+    - en: The SELECT finds a lease that has not expired. Whose lease is it? And is it still valid one line later?
+      ru: SELECT находит lease, который ещё не истёк. Но чей он? И будет ли он действовать строкой ниже?
+    - en: Give each lease its own number. Increase token in the first UPDATE, and return it.
+      ru: Дайте каждому lease свой номер. Увеличивайте token в первом UPDATE и возвращайте его.
+    - en: >-
+        Start the transaction with UPDATE jobs SET done = true WHERE ... AND token = :token. Insert the shipment only if
+        that changes a row.
+      ru: >-
+        Начните транзакцию с UPDATE jobs SET done = true WHERE ... AND token = :token. Добавляйте отгрузку, только если
+        он изменил строку.
+  solution:
+    code:
+      worker: |
+        UPDATE jobs SET token = token + 1, lease_until = now() + interval '30s'
+          WHERE NOT done AND (lease_until IS NULL OR lease_until < now())
+          RETURNING event_id, customer, token
+        for each row
+          effect label key :event_id
+          BEGIN
+          UPDATE jobs SET done = true WHERE event_id = :event_id AND token = :token
+          if row
+            INSERT INTO shipments VALUES (:event_id, :customer)
+          end
+          COMMIT
+        end
+  must-lose:
+    token-checked-before-the-transaction:
+      code:
+        worker: |
+          UPDATE jobs SET token = token + 1, lease_until = now() + interval '30s'
+            WHERE NOT done AND (lease_until IS NULL OR lease_until < now())
+            RETURNING event_id, customer, token
+          for each row
+            effect label key :event_id
+            SELECT 1 FROM jobs WHERE event_id = :event_id AND token = :token
+            if row
+              BEGIN
+              INSERT INTO shipments VALUES (:event_id, :customer)
+              UPDATE jobs SET done = true WHERE event_id = :event_id
+              COMMIT
+            end
+          end
+
+databases:
+  warehouse:
+    schema: |
+      CREATE TABLE jobs (
+        event_id text PRIMARY KEY, customer text, created_at timestamptz DEFAULT now(),
+        done boolean NOT NULL DEFAULT false, lease_until timestamptz, token integer NOT NULL DEFAULT 0
+      );
+      CREATE TABLE shipments (event_id text, customer text, shipped_at timestamptz DEFAULT clock_timestamp());
+topics:
+  orders: { partitions: 1 }
+events:
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris } }
+  order-7: { topic: orders, value: { event_id: order-7, customer: Vera } }
+  order-3: { topic: orders, value: { event_id: order-3, customer: Vera } }
+groups:
+  intake: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  intake:
+    program: handler
+    database: warehouse
+    group: intake
+    code: |
+      INSERT INTO jobs VALUES (:event_id, :customer) ON CONFLICT DO NOTHING
+      commit offset
+  worker:
+    program: poller
+    database: warehouse
+    instances: 2
+    code: |
+      UPDATE jobs SET lease_until = now() + interval '30s'
+        WHERE NOT done AND (lease_until IS NULL OR lease_until < now())
+        RETURNING event_id, customer
+      for each row
+        effect label key :event_id
+        SELECT 1 FROM jobs WHERE event_id = :event_id AND lease_until > now()
+        if row
+          BEGIN
+          INSERT INTO shipments VALUES (:event_id, :customer)
+          UPDATE jobs SET done = true WHERE event_id = :event_id
+          COMMIT
+        end
+      end
+recovery: 1d
+invariants:
+  - copy-matches-source:
+      name: every-order-ships-once
+      copy: warehouse.shipments
+      topic: orders
+      key: event_id
+      columns: [customer]
+  - once-per-fact: { name: every-order-has-one-label, effect: label, fact: event_id, topic: orders }
+  - drained
+
+branches:
+  main:
+    title: { en: Boris, ru: Борис }
+    steps:
+      - shop: { produce: order-2 }
+      - run: intake
+      - run: { process: worker-1, until: effect }
+      - advance: 31s
+      - run: worker-2
+      - run: worker-1
+    end:
+      violates: [every-order-ships-once]
+  takeover:
+    title: { en: A worker is stuck for an hour, ru: Воркер завис на час }
+    invariants:
+      - name: lease-is-respected
+        sql: SELECT event_id FROM shipments JOIN jobs USING (event_id) WHERE shipped_at < created_at + interval '30s'
+        message:
+          en: worker-2 shipped an order that worker-1 had taken less than 30 seconds earlier.
+          ru: worker-2 отгрузил заказ, который worker-1 взял меньше 30 секунд назад.
+      - name: expired-lease-is-taken-over
+        sql: SELECT event_id FROM shipments JOIN jobs USING (event_id) WHERE shipped_at > created_at + interval '3 minutes'
+        message:
+          en: worker-1 was stuck for an hour, and worker-2 did not take its order over in time.
+          ru: worker-1 завис на час, а worker-2 не забрал его заказ вовремя.
+    steps:
+      - shop: { produce: order-2 }
+      - run: intake
+      - run: { process: worker-1, until: effect }
+      - advance: 29s
+      - run: worker-2
+      - advance: 2s
+      - run: worker-2
+      - advance: 119s
+      - run: worker-2
+      - run: worker-2
+      - advance: 1h
+      - run: worker-1
+  one-worker:
+    title: { en: Another order, ru: Другой заказ }
+    steps:
+      - shop: { produce: order-7 }
+      - run: intake
+      - run: worker-1
+  other-orders:
+    title: { en: Other orders, ru: Другие заказы }
+    steps:
+      - shop: { produce: order-7 }
+      - shop: { produce: order-3 }
+      - run: intake
+      - run: intake
+      - run: worker-1
+  two-customers:
+    title: { en: Two customers, ru: Два клиента }
+    steps:
+      - shop: { produce: order-7 }
+      - shop: { produce: order-2 }
+      - run: intake
+      - run: intake
+      - run: worker-1
