@@ -35,4 +35,14 @@ it('navigates from the contents through a lesson to its challenge, and shows lea
   expect(await page.locator('.intro .totals').textContent()).toBe(
     'You finished the learning path. The rest is optional.',
   );
+
+  const optional = page.locator('#concurrency [data-challenge]');
+  expect(await optional.locator('b').textContent()).toBe('');
+  const withOptionalWin = JSON.stringify({ ...progress, wins: [...(progress.wins ?? []), 'outlive-the-lease'] });
+  await page.evaluate(`localStorage.setItem('inbox-sim:progress:inbox-sim', '${withOptionalWin}')`);
+  await page.reload();
+  expect(await optional.locator('b').textContent()).toBe('won');
+  await optional.getByRole('link', { name: 'Make the lease safe' }).click();
+  expect(await page.locator('[data-position]').textContent()).toBe('Chapter 6 · challenge');
+  expect(await page.locator('[data-action=skip]').getAttribute('href')).toBe('dual-write-four-outcomes.html#lang=en');
 });
