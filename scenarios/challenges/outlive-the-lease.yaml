@@ -14,18 +14,19 @@ challenge:
   goal:
     en: >-
       Two workers ship orders, and either can stall at any line for longer than its lease. Give every order exactly one
-      label and one row in shipments. Keep the lease: while a worker is stuck in "effect label", the other must leave
-      that order alone for 30 seconds, and then ship it within two minutes. Orders can pile up, and a shipment can fail
-      20 times in a row.
+      label and one row in shipments. Keep the lease: "effect label" may be repeated only after a fault or 30 seconds
+      later. If a worker is stuck in that call, the other must then ship the order within two minutes. Orders can pile
+      up, and a shipment can fail 20 times in a row.
     ru: >-
       Заказы отгружают два воркера, и любой может зависнуть на любой строке дольше, чем длится его lease. На каждый заказ
-      нужна ровно одна этикетка (label) и одна строка в shipments. Сохраните lease: пока один воркер висит на «effect
-      label», другой 30 секунд не трогает этот заказ, а потом отгружает его в течение двух минут. Заказы могут копиться,
-      а отгрузка может не пройти 20 раз подряд.
+      нужна ровно одна этикетка (label) и одна строка в shipments. Сохраните lease: повторять «effect label» можно
+      только после сбоя или через 30 секунд. Если воркер так и висит на этом вызове, у другого есть ещё две минуты,
+      чтобы отгрузить заказ. Заказы могут копиться, а отгрузка может не пройти 20 раз подряд.
   outage: warehouse.shipments
   backlog: { event_id: "order-${n}" }
   searches:
     main: { instances: { worker: 2 }, max-faults: 0 }
+    two-workers: { instances: { worker: 2 }, runs-last: [worker], max-faults: 0 }
     one-worker: { instances: { worker: 1 }, runs-last: [worker] }
   scripted: [takeover, other-orders, two-customers]
   losses:
@@ -46,6 +47,10 @@ challenge:
       missing:
         en: ${customer}'s ${event_id} never got a label.
         ru: Заказ ${event_id} (${customer}) остался без этикетки.
+    one-worker-at-a-time:
+      duplicated:
+        en: The label for ${customer}'s ${event_id} was requested ${times}, although no lease had expired.
+        ru: Этикетку для заказа ${event_id} (${customer}) запросили ${times}, хотя ни один lease не истёк.
   hints:
     - en: The SELECT finds a lease that has not expired. Whose lease is it? And is it still valid one line later?
       ru: SELECT находит lease, который ещё не истёк. Но чей он? И будет ли он действовать строкой ниже?
@@ -181,6 +186,16 @@ branches:
       - run: worker-2
       - advance: 1h
       - run: worker-1
+  two-workers:
+    title: { en: Two workers poll at once, ru: Два воркера ищут задачу одновременно }
+    # No time passes here, so only a worker that ignores the lease repeats the call.
+    invariants:
+      - once-per-fact: { name: one-worker-at-a-time, effect: label, fact: event_id, count-repeats: true }
+    steps:
+      - shop: { produce: order-2 }
+      - run: intake
+      - run: worker-1
+      - run: worker-2
   one-worker:
     title: { en: Another order, ru: Другой заказ }
     steps:

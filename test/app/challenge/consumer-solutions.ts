@@ -7,23 +7,25 @@ const markOrder = 'INSERT INTO inbox VALUES (:order_id) ON CONFLICT DO NOTHING';
 const charge = 'effect charge key :order_id';
 const pay = 'INSERT INTO payments VALUES (:order_id, :customer, :amount)';
 const findPayment = 'SELECT 1 FROM payments WHERE order_id = :order_id';
+const checkThenPay = [findPayment, 'if no row', charge, pay, 'end'];
 const inInbox = (...work: string[]) => ['BEGIN', markOrder, 'if row', ...work, 'end', 'COMMIT', 'commit offset'];
 
 const chargeTheCardOnce = {
   right: {
     'a call on every delivery': billing(charge, ...inInbox(pay)),
     'a call after the transaction': billing(...inInbox(pay).toSpliced(-1, 0, charge)),
-    'the event id as the key, behind a check of the order': billing(
-      findPayment,
-      'if no row',
-      'effect charge key :event_id',
-      pay,
-      'end',
+    'a lock on the order': billing(
+      'BEGIN',
+      'SELECT pg_advisory_xact_lock(hashtext(:order_id))',
+      ...checkThenPay,
+      'COMMIT',
       'commit offset',
     ),
   },
   wrong: {
     'a charge that is never reached': billing(...inInbox(pay, 'if no row', charge, 'end')),
+    'a check without a lock': billing(...checkThenPay, 'commit offset'),
+    'the event id as the key': billing(...inInbox('effect charge key :event_id', pay)),
     'no key': billing(...inInbox('effect charge', pay)),
     'the customer as the key': billing(...inInbox('effect charge key :customer', pay)),
     'a new key on every attempt': billing(...inInbox('SELECT gen_random_uuid() AS id', 'effect charge key :id', pay)),
@@ -77,6 +79,10 @@ const keepTheNewestPrice = {
   },
   wrong: {
     'no prices': catalog(prices),
+    'an unchanged price that is skipped': catalog(
+      prices,
+      `${upsertIfNewer} AND prices.price IS DISTINCT FROM excluded.price`,
+    ),
     'a deletion that is final': catalog(prices, `${upsertIfNewer} AND prices.price IS NOT NULL`),
     'a lock on a row that is not there': catalog(prices, 'BEGIN', ...checkThenWrite, 'COMMIT'),
     'the version in a transaction of its own': catalog(withVersions, raiseVersion, 'if row', upsert, 'end'),
@@ -117,6 +123,10 @@ const outliveTheLease = {
   },
   wrong: {
     "anyone's lease": worker(lease('30s'), ...forEachJob(label, ...shipIf('lease_until > now()'))),
+    'a lease that is taken without a second check': worker(
+      `SELECT event_id FROM jobs WHERE ${isFree}`,
+      ...forEachJob(lease('30s', 'event_id = :event_id'), label, ...fenced),
+    ),
     'a longer lease': worker(lease('10 minutes'), ...forEachJob(label, ...fenced)),
     'no lease': worker('SELECT * FROM jobs WHERE NOT done', ...forEachJob(label, ...shipIf('NOT done'))),
     'a row lock in place of the lease': worker(

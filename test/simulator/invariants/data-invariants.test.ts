@@ -17,6 +17,7 @@ const write = (values: string) => `W: INSERT INTO items VALUES ${values}`;
 const set = (n: number) => `C: UPDATE items SET n = ${n}`;
 const commit = (offset: number) => `C: { commit-offset: ${offset} }`;
 const charge = (event: string) => `C: { effect: { name: charge, event: ${event} } }`;
+const keyedCharge = 'C: { effect: { name: charge, event: e1, key: k } }';
 const e1 = send('e1', 'id: 1, n: 0.1, v: 10');
 const e2 = send('e2', 'id: 1, n: 0.2, v: 9');
 const waits = (what: string) => ['not-exercised', `The data may still catch up: ${what}.`];
@@ -28,6 +29,18 @@ const miscounted = (found: number) => [
 
 test.each<[string, string, string[], string[]]>([
   ['an equal copy', copy, [write('(1, 10.0)')], ['holds']],
+  [
+    'a call that is repeated with its key',
+    'once-per-fact: { effect: charge, fact: id }',
+    [e1, keyedCharge, keyedCharge],
+    ['holds'],
+  ],
+  [
+    'a repeated call that counts',
+    'once-per-fact: { effect: charge, fact: id, count-repeats: true }',
+    [e1, keyedCharge, keyedCharge],
+    ['violated', 'charge was called 2 times for id=1 (events: e1).'],
+  ],
   [
     'stale, missing, extra and repeated rows',
     copy,

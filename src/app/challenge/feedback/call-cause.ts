@@ -14,24 +14,26 @@ interface Call {
 }
 
 /** Lists the calls that the service applied, in that order. */
-function listAppliedCalls({ harm }: Narrator, passes: readonly Pass[]): Call[] {
+function listAppliedCalls({ harm }: Narrator, passes: readonly Pass[], { withRepeats = false } = {}): Call[] {
   const calls = passes.flatMap((pass) =>
     pass.lines.flatMap((line) => {
       const { instruction, operation } = line;
       const result = operation.result?.kind === 'effect' ? operation.result : undefined;
       const isWanted = instruction.kind === 'effect' && instruction.name === harm.effect;
-      return isWanted && isApplied(line) && !result?.isRepeat ? { pass, line, key: result?.key } : [];
+      return isWanted && isApplied(line) && (withRepeats || !result?.isRepeat) ? { pass, line, key: result?.key } : [];
     }),
   );
   return calls.sort((one, other) => one.line.endedAt - other.line.endedAt);
 }
 
 export function explainRepeatedCall(narrator: Narrator): string[] {
-  const [first, second] = listAppliedCalls(narrator, narrator.attempts).filter(
-    ({ pass, line }) => pass.record || narrator.carriesEvent(line),
-  );
-  if (!first || !second) return [];
-  return [...explainSecondAttempt(narrator, first, second), ...explainKeys(narrator, first, second)];
+  const isForEvent = ({ pass, line }: Call) => pass.record || narrator.carriesEvent(line);
+  const [first, second] = listAppliedCalls(narrator, narrator.attempts).filter(isForEvent);
+  if (!first) return [];
+  if (second) return [...explainSecondAttempt(narrator, first, second), ...explainKeys(narrator, first, second)];
+  // With `count-repeats`, the second call is wrong although its key worked.
+  const [, repeat] = listAppliedCalls(narrator, narrator.attempts, { withRepeats: true }).filter(isForEvent);
+  return repeat ? explainSecondAttempt(narrator, first, repeat) : [];
 }
 
 function explainSecondAttempt(narrator: Narrator, first: Call, second: Call): string[] {

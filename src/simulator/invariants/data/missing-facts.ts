@@ -23,6 +23,8 @@ export interface FactHistory extends TopicHistory {
   readonly output: TopicHistory;
   /** The facts of the requests that the endpoint has acknowledged, as sorted JSON texts. */
   acknowledgedFacts: readonly string[];
+  /** The calls that the service ignored, if they count. */
+  readonly repeatedCalls: { readonly event: string; readonly step: number }[];
   isDrained: boolean;
   /** The participants with unfinished work; null until the run ends. */
   unfinished: readonly string[] | null;
@@ -49,9 +51,19 @@ export function acknowledgedFact({ requests }: FactSpec, event: CheckedEvent): s
   return JSON.stringify(Object.fromEntries(requests.fields.map((name) => [name, response.request[name]])));
 }
 
+/** Returns the event id of a call that counts although the service ignored it. */
+export function countedRepeat({ target, countsRepeats }: FactSpec, event: CheckedEvent): string | null {
+  if (!countsRepeats || !('effect' in target) || event.kind !== 'operation') return null;
+  const isRepeat = event.result?.kind === 'effect' && event.result.isRepeat;
+  const [eventId = null] = event.values ?? [];
+  return isRepeat && event.subject === `${target.effect} ${eventId}` ? eventId : null;
+}
+
 export function trackFacts(spec: FactSpec, state: FactHistory, event: CheckedEvent, world: WorldState): void {
   const { source, target, requests } = spec;
   if ('output' in target) trackTopic(state.output, target.output, event);
+  const repeatedEvent = countedRepeat(spec, event);
+  if (repeatedEvent !== null) state.repeatedCalls.push({ event: repeatedEvent, step: world.step });
   if (!source && !requests) return;
   if (event.kind === 'drain-began') state.isDrained = true;
   if (event.kind === 'run-ended') state.unfinished = event.unfinished;

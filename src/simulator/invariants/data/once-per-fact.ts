@@ -10,6 +10,7 @@ import {
   acknowledgedFact,
   affectsFacts,
   collectFacts,
+  countedRepeat,
   createDelayLookup,
   type FactHistory,
   mayHaveExternalCall,
@@ -126,14 +127,16 @@ export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
       output: { appended: [] },
       initialOffsets: {},
       acknowledgedFacts: [],
+      repeatedCalls: [],
       isDrained: false,
       unfinished: null,
     }),
     step: (state, event, world) => trackFacts(spec, state, event, world),
+    fingerprint: (state) => ({ ...state, repeatedCalls: state.repeatedCalls.map(({ event }) => event).sort() }),
     interest: (event) => {
       const hasHistory = spec.source || spec.requests || 'output' in spec.target;
       if (hasHistory && affectsFacts(event)) return 'event';
-      return acknowledgedFact(spec, event) === null ? 'nothing' : 'event';
+      return (acknowledgedFact(spec, event) ?? countedRepeat(spec, event)) === null ? 'nothing' : 'event';
     },
     verdict: (state, world) => checkFacts(spec, state, world),
   };
@@ -256,9 +259,18 @@ function addUnhandledFacts(
   return undecidedVerdict;
 }
 
-function findOccurrences({ target, fact }: FactSpec, { output }: FactHistory, world: WorldState): Occurrence[] {
+function findOccurrences(
+  { target, fact }: FactSpec,
+  { output, repeatedCalls }: FactHistory,
+  world: WorldState,
+): Occurrence[] {
   if ('table' in target) return rowOccurrences(target, world);
-  if ('effect' in target) return callOccurrences(target.effect, fact, world);
+  if ('effect' in target)
+    return callOccurrences(
+      [...world.ledger.filter(({ effect }) => effect === target.effect), ...repeatedCalls],
+      fact,
+      world,
+    );
   return committedEvents(output, world).map(({ id, record }) => ({
     fields: parseFields(record.value),
     event: id,
@@ -271,9 +283,13 @@ function rowOccurrences(target: TableRef, world: WorldState): Occurrence[] {
   return readNamedRows(world, target).map((row) => ({ ...row, event: row.fields(eventColumn) ?? null }));
 }
 
-function callOccurrences(name: string, fact: readonly string[], world: WorldState): Occurrence[] {
-  return world.ledger.flatMap(({ effect, event, step }) => {
-    if (effect !== name || event === null) return [];
+function callOccurrences(
+  calls: readonly Pick<Occurrence, 'event' | 'step'>[],
+  fact: readonly string[],
+  world: WorldState,
+): Occurrence[] {
+  return calls.flatMap(({ event, step }) => {
+    if (event === null) return [];
     const records = world.recordsOf(event).map(({ value }) => parseFields(value));
     const [fields, ...others] = records.filter((record) => fieldsKey(record, fact, null) !== null);
     // If one event id was reused for different facts, the call does not show which fact it was for.

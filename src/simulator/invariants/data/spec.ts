@@ -37,6 +37,8 @@ export interface FactSpec extends Declaration<'once-per-fact'> {
   readonly source: FactSource | null;
   /** The endpoint whose acknowledged requests must have a row, and the fields that identify a fact in a request. */
   readonly requests: { readonly endpoint: string; readonly fields: readonly string[] } | null;
+  /** Whether a call counts even if the service ignored it because of its idempotency key. */
+  readonly countsRepeats: boolean;
 }
 
 /** The topic whose facts must all be handled, and the fields that identify a fact in its events. */

@@ -65,6 +65,9 @@ const fact = mapping({
   endpoint: optional(
     described('Each request that this endpoint has answered with 2xx must have its row by the end of the run.', text),
   ),
+  'count-repeats': optional(
+    described('With "effect": also counts a call that the service ignores because it knows the key.', trueOrFalse),
+  ),
   name,
 });
 

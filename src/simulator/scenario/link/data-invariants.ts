@@ -56,6 +56,8 @@ function linkFact(parsed: Declared<'once-per-fact'>, symbols: SymbolTable): Data
   if (fact.length === 0) return reportMissing(span, ['fact'], symbols);
   if (topic) symbols.topic(topic);
   if (endpoint && !table) return reportMissing(span, ['table'], symbols);
+  const countsRepeats = parsed['count-repeats']?.value ?? false;
+  if (countsRepeats && !effect) return reportMissing(span, ['effect'], symbols);
   if (endpoint) checkEndpoint(endpoint, symbols);
   const fields = fact.map(({ from }) => from);
   return {
@@ -64,6 +66,7 @@ function linkFact(parsed: Declared<'once-per-fact'>, symbols: SymbolTable): Data
     fact: effect ? fields : fact.map(({ column }) => column),
     source: topic ? { topic: topic.value, fields } : null,
     requests: endpoint ? { endpoint: endpoint.value, fields } : null,
+    countsRepeats,
   };
 }
 
