@@ -36,18 +36,19 @@ path:
           ru: Свой обработчик и его проверка через check
         text:
           en: >-
-            The template gives you a handler signature and a failing check. Implement the handler so that it
+            The template gives you a handler signature and failing tests. Implement the handler so that it
             stores each event exactly once. check runs the lessons against your code and reports each bug. You are done when
             everything passes. There are also the templates homework-typescript, homework-python and homework-java; each
             prints its own commands.
           ru: >-
-            В шаблоне есть только сигнатура обработчика, и проверка пока не проходит. Напишите обработчик, который
+            В шаблоне есть только сигнатура обработчика, и проверки пока не проходят. Напишите обработчик, который
             сохраняет каждое событие ровно один раз. check прогонит уроки на вашем коде и назовёт каждую ошибку. Задание
             выполнено, когда проходят все проверки. Есть также шаблоны homework-typescript, homework-python и
             homework-java; каждый сам подскажет нужные команды.
         commands:
           - inbox-sim new --template homework-go
           - go build -o /dev/null ./history
+          - go test ./history
           - inbox-sim check 'go run ./history'
   - lesson: order-without-event
     minutes: 7

@@ -2,41 +2,21 @@
 
 import { createInterface } from 'node:readline';
 import pg from 'pg';
-
-const fields = ['event_id', 'ticket_id', 'from_status', 'to_status', 'changed_at'] as const;
-type TicketEvent = Record<(typeof fields)[number], string>;
+import { fields, processHistoryOnce, type TicketEvent } from './process.js';
+import { SqlRepository } from './repository.js';
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
 // Without these listeners a lost connection crashes the process. With them, the query fails and the pool reconnects.
 pool.on('error', () => {});
 pool.on('connect', (client) => client.on('error', () => {}));
 
-/** Writes the inbox and history rows in one transaction. If it throws, the outcome is unknown. */
-async function processHistoryOnce(event: TicketEvent): Promise<'applied' | 'already-applied'> {
+async function handle(event: TicketEvent): Promise<string> {
   const client = await pool.connect();
-  let committed = false;
+  const repo = new SqlRepository(client);
   try {
-    await client.query('BEGIN');
-    const marker = await client.query(
-      'INSERT INTO inbox(event_id) VALUES ($1) ON CONFLICT (event_id) DO NOTHING RETURNING event_id',
-      [event.event_id],
-    );
-    if (marker.rowCount === 0) return 'already-applied';
-    await client.query(
-      'INSERT INTO history_events(event_id, ticket_id, from_status, to_status, changed_at) VALUES ($1, $2, $3, $4, $5)',
-      [event.event_id, event.ticket_id, event.from_status, event.to_status, event.changed_at],
-    );
-    // After a failed COMMIT the rows may still be stored. The inbox deduplicates the redelivery.
-    await client.query('COMMIT');
-    committed = true;
-    return 'applied';
+    return await processHistoryOnce(repo, event);
   } finally {
-    try {
-      if (!committed) await client.query('ROLLBACK');
-      client.release();
-    } catch {
-      client.release(true); // Closing the connection rolls back too.
-    }
+    client.release(repo.isBroken);
   }
 }
 
@@ -48,7 +28,7 @@ function parseEvent(line: string): TicketEvent {
 
 for await (const line of createInterface({ input: process.stdin })) {
   try {
-    console.log(await processHistoryOnce(parseEvent(line)));
+    console.log(await handle(parseEvent(line)));
   } catch (error) {
     console.log(`unknown: ${error instanceof Error ? error.message : error}`);
   }

@@ -1,7 +1,15 @@
 import { expect, test } from 'vitest';
+import { EXAMPLES } from '../../src/cli/commands/new/templates/template.js';
+import { type BrokenRule, brokenRules } from '../interop/clients/broken-rules.js';
 import { applyEdit, edits } from '../interop/clients/edits.js';
+import { readSolution } from '../interop/clients/project.js';
 import { readText } from './docs/pages.js';
 
 test.each(edits)('the edit for $mistake still fits the $language example', (edit) => {
   expect(applyEdit(readText(`examples/${edit.language}/${edit.file}`), edit)).toContain(edit.to);
+});
+
+test.each(EXAMPLES)('the edits that break a homework rule still fit the %s example', (language) => {
+  for (const rule of Object.keys(brokenRules) as BrokenRule[])
+    expect(readSolution(language, rule)).toContain(brokenRules[rule][language][1]);
 });

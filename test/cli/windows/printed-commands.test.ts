@@ -45,14 +45,19 @@ test('a suggestion avoids the .ps1 shims, which the default execution policy blo
   }));
 
 test.each([
-  ['go', '.', ['go build -o NUL ./history', 'inbox-sim check "go run ./history"']],
-  ['go', 'a b', ['go build -C "a b" -o NUL ./history', `inbox-sim check "go run -C 'a b' ./history"`]],
+  ['go', '.', ['go build -o NUL ./history', 'go test ./history', 'inbox-sim check "go run ./history"']],
+  [
+    'go',
+    'a b',
+    ['go build -C "a b" -o NUL ./history', 'go test -C "a b" ./history', `inbox-sim check "go run -C 'a b' ./history"`],
+  ],
   [
     'typescript',
     '.',
     [
       'cmd /c "cd /d history && npm install"',
       'npm run build --prefix history',
+      'node --test history/dist/process.test.js',
       'inbox-sim check "node history/dist/main.js"',
     ],
   ],
@@ -62,10 +67,19 @@ test.each([
     [
       'python -m venv history/.venv',
       'python -m pip --python history/.venv install -r history/requirements.txt',
+      'python history/test_process.py',
       'inbox-sim check "history/.venv/Scripts/python history/main.py"',
     ],
   ],
-  ['java', 'a b', ['mvn -q -f "a b/history" package', `inbox-sim check "java -jar 'a b/history/target/history.jar'"`]],
+  [
+    'java',
+    'a b',
+    [
+      'mvn -q -f "a b/history" package -DskipTests',
+      'mvn -q -f "a b/history" test',
+      `inbox-sim check "java -jar 'a b/history/target/history.jar'"`,
+    ],
+  ],
 ])('on Windows, the next steps of the %s template in "%s"', (template, dir, commands) =>
   inFolder(async (cwd) => {
     mkdirSync(join(cwd, 'a b'));
@@ -77,7 +91,7 @@ test.each([
 
 test.each([
   ['serve --help', 'serve --fault "fetch from orders: delay 5s"'],
-  ['list homework', 'go build -o NUL ./history\n       inbox-sim check "go run ./history"'],
+  ['list homework', 'go build -o NUL ./history\n       go test ./history\n       inbox-sim check "go run ./history"'],
   ['check go run ./history', 'check "go run ./history"'],
   ['check duplicate-900', 'check "go run ./history"'],
   ['check duplicate-900 --lang ru', 'check "go run ./history"'],

@@ -11,7 +11,7 @@ it("shows the homework commands for the reader's platform", async () => {
     return page.locator('.homework pre code', { hasText: './history' }).allTextContents();
   };
   expect({ linux: await commandsOn('X11; Linux x86_64'), windows: await commandsOn('Windows NT 10.0') }).toEqual({
-    linux: ['go build -o /dev/null ./history', "inbox-sim check 'go run ./history'"],
-    windows: ['go build -o NUL ./history', 'inbox-sim.cmd check "go run ./history"'],
+    linux: ['go build -o /dev/null ./history', 'go test ./history', "inbox-sim check 'go run ./history'"],
+    windows: ['go build -o NUL ./history', 'go test ./history', 'inbox-sim.cmd check "go run ./history"'],
   });
 });

@@ -2,7 +2,8 @@
 
 import { expect, inject, test } from 'vitest';
 import { type ExampleName, TEMPLATES, type TemplateName } from '../../../src/cli/commands/new/templates/template.js';
-import { solveHomework } from '../../interop/clients/project.js';
+import { failedComparison } from '../../interop/clients/broken-rules.js';
+import { printedCommands, solveHomework } from '../../interop/clients/project.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { User } from './user.js';
 
@@ -25,13 +26,23 @@ const consumer: Job = async (user, printed) => {
   expect(await user.run(`${await build(user, printed)} ${lesson}`)).toContain(`✓ ${lesson}`);
 };
 
-/** The starter code fails, and the example's handler passes. */
+/** The starter code fails, a broken rule fails the unit test, and the example's handler passes both tests. */
 function homework(language: ExampleName): Job {
   return async (user, printed) => {
-    expect(await user.attempt(`${await build(user, printed)} ${lesson}`)).toMatchObject({
+    const { setup, unitTest, check } = printedCommands(printed);
+    const expectUnitTestToFail = async () => {
+      const { code, out, err } = await user.attempt(unitTest);
+      expect([code, out + err]).toEqual([1, expect.stringMatching(failedComparison)]);
+    };
+    for (const command of setup) await user.run(command);
+    await expectUnitTestToFail();
+    expect(await user.attempt(`${check} ${lesson}`)).toMatchObject({
       code: 1,
       out: expect.stringContaining('The handler is not written yet'),
     });
+    solveHomework(user.path('mine'), language, 'rolls back after a commit');
+    if (language === 'typescript') await user.run(setup.at(-1)!);
+    await expectUnitTestToFail();
     solveHomework(user.path('mine'), language);
     await consumer(user, printed);
   };

@@ -15,18 +15,18 @@ export const edits: readonly Edit[] = [
     mistake: 'two-transactions',
     language: 'java',
     file: 'src/main/java/History.java',
-    from: 'saveHistory(db, event);',
-    to: 'db.commit(); saveHistory(db, event);',
+    from: 'repo.saveHistory(event);',
+    to: 'repo.commit(); repo.saveHistory(event);',
   },
   {
     mistake: 'select-then-insert',
     language: 'python',
-    file: 'main.py',
-    from: `if conn.execute(TRY_INBOX, [event["event_id"]]).fetchone() is None:
-            return "already-applied"`,
-    to: `if conn.execute("SELECT 1 FROM inbox WHERE event_id = %s", [event["event_id"]]).fetchone():
-            return "already-applied"
-        conn.execute("INSERT INTO inbox(event_id) VALUES (%s)", [event["event_id"]])`,
+    file: 'repository.py',
+    from: 'return self.conn.execute(TRY_INBOX, [event_id]).fetchone() is not None',
+    to: `if self.conn.execute("SELECT 1 FROM inbox WHERE event_id = %s", [event_id]).fetchone():
+            return False
+        self.conn.execute("INSERT INTO inbox(event_id) VALUES (%s)", [event_id])
+        return True`,
   },
   {
     mistake: 'offset-as-key',

@@ -8,8 +8,19 @@ import { bugPatterns } from '../../../src/output/wording/en/bug-patterns.js';
 import { gradedLessons, trials } from '../../../src/simulator/grade/lessons.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { sharedServer } from '../../support/embedded-server.js';
+import { type BrokenRule, brokenRules, failedComparison } from './broken-rules.js';
 import { edits } from './edits.js';
-import { buildProject, inboxSim, newHomework, type Project, prepare, solveHomework } from './project.js';
+import {
+  attemptInShell,
+  buildProject,
+  inboxSim,
+  newHomework,
+  type Project,
+  prepare,
+  printedCommands,
+  runInShell,
+  solveHomework,
+} from './project.js';
 
 const { folder, languages, parts } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
   folder: string;
@@ -89,6 +100,30 @@ part('homework', (language) => {
     expect(failed).toMatchObject({ code: 1, out: expect.stringContaining('The handler is not written yet') });
     solveHomework(join(cwd, 'history'), language);
     expect(await check()).toMatchObject({ code: 0, err: '' });
+  });
+});
+
+part('rules', (language) => {
+  test.concurrent(`the unit test of homework-${language} passes only a solution that keeps every rule`, async () => {
+    const cwd = join(folder, `rules-${language}`);
+    const printed = await newHomework(cwd, language);
+    const { setup, unitTest } = printedCommands(printed);
+    const runUnitTest = async () => {
+      // The other languages' test commands use the source files.
+      if (language === 'typescript') await runInShell(cwd, setup.at(-1)!);
+      const { code, out, err } = await attemptInShell(cwd, unitTest);
+      if (code === 0) return 'passes';
+      return failedComparison.test(out + err) ? 'fails' : out + err;
+    };
+    await prepare(cwd, printed);
+    const results: Record<string, string> = { starter: await runUnitTest() };
+    const rules = Object.keys(brokenRules) as BrokenRule[];
+    for (const rule of [...rules, undefined]) {
+      solveHomework(join(cwd, 'history'), language, rule);
+      results[rule ?? 'solution'] = await runUnitTest();
+    }
+    const failures = Object.fromEntries(['starter', ...rules].map((name) => [name, 'fails']));
+    expect(results).toEqual({ ...failures, solution: 'passes' });
   });
 });
 

@@ -16,6 +16,7 @@ const exampleParts = [
   'check',
   'mistakes',
   'homework',
+  'rules',
   'manual',
   'postgres',
   'every-fault',

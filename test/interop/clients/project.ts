@@ -6,6 +6,7 @@ import { splitAtHandler } from '../../../src/cli/commands/new/templates/homework
 import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
 import { readText } from '../../project/docs/pages.js';
 import { type CliResult, ended, program } from '../../support/cli.js';
+import { type BrokenRule, brokenRules } from './broken-rules.js';
 import { applyEdit, type Edit } from './edits.js';
 
 /** An example as a user has it after typing the commands that `inbox-sim new` prints. */
@@ -40,9 +41,15 @@ export async function buildProject(cwd: string, language: ExampleName, edit?: Ed
   return { cwd, start };
 }
 
-/** Runs the commands that `new` has printed, up to `check`. Returns the command that starts the program. */
+/** Splits the commands that `new` has printed. */
+export function printedCommands(printed: string) {
+  const commands = printed.match(/(?<=^ {2}).+/gm)!;
+  return { setup: commands.slice(0, -2), unitTest: commands.at(-2)!, check: commands.at(-1)! };
+}
+
+/** Runs the commands that `new` has printed, up to the unit test. Returns the command that starts the program. */
 export async function prepare(cwd: string, printed: string): Promise<string> {
-  for (const command of printed.match(/(?<=^ {2}).+/gm)!.slice(0, -1)) await runInShell(cwd, command);
+  for (const command of printedCommands(printed).setup) await runInShell(cwd, command);
   return / check '(.+)'/.exec(printed)![1]!;
 }
 
@@ -54,18 +61,29 @@ export async function newHomework(cwd: string, language: ExampleName): Promise<s
   return outputOf('inbox-sim new', await program(args, { cwd, env: ownEnv }));
 }
 
-/** Puts the body of the example's handler into the homework in `folder`. */
-export function solveHomework(folder: string, language: ExampleName): void {
+/** Puts the body of the example's handler into the homework in `folder`, optionally with a broken rule. */
+export function solveHomework(folder: string, language: ExampleName, rule?: BrokenRule): void {
   const { handler } = examples[language];
   const path = join(folder, handler);
   const { before, signature, after } = splitAtHandler(language, readFileSync(path, 'utf8'));
-  const { body } = splitAtHandler(language, readText(`examples/${language}/${handler}`));
+  const { body } = splitAtHandler(language, readSolution(language, rule));
   writeFileSync(path, [...before, signature, ...body, ...after].join('\n'));
+}
+
+export function readSolution(language: ExampleName, rule?: BrokenRule): string {
+  const file = `examples/${language}/${examples[language].handler}`;
+  if (!rule) return readText(file);
+  const [from, to] = brokenRules[rule][language];
+  return applyEdit(readText(file), { file, from, to });
+}
+
+export function attemptInShell(cwd: string, command: string): Promise<CliResult> {
+  return ended(spawn(command, { cwd, env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] }));
 }
 
 /** @throws if the command fails. */
 export async function runInShell(cwd: string, command: string): Promise<void> {
-  outputOf(command, await ended(spawn(command, { cwd, env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] })));
+  outputOf(command, await attemptInShell(cwd, command));
 }
 
 function outputOf(command: string, { code, out, err }: CliResult): string {

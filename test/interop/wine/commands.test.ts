@@ -100,13 +100,14 @@ const jobs: Record<string, () => Promise<unknown>> = {
   validate: () => expectRun(`${sim} validate "C:\\Мой проект\\уроки 1\\*.yaml" --format json`, 'a,b.yaml'),
   new: async () => {
     const steps = await expectRun(`${sim} new --template typescript --dir "мой код"`);
-    const [install = '', build = '', check = ''] = steps.match(/(?<=^ {2})\S.*/gm) ?? [];
+    const [install = '', build = '', unitTest = '', check = ''] = steps.match(/(?<=^ {2})\S.*/gm) ?? [];
     // npm under Wine is offline, and the native compiler of TypeScript 7 does not start under Wine 8.
     await installPackages(inProject('мой код/history'), '--include=dev', '--save-dev', 'typescript@5');
     await expectRun('npm rebuild', '', { folder: 'мой код/history' });
     await expectRun(install, 'up to date');
     writeFiles(wine.project, { 'мой код/history/node_modules/.bin/tsc.cmd': simpleShim('..\\typescript\\bin\\tsc') });
     await expectRun(build);
+    await expectRun(unitTest);
     await expectRun(`${check} commit-lost-in-network`, 'Passed 1 of 1');
   },
   schema: async () => expectRun(`${sim} schema`, await onHost('schema')),

@@ -13,7 +13,14 @@ interface Example {
   readonly handler: string;
   /** False for Go, which builds automatically, and for Python, which needs no build. */
   readonly needsRebuild: boolean;
-  commands(location: ExampleLocation): { readonly setup: readonly string[]; readonly start: string };
+  commands(location: ExampleLocation): ExampleCommands;
+}
+
+interface ExampleCommands {
+  readonly setup: readonly string[];
+  /** Runs the handler's unit test. */
+  readonly test: string;
+  readonly start: string;
 }
 
 interface ExampleLocation {
@@ -42,19 +49,20 @@ export const serviceFiles = [
 
 export const examples: Readonly<Record<ExampleName, Example>> = {
   go: {
-    files: ['main.go', 'process.go', 'repository.go'],
+    files: ['main.go', 'process.go', 'process_test.go', 'repository.go'],
     handler: 'process.go',
     needsRebuild: false,
     commands: ({ id, folder, isInGoModule }) => {
       const go = (verb: string, args: string) => goCommand(dirname(folder), verb, args);
       // Build in advance, because the first build can exceed the handler's startup timeout.
       const build = go('build', `-o ${platform.isWindows() ? 'NUL' : '/dev/null'} ./${id}`);
-      return { setup: isInGoModule ? [go('get', `./${id}`), build] : [build], start: go('run', `./${id}`) };
+      const setup = isInGoModule ? [go('get', `./${id}`), build] : [build];
+      return { setup, test: go('test', `./${id}`), start: go('run', `./${id}`) };
     },
   },
   typescript: {
-    files: ['main.ts', 'package.json', 'tsconfig.json'],
-    handler: 'main.ts',
+    files: ['main.ts', 'process.ts', 'process.test.ts', 'repository.ts', 'package.json', 'tsconfig.json'],
+    handler: 'process.ts',
     needsRebuild: true,
     commands: ({ folder }) => ({
       setup: [
@@ -62,12 +70,13 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
         platform.isWindows() ? commandInFolder(folder, 'npm install') : `npm install --prefix ${pathArgument(folder)}`,
         withCmdShim(`npm run build --prefix ${pathArgument(folder)}`),
       ],
+      test: `node --test ${quotedPath(folder, 'dist/process.test.js')}`,
       start: `node ${quotedPath(folder, 'dist/main.js')}`,
     }),
   },
   python: {
-    files: ['main.py', 'requirements.txt'],
-    handler: 'main.py',
+    files: ['main.py', 'process.py', 'repository.py', 'test_process.py', 'requirements.txt'],
+    handler: 'process.py',
     needsRebuild: false,
     commands: ({ folder }) => {
       const { python, pip, venvPython } = findPythonTools(folder);
@@ -76,16 +85,25 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
           `${python} -m venv ${quotedPath(folder, '.venv')}`,
           `${pip} install -r ${quotedPath(folder, 'requirements.txt')}`,
         ],
+        test: `${python} ${quotedPath(folder, 'test_process.py')}`,
         start: `${venvPython} ${quotedPath(folder, 'main.py')}`,
       };
     },
   },
   java: {
-    files: ['pom.xml', 'src/main/java/History.java'],
+    files: [
+      'pom.xml',
+      'src/main/java/Event.java',
+      'src/main/java/History.java',
+      'src/main/java/Repository.java',
+      'src/main/java/SqlRepository.java',
+      'src/test/java/HistoryTest.java',
+    ],
     handler: 'src/main/java/History.java',
     needsRebuild: true,
     commands: ({ folder }) => ({
-      setup: [`mvn -q -f ${pathArgument(folder)} package`],
+      setup: [`mvn -q -f ${pathArgument(folder)} package -DskipTests`],
+      test: `mvn -q -f ${pathArgument(folder)} test`,
       start: `java -jar ${quotedPath(folder, 'target/history.jar')}`,
     }),
   },

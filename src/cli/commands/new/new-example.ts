@@ -51,16 +51,16 @@ function nextSteps(
   const name = exampleOf(template);
   const { folder, env } = relativeToShell(dir, id);
   const { commands, handler, needsRebuild } = examples[name];
-  const { setup, start } = commands({ id, folder, isInGoModule });
+  const { setup, test, start } = commands({ id, folder, isInGoModule });
   const check = suggestCommand(`check ${quoteHandlerCommand(start)}`, { lang }, env);
   const texts = cliMessages().examples;
   const describeHandler = template === name ? texts.handler : texts.task;
   return [
     texts.next,
-    ...[...setup, check].map((command) => `  ${command}`),
+    ...[...setup, test, check].map((command) => `  ${command}`),
     '',
     describeHandler(escapeControlChars(join(folder, handler))),
-    needsRebuild ? texts.buildAgain : texts.checkAgain,
+    needsRebuild ? texts.rebuildAndTestAgain : texts.buildAgain,
   ];
 }
 

@@ -13,9 +13,9 @@ export const examples = {
     'homework-java': 'homework-java: an exercise in which you write the handler in Java',
   },
   moduleFileExists: (name: string) => `${name} already exists; move it, or choose another folder with --dir`,
-  next: 'Prepare the program and check it:',
+  next: 'Prepare the program, run its unit test, and check it:',
   handler: (file: string) => `The handler is in ${file}.`,
-  task: (file: string) => `check fails until you write the handler. The task is in ${file}.`,
+  task: (file: string) => `The unit test and check fail until you write the handler. The task is in ${file}.`,
   emptyHandler: {
     advice: (file: string) =>
       `The handler is not written yet. Open ${file}: the task is in the comment above the handler. Write its body, rebuild if necessary, and run check again.`,
@@ -27,4 +27,5 @@ export const examples = {
   serviceStart: (file: string) => `Start reading at ${file}.`,
   checkAgain: 'After each change, repeat the last command.',
   buildAgain: 'After each change, repeat the last two commands.',
+  rebuildAndTestAgain: 'After each change, repeat the last three commands.',
 };

@@ -23,6 +23,7 @@ test.each(EXAMPLES)(
         );
       }
       expect(readText('docs/guide/04-check.md')).toContain(`\`${/check '(.+)'/.exec(out)?.[1]}\``);
+      expect(readText('docs/guide/04-check.md')).toContain(`\`${commandsIn(out)?.at(-2)}\``);
     });
   },
 );
@@ -39,6 +40,7 @@ test('the Go example becomes part of the enclosing module, under the given name'
     expect(commandsIn(out)).toEqual([
       '(cd cmd && go get ./mine)',
       '(cd cmd && go build -o /dev/null ./mine)',
+      '(cd cmd && go test ./mine)',
       "inbox-sim check '(cd cmd && go run ./mine)' --lang ru",
     ]);
     expect([readdirSync(join(cwd, 'cmd')), readFileSync(join(cwd, 'go.mod'), 'utf8')]).toEqual([

@@ -12,44 +12,23 @@ import org.json.JSONObject;
 
 /** Reads one record per line from standard input and prints one outcome for each. */
 public class History {
-    record Event(String eventId, String ticketId, String fromStatus, String toStatus, OffsetDateTime changedAt) {}
-
     /** Writes the inbox and history rows in one transaction. If it throws, the outcome is unknown. */
-    static String processHistoryOnce(Connection db, Event event) throws SQLException {
-        db.setAutoCommit(false);
+    static String processHistoryOnce(Repository repo, Event event) throws SQLException {
+        repo.begin();
+        var committed = false;
         try {
-            if (!tryInbox(db, event.eventId())) return "already-applied";
-            saveHistory(db, event);
+            if (!repo.tryInbox(event.eventId())) return "already-applied";
+            repo.saveHistory(event);
             // After a failed commit the rows may still be stored. The inbox deduplicates the redelivery.
-            db.commit();
+            repo.commit();
+            committed = true;
             return "applied";
         } finally {
             try {
-                db.rollback(); // Sends nothing after a commit.
+                if (!committed) repo.rollback();
             } catch (SQLException ignored) {
-                // Closing the connection rolls back too.
+                // Its error must not replace the outcome.
             }
-        }
-    }
-
-    static boolean tryInbox(Connection db, String eventId) throws SQLException {
-        try (var insert = db.prepareStatement(
-                "INSERT INTO inbox(event_id) VALUES (?) ON CONFLICT (event_id) DO NOTHING RETURNING event_id")) {
-            insert.setString(1, eventId);
-            return insert.executeQuery().next();
-        }
-    }
-
-    static void saveHistory(Connection db, Event event) throws SQLException {
-        try (var insert = db.prepareStatement("""
-                INSERT INTO history_events(event_id, ticket_id, from_status, to_status, changed_at)
-                VALUES (?, ?, ?, ?, ?)""")) {
-            insert.setString(1, event.eventId());
-            insert.setString(2, event.ticketId());
-            insert.setString(3, event.fromStatus());
-            insert.setString(4, event.toStatus());
-            insert.setObject(5, event.changedAt());
-            insert.executeUpdate();
         }
     }
 
@@ -71,7 +50,7 @@ public class History {
             var event = parseEvent(line);
             // Each record gets a new connection, so no reconnect logic is needed. A real service would use a pool.
             try (var db = connect()) {
-                return processHistoryOnce(db, event);
+                return processHistoryOnce(new SqlRepository(db), event);
             }
         } catch (SQLException | JSONException | DateTimeParseException error) {
             return "unknown: " + error.getMessage().replaceAll("\\s+", " ");

@@ -30,10 +30,11 @@ homework:
   - title: ${t({ en: 'Write the handler yourself', ru: 'Напишите обработчик сами' })}
     text: >-
       ${t({ en: 'Create the example consumer, delete the body of ProcessHistoryOnce in history/process.go, and write your own.', ru: 'Создайте пример консьюмера, удалите тело ProcessHistoryOnce в history/process.go и напишите своё.' })}
-      ${t({ en: 'You are done when every lesson passes.', ru: 'Задание выполнено, когда проходят все уроки.' })}
+      ${t({ en: 'You are done when the unit test and every lesson pass.', ru: 'Задание выполнено, когда проходят юнит-тест и все уроки.' })}
     commands:
       - inbox-sim new --template go
       - go build -o /dev/null ./history
+      - go test ./history
       - inbox-sim check 'go run ./history'
 `;
 }

@@ -1,29 +1,22 @@
 import type { Language, LocalText } from '../../../../common/model/text.js';
 import { type ExampleName, inLanguage } from './template.js';
 
-/** Returns the homework instructions. They state the goal and the available tools, but not the order of operations. */
+const camelCaseMethods = ['begin', 'tryInbox', 'saveHistory', 'commit', 'rollback'] as const;
+
+const repositories = {
+  go: { file: 'repository.go', methods: ['Begin', 'TryInbox', 'SaveHistory', 'Commit', 'Rollback'] },
+  typescript: { file: 'repository.ts', methods: camelCaseMethods },
+  python: { file: 'repository.py', methods: ['begin', 'try_inbox', 'save_history', 'commit', 'rollback'] },
+  java: { file: 'SqlRepository.java', methods: camelCaseMethods },
+} as const;
+
+/** Returns the homework instructions. They state every rule that the example's unit test checks. */
 export function taskLines(name: ExampleName, language: Language): string[] {
   const t = inLanguage(language);
   const isGo = name === 'go';
   const [applied, duplicate] = isGo ? ['OutcomeApplied', 'OutcomeAlreadyApplied'] : ['"applied"', '"already-applied"'];
-  const tools = {
-    go: t({
-      en: 'The methods of repo send the SQL; they are in repository.go.',
-      ru: 'SQL отправляют методы repo, они лежат в repository.go.',
-    }),
-    typescript: t({
-      en: 'await pool.connect() returns a client with query(sql, values) and release().',
-      ru: 'await pool.connect() даёт клиента с методами query(sql, values) и release().',
-    }),
-    python: t({
-      en: 'Use conn.execute() with TRY_INBOX and SAVE_HISTORY. psycopg sends BEGIN itself.',
-      ru: 'Используйте conn.execute() с TRY_INBOX и SAVE_HISTORY. BEGIN psycopg шлёт сам.',
-    }),
-    java: t({
-      en: 'tryInbox and saveHistory below send the SQL. db starts in auto-commit mode.',
-      ru: 'SQL отправляют tryInbox и saveHistory ниже. У db сначала включён auto-commit.',
-    }),
-  };
+  const { file, methods } = repositories[name];
+  const [begin, tryInbox, saveHistory, commit, rollback] = methods;
   return t({
     en: `\
 TASK: write the body of this function.
@@ -38,13 +31,21 @@ The tables already exist:
   history_events (event_id PRIMARY KEY REFERENCES inbox,
                   ticket_id, from_status, to_status, changed_at)
 
-Return ${applied} if this call stored the event,
-and ${duplicate} if another delivery did.
-If you cannot be sure, ${isGo ? 'return OutcomeUnknown with the error' : 'throw the error'}: the event is redelivered.
-Leave no transaction open.
+The methods of repo send the SQL; they are in ${file}. The rules:
+  1. Use one transaction. Pass the event's id to ${tryInbox}, and the unchanged
+     event to ${saveHistory}.${isGo ? ' Pass ctx to each method that takes it.' : ''}
+  2. Return ${applied} only after ${commit} succeeds.
+  3. For a duplicate, call neither ${saveHistory} nor ${commit}, and return
+     ${duplicate}. A duplicate is not an error.
+  4. If ${begin}, ${tryInbox}, ${saveHistory} or ${commit} fails,
+     ${isGo ? 'return OutcomeUnknown with that same error' : 'let that same exception propagate'}. Do not wrap it,
+     and do not retry: the event is redelivered.
+  5. After a successful ${begin}, call ${rollback} exactly once, unless ${commit}
+     succeeds. Never call it after a successful ${commit} or a failed ${begin}.
+  6. An error from ${rollback} must not change the result.
 
-${tools[name]}
-You are done when "inbox-sim check" passes every lesson and trial.`,
+You are done when the unit test passes, and "inbox-sim check" passes every
+lesson and trial.`,
     ru: `\
 ЗАДАНИЕ: напишите тело этой функции.
 
@@ -58,13 +59,22 @@ history_events ровно один раз. Событие может прийт�
   history_events (event_id PRIMARY KEY REFERENCES inbox,
                   ticket_id, from_status, to_status, changed_at)
 
-Верните ${applied}, если событие сохранил этот вызов,
-и ${duplicate}, если оно сохранено при другой доставке.
-Если уверенности нет, ${isGo ? 'верните OutcomeUnknown и ошибку' : 'выбросьте исключение'}: событие придёт снова.
-Не оставляйте транзакцию открытой.
+SQL отправляют методы repo, они лежат в ${file}. Правила:
+  1. Транзакция одна. В ${tryInbox} передайте id события, а в ${saveHistory} само
+     событие без изменений.${isGo ? ' Передавайте ctx во все методы, где он нужен.' : ''}
+  2. Возвращайте ${applied} только после успешного ${commit}.
+  3. Для дубля не вызывайте ни ${saveHistory}, ни ${commit} и верните
+     ${duplicate}. Дубль не считается ошибкой.
+  4. Если ${begin}, ${tryInbox}, ${saveHistory} или ${commit} завершился ошибкой,
+     ${isGo ? 'верните OutcomeUnknown и ту же самую ошибку' : 'пробросьте то же самое исключение'}, без обёртки
+     и без ретраев: событие придёт снова.
+  5. После успешного ${begin} вызовите ${rollback} ровно один раз, если не было
+     успешного ${commit}. После успешного ${commit} или неудачного ${begin} вызывать
+     его нельзя.
+  6. Ошибка ${rollback} не должна менять результат.
 
-${tools[name]}
-Задание выполнено, когда в "inbox-sim check" проходят все уроки и испытания.`,
+Задание выполнено, когда проходит юнит-тест, а в "inbox-sim check" проходят
+все уроки и испытания.`,
   }).split('\n');
 }
 
@@ -98,4 +108,36 @@ export const exampleComments: readonly LocalText[] = [
     ru: 'У JDBC свой формат URL, поэтому вместо DATABASE_URL читаем переменные PG*.',
   },
   { en: 'Packs the program and its dependencies into one jar.', ru: 'Собирает программу и её зависимости в один jar.' },
+  {
+    en: 'The repository runs one transaction at a time. A failed call raises an exception.',
+    ru: 'Репозиторий держит не больше одной транзакции. Неудачный вызов выбрасывает исключение.',
+  },
+  {
+    en: "Inserts the event's inbox row. Returns false for a duplicate.",
+    ru: 'Вставляет запись в inbox. Для дубля возвращает false.',
+  },
+  {
+    en: 'After a failed BEGIN or ROLLBACK, the connection must not return to the pool.',
+    ru: 'После неудачного BEGIN или ROLLBACK соединение нельзя возвращать в пул.',
+  },
+  {
+    en: 'The connection is in autocommit mode, so only begin() starts a transaction.',
+    ru: 'Соединение работает в режиме autocommit, поэтому транзакцию открывает только begin().',
+  },
+  {
+    en: 'Tests the calls and the result of the handler, which SQL does not show. It needs no database.',
+    ru: 'Проверяет вызовы и результат обработчика: по SQL их не видно. База данных не нужна.',
+  },
+  {
+    en: 'A repository in memory that records its calls. Each failure happens once.',
+    ru: 'Репозиторий в памяти, который записывает вызовы. Каждый сбой срабатывает один раз.',
+  },
+  {
+    en: 'Delivers an event while the listed calls fail, and compares the calls and the result.',
+    ru: 'Доставляет событие, пока перечисленные вызовы падают, и сравнивает вызовы и результат.',
+  },
+  {
+    en: 'The failure "reply" means that the server committed, but its reply was lost.',
+    ru: 'Сбой "reply" означает, что сервер выполнил коммит, но ответ потерялся.',
+  },
 ];

@@ -30,14 +30,16 @@ const handlerStubs: Readonly<Record<ExampleName, HandlerStub>> = {
   python: {
     signature: 'def process_history_once(',
     commentPrefix: '#',
-    body: (reason) => `    return "unknown: ${reason}"`,
+    body: (reason) => `    raise NotImplementedError("${reason}")`,
   },
   java: {
     signature: 'String processHistoryOnce(',
     commentPrefix: '    //',
-    body: (reason) => `        return "unknown: ${reason}";`,
+    body: (reason) => `        throw new SQLException("${reason}");`,
   },
 };
+
+const commentLine = /^\s*(?:\/\/|#|\/\*\*)/;
 
 /** Converts a file from the example `name` to its homework version. */
 export function homeworkFile(name: ExampleName, file: string, source: string, language: Language): string {
@@ -69,8 +71,10 @@ export function splitAtHandler(name: ExampleName, source: string) {
   const dedentIndex = lines.findIndex(
     (line, index) => index > signatureIndex && line !== '' && indentOf(line) <= indentOf(signature),
   );
-  const bodyEnd = lines.findLastIndex((line, index) => index < dedentIndex && line !== '') + 1;
-  const commentStart = lines.lastIndexOf('', signatureIndex) + 1;
+  // A Python function may end with its file.
+  const bodyLimit = dedentIndex < 0 ? lines.length : dedentIndex;
+  const bodyEnd = lines.findLastIndex((line, index) => index < bodyLimit && line !== '') + 1;
+  const commentStart = lines.findLastIndex((line, index) => index < signatureIndex && !commentLine.test(line)) + 1;
   return {
     before: lines.slice(0, commentStart),
     signature,
