@@ -206,6 +206,7 @@ chapters:
       - dual-write-four-outcomes
       - retry-is-not-the-cure
       - transactional-outbox
+    challenge: release-the-reservation
 
   - id: relay
     title:
@@ -225,6 +226,7 @@ chapters:
       - two-relays-skip-locked
       - missed-notification
       - cdc-relay
+    challenge: wake-the-relay
 
   - id: idempotent-consumer
     title:
@@ -268,6 +270,7 @@ chapters:
       - read-from-write-side
       - optimistic-ui
       - sticky-replica
+    challenge: hide-annas-order
 
 twins:
   - [commit-lost-in-network, commit-never-arrived]

@@ -26,7 +26,7 @@ import { runOutage } from './conditions/outage.js';
 import { chooseBacklogLength, runReplays } from './conditions/replay.js';
 import { hasFailed, loadScript, type SingleRun } from './conditions/single-run.js';
 import { applyPartTexts, type EditedChallenge, normalizeTypography, type PartTexts } from './edited-challenge.js';
-import { explainLoss, type LossFeedback, sendsForever } from './feedback/loss.js';
+import { explainLoss, type LossFeedback, worksForever } from './feedback/loss.js';
 import { explainRepeatedSend } from './feedback/module.js';
 import { describeCoverage } from './feedback/win.js';
 import { planSearches, type SearchLimits, withNeededTime } from './searches.js';
@@ -237,7 +237,7 @@ class Attacker {
     });
     const stop = this.#explainStoppedRun(withoutFaults);
     if (stop) return stop;
-    if (hasFailed(withoutFaults) || sendsForever(withoutFaults, scenario, this.#challenge))
+    if (hasFailed(withoutFaults) || worksForever(withoutFaults, scenario, this.#challenge))
       return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, whyStuck);
     const repeatedSend = explainRepeatedSend(withoutFaults, scenario);
     if (repeatedSend) return undecided(repeatedSend);

@@ -91,6 +91,8 @@ export type Challenge = {
       readonly searches: readonly BranchSearch[];
       /** The branches that run only as written, without a search. */
       readonly scripted: readonly string[];
+      /** The pollers that must end each fault-free run asleep, without a timeout. */
+      readonly sleeps: readonly string[];
       readonly outages: readonly OutageTarget[];
       /** The fields in which the inputs of a backlog differ from the first input; null if there is no backlog. */
       readonly backlog: Readonly<Record<string, string>> | null;

@@ -171,6 +171,7 @@ steps:
 
   test.each([
     ['scripted: late', /only the branches after the first/],
+    ['sleeps: billing', /only processes with "program: poller"/],
     ['losses: { onse: { missing: Lost. } }', /"onse"/],
     ['losses: { once: { twice: Again. } }', /"twice"/],
   ])('rejects %s', (keys, message) => {

@@ -138,3 +138,41 @@ test.each<[...Change, string]>([
   const problems = await validateChallenge(load([[from, to]]), server);
   expect(problems.map(({ en }) => en.split('\n')[0])).toEqual([message]);
 });
+
+/** Every order of the given numbers of turns. */
+function listSchedules(pageTurns: number, projectionTurns: number): string[][] {
+  if (pageTurns + projectionTurns === 0) return [[]];
+  return [
+    ...(pageTurns > 0 ? listSchedules(pageTurns - 1, projectionTurns).map((rest) => ['page', ...rest]) : []),
+    ...(projectionTurns > 0
+      ? listSchedules(pageTurns, projectionTurns - 1).map((rest) => ['projection', ...rest])
+      : []),
+  ];
+}
+
+test("Anna's order is hidden only by a commit between the two queries, and never if page checks first", {
+  tags: 'slow',
+  timeout: 60_000,
+}, async () => {
+  const file = readScenario('hide-annas-order');
+  const listWins = async (text: string, schedules: string[][]) => {
+    const loaded = loadFile({ ...file, text }, 'en');
+    const wins: string[][] = [];
+    for (const schedule of schedules) {
+      const { kind } = await gradeSchedule(loaded, loaded.scenario.challenge as ScheduleChallenge, schedule, server);
+      if (kind !== 'lost') wins.push(schedule);
+    }
+    return wins;
+  };
+  const hasCommitBetweenQueries = (schedule: string[]) => {
+    const commitIndex = schedule.flatMap((name, index) => (name === 'projection' ? index : []))[3];
+    return schedule.slice(0, commitIndex).filter((name) => name === 'page').length === 1;
+  };
+  const schedules = listSchedules(3, 5);
+  expect(await listWins(file.text, schedules)).toEqual(schedules.filter(hasCommitBetweenQueries));
+  const checkFirst = file.text.replace(
+    /(SELECT string_agg.*?:customer)\s+(SELECT 1 FROM progress.*?\n)( +if row\n)(.*? else\n)/s,
+    '$2$3        $1\n$4        $1\n',
+  );
+  expect(await listWins(checkFirst, schedules)).toEqual([]);
+});

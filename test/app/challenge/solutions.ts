@@ -3,6 +3,8 @@
 import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { consumerSolutions } from './consumer-solutions.js';
 import { finalSolutions } from './final-solutions.js';
+import { sleepingRelaySolutions } from './relay-solutions.js';
+import { reservationSolutions } from './reservation-solutions.js';
 
 const payments = 'CREATE TABLE payments (event_id text, customer text, amount integer);';
 const keyedPayments = payments.replace('event_id text', 'event_id text PRIMARY KEY');
@@ -157,6 +159,8 @@ export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record
       ),
     },
   },
+  'wake-the-relay': sleepingRelaySolutions,
+  'release-the-reservation': reservationSolutions,
   'mend-the-relay': {
     right: {
       'the mark after the send': relay(unsent, 'for each row', 'send', sent, 'end'),

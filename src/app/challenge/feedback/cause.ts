@@ -9,11 +9,14 @@ import { explainOtherHarm } from './other-cause.js';
 import { listOutboxTables } from './outbox.js';
 import { isApplied, type Pass } from './passes.js';
 import { describeEventWrite, describeResult, describeWrite, explainStaleWrite } from './row-cause.js';
+import { explainSleep } from './sleep.js';
 import { findFailure, findGuard, flatten, listWrites } from './writes.js';
 
 /** Returns sentences without a capital letter or a period; none if no known pattern fits. */
 export function explainCause(narrator: Narrator): string[] {
   const { harm, process, run } = narrator;
+  const sleep = explainSleep(narrator);
+  if (sleep) return sleep;
   const databasePrefix = `${process.database}.`;
   /** Returns the unqualified name in a list, which is empty if the table is in another database. */
   const inOwnDatabase = (qualifiedTable = '') =>

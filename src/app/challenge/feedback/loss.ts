@@ -18,6 +18,7 @@ import { describeModuleFaults } from './module.js';
 import { Narrator } from './narrator.js';
 import { listOutboxTables } from './outbox.js';
 import { type CodeProcess, listCodeProcesses, type Pass, tracePasses } from './passes.js';
+import { findEndlessPolling } from './sleep.js';
 import { listWrites } from './writes.js';
 
 export interface LossFeedback {
@@ -46,7 +47,9 @@ export function explainLoss(
   const hasHarm = harm.evidence
     ? harm.evidence.code !== 'unfinished'
     : eventsOf(run.trace, 'expectation').some(({ met }) => !met);
-  const endlessWork = hasHarm ? null : (findEndlessWait(passes) ?? findEndlessSend(run, passes));
+  const endlessWork = hasHarm
+    ? null
+    : (findEndlessWait(passes) ?? findEndlessSend(run, passes) ?? findEndlessPolling(passes, challenge));
   const process =
     endlessWork?.process ??
     findResponsible(editableProcesses.length > 0 ? editableProcesses : processes, harm, run, passes);
@@ -87,10 +90,12 @@ export function explainLoss(
   };
 }
 
-/** Whether a poller that the student wrote repeats a send on every poll. */
-export function sendsForever(run: Run, scenario: Scenario, challenge: FixChallenge): boolean {
+/** Whether a poller that the student wrote repeats a send on every poll, or polls although it must sleep. */
+export function worksForever(run: Run, scenario: Scenario, challenge: FixChallenge): boolean {
   const pollers = listEditable(listCodeProcesses(scenario), challenge).filter(({ role }) => role === 'poller');
-  return pollers.length > 0 && findEndlessSend(run, tracePasses(run.trace, pollers)) !== null;
+  if (pollers.length === 0) return false;
+  const passes = tracePasses(run.trace, pollers);
+  return (findEndlessSend(run, passes) ?? findEndlessPolling(passes, challenge)) !== null;
 }
 
 export function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge): CodeProcess[] {

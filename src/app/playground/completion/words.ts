@@ -175,7 +175,7 @@ const keyRules: readonly WordRule[] = [
 
 const valueRules: readonly WordRule[] = [
   [/\/(run|process|recreate-slot)$/, instances],
-  [/\/(runs-last|endpoint)$/, namesDeclaredIn('processes')],
+  [/\/(runs-last|sleeps|endpoint)$/, namesDeclaredIn('processes')],
   [/\/(crash|restart|freeze|thaw|without)$/, participants],
   [/\/(kill-session|blocked|resumed)$/, participants, sessions],
   [

@@ -33,6 +33,7 @@ export const challengeFeedback = {
     pending: (event: string, table: string) => `${event} stays pending in the table ${table} forever.`,
     offsetBehind: (event: string) => `Kafka never learns that ${event} was processed.`,
     endlessWait: (waiter: string, holder: string) => `${waiter} hangs on a lock that ${holder} never releases.`,
+    endlessPolling: (process: string) => `${process} keeps polling the database when it has no work.`,
     endlessSend: (process: string, event: string) => `${process} never stops sending ${event} to Kafka.`,
   },
 
@@ -145,6 +146,19 @@ export const challengeFeedback = {
       neverReleased: 'the code ended without releasing it',
       outlivesTransaction:
         'neither COMMIT nor ROLLBACK releases such a lock; use pg_advisory_xact_lock inside the transaction',
+    },
+    sleep: {
+      noWait: 'the code has no "wait for notification"',
+      notReached: (line: number) => `a poll that finds nothing never reaches line ${line}`,
+      hasTimeout: (line: number) => `the wait on line ${line} has a timeout, so it ends without a notification`,
+      endsAtOnce: (line: number) => `the wait on line ${line} ends at once, because a notification is already there`,
+      leftOut: (line: number, count: number, event: string) =>
+        `line ${line} returned ${count === 1 ? 'one row' : `${count} rows`}, and left ${event} for a later poll`,
+      lateListen: (line: number, event: string) =>
+        `line ${line} ran LISTEN only after the commit of ${event}, so it missed that notification`,
+      notListening: (event: string) => `no LISTEN was in effect for the notification of ${event}`,
+      notifiedInVain: (event: string) => `the notification of ${event} arrived, but no query read the row after it`,
+      neverWoken: (actor: string, line: number) => `${actor} fell asleep on line ${line}, and nothing woke it up`,
     },
     sharedKey: {
       sameValue: (line: number, values: string, otherEvent: string) =>

@@ -32,6 +32,7 @@ export const challengeFeedback: FeedbackWording = {
     pending: (event, table) => `Событие ${event} так и числится неотправленным в таблице ${table}.`,
     offsetBehind: (event) => `Kafka так и не узнает, что событие ${event} обработано.`,
     endlessWait: (waiter, holder) => `${waiter} завис на блокировке, которую ${holder} так и не отпустил.`,
+    endlessPolling: (process) => `${process} опрашивает базу, даже когда работы нет.`,
     endlessSend: (process, event) => `${process} бесконечно отправляет ${event} в Kafka.`,
   },
 
@@ -141,6 +142,19 @@ export const challengeFeedback: FeedbackWording = {
       neverReleased: 'код завершился, не отпустив её',
       outlivesTransaction:
         'такую блокировку не снимают ни COMMIT, ни ROLLBACK; берите pg_advisory_xact_lock внутри транзакции',
+    },
+    sleep: {
+      noWait: 'в коде нет «wait for notification»',
+      notReached: (line) => `когда выборка пуста, до строки ${line} дело не доходит`,
+      hasTimeout: (line) => `у ожидания в строке ${line} есть таймаут, поэтому оно заканчивается и без уведомления`,
+      endsAtOnce: (line) => `ожидание в строке ${line} сразу заканчивается, потому что уведомление уже пришло`,
+      leftOut: (line, count, event) =>
+        `запрос в строке ${line} вернул ${pluralize(count, 'событие', 'события', 'событий')}, а ${event} осталось до следующей выборки`,
+      lateListen: (line, event) =>
+        `строка ${line} выполнила LISTEN уже после коммита ${event}, поэтому уведомление не пришло`,
+      notListening: (event) => `в момент уведомления о событии ${event} LISTEN на его канал не действовал`,
+      notifiedInVain: (event) => `уведомление о событии ${event} пришло, но выборки после него не было`,
+      neverWoken: (actor, line) => `${actor} уснул на строке ${line}, и больше его ничто не разбудило`,
     },
     sharedKey: {
       sameValue: (line, values, otherEvent) =>

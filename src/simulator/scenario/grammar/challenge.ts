@@ -101,6 +101,10 @@ export const challenge = mapping({
     "Branches that run the student's code only once, as written, without a search. Use them for long inputs.",
     oneOrMore(text),
   ),
+  sleeps: optionalKey(
+    'Pollers that must sleep in "wait for notification", without a timeout, when they have no work.',
+    oneOrMore(text),
+  ),
   outage: optionalKey(
     'Topics and tables (database.table) that reject every write, each in its own run, until an event was tried 20 times or an hour has passed.',
     oneOrMore(text),

@@ -34,8 +34,8 @@ const problemTexts = {
     ru: 'студент видит одну схему и один код, поэтому в ветках задачи не может быть "databases" и "processes"',
   },
   onlyForFix: {
-    en: 'a challenge with "break" cannot have "scripted", "losses", "outage", "backlog" or "replay"',
-    ru: 'в задаче с "break" не может быть "scripted", "losses", "outage", "backlog" и "replay"',
+    en: 'a challenge with "break" cannot have "scripted", "sleeps", "losses", "outage", "backlog" or "replay"',
+    ru: 'в задаче с "break" не может быть "scripted", "sleeps", "losses", "outage", "backlog" и "replay"',
   },
   notLaterBranch: (knownNames: string) => ({
     en: `"scripted" accepts only the branches after the first one: ${knownNames || '-'}`,
@@ -44,6 +44,10 @@ const problemTexts = {
   notSearched: (knownNames: string) => ({
     en: `"searches" accepts only the branches that are not "scripted": ${knownNames || '-'}`,
     ru: `в "searches" можно указать только ветки не из "scripted": ${knownNames || '-'}`,
+  }),
+  notPoller: (knownNames: string) => ({
+    en: `"sleeps" accepts only processes with "program: poller": ${knownNames || '-'}`,
+    ru: `в "sleeps" можно указать только процессы с "program: poller": ${knownNames || '-'}`,
   }),
   noPart: (name: string, knownNames: string) => ({
     en: `"${name}" has no code or schema that a student could edit; editable: ${knownNames || '-'}`,
@@ -86,13 +90,14 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       runsLast: (parsed['runs-last'] ?? []).map((name) => linkProcessName(name, scenario, reader)),
       searches: linkSearches(parsed, scenario, reader),
       scripted: linkScripted(parsed, scenario, reader),
+      sleeps: linkSleeps(parsed, scenario, reader),
       ...linkConditions(parsed, scenario, reader),
       losses: linkLosses(parsed, scenario, reader),
     };
   }
   if (kind === 'break' && (hasTexts || moves.length === 0 || moves.length > maxMoves))
     reportProblem(firstCharacterOf(solution.span), problemTexts.needsMoves);
-  if (parsed.scripted || parsed.losses || parsed.outage || parsed.backlog || parsed.replay)
+  if (parsed.scripted || parsed.sleeps || parsed.losses || parsed.outage || parsed.backlog || parsed.replay)
     reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyForFix);
   const names = scenario.branches.slice(0, 1).flatMap(listInvariants);
   if (!names.includes(parsed.break.value)) reader.unknownName('invariant', parsed.break, names);
@@ -113,6 +118,14 @@ function linkScripted({ scripted }: ParsedChallenge, { branches }: Scenario, rea
       reader.report('wrong-challenge', span, { why: problemTexts.notLaterBranch(names.join(', ')) });
     return value;
   });
+}
+
+function linkSleeps({ sleeps = [] }: ParsedChallenge, { processes }: Scenario, reader: Reader): string[] {
+  const pollers = listDeclared(processes).flatMap(({ name, program }) => (program === 'poller' ? name : []));
+  for (const name of sleeps)
+    if (!pollers.includes(name.value))
+      reader.report('wrong-challenge', name.span, { why: problemTexts.notPoller(pollers.join(', ')) });
+  return sleeps.map(({ value }) => value);
 }
 
 function linkProcessName(name: Located<string>, { processes }: Scenario, reader: Reader): string {

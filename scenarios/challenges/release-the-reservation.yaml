@@ -1,0 +1,203 @@
+id: release-the-reservation
+title:
+  en: Release the reservation
+  ru: Снимите резерв
+teaches:
+  en: >-
+    An outbox delivers every event, but not always once or in order. So a compensating action, such as a cancellation,
+    must leave a record even if there is nothing to undo yet. That record stops an order that arrives late or again.
+  ru: >-
+    Outbox доставит каждое событие, но не обязательно один раз и по порядку. Поэтому компенсация, например отмена,
+    должна оставить след в базе, даже если отменять пока нечего. Он и остановит заказ, который опоздал или пришёл снова.
+
+challenge:
+  goal:
+    en: >-
+      shop's outbox publishes orders (type "placed") and their cancellations (type "cancelled", the same order_id and
+      sku, a negative quantity). Keep stock.reserved equal to the quantity in the orders that are not cancelled, and
+      never release what an order has not reserved. A cancellation can overtake its order by a day, and two instances of
+      warehouse run at once. Orders can pile up, and Kafka can deliver all records again for up to 25 hours. A write to
+      stock can fail 20 times in a row.
+    ru: >-
+      shop публикует через outbox заказы (type «placed») и их отмены (type «cancelled», те же order_id и sku, quantity с
+      минусом). В stock.reserved должно быть столько товара, сколько его в неотменённых заказах, а снимать можно только
+      то, что заказ зарезервировал. Отмена может обогнать заказ на сутки, а warehouse работает в двух инстансах. Заказы
+      могут копиться, а Kafka в течение 25 часов может доставить все записи заново. Запись в stock может не пройти 20
+      раз подряд.
+  outage: warehouse.stock
+  backlog: { event_id: "placed-${n}", order_id: "order-${n}" }
+  replay: { event_id: placed-9, order_id: order-9 }
+  searches:
+    two-partitions: { instances: { warehouse: 2 }, partitions: 2, max-faults: 0 }
+    two-partitions-two-customers: { instances: { warehouse: 2 }, partitions: 2, max-faults: 0 }
+    two-consumers: { instances: { warehouse: 2 }, max-faults: 0 }
+    two-consumers-two-customers: { instances: { warehouse: 2 }, max-faults: 0 }
+    two-customers: { max-faults: 0 }
+  scripted: [busy-day]
+  hints:
+    - en: The cancellation arrives first and deletes nothing. What tells warehouse later that the order is cancelled?
+      ru: Отмена пришла первой и ничего не удалила. Откуда warehouse потом узнает, что заказ отменён?
+    - en: >-
+        Keep one row for each order, with a status, and never delete it. Let both events insert that row, so that the
+        primary key decides which one is first.
+      ru: >-
+        Храните по строке со статусом на каждый заказ и не удаляйте её. Пусть эту строку вставляют оба события: тогда
+        первичный ключ решит, какое из них первое.
+    - en: >-
+        Reserve only if an order inserted the row. Release only if a cancellation changed its status from placed to
+        cancelled.
+      ru: >-
+        Резервируйте, только если строку вставил заказ. Снимайте резерв, только если отмена сменила статус с placed на
+        cancelled.
+  solution:
+    schema:
+      warehouse: |
+        CREATE TABLE stock (sku text PRIMARY KEY, reserved integer);
+        CREATE TABLE reservations (order_id text PRIMARY KEY, status text);
+    code:
+      warehouse: |
+        BEGIN
+        INSERT INTO reservations VALUES (:order_id, :type) ON CONFLICT DO NOTHING
+        if row
+          SELECT 1 WHERE :type = 'placed'
+        else
+          UPDATE reservations SET status = 'cancelled'
+            WHERE order_id = :order_id AND status = 'placed' AND :type = 'cancelled'
+        end
+        if row
+          UPDATE stock SET reserved = reserved + :quantity WHERE sku = :sku
+        end
+        COMMIT
+        commit offset
+
+databases:
+  warehouse:
+    schema: |
+      CREATE TABLE stock (sku text PRIMARY KEY, reserved integer);
+      CREATE TABLE reservations (order_id text PRIMARY KEY);
+    rows:
+      stock: [{ sku: lamp, reserved: 0 }, { sku: desk, reserved: 0 }]
+topics:
+  orders: { partitions: 1 }
+events:
+  placed-1:
+    topic: orders
+    value: { event_id: placed-1, order_id: order-1, type: placed, customer: Anna, sku: lamp, quantity: 5 }
+  placed-2:
+    topic: orders
+    value: { event_id: placed-2, order_id: order-2, type: placed, customer: Boris, sku: lamp, quantity: 2 }
+  cancelled-2:
+    topic: orders
+    value: { event_id: cancelled-2, order_id: order-2, type: cancelled, customer: Boris, sku: lamp, quantity: -2 }
+  placed-3:
+    topic: orders
+    value: { event_id: placed-3, order_id: order-3, type: placed, customer: Boris, sku: lamp, quantity: 2 }
+  placed-7:
+    topic: orders
+    value: { event_id: placed-7, order_id: order-7, type: placed, customer: Vera, sku: desk, quantity: 1 }
+  cancelled-7:
+    topic: orders
+    value: { event_id: cancelled-7, order_id: order-7, type: cancelled, customer: Vera, sku: desk, quantity: -1 }
+groups:
+  warehouse: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  warehouse:
+    program: handler
+    database: warehouse
+    group: warehouse
+    code: |
+      BEGIN
+      SELECT 1 WHERE :type = 'placed'
+      if row
+        INSERT INTO reservations VALUES (:order_id) ON CONFLICT DO NOTHING
+      else
+        DELETE FROM reservations WHERE order_id = :order_id
+      end
+      if row
+        UPDATE stock SET reserved = reserved + :quantity WHERE sku = :sku
+      end
+      COMMIT
+      commit offset
+invariants:
+  - counter-matches-events:
+      name: only-open-orders-are-reserved
+      counter: warehouse.stock.reserved
+      topic: orders
+      add: quantity
+      key: sku
+  - name: never-released-too-much
+    when: always
+    sql: SELECT sku, reserved FROM stock WHERE reserved < 0
+    message:
+      en: warehouse released more than it had reserved.
+      ru: warehouse снял с резерва больше, чем зарезервировал.
+  - drained
+
+branches:
+  main:
+    title: { en: Boris cancels his order, ru: Борис отменяет заказ }
+    steps:
+      - shop: { produce: placed-2 }
+      - shop: { produce: cancelled-2 }
+      - run: warehouse
+        expect: { tables: { warehouse.stock: [{ sku: lamp, reserved: 2 }, { sku: desk, reserved: 0 }] } }
+      - run: warehouse
+  overtaken:
+    title: { en: The cancellation arrives first, ru: Отмена приходит первой }
+    steps:
+      - shop: { produce: cancelled-7 }
+      - shop: { produce: placed-7 }
+      - run: warehouse
+      - run: warehouse
+    end:
+      violates: [only-open-orders-are-reserved]
+  two-customers:
+    title: { en: Two customers, ru: Два клиента }
+    steps:
+      - shop: { produce: placed-1 }
+      - shop: { produce: placed-2 }
+      - shop: { produce: cancelled-2 }
+      - shop: { produce: cancelled-2 }
+      - shop: { produce: placed-2 }
+      - run: { process: warehouse, until: idle }
+    end:
+      violates: [only-open-orders-are-reserved]
+  busy-day:
+    title: { en: The order arrives a day late, ru: Заказ опаздывает на сутки }
+    steps:
+      - shop: { produce: placed-3 }
+      - shop: { produce: cancelled-2 }
+      - run: { process: warehouse, until: idle }
+        expect: { tables: { warehouse.stock: [{ sku: lamp, reserved: 2 }, { sku: desk, reserved: 0 }] } }
+      - advance: 25h
+      # Other events first, because the code may clean its tables after it handles a record.
+      - shop: { produce: placed-7 }
+      - shop: { produce: cancelled-7 }
+      - shop: { produce: placed-2 }
+      - run: { process: warehouse, until: idle }
+    end:
+      violates: [only-open-orders-are-reserved]
+  two-partitions:
+    title: { en: An order and its cancellation at once, ru: Заказ и его отмена одновременно }
+    steps:
+      - shop: { produce: placed-2 }
+      - shop: { produce: cancelled-2 }
+      - run: { process: warehouse, until: idle }
+  two-partitions-two-customers:
+    title: { en: Two orders at once, ru: Два заказа одновременно }
+    steps:
+      - shop: { produce: placed-1 }
+      - shop: { produce: placed-2 }
+      - run: { process: warehouse, until: idle }
+  two-consumers:
+    title: { en: Both instances get the same records, ru: Оба инстанса получают одни и те же записи }
+    steps:
+      - shop: { produce: placed-2 }
+      - shop: { produce: cancelled-2 }
+      - run: { process: warehouse, until: idle }
+  two-consumers-two-customers:
+    title: { en: Both instances get two orders, ru: Оба инстанса получают два заказа }
+    steps:
+      - shop: { produce: placed-1 }
+      - shop: { produce: placed-2 }
+      - run: { process: warehouse, until: idle }

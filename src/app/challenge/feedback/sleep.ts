@@ -1,0 +1,90 @@
+// Finds the two bugs of a poller that waits for notifications: it never sleeps, or it sleeps while a row is pending.
+
+import { declaredName } from '../../../common/model/instance-name.js';
+import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
+import type { EndlessWork } from './endless-work.js';
+import { isAffectedRow } from './harm.js';
+import type { Narrator } from './narrator.js';
+import { type ExecutedLine, isApplied, type Pass, rowCount } from './passes.js';
+import { findFailure, flatten, isQuery, listWrites, sqlWords } from './writes.js';
+
+const isWait = ({ instruction }: ExecutedLine) => instruction.kind === 'wait';
+
+function sleepsWithoutTimeout({ operation: { result } }: ExecutedLine): boolean {
+  return result?.kind === 'wait' && result.milliseconds === null && result.endedBy === null;
+}
+
+/** Finds a poller that must sleep, but is not asleep at the end of the run, or only until a timeout. */
+export function findEndlessPolling(passes: readonly Pass[], { sleeps }: FixChallenge): EndlessWork | null {
+  const lastPasses = new Map(passes.map((pass) => [pass.actor, pass]));
+  for (const pass of lastPasses.values()) {
+    const lastLine = pass.lines.at(-1);
+    if (!sleeps.includes(declaredName(pass.process)) || !lastLine || sleepsWithoutTimeout(lastLine)) continue;
+    return {
+      process: pass.process,
+      describe: (texts) => texts.endlessPolling(pass.actor),
+      explain: (narrator) => explainPolling(narrator, pass),
+    };
+  }
+  return null;
+}
+
+function explainPolling(narrator: Narrator, pass: Pass): string[] {
+  const texts = narrator.texts.sleep;
+  const wait = pass.lines.findLast(isWait);
+  if (wait?.operation.result?.kind === 'wait' && wait.operation.result.endedBy === null)
+    return [texts.hasTimeout(narrator.mention(wait))];
+  if (wait) return [texts.endsAtOnce(narrator.mention(wait))];
+  const failure = findFailure(pass);
+  if (failure) return [narrator.describeFailure(failure)];
+  const instruction = flatten(pass.process.code.main).find(({ kind }) => kind === 'wait');
+  return [instruction ? texts.notReached(narrator.mention({ instruction })) : texts.noWait];
+}
+
+/** Explains why a poller sleeps although the affected row is pending. Returns null if the sleep is not the cause. */
+export function explainSleep(narrator: Narrator): string[] | null {
+  const { texts, event, harm, run, process, passes } = narrator;
+  const lines = passes.flatMap((pass) => pass.lines);
+  const sleep = lines.at(-1);
+  const outbox = run.world.tablesOf('source', process.database).find(({ database, table }) => {
+    const pendingRows = [...table.rows()].filter((row) => table.isPending(row));
+    return pendingRows.some(({ values }) => isAffectedRow(harm, run, `${database}.${table.info.name}`, values));
+  })?.table.info.name;
+  if (!sleep || !sleepsWithoutTimeout(sleep) || !outbox) return null;
+  const insert = listWrites(narrator.allPasses).find(
+    (write) => write.change.table === outbox && narrator.isAffected(write),
+  );
+  const storedAt = insert?.commit.endedAt ?? 0;
+  const query = lines.findLast((line) => isQuery(line) && sqlWords(line.instruction).includes(outbox));
+  const describeSleep = () => texts.sleep.neverWoken(sleep.operation.actor, narrator.mention(sleep));
+  const failure = lines.findLast((line) => line.operation.client !== 'ok' && line.sentAt > (query?.sentAt ?? 0));
+  const failures = failure ? [narrator.describeFailure(failure)] : [];
+  if (query && query.sentAt > storedAt) {
+    if (failure) return [...failures, describeSleep()];
+    const count = rowCount(query);
+    // A query that returns nothing, or this very row, would not do better if it ran again.
+    if (!count || narrator.carriesEvent(query)) return null;
+    return [texts.sleep.leftOut(narrator.mention(query), count, event), describeSleep()];
+  }
+  const isRead = lines.some((line) => narrator.carriesEvent(line));
+  if (isRead) return null;
+  return [
+    ...(query ? [texts.storedAfterQuery(event, narrator.mention(query))] : []),
+    ...failures,
+    explainMissedNotification(narrator, lines, storedAt),
+    describeSleep(),
+  ];
+}
+
+function explainMissedNotification(narrator: Narrator, lines: readonly ExecutedLine[], storedAt: number): string {
+  const { event, run, passes } = narrator;
+  const texts = narrator.texts.sleep;
+  const isNotified = run.trace
+    .slice(storedAt)
+    .some((later) => later.kind === 'notified' && passes.some(({ actor }) => actor === later.actor));
+  if (isNotified) return texts.notifiedInVain(event);
+  const listen = lines.findLast((line) => isApplied(line) && sqlWords(line.instruction)[0] === 'listen');
+  return listen && listen.sentAt > storedAt
+    ? texts.lateListen(narrator.mention(listen), event)
+    : texts.notListening(event);
+}
