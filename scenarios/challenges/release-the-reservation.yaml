@@ -15,15 +15,15 @@ challenge:
     en: >-
       shop's outbox publishes orders (type "placed") and their cancellations (type "cancelled", the same order_id and
       sku, a negative quantity). Keep stock.reserved equal to the quantity in the orders that are not cancelled, and
-      never release what an order has not reserved. A cancellation can overtake its order by a day, and two instances of
-      warehouse run at once. Orders can pile up, and Kafka can deliver all records again for up to 25 hours. A write to
-      stock can fail 20 times in a row.
+      never release what an order has not reserved. A cancellation can overtake its order by a day, or follow it a month
+      later. Two instances of warehouse run at once, orders can pile up, and any event can arrive again for up to 25
+      hours. A write to stock can fail 20 times in a row.
     ru: >-
       shop публикует через outbox заказы (type «placed») и их отмены (type «cancelled», те же order_id и sku, quantity с
       минусом). В stock.reserved должно быть столько товара, сколько его в неотменённых заказах, а снимать можно только
-      то, что заказ зарезервировал. Отмена может обогнать заказ на сутки, а warehouse работает в двух инстансах. Заказы
-      могут копиться, а Kafka в течение 25 часов может доставить все записи заново. Запись в stock может не пройти 20
-      раз подряд.
+      то, что заказ зарезервировал. Отмена может обогнать заказ на сутки, а может прийти через месяц. warehouse работает
+      в двух инстансах, заказы могут копиться, а любое событие в течение 25 часов может прийти снова. Запись в stock
+      может не пройти 20 раз подряд.
   outage: warehouse.stock
   backlog: { event_id: "placed-${n}", order_id: "order-${n}" }
   replay: { event_id: placed-9, order_id: order-9 }
@@ -33,7 +33,7 @@ challenge:
     two-consumers: { instances: { warehouse: 2 }, max-faults: 0 }
     two-consumers-two-customers: { instances: { warehouse: 2 }, max-faults: 0 }
     two-customers: { max-faults: 0 }
-  scripted: [busy-day]
+  scripted: [busy-day, late-cancellation]
   hints:
     - en: The cancellation arrives first and deletes nothing. What tells warehouse later that the order is cancelled?
       ru: Отмена пришла первой и ничего не удалила. Откуда warehouse потом узнает, что заказ отменён?
@@ -169,14 +169,29 @@ branches:
       - shop: { produce: cancelled-2 }
       - run: { process: warehouse, until: idle }
         expect: { tables: { warehouse.stock: [{ sku: lamp, reserved: 2 }, { sku: desk, reserved: 0 }] } }
-      - advance: 25h
+      - advance: 24h
       # Other events first, because the code may clean its tables after it handles a record.
       - shop: { produce: placed-7 }
       - shop: { produce: cancelled-7 }
       - shop: { produce: placed-2 }
       - run: { process: warehouse, until: idle }
+      - advance: 25h
+      - shop: { produce: placed-1 }
+      - shop: { produce: cancelled-7 }
+      - shop: { produce: placed-2 }
+      - run: { process: warehouse, until: idle }
     end:
       violates: [only-open-orders-are-reserved]
+  late-cancellation:
+    title: { en: Boris cancels a month later, ru: Борис отменяет заказ через месяц }
+    steps:
+      - shop: { produce: placed-2 }
+      - run: warehouse
+      - advance: 30d
+      - shop: { produce: placed-7 }
+      - shop: { produce: cancelled-7 }
+      - shop: { produce: cancelled-2 }
+      - run: { process: warehouse, until: idle }
   two-partitions:
     title: { en: An order and its cancellation at once, ru: Заказ и его отмена одновременно }
     steps:

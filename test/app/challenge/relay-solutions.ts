@@ -22,6 +22,7 @@ export const sleepingRelaySolutions = {
     'a sleep after a full batch': relay(listen, `${unsent} LIMIT 10`, ...sendAll, wait),
     'a sleep before the first query': relay(listen, wait, unsent, ...sendAll),
     'a sleep after an error': relay(listen, unsent, ...sendAll, wait, 'on any error', wait),
+    'a LISTEN in the transaction of the query': relay('BEGIN', listen, unsent, ...sendAll, 'COMMIT', wait),
     'another channel': relay('LISTEN orders', unsent, ...sendAll, wait),
     'a second wait that takes the notification': relay(listen, unsent, ...sendAll, wait, wait),
     'no sleep': relay(unsent, ...sendAll),

@@ -18,10 +18,19 @@ const applyByInbox = [
   'end',
 ];
 const lockStock = 'SELECT 1 FROM stock WHERE sku = :sku FOR UPDATE';
+const forgetting = (condition: string) =>
+  warehouse(
+    inbox.replace('PRIMARY', 'at timestamptz DEFAULT now(), PRIMARY'),
+    lockStock,
+    `DELETE FROM inbox WHERE order_id IN (SELECT order_id FROM inbox WHERE ${condition})`,
+    ...applyByInbox,
+  );
 
 export const reservationSolutions = {
   right: {
-    'an inbox under a lock': warehouse(inbox, lockStock, ...applyByInbox),
+    'an inbox that keeps a cancelled order for three days': forgetting(
+      "type = 'cancelled' AND at < now() - interval '3 days'",
+    ),
     'a sum that is computed again': warehouse(
       'CREATE TABLE reservations (order_id text PRIMARY KEY, sku text, quantity integer);',
       lockStock,
@@ -48,6 +57,10 @@ export const reservationSolutions = {
       apply.replace('reserved + :quantity', 'greatest(reserved + :quantity, 0)'),
       'end',
     ),
+    'a cancellation that is forgotten before the late order repeats': forgetting(
+      "type = 'cancelled' AND at < now() - interval '26 hours'",
+    ),
+    'an open order that is forgotten': forgetting("at < now() - interval '7 days'"),
     'an inbox without a lock': warehouse(inbox, ...applyByInbox),
     'a cancellation that waits for its order': warehouse(
       inbox,

@@ -84,7 +84,11 @@ function explainMissedNotification(narrator: Narrator, lines: readonly ExecutedL
     .some((later) => later.kind === 'notified' && passes.some(({ actor }) => actor === later.actor));
   if (isNotified) return texts.notifiedInVain(event);
   const listen = lines.findLast((line) => isApplied(line) && sqlWords(line.instruction)[0] === 'listen');
-  return listen && listen.sentAt > storedAt
-    ? texts.lateListen(narrator.mention(listen), event)
-    : texts.notListening(event);
+  if (!listen) return texts.notListening(event);
+  if (listen.sentAt > storedAt) return texts.lateListen(narrator.mention(listen), event);
+  const passLines = passes.find((pass) => pass.lines.includes(listen))?.lines ?? [];
+  const boundaries = passLines.filter(({ instruction }) => ['begin', 'commit', 'rollback'].includes(instruction.kind));
+  const lastBoundary = boundaries.findLast(({ sentAt }) => sentAt < storedAt);
+  const isUncommitted = lastBoundary?.instruction.kind === 'begin' && lastBoundary.sentAt < listen.sentAt;
+  return isUncommitted ? texts.uncommittedListen(narrator.mention(listen), event) : texts.notListening(event);
 }

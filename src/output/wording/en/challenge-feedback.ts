@@ -156,6 +156,8 @@ export const challengeFeedback = {
         `line ${line} returned ${count === 1 ? 'one row' : `${count} rows`}, and left ${event} for a later poll`,
       lateListen: (line: number, event: string) =>
         `line ${line} ran LISTEN only after the commit of ${event}, so it missed that notification`,
+      uncommittedListen: (line: number, event: string) =>
+        `the LISTEN on line ${line} takes effect only at COMMIT, so it missed the notification of ${event}`,
       notListening: (event: string) => `no LISTEN was in effect for the notification of ${event}`,
       notifiedInVain: (event: string) => `the notification of ${event} arrived, but no query read the row after it`,
       neverWoken: (actor: string, line: number) => `${actor} fell asleep on line ${line}, and nothing woke it up`,

@@ -152,6 +152,8 @@ export const challengeFeedback: FeedbackWording = {
         `запрос в строке ${line} вернул ${pluralize(count, 'событие', 'события', 'событий')}, а ${event} осталось до следующей выборки`,
       lateListen: (line, event) =>
         `строка ${line} выполнила LISTEN уже после коммита ${event}, поэтому уведомление не пришло`,
+      uncommittedListen: (line, event) =>
+        `LISTEN в строке ${line} начинает действовать только после COMMIT, поэтому уведомление о событии ${event} не пришло`,
       notListening: (event) => `в момент уведомления о событии ${event} LISTEN на его канал не действовал`,
       notifiedInVain: (event) => `уведомление о событии ${event} пришло, но выборки после него не было`,
       neverWoken: (actor, line) => `${actor} уснул на строке ${line}, и больше его ничто не разбудило`,
