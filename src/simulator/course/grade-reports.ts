@@ -77,9 +77,10 @@ function parseCheckReport({ cases, notRun, endedBy }: JsonObject, file: string):
   const passed = statuses.filter((status) => status === 'passed').length;
   let result: GradeResult = 'undecided';
   if (passed === planned.length) result = 'won';
-  else if (endedBy === 'no-start' || endedBy === 'not-written') result = 'error';
+  else if (endedBy === 'no-start') result = 'error';
   else if (statuses.includes('failed')) result = 'lost';
-  const isCutShort = notRun.length > 0 && result !== 'error';
+  // A program that does not start, or is still the template's stub, would fail the remaining lessons too.
+  const isCutShort = notRun.length > 0 && endedBy !== 'no-start' && endedBy !== 'not-written';
   return {
     file,
     assignment: { kind: 'check', cases: names.sort() },

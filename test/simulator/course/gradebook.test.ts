@@ -37,7 +37,7 @@ describe('a report', () => {
     [checkText({ a: 'passed' }, 'interrupted', ['b']), 'undecided', null],
     [checkText({ a: 'failed' }, 'bail', ['b']), 'lost', null],
     [checkText({ a: 'invalid' }, 'no-start', ['b']), 'error', 0],
-    [checkText({ a: 'failed' }, 'not-written', ['b']), 'error', 0],
+    [checkText({ a: 'failed' }, 'not-written', ['b']), 'lost', 0],
   ])('of check %# has a result and a score', (text, result, score) => {
     expect(parseGradeReport(text, 'a.json')).toEqual({
       file: 'a.json',
