@@ -6,7 +6,8 @@ import { overallVerdict } from '../simulator/engine/run.js';
 import { listVariantNames } from '../simulator/suite/cases.js';
 import { filesToAttach } from './attached-files.js';
 import { catalog } from './catalog.js';
-import { withoutTestSolutions } from './challenge/public-source.js';
+import { repeatsSolution, withoutSolutions, withoutTestSolutions } from './challenge/public-source.js';
+import { cliMessages } from './cli-messages.js';
 import { courseMessages } from './course-messages.js';
 import type { PostgresEngine } from './engine.js';
 import { type LoadedScenario, loadFile } from './load.js';
@@ -17,13 +18,15 @@ import { readScenario } from './scenario-files.js';
 /** Returns the site for the current course. Its lessons share one PostgreSQL instance, so they run one at a time. */
 export function currentCourseSite(
   engine: Promise<PostgresEngine>,
-  options: CourseOptions,
+  options: CourseOptions & { readonly withholdsSolutions?: boolean },
   warn: (text: string) => void = () => {},
 ): Site {
   let previousRun: Promise<unknown> = Promise.resolve();
   return courseSite(currentCourse(), options, (lesson) => {
     const lessonRun = previousRun.then(async () => {
-      const loaded = loadFile(readScenario(lesson), options.lang);
+      const complete = loadFile(readScenario(lesson), options.lang);
+      const isWithheld = options.withholdsSolutions && customCourse()?.lessonPaths.has(lesson);
+      const loaded = isWithheld ? withholdSolutions(complete, warn) : complete;
       const reports = await runVariants(loaded, await engine, declaredVariants(loaded.scenario));
       const refusal = reports.find((report) => report.refusal)?.refusal;
       if (refusal) warn(`${refusal.message}\n`);
@@ -34,6 +37,16 @@ export function currentCourseSite(
     previousRun = lessonRun.catch(() => {});
     return lessonRun;
   });
+}
+
+/** The page is built from the returned copy alone, so none of its data can reveal a solution. */
+function withholdSolutions(loaded: LoadedScenario, warn: (text: string) => void): LoadedScenario {
+  const { file, scenario, lang } = loaded;
+  if (!scenario.challenge) return loaded;
+  const publicFile = { ...file, text: withoutSolutions(file.text, scenario.challenge) };
+  if (repeatsSolution(scenario.challenge, [publicFile.text, ...Object.values(filesToAttach(publicFile))]))
+    warn(`${cliMessages().pages.repeatsSolution(file.name)}\n`);
+  return loadFile(publicFile, lang);
 }
 
 function endedUnexpectedly({ runs }: Report): boolean {

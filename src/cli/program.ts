@@ -19,7 +19,7 @@ import {
 import type { ExplainFlags } from './commands/explain.js';
 import { type ExploreFlags, parseBudget, parseFaults, parseProcesses } from './commands/explore/explore-flags.js';
 import type { MenuFlags } from './commands/menu.js';
-import { defineOpen, defineSite, type OpenFlags } from './commands/pages/page-flags.js';
+import { defineOpen, defineSite, type OpenFlags, type SiteFlags } from './commands/pages/page-flags.js';
 import type { PlayFlags } from './commands/play/play.js';
 import { definePlay } from './commands/play/play-flags.js';
 import { RUN_FORMATS, type RunFlags, solutionConflicts, splitOperands } from './commands/run/run-flags.js';
@@ -28,7 +28,6 @@ import type { ShowFlags } from './commands/show.js';
 import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
 import { defineVerify, type VerifyFlags } from './commands/verify/verify-flags.js';
 import { programOption, programTimeoutOption } from './external-handler/program-options.js';
-import type { ForceFlag } from './files/named-output.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
 import { moduleOption, withModuleFlag } from './modules/module-option.js';
@@ -62,7 +61,7 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   addLearningCommands(program, setExitCode);
 
   program.commandsGroup(help.program.groups.teach);
-  defineSite(program).action(async (folder: string, flags: ForceFlag) =>
+  defineSite(program).action(async (folder: string, flags: SiteFlags) =>
     setExitCode(await (await import('./commands/pages/site.js')).site(folder, flags)),
   );
   defineResults(program).action(async (paths: string[], flags: ResultsFlags) =>

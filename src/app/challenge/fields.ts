@@ -23,9 +23,12 @@ export function describeVocabulary(process: string, scenario: Scenario): CodeVoc
   const spec = findDeclared(process, scenario.processes);
   const part = scenario.challenge?.parts.find(({ id }) => id === `code:${process}`);
   const authorsCode = `${part?.start}\n${part?.solution}`;
+  // Without the solution, the help lists every command that the process can use.
+  const isWithheld = scenario.challenge?.isWithheld;
   const commands: CodeCommand[] = [];
   if (spec?.consumer) commands.push('commit offset');
-  if (spec?.topic || /^\s*send\b/im.test(authorsCode)) commands.push('send');
-  if (/^\s*respond\b/im.test(authorsCode)) commands.push('respond 201');
+  if (spec?.topic || (isWithheld && scenario.topics.length > 0) || /^\s*send\b/im.test(authorsCode))
+    commands.push('send');
+  if ((isWithheld && spec?.program === 'endpoint') || /^\s*respond\b/im.test(authorsCode)) commands.push('respond 201');
   return { fields: availableFields(process, scenario), commands };
 }

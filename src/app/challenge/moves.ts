@@ -85,3 +85,8 @@ export async function winningMoves(
     }
   return null;
 }
+
+/** Returns null if the solution is withheld, because its length is a hint too. */
+export function countFewestMoves({ solution, isWithheld }: BreakChallenge): number | null {
+  return isWithheld ? null : solution.length;
+}

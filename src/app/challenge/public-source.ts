@@ -1,4 +1,5 @@
-import { withoutEntry } from '../../common/yaml/rewrite.js';
+import { withKeys, withoutEntry, withoutYamlComments } from '../../common/yaml/rewrite.js';
+import type { Challenge } from '../../simulator/scenario/challenge.js';
 
 /** Returns a scenario's YAML for a site or a link: without `must-win` and `must-lose`, and otherwise unchanged. */
 export function withoutTestSolutions(source: string): string {
@@ -6,4 +7,46 @@ export function withoutTestSolutions(source: string): string {
     (text, key) => (text.includes(key) ? withoutEntry(text, ['challenge'], key) : text),
     source,
   );
+}
+
+/**
+ * Returns a challenge's YAML for graded work. It also drops `teaches` and all comments, where authors often name the
+ * fix.
+ */
+export function withoutSolutions(source: string, challenge: Challenge): string {
+  const publicKeys = {
+    hints: null,
+    'must-win': null,
+    'must-lose': null,
+    solution: emptySolution(challenge),
+    withheld: true,
+  };
+  return withKeys(withKeys(withoutYamlComments(source), { teaches: null }), publicKeys, ['challenge']);
+}
+
+/** A fix challenge still lists its editable parts. */
+function emptySolution({ kind, parts }: Challenge): object {
+  if (kind === 'break') return { moves: [] };
+  if (kind === 'schedule') return { schedule: [] };
+  const solution: Record<string, Record<string, null>> = {};
+  for (const part of parts)
+    if (part.solution !== null) solution[part.kind] = { ...solution[part.kind], [part.of]: null };
+  return solution;
+}
+
+/** Whether the published texts contain a hint or a solution's code, for example as a definition with an anchor. */
+export function repeatsSolution(
+  { hints, parts, testSolutions }: Challenge,
+  publishedTexts: readonly string[],
+): boolean {
+  const toOneLine = (text: string) => text.replace(/\s+/g, ' ').trim();
+  const starterTexts = parts.map(({ start }) => toOneLine(start));
+  const secrets = [
+    ...hints.flatMap(({ en, ru }) => [en, ru]),
+    ...parts.flatMap(({ solution }) => solution ?? []),
+    ...testSolutions.flatMap(({ mustWin, texts }) => (mustWin ? Object.values(texts) : [])),
+  ].map(toOneLine);
+  const published = publishedTexts.map(toOneLine);
+  const isIn = (texts: readonly string[], secret: string) => texts.some((text) => text.includes(secret));
+  return secrets.some((secret) => secret !== '' && isIn(published, secret) && !isIn(starterTexts, secret));
 }

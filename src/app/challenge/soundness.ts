@@ -21,6 +21,7 @@ export function solutionTexts({ parts }: Challenge): PartTexts {
 /** Returns the challenge's problems, or an empty list if it is valid. */
 export async function validateChallenge(loaded: LoadedScenario, server: DatabaseServer): Promise<LocalText[]> {
   const challenge = present(loaded.scenario.challenge, 'challenge');
+  if (challenge.isWithheld) return [challengeTexts.withheld];
   if (challenge.kind === 'break') return validateBreakChallenge(loaded, challenge, server);
   if (challenge.kind === 'schedule') return validateScheduleChallenge(loaded, challenge, server);
   const starterResult = await attack(loaded, {}, server);

@@ -58,6 +58,10 @@ export const challengeTexts = {
     en: 'The unmodified challenge gets no verdict.',
     ru: 'Проверка исходной версии задачи не дала результата.',
   },
+  withheld: {
+    en: "This copy has no solution to test. Test the author's file instead.",
+    ru: 'В этой копии нет решения, поэтому тестировать нечего. Запустите тест на файле автора.',
+  },
   solutionLoses: { en: "The author's solution does not win.", ru: 'Решение автора не проходит проверку.' },
   shorter: (moves: string) => ({
     en: `The goal can be reached in fewer moves than the author's solution: ${moves}.`,

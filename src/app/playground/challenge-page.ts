@@ -34,7 +34,8 @@ export function toPageChallenge(
     program: part.kind === 'code' ? programOf(part.of) : null,
     ...(part.kind === 'code' ? describeVocabulary(part.of, scenario) : { fields: [], commands: [] }),
   }));
-  const commonFields = { goal: challenge.goal, hints: challenge.hints, teaches, parts };
+  const { goal, hints, isWithheld } = challenge;
+  const commonFields = { goal, hints, teaches, parts, ...(isWithheld && { isWithheld }) };
   // `mend` is the stored name of a fix challenge.
   if (challenge.kind === 'mend')
     return { ...commonFields, kind: 'mend', concurrencyLesson: findConcurrencyLesson(currentCourse(), file.target) };

@@ -1,6 +1,6 @@
 // Structural edits to a scenario's YAML that preserve its comments.
 
-import { type Document, isMap, parseDocument, Scalar } from 'yaml';
+import { type Document, isMap, parseDocument, Scalar, visit } from 'yaml';
 import { expandAliases } from './anchors.js';
 import { normalizeSource } from './normalize-source.js';
 import { keepNumberText } from './number-text.js';
@@ -29,13 +29,21 @@ export function withBlocks(source: string, blocks: readonly (readonly [Path, str
   return document.toString({ lineWidth: 0 });
 }
 
-/** Sets top-level keys. A null value deletes the key. */
-export function withKeys(source: string, values: Readonly<Record<string, unknown>>): string {
+/** Sets keys of the mapping at `path`, by default the top level. A null value deletes the key. */
+export function withKeys(source: string, values: Readonly<Record<string, unknown>>, path: Path = []): string {
   const document = parseExpanded(source);
   for (const [key, value] of Object.entries(values)) {
-    if (value === null) document.delete(key);
-    else document.set(key, value);
+    if (value === null) document.deleteIn([...path, key]);
+    else document.setIn([...path, key], value);
   }
+  return document.toString({ lineWidth: 0 });
+}
+
+/** Removes YAML comments, but not the comments inside a text such as SQL. */
+export function withoutYamlComments(source: string): string {
+  const document = parseExpanded(normalizeSource(source));
+  const noComments = { comment: null, commentBefore: null };
+  visit(Object.assign(document, noComments), { Node: (_, node) => void Object.assign(node, noComments) });
   return document.toString({ lineWidth: 0 });
 }
 

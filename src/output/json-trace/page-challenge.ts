@@ -51,6 +51,8 @@ export type PageChallenge = {
   readonly goal: LocalText;
   readonly teaches: LocalText | null;
   readonly hints: readonly LocalText[];
+  /** Whether the solution was left out, so that the page must not offer it. */
+  readonly isWithheld?: boolean;
   readonly parts: readonly PagePart[];
 } & (
   | { readonly kind: 'break'; readonly operations: readonly PageOperation[]; readonly solution: readonly PageMove[] }

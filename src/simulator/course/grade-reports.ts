@@ -70,7 +70,8 @@ function parseCheckReport({ cases, notRun, endedBy }: JsonObject, file: string):
   // `test` and `verify` write the same format, but only `check` has no snapshots, and one case for each scenario's id.
   const hasCasePerFile = new Set(planned.map((plannedCase) => plannedCase.file)).size === planned.length;
   const hasOnlyIds = planned.every(({ name }) => /^[\w-]+$/.test(String(name)));
-  if (!hasCasePerFile || !hasOnlyIds || endedBy === 'obstacle' || cases.some(({ snapshot }) => snapshot)) return 'not-check';
+  if (!hasCasePerFile || !hasOnlyIds || endedBy === 'obstacle' || cases.some(({ snapshot }) => snapshot))
+    return 'not-check';
   const names = planned.map(({ name }) => name).filter((name) => typeof name === 'string');
   const statuses = cases.flatMap(({ status }) => CASE_STATUSES.filter((known) => known === status));
   if (names.length === 0 || names.length < planned.length || statuses.length < cases.length) return 'damaged-report';

@@ -69,6 +69,8 @@ export type Challenge = {
   readonly hints: readonly LocalText[];
   readonly faults: readonly FaultKind[];
   readonly parts: readonly ChallengePart[];
+  /** Whether the solution was left out. It then has no moves or turns, and each editable part's is its starter code. */
+  readonly isWithheld: boolean;
   /** Only for `inbox-sim test`. Never send them to a page. */
   readonly testSolutions: readonly TestSolution[];
 } & (

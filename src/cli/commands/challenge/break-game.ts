@@ -1,6 +1,7 @@
 import { gradeMoves } from '../../../app/challenge/grade-moves.js';
 import {
   type BreakChallenge,
+  countFewestMoves,
   findMoveTargets,
   type MoveTarget,
   moveToEdit,
@@ -77,11 +78,11 @@ export class BreakGame implements Game {
     ];
     const moveCount = this.#runsAfterMoves.length;
     if (moveCount === 0)
-      return screen.choose(moves.whereToInject, [...operations, this.#hints.choice(), ...closingChoices]);
+      return screen.choose(moves.whereToInject, [...operations, ...this.#hints.choices(), ...closingChoices]);
     return screen.choose(operations.length > 0 ? moves.undoOrAdd : moves.undoOnly, [
       { value: () => this.#keepMoves(moveCount - 1), name: moves.undo },
       ...(moveCount > 1 ? [{ value: () => this.#keepMoves(0), name: menu.restart }] : []),
-      this.#hints.choice(),
+      ...this.#hints.choices(),
       ...operations,
       ...closingChoices,
     ]);
@@ -145,7 +146,7 @@ export class BreakGame implements Game {
     this.isWon = isWon;
     screen.show(shortTimelineLines(nextRun.scenario, nextRun.run, 'fault', format));
     screen.show(finalTableLines(nextRun.run, format));
-    if (isWon) screen.say(`✓ ${texts.moves.won(moves, this.challenge.solution.length)}`, format.paint.good);
+    if (isWon) screen.say(`✓ ${texts.moves.won(moves, countFewestMoves(this.challenge))}`, format.paint.good);
     else {
       const baseline = await this.#faultFreeRun();
       screen.say(

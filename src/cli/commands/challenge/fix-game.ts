@@ -97,7 +97,7 @@ export class FixGame implements Game {
         value: () => this.#editInFile(externalEditor),
         name: editor.openExternally(externalEditor),
       },
-      this.#hints.choice(),
+      ...this.#hints.choices(),
       this.#hints.hasShownSolution && {
         value: () => this.#replace(solutionTexts(this.challenge)),
         name: menu.takeSolution,

@@ -22,12 +22,13 @@ export class Hints {
       .flat();
   }
 
-  choice(): Choice<Action> {
+  /** The next hint or the solution; nothing if the solution is withheld. */
+  choices(): Choice<Action>[] {
     const { menu } = this.screen.texts;
     const { length } = this.challenge.hints;
-    return this.#shownCount < length
-      ? { value: () => this.#giveHint(), name: menu.hint(this.#shownCount + 1, length) }
-      : { value: () => this.#showSolution(), name: menu.solution };
+    if (this.#shownCount < length)
+      return [{ value: () => this.#giveHint(), name: menu.hint(this.#shownCount + 1, length) }];
+    return this.challenge.isWithheld ? [] : [{ value: () => this.#showSolution(), name: menu.solution }];
   }
 
   #giveHint(): undefined {

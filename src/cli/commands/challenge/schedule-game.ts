@@ -70,7 +70,7 @@ export class ScheduleGame implements Game {
     const { kind, schedule, board } = present(this.#attempt, 'attempt');
     const otherChoices = [
       ...(schedule.length > 0 ? [{ value: () => this.#play(schedule.slice(0, -1)), name: moves.undo }] : []),
-      this.#hints.choice(),
+      ...this.#hints.choices(),
       { value: () => this.#chooseMore(), name: this.#words.more },
     ];
     if (kind === 'lost')

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { cliMessages } from '../../../app/cli-messages.js';
 import type { EngineOptions } from '../../../app/engine.js';
+import type { ForceFlag } from '../../files/named-output.js';
 import { parseInteger } from '../../flag-parsers.js';
 import { addEngineOptions, languageOption } from '../../shared-options.js';
 
@@ -10,6 +11,12 @@ export interface OpenFlags extends EngineOptions {
   readonly port?: number;
   /** False with `--no-open`. */
   readonly open: boolean;
+}
+
+export interface SiteFlags extends ForceFlag {
+  readonly lang?: string;
+  /** False with `--no-solutions`. */
+  readonly solutions: boolean;
 }
 
 /** Whether the user chose the language of the pages, so that they must not follow the browser's. */
@@ -39,6 +46,7 @@ export function defineSite(program: Command): Command {
     .command('site')
     .description(help.site)
     .argument('<folder>', help.folder)
+    .option('--no-solutions', help.noSolutions)
     .option('--force', help.force)
     .addOption(languageOption());
 }

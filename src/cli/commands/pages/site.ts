@@ -3,26 +3,26 @@ import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { currentCourseSite } from '../../../app/course-site.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { indexAddress } from '../../../output/report/html/site.js';
-import { courseLessons } from '../../../simulator/course/course.js';
-import { currentCourse } from '../../../simulator/course/current-course.js';
+import { courseEntries, courseLessons, isChallenge } from '../../../simulator/course/course.js';
+import { currentCourse, customCourse } from '../../../simulator/course/current-course.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
-import type { ForceFlag } from '../../files/named-output.js';
 import { standardOutput } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { buildTarball } from '../new/packed-package.js';
-import { hasExplicitLanguage } from './page-flags.js';
+import { hasExplicitLanguage, type SiteFlags } from './page-flags.js';
 import { playgroundAssets } from './playground-assets.js';
 import { writeSite } from './site-folder.js';
 
 /** Runs the whole course and writes its pages. Returns the exit code. */
-export async function site(folder: string, flags: ForceFlag & { readonly lang?: string }): Promise<number> {
+export async function site(folder: string, flags: SiteFlags): Promise<number> {
   const options = {
     lang: currentLanguage(),
     detectsLanguage: !hasExplicitLanguage(flags),
     assets: playgroundAssets(),
     storesAllLessons: true,
     pack: buildTarball,
+    withholdsSolutions: !flags.solutions,
   };
   const files = currentCourseSite(startEngine({}), options, writeStderr);
   const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
@@ -30,10 +30,18 @@ export async function site(folder: string, flags: ForceFlag & { readonly lang?: 
     const pageNumber = pages.indexOf(path) + 1;
     if (pageNumber > 0) writeStderr(`${String(pageNumber).padStart(3)}/${pages.length} ${path}\n`);
   });
+  if (!flags.solutions) writeStderr(describeWithheld());
   const output = standardOutput(process.stdout);
   output.write(
     `${cliMessages().pages.written(courseLessons(currentCourse()).length, escapeControlChars(join(folder, indexAddress)))}\n`,
   );
   await output.finish();
   return exitCodes.success;
+}
+
+function describeWithheld(): string {
+  const { withheld, nothingWithheld, bundledArePublic } = cliMessages().pages;
+  const ids = courseEntries(currentCourse()).flatMap((entry) => (isChallenge(entry) ? entry.id : []));
+  const ownIds = ids.filter((id) => customCourse()?.lessonPaths.has(id));
+  return `${ownIds.length > 0 ? withheld(ownIds.join(', ')) : nothingWithheld}\n${bundledArePublic}\n`;
 }

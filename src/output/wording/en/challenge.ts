@@ -70,8 +70,8 @@ export const challenge = {
     },
     faults: faultMoves.en,
     move: (operation: string, fault: string) => `Choose "${operation}". Then: ${fault}.`,
-    won: (moves: number, fewestMoves: number) =>
-      `Goal reached in ${pluralize(moves, 'move')}; the fewest possible is ${fewestMoves}.`,
+    won: (moves: number, fewestMoves: number | null) =>
+      `Goal reached in ${pluralize(moves, 'move')}${fewestMoves === null ? '' : `; the fewest possible is ${fewestMoves}`}.`,
     goalNotReached: (actualResult: string) => `Not yet. ${actualResult}`,
     sameTables: 'The final tables are the same as without a fault.',
     otherTableDiffers: (table: string, rows: number, expectedRows: number) =>

@@ -9,6 +9,7 @@ export const pages = {
     port: 'the port on 127.0.0.1 (default: 24900, or a free port if it is taken)',
     noOpen: 'print the address, but do not start a browser',
     site: 'build the whole course as a static site',
+    noSolutions: 'leave out the solutions and hints of your own challenges; those of the bundled ones remain public',
     force: 'overwrite files that are read-only or were not written by this command',
     folder: 'the folder for the pages; other files in it are kept',
   },
@@ -25,6 +26,11 @@ export const pages = {
     `${name} exists and was not written by "inbox-sim site"; move it, choose another folder, or add --force to overwrite it`,
   written: (lessons: number, index: string) =>
     `Wrote ${pluralize(lessons, 'lesson')}. Open ${index}, or upload the folder to a static host.`,
+  withheld: (ids: string) => `Left out the solutions and hints of: ${ids}.`,
+  nothingWithheld: 'warning: --no-solutions left nothing out, because this course has no challenges of its own',
+  bundledArePublic: 'The solutions and hints of the bundled challenges remain public: they are part of inbox-sim.',
+  repeatsSolution: (file: string) =>
+    `warning: a hint or a solution of ${file} also appears under another key or in an included file, and is published there`,
   largePage: (size: number, limit: number) =>
     `warning: the page is ${size} KB, more than the ${limit} KB recommended for a lesson.\nIt was written in full. To shrink it, use fewer variants, steps or rows.`,
 };

@@ -68,7 +68,7 @@ export const challenge: ChallengeWording = {
     faults: faultMoves.ru,
     move: (operation, fault) => `Выберите «${operation}». Затем: ${fault}.`,
     won: (moves, fewestMoves) =>
-      `Цель достигнута за ${pluralize(moves, 'ход', 'хода', 'ходов')}; возможный минимум — ${fewestMoves}.`,
+      `Цель достигнута за ${pluralize(moves, 'ход', 'хода', 'ходов')}${fewestMoves === null ? '' : `; возможный минимум — ${fewestMoves}`}.`,
     goalNotReached: (actualResult) => `Пока нет. ${actualResult}`,
     sameTables: 'В таблицах в итоге то же, что и без сбоя.',
     otherTableDiffers: (table, rows, expectedRows) =>

@@ -41,6 +41,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'losses.stuck': 'Консьюмер или relay застрял на событии.',
   'challenge.hints': 'Подсказки. Показываются по одной, после них — решение.',
   'challenge.solution': 'Авторское решение.',
+  'challenge.withheld':
+    'Отмечает копию задачи с пустым "solution": решение в ней не предлагается. Такие копии пишет "site --no-solutions".',
   'challenge.must-win':
     'Другие верные решения, по именам. "inbox-sim test" проверяет, что каждое из них проходит. На сайт и в ссылки они не попадают.',
   'challenge.must-lose':

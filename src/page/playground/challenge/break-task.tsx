@@ -164,7 +164,7 @@ function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; 
   );
   return (
     <Verdict end={isWon ? 'won' : 'missed'} title={isWon ? words.reached : words.missed} result={turn}>
-      <p data-part="score">{words.score(moves, challenge.solution.length)}</p>
+      {!challenge.isWithheld && <p data-part="score">{words.score(moves, challenge.solution.length)}</p>}
       {notices.map((notice) => (
         <p>{notice[lang]}</p>
       ))}

@@ -20,6 +20,7 @@ export function Hints({ game, children, onPlay }: HintsProps) {
   const { hints } = challenge;
   const [isSolutionOpen, setSolutionOpen] = useState(false);
   const hasMoreHints = work.hints < hints.length;
+  const canReveal = hasMoreHints || !challenge.isWithheld;
   const [nextLink] = pathLinks(course, lang);
   const revealNext = () => {
     if (hasMoreHints) return changeWork({ hints: work.hints + 1 });
@@ -46,9 +47,9 @@ export function Hints({ game, children, onPlay }: HintsProps) {
           </div>
         )}
       </div>
-      {!hasMoreHints && winStatus.canRecordWin && <p class="playground-hint">{words.costOfSolution}</p>}
+      {canReveal && !hasMoreHints && winStatus.canRecordWin && <p class="playground-hint">{words.costOfSolution}</p>}
       <div class="playground-row">
-        {!isSolutionOpen && (
+        {canReveal && !isSolutionOpen && (
           // A second click on the last hint must not open the solution.
           <button
             type="button"

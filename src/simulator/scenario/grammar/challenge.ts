@@ -11,7 +11,16 @@ import {
   withAlias,
   withSpan,
 } from '../../../common/yaml/collections.js';
-import { described, integer, oneOf, orNothing, type Read, type Rule, text } from '../../../common/yaml/rules.js';
+import {
+  described,
+  integer,
+  oneOf,
+  orNothing,
+  type Read,
+  type Rule,
+  text,
+  trueOrFalse,
+} from '../../../common/yaml/rules.js';
 
 const optionalKey = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
@@ -123,6 +132,10 @@ export const challenge = mapping({
   ),
   hints: optionalKey('Hints, shown one at a time before the solution.', list(localText)),
   solution: requiredKey('The reference solution.', solution),
+  withheld: optionalKey(
+    'Marks a copy whose "solution" is empty, so that no solution is offered. "site --no-solutions" writes such copies.',
+    trueOrFalse,
+  ),
   'must-win': optionalKey(
     'More solutions, by name. "inbox-sim test" checks that each one wins. Sites and links omit them.',
     entries(text, solution),

@@ -25,6 +25,10 @@ const problemTexts = {
     en: 'a challenge without "break" needs "schema" or "code" in its solution, and no "moves"',
     ru: 'в решении задачи без "break" нужны "schema" или "code" и не должно быть "moves"',
   },
+  notWithheld: {
+    en: 'with "withheld", the solution must be empty: "moves: []", "schedule: []", or editable parts without text',
+    ru: 'с "withheld" решение должно быть пустым: "moves: []", "schedule: []" или редактируемые части без текста',
+  },
   noActors: {
     en: 'an actor would continue after an error; in a challenge it may only produce, so use a process with "code"',
     ru: 'актор после ошибки пошёл бы дальше; в задаче он может только отправлять записи, поэтому возьмите процесс с "code"',
@@ -64,11 +68,13 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
   const interleaved = linkInterleaved(parsed, scenario, reader);
   const rules = { kind, faults, parts, interleaved };
   const schedule = linkSchedule(solution, rules, reader);
+  const isWithheld = parsed.withheld?.value ?? false;
   const common = {
     goal: toLocalText(parsed.goal),
     hints: (parsed.hints ?? []).map(toLocalText),
     faults,
     parts,
+    isWithheld,
     testSolutions: linkTestSolutions(parsed, rules, scenario, reader),
   };
   const steps = scenario.branches.flatMap((branch) => branch.steps);
@@ -79,6 +85,9 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
     reportProblem(firstCharacterOf(parsed.span), problemTexts.noOverrides);
   const moves = solution.moves?.value ?? [];
   const hasTexts = Boolean(solution.schema?.length || solution.code?.length);
+  const hasCode = [...(solution.schema ?? []), ...(solution.code ?? [])].some(({ value }) => value);
+  if (isWithheld && (hasCode || moves.length > 0 || schedule.length > 0))
+    reportProblem(firstCharacterOf(solution.span), problemTexts.notWithheld);
   if (!parsed.break) {
     if (kind === 'mend' && (!hasTexts || solution.moves))
       reportProblem(firstCharacterOf(solution.span), problemTexts.needsCode);
@@ -95,7 +104,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       losses: linkLosses(parsed, scenario, reader),
     };
   }
-  if (kind === 'break' && (hasTexts || moves.length === 0 || moves.length > maxMoves))
+  if (kind === 'break' && (hasTexts || (moves.length === 0 && !isWithheld) || moves.length > maxMoves))
     reportProblem(firstCharacterOf(solution.span), problemTexts.needsMoves);
   if (parsed.scripted || parsed.sleeps || parsed.losses || parsed.outage || parsed.backlog || parsed.replay)
     reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyForFix);

@@ -1,5 +1,5 @@
 import { gradeMoves } from '../../../../app/challenge/grade-moves.js';
-import { type BreakChallenge, runWithoutMoves } from '../../../../app/challenge/moves.js';
+import { type BreakChallenge, countFewestMoves, runWithoutMoves } from '../../../../app/challenge/moves.js';
 import { locateMoveError, type SolutionFile } from '../../../../app/challenge/solution-file.js';
 import { describeMissedGoal, finalTableLines } from '../../../../output/report/challenge/ending.js';
 import { shortTimelineLines } from '../../../../output/report/challenge/short-timeline.js';
@@ -20,7 +20,7 @@ export async function gradeBreakSolution(
   if (result.kind === 'mistake') return locateMoveError(result, file, loaded.lang);
   const { scenario, run, base, steps } = result.edited;
   const isWon = result.kind === 'won';
-  const fewestMoves = challenge.solution.length;
+  const fewestMoves = countFewestMoves(challenge);
   const message = isWon
     ? texts.moves.won(result.moves, fewestMoves)
     : texts.moves.goalNotReached(describeMissedGoal(run, baseline.run, format));
