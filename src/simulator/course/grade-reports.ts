@@ -1,6 +1,5 @@
 // Reads the JSON reports of `run --solution` and `check`. They may have been edited or cut, so every key is validated.
 
-import { CASE_STATUSES } from '../suite/case-status.js';
 import { isObject } from './progress.js';
 
 /** The results of a submission, best first. An undecided submission may be correct, so it ranks above a lost one. */
@@ -73,7 +72,7 @@ function parseCheckReport({ cases, notRun, endedBy }: JsonObject, file: string):
   if (!hasCasePerFile || !hasOnlyIds || endedBy === 'obstacle' || cases.some(({ snapshot }) => snapshot))
     return 'not-check';
   const names = planned.map(({ name }) => name).filter((name) => typeof name === 'string');
-  const statuses = cases.flatMap(({ status }) => CASE_STATUSES.filter((known) => known === status));
+  const statuses = cases.map(({ status }) => status).filter((status) => typeof status === 'string');
   if (names.length === 0 || names.length < planned.length || statuses.length < cases.length) return 'damaged-report';
   const passed = statuses.filter((status) => status === 'passed').length;
   let result: GradeResult = 'undecided';

@@ -59,7 +59,7 @@ describe('a report', () => {
     ['test', checkText({ a: 'passed' }).replace('"snapshot":null', '"snapshot":"matched"'), 'not-check'],
     ['a cut file', checkText({ a: 'passed' }).slice(0, 60), 'damaged-report'],
     ['no cases', checkText({}), 'damaged-report'],
-    ['an unknown status', checkText({ a: 'great' }), 'damaged-report'],
+    ['no status', checkText({ a: 'passed' }).replace('status', 'state'), 'damaged-report'],
     ['no solutions', '{"format": "inbox-sim/solutions", "version": 1, "challenge": "a"}', 'damaged-report'],
     ['a later release', '{"format": "inbox-sim/solution", "version": 2}', 'newer'],
     ['another program', '{"name": "history"}', null],
