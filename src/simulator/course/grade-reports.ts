@@ -4,7 +4,7 @@ import { isObject } from './progress.js';
 
 /** The results of a submission, best first. An undecided submission may be correct, so it ranks above a lost one. */
 export const GRADE_RESULTS = ['won', 'undecided', 'lost', 'error'] as const;
-export type GradeResult = (typeof GRADE_RESULTS)[number];
+type GradeResult = (typeof GRADE_RESULTS)[number];
 
 export interface Assignment {
   readonly kind: 'challenge' | 'check';
