@@ -24,6 +24,9 @@ import type { CreatedSchemas } from './instance.js';
 import { PgliteSession, type SendRequest } from './pglite-session.js';
 import {
   deserializeError,
+  type WorkerArguments,
+  type WorkerCall,
+  type WorkerMethod,
   type WorkerReply,
   type WorkerRequest,
   type WorkerStart,
@@ -70,6 +73,8 @@ export class PgliteServer implements DatabaseServer {
   #defaults: EngineLimits = defaultLimits.engine;
   #worker: Thread;
   #started: Promise<WorkerStarted>;
+  /** The calls that go with the next request. */
+  readonly #preparations: WorkerCall[] = [];
   #lastRequestId = 0;
   #lastSessionId = 0;
   /** Why the thread ended; null while it runs. */
@@ -125,11 +130,11 @@ export class PgliteServer implements DatabaseServer {
   }
 
   setClock(now: Instant): void {
-    this.#request('setClock', now).catch(() => {});
+    this.#prepare('setClock', now);
   }
 
   allowWaits(isAllowed: boolean): void {
-    this.#request('allowWaits', isAllowed).catch(() => {});
+    this.#prepare('allowWaits', isAllowed);
   }
 
   relocateTransactionIds(): void {
@@ -241,7 +246,7 @@ export class PgliteServer implements DatabaseServer {
     scope?: SessionScope,
   ): DriverSession {
     const id = ++this.#lastSessionId;
-    this.#request('openSession', id, database, name, driver !== null, scope).catch(() => {});
+    this.#prepare('openSession', id, database, name, driver !== null, scope);
     const session = new PgliteSession(name, id, this.#request, this.#sessionOf, isStandby, driver);
     this.#sessions.set(id, session);
     return session;
@@ -249,12 +254,19 @@ export class PgliteServer implements DatabaseServer {
 
   readonly #sessionOf = (id: number): Session => present(this.#sessions.get(id), 'session');
 
+  #prepare<M extends WorkerMethod>(method: M, ...args: WorkerArguments<M>): void {
+    // Only the last of several values in a row has an effect.
+    if (method !== 'openSession' && this.#preparations.at(-1)?.method === method) this.#preparations.pop();
+    this.#preparations.push({ method, args });
+  }
+
   readonly #request: SendRequest = (method, ...args) => {
     const id = ++this.#lastRequestId;
     const isFirst = this.#pending.size === 0;
     const reply = this.#awaitReply(id);
+    const preparations = this.#preparations.splice(0);
     if (!this.#endReason) {
-      this.#worker.post({ id, method, args } satisfies WorkerRequest);
+      this.#worker.post({ id, method, args, preparations } satisfies WorkerRequest);
       if (isFirst) this.#watchdog?.beginStatement();
     }
     // Messages between threads are untyped; the method determines the type of the reply.

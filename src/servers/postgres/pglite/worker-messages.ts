@@ -41,10 +41,15 @@ export type WorkerMethod =
   | 'restore'
   | 'reset';
 
-export interface WorkerRequest {
-  readonly id: number;
+export interface WorkerCall {
   readonly method: WorkerMethod;
   readonly args: readonly unknown[];
+}
+
+export interface WorkerRequest extends WorkerCall {
+  readonly id: number;
+  /** Calls that need no reply, and so no message of their own. They run first. */
+  readonly preparations: readonly WorkerCall[];
 }
 
 /** An error as plain data, because its class and fields would not survive the transfer between threads. */

@@ -8,6 +8,7 @@ import { createArchive, readArchive, startCluster } from './archive.js';
 import { Instance } from './instance.js';
 import {
   serializeError,
+  type WorkerCall,
   type WorkerReply,
   type WorkerRequest,
   type WorkerStart,
@@ -30,17 +31,22 @@ void platform.parentThread().then((parent) => {
 });
 
 async function handleRequest(parent: ParentThread, started: StartupPromise, request: WorkerRequest): Promise<void> {
-  const { id, method, args } = request;
+  const { id, preparations } = request;
   let reply: WorkerReply;
   try {
     const { instance } = await started;
-    // The caller's types have checked the method and its arguments against Instance.
-    const call = instance[method] as (...values: readonly unknown[]) => unknown;
-    reply = { id, kind: 'done', value: call.apply(instance, [...args]) };
+    for (const preparation of preparations) callMethod(instance, preparation);
+    reply = { id, kind: 'done', value: callMethod(instance, request) };
   } catch (error) {
     reply = { id, kind: 'failed', failure: serializeError(error) };
   }
   parent.post(reply);
+}
+
+function callMethod(instance: Instance, { method, args }: WorkerCall): unknown {
+  // The caller's types have checked the method and its arguments against Instance.
+  const call = instance[method] as (...values: readonly unknown[]) => unknown;
+  return call.apply(instance, [...args]);
 }
 
 async function start({ useArchive, limits, module: compiled }: WorkerStart): StartupPromise {

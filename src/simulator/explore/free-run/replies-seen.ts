@@ -1,3 +1,4 @@
+import { canonicalJson } from '../../../common/base/canonical.js';
 import type { ClientView, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -7,6 +8,8 @@ interface SeenReply {
   readonly client: ClientView;
   /** The server's result, even if it has not reached the client yet. */
   readonly content: unknown;
+  /** The reply as text, once a fingerprint has needed it. */
+  text?: string;
 }
 
 interface ReplyHistory {
@@ -67,6 +70,11 @@ export class RepliesSeen {
   /** The history as plain data. `unit` is the current unit of work, 0 for an actor. */
   fingerprint(name: string, unit: number): unknown {
     const history = this.#histories.get(name);
-    return history && [history.unit === unit ? history.replies : [], history.partition];
+    return history && [history.unit === unit ? history.replies.map(serializeReply) : [], history.partition];
   }
+}
+
+function serializeReply(reply: SeenReply): string {
+  reply.text ??= canonicalJson([reply.name, reply.client, reply.content]);
+  return reply.text;
 }

@@ -93,10 +93,11 @@ export function readsChanges({ program }: Process): boolean {
   return program.variant.sends?.['read-changes'] !== 0;
 }
 
-/** Whether the events are limited to database sessions, crashes and outcomes, which do not read the shared state. */
+/** Whether the events are limited to database sessions and to what a client does by itself. Neither reads the shared state. */
 export function isDatabaseOnly(events: readonly TraceEvent[]): boolean {
   return events.every((event) => {
-    if (event.kind === 'operation') return isSqlOperation(event.name);
+    if (event.kind === 'operation') return isSqlOperation(event.name) || event.name === 'respond';
+    if (event.kind === 'position-moved') return event.cause === 'seek';
     if (event.kind === 'process') return event.state === 'crashed';
     return event.kind === 'rows-committed' || event.kind === 'session-ended' || event.kind === 'concluded';
   });

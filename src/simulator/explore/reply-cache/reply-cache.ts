@@ -1,4 +1,5 @@
 import { present } from '../../../common/base/assert.js';
+import { compareStrings } from '../../../common/base/compare.js';
 import { EngineRefusal, type RefusalKey } from '../../../servers/postgres/database.js';
 import type { BackingServer } from './backing-server.js';
 import { DatabaseParts } from './database-parts.js';
@@ -15,7 +16,7 @@ import {
   type ServerState,
 } from './server-state.js';
 import { isAtRest, stateAfter, withBaseline } from './state-changes.js';
-import { fingerprintReply, serverStateKey } from './state-key.js';
+import { describeTransaction, fingerprintReply, serverStateKey } from './state-key.js';
 
 /** The id of the state before the first query. It is valid even before that state is interned. */
 export const initialStateId = 1;
@@ -100,14 +101,20 @@ export class ReplyCache {
 
   /** Like `find`, but by state id and reduced to the data that the search needs. */
   cachedReply(state: number, query: Query): CachedReply | RefusalKey | null {
-    const cacheEntry = this.find(this.#stateById(state), query);
+    const from = this.#stateById(state);
+    const cacheEntry = this.find(from, query);
     if (!cacheEntry) return null;
     if ('refusal' in cacheEntry) return cacheEntry.refusal.key;
     const { reply, deliveries, to, holdsNothing } = cacheEntry;
     return {
       fingerprint: `${fingerprintReply(reply)} ${holdsNothing} ${isListening(to, query.session)}`,
       to: to.id,
-      unblocksOthers: reply.resumed.length > 0 || deliveries.length > 0,
+      resumed: reply.resumed.map(({ session, ...outcome }) => {
+        const { blockedQuery } = from.open.find((transaction) => transaction.session === session) ?? {};
+        const statement = JSON.stringify([blockedQuery?.text, blockedQuery?.parameters]);
+        return { session, fingerprint: `${statement} ${fingerprintReply(outcome)} ${isListening(to, session)}` };
+      }),
+      deliversNotifications: deliveries.length > 0,
     };
   }
 
@@ -149,9 +156,25 @@ export class ReplyCache {
   #createEntry(state: ServerState, query: Query, recorded: RecordedReply): Exclude<CacheEntry, { refusal: unknown }> {
     const { reply, deliveries, holdsNothing, baseline } = recorded;
     if (holdsNothing) return { reply, deliveries, to: state, holdsNothing };
-    const next = stateAfter(state, query, recorded);
+    const next = this.#inCanonicalOrder(stateAfter(state, query, recorded));
     const to = this.intern(baseline ? withBaseline(next, baseline) : next);
     return { reply, deliveries, to, holdsNothing };
+  }
+
+  /**
+   * Merges the states that differ only in which transaction began first. Neither sees the rows of the other, so that
+   * order shows only in transaction ids, in counters and in the order of waits for a shared row.
+   */
+  #inCanonicalOrder(state: NewState): NewState {
+    const { hasCounters, traits } = this.backing;
+    const orderMatters = hasCounters || traits.sharesRows !== false || traits.locksTables || traits.observesSessions;
+    if (orderMatters || state.conflicts || state.history || state.open.length < 2) return state;
+    const open = state.open.toSorted(
+      (one, other) =>
+        compareStrings(describeTransaction(one), describeTransaction(other)) ||
+        compareStrings(one.session, other.session),
+    );
+    return { ...state, open };
   }
 
   /** Saves a new baseline if the query leaves no open transaction and no session state but subscriptions. */

@@ -26,6 +26,11 @@ export interface SqlTraits {
   readonly listens?: boolean;
   /** Whether SQL may generate UUIDs or seeded random numbers, which come from a counter. */
   readonly generatesValues?: boolean;
+  /**
+   * Whether a statement may wait for two transactions at one row, as with shared row locks. PostgreSQL then waits for the
+   * older one first.
+   */
+  readonly sharesRows?: boolean;
   /** Whether the committed rows and the clock determine the result of each invariant query. */
   readonly checksOnlyRows?: boolean;
   /** Whether SQL may read transaction ids. With `history`, it may also read the status of one, or a row's `xmin`. */
@@ -37,8 +42,9 @@ export interface CachedReply {
   readonly fingerprint: string;
   /** The id of the next state. */
   readonly to: number;
-  /** Whether it ends a lock wait or delivers a notification. */
-  readonly unblocksOthers: boolean;
+  /** The waiting statements that it resumes, in order. `fingerprint` covers the statement and its reply. */
+  readonly resumed: readonly { readonly session: string; readonly fingerprint: string }[];
+  readonly deliversNotifications: boolean;
 }
 
 /** A query whose reply is not cached for the given server state. */
@@ -221,6 +227,8 @@ export interface OpenTransaction {
   readonly isAborted: boolean;
   /** The query of the last statement, while it waits for a lock. */
   readonly blockedQuery?: Query;
+  /** The committed rows when that statement began. */
+  readonly rowsBeforeWait?: CommittedRows;
 }
 
 /** Committed rows as sorted JSON strings, by `database.table`. */
@@ -233,7 +241,7 @@ export interface ServerState {
   readonly rowsId: number;
   readonly baseline: Baseline;
   readonly rows: CommittedRows;
-  /** The open transactions, ordered by their first lock or write, and therefore by transaction id. */
+  /** The open transactions. If their order can affect a reply, it is that of their first lock or write, and of their ids. */
   readonly open: readonly OpenTransaction[];
   /** The keys of blocked sessions, in the order they blocked and will resume. */
   readonly waiting: readonly string[];

@@ -10,6 +10,7 @@ const sessionObservers = /\b(?:currval|lastval|pg_(?:locks|lock_status|\w*blocki
 const cachedSequence = /\bcache\s+(?!1\b)\d/i;
 const generatorCall = /(?:uuid|seeded_)\w*\s*\(/i;
 const counterReader = /xid|xact_(?:id|status)|xmin|xmax|snapshot|last_value|pg_sequence|materialized/i;
+const sharedRowLock = /\b(?:share|references|exclude)\b/i;
 const tableLock = /\b(?:lock|truncate)\s/i;
 /** `xmax = 0` tells an upsert whether it has inserted its row, whatever the ids are. */
 const insertTest = /\bxmax(?:\s*::\s*\w+)*\s*(?:=|<>|!=|>)\s*(?:0\b|'0')/gi;
@@ -24,6 +25,7 @@ export function findSqlTraits(scenario: Scenario): SqlTraits {
   return {
     observesSessions,
     locksTables,
+    sharesRows: sharedRowLock.test(sql),
     listens: mentionsListen(sql),
     generatesValues: generatorCall.test(sql),
     checksOnlyRows: !observesSessions && !locksTables && !counterReader.test(sql) && !/advisory/i.test(queries.join()),

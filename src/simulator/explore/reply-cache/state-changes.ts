@@ -148,12 +148,18 @@ class StateChange {
     this.#record(transaction, query, reply, context);
   }
 
-  resume(resumed: Reply['resumed'][number], { clock }: Query, uncommitted: unknown): void {
-    const { blockedQuery, ...transaction } = present(this.#transactionOf(resumed.session), 'waiting transaction');
+  resume(resumed: Reply['resumed'][number], { clock }: Query, uncommitted: readonly RowChange[] = []): void {
+    const waiter = present(this.#transactionOf(resumed.session), 'waiting transaction');
+    const { blockedQuery, rowsBeforeWait, ...transaction } = waiter;
     const query = present(blockedQuery, 'waiting query');
     this.waiting = this.waiting.filter((key) => key !== resumed.session);
     // A finished statement looks the same whether or not it waited, except for locks on rows that it then skipped.
-    const keepsWait = effectsOf(query.text).mayLockRows || transaction.snapshot?.isTaken === false;
+    const mayKeepLocks =
+      effectsOf(query.text).mayLockRows &&
+      (!effectsOf(query.text).isPlain ||
+        this.before.history !== null ||
+        hasUnwrittenUpdate(present(rowsBeforeWait, 'rows'), this.rows, transaction.database, uncommitted));
+    const keepsWait = mayKeepLocks || transaction.snapshot?.isTaken === false;
     const statements = keepsWait ? transaction.statements : transaction.statements.slice(0, -1);
     this.#record({ ...transaction, statements }, query, resumed, [
       clock,
@@ -229,7 +235,7 @@ class StateChange {
       ],
       snapshot: snapshot && { ...snapshot, isTaken: snapshot.isTaken || (takesSnapshot && answer.kind === 'done') },
     };
-    if (answer.kind === 'blocked') this.#replace({ ...updated, blockedQuery: query });
+    if (answer.kind === 'blocked') this.#replace({ ...updated, blockedQuery: query, rowsBeforeWait: this.before.rows });
     else if (outcome.transaction === 'none') this.#end(updated);
     else if (outcome.transaction === 'open' || transaction.hasSavepoint) this.#replace(updated);
     else this.#replace({ ...updated, statements: [], ids: [], snapshot: null, isAborted: true });
@@ -271,6 +277,37 @@ class StateChange {
       return { ...transaction, snapshot: { ...snapshot, commits } };
     });
   }
+}
+
+/**
+ * Whether a row may have been updated between `earlier` and `later`, and is not among those that `writes` replace. Only
+ * such a row can be locked and then skipped, because only its new version is checked against the condition again.
+ */
+function hasUnwrittenUpdate(
+  earlier: CommittedRows,
+  later: CommittedRows,
+  database: string,
+  writes: readonly RowChange[],
+): boolean {
+  return [...later].some(([name, rows]) => {
+    const earlierRows = earlier.get(name) ?? [];
+    if (rows === earlierRows || subtractRows(earlierRows, rows).length === 0) return false;
+    const replacedRows = writes.flatMap(({ table, before }) =>
+      before && `${database}.${table}` === name ? serializeRow(before) : [],
+    );
+    return subtractRows(rows, [...earlierRows, ...replacedRows]).length > 0;
+  });
+}
+
+/** Removes one equal row for each of `others`. */
+function subtractRows(rows: readonly string[], others: readonly string[]): string[] {
+  const counts = new Map<string, number>();
+  for (const row of others) counts.set(row, (counts.get(row) ?? 0) + 1);
+  return rows.filter((row) => {
+    const count = counts.get(row) ?? 0;
+    counts.set(row, count - 1);
+    return count <= 0;
+  });
 }
 
 function serializeRow(row: Row): string {

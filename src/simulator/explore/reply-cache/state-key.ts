@@ -43,6 +43,6 @@ export function observablePart(answer: Answer): unknown {
 }
 
 /** Returns a fingerprint that is equal for replies that neither a program nor an invariant can distinguish. */
-export function fingerprintReply({ answer, changes, transaction }: Reply): string {
+export function fingerprintReply({ answer, changes, transaction }: Omit<Reply, 'resumed'>): string {
   return JSON.stringify([observablePart(answer), changes, transaction]);
 }

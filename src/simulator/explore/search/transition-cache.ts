@@ -5,8 +5,9 @@ import type { Interest } from '../../invariants/invariant.js';
 import { type Move, moveText } from '../free-run/move.js';
 import type { ParticipantSessions } from '../free-run/run-state.js';
 import type { PendingQuery, Query, StateTracker } from '../reply-cache/server-state.js';
+import { nameOfKey, numberOfKey } from '../reply-cache/session-key.js';
 import type { GlobalState, StatePart } from './global-state.js';
-import { type LocalTransition, LocalTransitionCache } from './local-transition-cache.js';
+import { type LocalHit, LocalTransitionCache, type MoveParticipants, type Waiter } from './local-transition-cache.js';
 
 /** Why a move has no next state: PostgreSQL rejected it, or its step cannot be taken yet. */
 export type MoveFailure = RefusalKey | 'impossible';
@@ -34,9 +35,9 @@ interface JointTransition extends Pick<GlobalState, 'serverStateId' | 'shared'> 
 
 /**
  * Predicts the state after a move from moves executed in other states, so that most moves are never executed. The mover
- * is the participant that makes the move. A local transition involves only the mover and is reused widely; see
- * {@link LocalTransitionCache}. A joint transition involves other participants too, and is reused only if every part of
- * the state that it may depend on is equal.
+ * is the participant that makes the move. A local transition involves only the mover and those who wait for its locks,
+ * and is reused widely; see {@link LocalTransitionCache}. A joint transition involves other participants too, and is reused
+ * only if every part of the state that it may depend on is equal.
  */
 export class TransitionCache {
   readonly #local: LocalTransitionCache;
@@ -58,13 +59,13 @@ export class TransitionCache {
   lookUp(from: GlobalState, move: Move): GlobalState | MoveFailure | PendingQuery | null {
     if (movesClockFreely(move)) return null;
     const mover = this.#moverIndex(move);
+    const participants = this.#participantsOf(from, mover);
     let pending: PendingQuery | null = null;
     for (const key of mayBeLocal(from, mover) ? localKeys(from, mover, move) : []) {
-      const lookupResult = this.#local.lookUp(key, this.#sessionsOf(mover), from.serverStateId);
+      const lookupResult = this.#local.lookUp(key, participants, from.serverStateId);
       if (lookupResult.kind === 'refused') return lookupResult.reason;
       if (lookupResult.kind === 'pending') pending ??= lookupResult;
-      if (lookupResult.kind === 'hit')
-        return this.#applyLocal(lookupResult.transition, lookupResult.serverStateId, from, move);
+      if (lookupResult.kind === 'hit') return this.#applyLocal(lookupResult, lookupResult.serverStateId, from, move);
     }
     const joint = this.#joint.get(this.#jointKey(from, mover, move));
     if (typeof joint === 'string') return joint;
@@ -78,31 +79,33 @@ export class TransitionCache {
     // Not cacheable: the result depends on more than the global state.
     if (executed.queries === null || movesClockFreely(move)) return;
     const mover = this.#moverIndex(move);
-    const transition = this.#recordLocal(from, mover, move, executed, executed.queries);
+    const hit = this.#recordLocal(from, mover, move, executed, executed.queries);
     const { to } = executed;
     if (typeof to === 'string') {
       if (this.lookUp(from, move) !== to) this.#joint.set(this.#jointKey(from, mover, move), to);
       return;
     }
-    const joint = transition ? null : this.#recordJoint(from, mover, move, to);
+    const joint = hit ? null : this.#recordJoint(from, mover, move, to);
     for (const [index, invariant] of from.invariants.entries()) {
-      const key = transition ? this.#invariantKey(transition, index, from, move) : `joint ${joint?.id}`;
+      const key = hit ? this.#invariantKey(hit, index, from, move) : `joint ${joint?.id}`;
       if (key !== null)
         this.#invariantStates.set(`${key} ${index} ${invariant.id}`, present(to.invariants[index], 'invariant'));
     }
   }
 
-  #applyLocal(transition: LocalTransition, serverStateId: number, from: GlobalState, move: Move): GlobalState | null {
+  #applyLocal(hit: LocalHit, serverStateId: number, from: GlobalState, move: Move): GlobalState | null {
+    const { transition, waiterIndexes } = hit;
     const mover = this.#moverIndex(move);
     const locals: LocalPart[] = [];
     for (const [index, part] of from.locals.entries()) {
       let next: typeof part | undefined = part;
       if (index === mover) next = transition.local;
+      else if (waiterIndexes.includes(index)) next = transition.waiters[waiterIndexes.indexOf(index)];
       else if (transition.wakesIdle && isIdle(part)) next = this.#woken.get(part);
       if (!next) return null;
       locals.push(next);
     }
-    const invariants = this.#invariantsAfter(from, (index) => this.#invariantKey(transition, index, from, move));
+    const invariants = this.#invariantsAfter(from, (index) => this.#invariantKey(hit, index, from, move));
     return invariants && { serverStateId, shared: transition.shared ?? from.shared, locals, invariants };
   }
 
@@ -110,34 +113,25 @@ export class TransitionCache {
     from: GlobalState,
     mover: number,
     move: Move,
-    executed: ExecutedMove,
+    { to, isDatabaseOnly, wakesIdle, interests }: ExecutedMove,
     queries: readonly Query[],
-  ): LocalTransition | null {
-    const { to, isDatabaseOnly, wakesIdle, interests } = executed;
+  ): LocalHit | null {
     if (!mayBeLocal(from, mover)) return null;
     const succeeded = typeof to === 'object';
-    const others = succeeded ? [...from.locals.entries()].filter(([index]) => index !== mover) : [];
-    const isWoken = (part: LocalPart) => wakesIdle && isIdle(part);
-    const changesOthers = succeeded && others.some(([index, part]) => part !== to.locals[index] && !isWoken(part));
-    if (changesOthers) return null;
-    const local = succeeded ? present(to.locals[mover], move.actor) : null;
     const usesShared = !isDatabaseOnly || (succeeded && to.shared !== from.shared);
+    const describeResult = (waiterIndexes: readonly number[]) => {
+      if (!succeeded) return null;
+      const partAfter = (index: number) => present(to.locals[index], 'participant');
+      const others = [...from.locals.entries()].filter(([index]) => index !== mover && !waiterIndexes.includes(index));
+      const isWoken = (part: LocalPart) => wakesIdle && isIdle(part);
+      if (others.some(([index, part]) => part !== partAfter(index) && !isWoken(part))) return null;
+      for (const [index, part] of others) if (isWoken(part)) this.#woken.set(part, partAfter(index));
+      const shared = usesShared ? to.shared : null;
+      return { local: partAfter(mover), waiters: waiterIndexes.map(partAfter), shared, wakesIdle, interests };
+    };
     const [databaseKey, sharedKey] = localKeys(from, mover, move);
-    const sharedAfter = succeeded && usesShared ? to.shared : null;
-    const result = local && succeeded ? { local, shared: sharedAfter, wakesIdle, interests } : null;
-    const sessions = this.#sessionsOf(mover);
-    const transition = this.#local.record(
-      usesShared ? sharedKey : databaseKey,
-      sessions,
-      from.serverStateId,
-      queries,
-      result,
-    );
-    if (!transition || !succeeded) return null;
-    for (const [index, part] of others) {
-      if (isWoken(part)) this.#woken.set(part, present(to.locals[index], 'participant'));
-    }
-    return transition;
+    const key = usesShared ? sharedKey : databaseKey;
+    return this.#local.record(key, this.#participantsOf(from, mover), from.serverStateId, queries, describeResult);
   }
 
   #recordJoint(from: GlobalState, mover: number, move: Move, to: GlobalState): JointTransition {
@@ -166,7 +160,7 @@ export class TransitionCache {
 
   /** A cache key: the transition plus the rows or logs that invariant `index` reads. Null if it reads nothing. */
   #invariantKey(
-    { id, interests }: LocalTransition,
+    { transition: { id, interests }, waiterIndexes }: LocalHit,
     index: number,
     from: GlobalState,
     { actor: name }: Move,
@@ -175,7 +169,7 @@ export class TransitionCache {
     if (interest === 'nothing') return null;
     const rows = interest === 'rows' || interest === 'everything' ? this.server.rowsIdOf(from.serverStateId) : '';
     const logs = interest === 'logs' || interest === 'everything' ? from.shared.id : '';
-    return `${id} ${name} ${rows} ${logs}`;
+    return `${id} ${name} ${waiterIndexes} ${rows} ${logs}`;
   }
 
   #jointKey(from: GlobalState, mover: number, move: Move): string {
@@ -187,8 +181,19 @@ export class TransitionCache {
     return this.participants.findIndex(({ name }) => name === mover);
   }
 
-  #sessionsOf(mover: number): readonly string[] {
-    return present(this.participants[mover], 'participant').sessions;
+  #participantsOf(from: GlobalState, mover: number): MoveParticipants {
+    const { sessions } = present(this.participants[mover], 'participant');
+    return { sessions, findWaiter: (session) => this.#findWaiter(from, mover, session) };
+  }
+
+  #findWaiter(from: GlobalState, mover: number, session: string): Waiter | null {
+    const name = nameOfKey(session);
+    // The session of an invariant belongs to every participant. A request in flight may have outlived its sender.
+    if (this.participants[mover]?.sessions.includes(name) || from.shared.state.dependsOnNames) return null;
+    const index = this.participants.findIndex(({ sessions }) => sessions.includes(name));
+    const part = from.locals[index];
+    if (!part || part.state.changedBy === 'nothing' || !mayBeLocal(from, index)) return null;
+    return { index, key: `${part.id} ${this.participants[index]?.sessions.indexOf(name)} ${numberOfKey(session)}` };
   }
 }
 
