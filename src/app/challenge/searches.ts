@@ -15,8 +15,12 @@ export type SearchLimits = Pick<BaseScenario, 'processes' | 'instances' | 'parti
   readonly runsLast: readonly string[];
 };
 
-/** Plans the searches of a branch from its fault-free run. */
-export function planSearches(challenge: FixChallenge, { processes, topics }: Scenario, run: Run): SearchLimits[] {
+/** Plans the searches of a run's branch. */
+export function planSearches(
+  challenge: FixChallenge,
+  { processes, topics }: Scenario,
+  run: Pick<Run, 'branch'>,
+): SearchLimits[] {
   const {
     maxFaults = challenge.maxFaults,
     runsLast = challenge.runsLast,

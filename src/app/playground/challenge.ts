@@ -8,6 +8,7 @@ import { buildPicture } from '../../output/report/picture/picture.js';
 import { runBranch } from '../../simulator/engine/run.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { type AttackResult, attack } from '../challenge/attack.js';
+import type { FirstLoss } from '../challenge/attack-result.js';
 import { applyPartTexts, type PartTexts } from '../challenge/edited-challenge.js';
 import { scoreMoves } from '../challenge/moves.js';
 import type { PostgresEngine } from '../engine.js';
@@ -63,19 +64,31 @@ export interface FixAttemptResult {
   readonly picture: Picture | null;
 }
 
+export interface AttackProgress {
+  readonly scheduleCount: number;
+  readonly firstLoss: FirstLoss | null;
+}
+
 /**
- * Evaluates the code of a fix challenge. Reports the number of schedules run as progress.
+ * Evaluates the code of a fix challenge.
  * @throws UsageError or SetupAborted
  */
 export async function attackCode(
   { source, texts, concurrencyLesson = null }: FixAttempt,
-  context: PlaygroundContext<number>,
+  context: PlaygroundContext<AttackProgress>,
 ): Promise<FixAttemptResult> {
-  const { lang, signal, onProgress } = context;
+  const { lang, signal } = context;
+  let progress: AttackProgress = { scheduleCount: 0, firstLoss: null };
+  const report = (change: Partial<AttackProgress>) => {
+    progress = { ...progress, ...change };
+    context.onProgress(progress);
+  };
+  const onProgress = (scheduleCount: number) => report({ scheduleCount });
+  const onFirstLoss = (firstLoss: FirstLoss) => report({ firstLoss });
   const loaded = loadSource(source, lang);
   const engine = await context.engine({ withoutScenarioTimeout: true });
   const end = await withExplainedErrors(
-    attack(loaded, texts, engine.server, { signal, onProgress, concurrencyLesson }),
+    attack(loaded, texts, engine.server, { signal, onProgress, onFirstLoss, concurrencyLesson }),
     loaded,
   );
   if (end.kind === 'won')

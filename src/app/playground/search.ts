@@ -3,7 +3,12 @@ import { defaultSearchFaults, type SearchFault } from '../../common/model/fault.
 import type { Language } from '../../common/model/text.js';
 import { hasCoverageGaps } from '../../output/report/explore/summary.js';
 import { isConclusive, violatedInvariants } from '../../output/report/explore/verdict.js';
-import { type ExplorationView, explorationView } from '../../output/report/explore/view.js';
+import {
+  type CounterexampleView,
+  type ExplorationView,
+  explorationView,
+  firstCounterexampleView,
+} from '../../output/report/explore/view.js';
 import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
 import { programOf } from '../../simulator/programs/registry.js';
 import { expectedViolationsFor } from '../../simulator/scenario/expectation.js';
@@ -27,6 +32,7 @@ export interface SearchOptions {
 
 export interface SearchProgress extends Progress {
   readonly isShortening?: true;
+  readonly firstCounterexample?: Readonly<Record<Language, CounterexampleView>>;
 }
 
 export interface SearchResult {
@@ -64,19 +70,24 @@ export async function search(
   const loaded = loadSource(source, context.lang);
   const base = baseToExplore(loaded, target);
   const { server } = await context.engine({ withoutScenarioTimeout: true });
-  let latestProgress: Progress = { executedSchedules: 0, states: 0, foundViolation: false };
+  let latestProgress: SearchProgress = { executedSchedules: 0, states: 0, foundViolation: false };
   let reportedAt = Number.NEGATIVE_INFINITY;
   const shouldStop = async (progress: Progress) => {
-    latestProgress = progress;
+    latestProgress = { ...latestProgress, ...progress };
     if (platform.host.milliseconds() - reportedAt >= progressMilliseconds) {
-      context.onProgress(progress);
+      context.onProgress(latestProgress);
       await platform.host.nextTurn();
       reportedAt = platform.host.milliseconds();
     }
     return signal.aborted || progress.executedSchedules >= budget;
   };
   const onShorten = () => context.onProgress({ ...latestProgress, foundViolation: true, isShortening: true });
-  const options = { bound: resolveBound({ faults, maxFaults }), shouldStop, signal, onShorten };
+  const onFirstCounterexample = (soFar: Exploration) => {
+    const firstCounterexample = { en: firstCounterexampleView(soFar, 'en'), ru: firstCounterexampleView(soFar, 'ru') };
+    latestProgress = { ...latestProgress, foundViolation: true, firstCounterexample };
+    context.onProgress(latestProgress);
+  };
+  const options = { bound: resolveBound({ faults, maxFaults }), shouldStop, signal, onFirstCounterexample, onShorten };
   // The page sends every option, so only one that the user changed excludes a written fault.
   const chosen = {
     faults: String(faults) === String(defaultSearchFaults) ? undefined : faults,

@@ -4,6 +4,8 @@ import { clearLine } from './pager.js';
 
 const refreshMilliseconds = 200;
 const tickMilliseconds = 250;
+/** For the command and the status. */
+const reservedRows = 2;
 
 /** Whether stderr can erase a line. */
 export function hasStatusLine(): boolean {
@@ -34,6 +36,7 @@ export class StatusLine {
   #nextDrawAt: number;
   #nextLogAt: number;
   #isShown = false;
+  #pinnedCount = 0;
   #timer: NodeJS.Timeout | undefined;
 
   constructor({
@@ -69,6 +72,20 @@ export class StatusLine {
     this.update(() => line);
   }
 
+  /**
+   * Shows lines above the status, until it is cleared. They must fit the width. Lines from the middle are left out if the
+   * terminal is too short, because what scrolls away cannot be erased.
+   */
+  pin(lines: readonly string[]): void {
+    if (!hasStatusLine()) return;
+    this.clear();
+    const room = Math.max(1, (process.stderr.rows || 24) - reservedRows);
+    const headCount = Math.floor(room / 2);
+    const shownLines = lines.length > room ? lines.toSpliced(headCount, lines.length - room + 1, '…') : lines;
+    process.stderr.write(shownLines.map((line) => `${line}\n`).join(''));
+    this.#pinnedCount = shownLines.length;
+  }
+
   /** Updates the line periodically until {@link end} is called. */
   autoRefresh(text: StatusText): this {
     this.#timer = setInterval(() => this.update(text), tickMilliseconds).unref();
@@ -78,7 +95,9 @@ export class StatusLine {
   /** Call it before printing anything else. */
   clear(): void {
     if (this.#isShown) process.stderr.write(clearLine);
+    if (this.#pinnedCount > 0) process.stderr.write(`\r\u001b[${this.#pinnedCount}A\u001b[J`);
     this.#isShown = false;
+    this.#pinnedCount = 0;
     this.#nextDrawAt = performance.now() + this.#silenceMilliseconds;
     if (this.#silenceMilliseconds > 0) this.#nextLogAt = performance.now() + this.#logInterval;
   }

@@ -161,6 +161,12 @@ export const limits = {
     schedules: 30_000,
     /** After a violation, the search only looks for a shorter one. */
     schedulesAfterViolation: 150,
+    /** An attack may start another PostgreSQL this often. A start takes about as much CPU time. */
+    millisecondsPerServer: 1000,
+    /** It does so only while at least this many of its parts are waiting. */
+    tasksPerServer: 3,
+    /** The memory that each PostgreSQL needs, with room for its search. */
+    bytesPerServer: 384 * 1024 * 1024,
     /** The last resort for one solution of a class, and for the SQL of one search. Time spent waiting for a CPU is free. */
     milliseconds: 600_000,
   },

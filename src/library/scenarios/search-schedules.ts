@@ -7,7 +7,7 @@ import { findHandlerBugs } from '../../output/report/explore/bug-patterns.js';
 import type { ExplorationWithToken } from '../../output/report/explore/json.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
-import { explore, type Progress } from '../../simulator/explore/explore.js';
+import { type ExploreOptions, explore, type Progress } from '../../simulator/explore/explore.js';
 import type { FreeRun } from '../../simulator/explore/free-run/free-run.js';
 import { encodeReplayToken } from '../../simulator/explore/replay.js';
 import { createSeededChooser } from '../../simulator/explore/search/seeded-chooser.js';
@@ -29,6 +29,7 @@ export interface SearchSettings extends ChosenBound {
   readonly signal: AbortSignal;
   readonly onProgress?: (progress: Progress, milliseconds: number, budget: Budget) => void;
   readonly onShorten?: () => void;
+  readonly onFirstCounterexample?: ExploreOptions['onFirstCounterexample'];
 }
 
 /** Explores one variant within its budget. */
@@ -37,7 +38,7 @@ export async function searchSchedules(
   server: DatabaseServer,
   settings: SearchSettings,
 ): Promise<Omit<ExplorationWithToken, 'replay'>> {
-  const { sample: sampleSize, seed = 1, signal, onProgress, onShorten = () => {} } = settings;
+  const { sample: sampleSize, seed = 1, signal, onProgress, onFirstCounterexample, onShorten = () => {} } = settings;
   const programs: ExternalHandlers = settings.programs ?? new Map();
   const isStateless = programs.size > 0 || settings.postgres !== undefined;
   const fallbackBudget = isStateless ? defaultStatelessBudget : defaultBudget;
@@ -58,7 +59,7 @@ export async function searchSchedules(
     for (const { kind } of findHandlerBugs({ trace: recorder.events, world: recorder.monitor.world }))
       bugPatterns.add(kind);
   };
-  const options = { bound, shouldStop, chooser, signal, programs, onEnd, onShorten };
+  const options = { bound, shouldStop, chooser, signal, programs, onEnd, onFirstCounterexample, onShorten };
   const search = isStateless ? exploreStateless : explore;
   const { faults, maxFaults, crashes } = settings;
   const exploration = await exploreAfterWrittenSteps(() => search(base, server, options), base, server, {

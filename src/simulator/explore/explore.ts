@@ -10,9 +10,9 @@ import type { NamedVerdict } from '../invariants/registry.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import { type CodeSite, findCodeRow, findModuleRow, listCodeSites } from './code-sites.js';
-import { type Counterexample, toScenario } from './counterexample/counterexample.js';
+import { type Counterexample, confirm, toScenario } from './counterexample/counterexample.js';
 import { withFailedSchedule } from './counterexample/failed-module.js';
-import { findCounterexample } from './counterexample/find-counterexample.js';
+import { findCounterexample, recordFirstViolation } from './counterexample/find-counterexample.js';
 import { type ErrorExample, findErrors } from './counterexample/find-errors.js';
 import { findStall } from './counterexample/find-stall.js';
 import { recordSteps } from './counterexample/schedule-recorder.js';
@@ -59,6 +59,11 @@ export interface ExploreOptions {
   readonly chooser?: Chooser | undefined;
   /** Aborting stops shrinking, and the current counterexample is reported. */
   readonly signal?: AbortSignal | undefined;
+  /**
+   * Called at the first violation, if PostgreSQL confirms it, with the result so far. Its counterexample is not shortened.
+   * The search then goes on, and its result does not depend on this option.
+   */
+  readonly onFirstCounterexample?: ((soFar: Exploration) => void | Promise<void>) | undefined;
   /** Called when the search has ended and a violating schedule is about to be shortened. */
   readonly onShorten?: () => void;
   /** Called with the state graph when the search has ended. */
@@ -162,8 +167,9 @@ export async function explore(
   const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
   const hasNewTraits = watchSqlTraits(setup.scenario);
   const explorer = await Explorer.open(setup, cachingServer, bound);
-  const { root, space, executedCounts } = explorer;
-  await search(explorer, options, hasNewTraits).catch(async (error: unknown) => {
+  const { root } = explorer;
+  const onViolation = () => reportFirstCounterexample(explorer, cachingServer, server, options);
+  await search(explorer, options, hasNewTraits, onViolation).catch(async (error: unknown) => {
     if (!hasNewTraits()) throw await withFailedSchedule(error, setup, explorer.moves, server);
   });
   // The caches have relied on facts about the SQL that a module has just contradicted.
@@ -186,18 +192,48 @@ export async function explore(
     errors,
     ...summarizeGraph(explorer, bound, root, states, ends, counterexample),
     ...(stall && { stall }),
+    ...summarizeSearch(explorer, cachingServer),
+  };
+}
+
+async function reportFirstCounterexample(
+  explorer: Explorer,
+  cachingServer: CachingServer,
+  server: DatabaseServer,
+  { bound, onFirstCounterexample }: ExploreOptions,
+): Promise<void> {
+  const { setup, root } = explorer;
+  // This affects the caches, and so the counts. It therefore happens whether or not anybody is watching.
+  const recorded = await recordFirstViolation(setup, root, cachingServer);
+  const counterexample = recorded && onFirstCounterexample && (await confirm(setup, recorded, server));
+  if (!counterexample) return;
+  const states = postOrder(root);
+  await onFirstCounterexample({
+    errors: [],
+    ...summarizeGraph(explorer, bound, root, states, countSchedules(root, states), counterexample),
+    ...summarizeSearch(explorer, cachingServer),
+  });
+}
+
+function summarizeSearch({ root, space, executedCounts, innerRaces }: Explorer, { queries }: CachingServer) {
+  return {
     complete: root.done && space.refused.size === 0 && space.endlessPaths === 0,
     hitStateLimit: !root.done && space.size >= limits.explore.states,
     states: space.size,
     executedSchedules: executedCounts.schedules,
-    queries: cachingServer.queries,
+    queries,
     refused: space.refused,
-    skipsInnerRaces: explorer.innerRaces.found,
+    skipsInnerRaces: innerRaces.found,
     endless: space.endlessPaths,
   };
 }
 
-async function search(explorer: Explorer, { shouldStop, chooser }: ExploreOptions, isObsolete: () => boolean) {
+async function search(
+  explorer: Explorer,
+  { shouldStop, chooser }: ExploreOptions,
+  isObsolete: () => boolean,
+  onFirstViolation: () => Promise<void>,
+) {
   const { space, executedCounts } = explorer;
   let hasMore = true;
   while (hasMore && space.size < limits.explore.states && !isObsolete()) {
@@ -205,6 +241,7 @@ async function search(explorer: Explorer, { shouldStop, chooser }: ExploreOption
     if (await shouldStop({ executedSchedules: executedCounts.schedules, states, foundViolation })) return;
     hasMore = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
     hasMore ||= explorer.continueWithLateWork();
+    if (space.foundViolation && !foundViolation && !isObsolete()) await onFirstViolation();
   }
 }
 

@@ -49,12 +49,14 @@ export class Backlog {
     this.#pollers = editable.filter(({ role }) => role === 'poller').map(({ name }) => name);
   }
 
-  /** Runs a short backlog, and then a longer one if the batch needs it. */
-  async *runs(): AsyncGenerator<SingleRun> {
-    const shortRun = await this.run(minInputs);
-    yield shortRun;
-    if (!this.#listRowCounts(shortRun.run.trace).some((count) => count >= minInputs)) return;
-    const batch = await this.#measureBatch(shortRun.run);
+  runShort(): Promise<SingleRun> {
+    return this.run(minInputs);
+  }
+
+  /** Runs a backlog that is longer than the poller's batch, unless `shortRun` was one. */
+  async *runLongIfBatched(shortRun: Run): AsyncGenerator<SingleRun> {
+    if (!this.#listRowCounts(shortRun.trace).some((count) => count >= minInputs)) return;
+    const batch = await this.#measureBatch(shortRun);
     if (batch >= minInputs) yield await this.run(batch + 1);
   }
 

@@ -17,6 +17,7 @@ import type { RunFlags } from '../run/run-flags.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import { BreakGame } from './break-game.js';
 import { draftPath } from './draft.js';
+import { openExtraServer } from './extra-servers.js';
 import { FixGame } from './fix-game.js';
 import { type Game, type GameContext, runToEnd } from './game.js';
 import { ScheduleGame } from './schedule-game.js';
@@ -38,8 +39,9 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
     const prompter = pipedInput ? pipedPrompter(pipedInput) : createPrompter(isPlain);
     const screen = new Screen(format, output, prompter, isPlain, pagerPrompt(flags, lang));
     const server = async () => (await command.engine).server;
+    const openServer = (serverCount: number) => openExtraServer(flags, serverCount);
     const savesDraft = isTerminal && flags.progress !== false;
-    const game = newGame({ loaded, screen, server }, savesDraft);
+    const game = newGame({ loaded, screen, server, openServer }, savesDraft);
     try {
       await game.showStart();
       if (!isTerminal) await screen.flush();

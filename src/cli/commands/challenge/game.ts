@@ -1,3 +1,4 @@
+import type { AttackOptions } from '../../../app/challenge/attack-record.js';
 import type { LoadedScenario } from '../../../app/load.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
@@ -8,6 +9,7 @@ export interface GameContext {
   readonly screen: Screen;
   /** Waits for PostgreSQL, which starts in the background while the goal is shown. */
   server(): Promise<DatabaseServer>;
+  readonly openServer?: AttackOptions['openServer'];
 }
 
 /** The terminal interface for one kind of challenge. */

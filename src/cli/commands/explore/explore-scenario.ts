@@ -10,7 +10,7 @@ import { searchSchedules } from '../../../library/scenarios/search-schedules.js'
 import { pathArgument, suggestCommand } from '../../../library/suggest-command.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
-import { renderExploration } from '../../../output/report/explore/text.js';
+import { firstCounterexampleLines, renderExploration } from '../../../output/report/explore/text.js';
 import { type ExplorationVerdict, evaluateExploration } from '../../../output/report/explore/verdict.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
@@ -28,7 +28,7 @@ import type { Output } from '../../output.js';
 import { scenarioInputPaths } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
-import { StatusLine } from '../../terminal/status-line.js';
+import { hasStatusLine, StatusLine } from '../../terminal/status-line.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
@@ -103,12 +103,15 @@ async function exploreVariant(
 ): Promise<ExplorationWithToken> {
   const status = new StatusLine({ silenceMilliseconds: 0 });
   onInterrupt(() => status.end());
+  const pinCounterexample = (soFar: Exploration) =>
+    status.pin(firstCounterexampleLines(soFar, { ...detectDisplay(process.stderr, process.env, false), lang }));
   const result = await searchSchedules(base, server, {
     ...flags,
     programs,
     signal: interruptSignal(),
     onProgress: (progress, milliseconds, budget) =>
       status.update(() => progressText(progress, milliseconds, budget, lang)),
+    onFirstCounterexample: hasStatusLine() ? pinCounterexample : undefined,
     onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
   })
     .catch((error: unknown) => {

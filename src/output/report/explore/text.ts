@@ -1,3 +1,4 @@
+import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
@@ -44,12 +45,8 @@ interface Context {
 }
 
 /** The output of `explore`: the result, the shortest counterexample, the fault matrix and the statistics. */
-export function renderExploration(
-  explorations: readonly NamedExploration[],
-  { columns, color, lang }: ExplorationTextOptions,
-): string {
-  const wording = wordings[lang];
-  const context = { wording, paint: createPalette(color), columns: Math.max(limits.minimumColumns, columns), lang };
+export function renderExploration(explorations: readonly NamedExploration[], options: ExplorationTextOptions): string {
+  const context = createContext(options);
   const hasSeveralVariants = explorations.length > 1;
   const lines = [
     ...explorations.flatMap((exploration, index) => [
@@ -181,6 +178,23 @@ function counterexampleLines(
     ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${escapeControlChars(line)}`)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];
+}
+
+/** The counterexample of a search that is still running. */
+export function firstCounterexampleLines(soFar: Exploration, options: ExplorationTextOptions): string[] {
+  const context = createContext(options);
+  const { wording, paint, columns, lang } = context;
+  const counterexample = present(soFar.counterexample, 'counterexample');
+  return [
+    ...wrapParagraph(wording.exploration.firstCounterexample, 0, columns).map(paint.heading),
+    ...stepLines(summarizeSteps(counterexample, soFar, wording, lang), context),
+    ...violationTexts(counterexample, soFar, wording).flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
+  ];
+}
+
+function createContext({ columns, color, lang }: ExplorationTextOptions): Context {
+  const paint = createPalette(color);
+  return { wording: wordings[lang], paint, columns: Math.max(limits.minimumColumns, columns), lang };
 }
 
 function errorLines(

@@ -1,3 +1,4 @@
+import { present } from '../../../common/base/assert.js';
 import type { Language } from '../../../common/model/text.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
@@ -9,6 +10,12 @@ import { type ErrorSummary, summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix, type Matrix } from './matrix.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
 
+export interface CounterexampleView {
+  readonly title: string;
+  readonly steps: readonly StepSummary[];
+  readonly findings: readonly string[];
+}
+
 /** The report of `explore` as plain data, for a page to lay out. */
 export interface ExplorationView {
   readonly heading: string;
@@ -18,11 +25,7 @@ export interface ExplorationView {
   /** What a pass covered. */
   readonly covered: readonly string[];
   readonly errors: readonly ErrorSummary[];
-  readonly shortest: {
-    readonly title: string;
-    readonly steps: readonly StepSummary[];
-    readonly findings: readonly string[];
-  } | null;
+  readonly shortest: CounterexampleView | null;
   readonly matrix: Pick<Matrix, 'heading' | 'rows' | 'notes'> & { readonly title: string };
   readonly statistics: {
     readonly title: string;
@@ -67,6 +70,17 @@ export function explorationView(name: string, exploration: Exploration, lang: La
       heading: [texts.schedules, texts.violated],
       rows: ends.map(({ count, violated }) => [formatCount(count, lang), violated.join(', ') || texts.nothing]),
     },
+  };
+}
+
+/** The counterexample of a search that is still running. */
+export function firstCounterexampleView(soFar: Exploration, lang: Language): CounterexampleView {
+  const wording = withoutFlags(wordings[lang]);
+  const counterexample = present(soFar.counterexample, 'counterexample');
+  return {
+    title: wording.exploration.firstCounterexample,
+    steps: summarizeSteps(counterexample, soFar, wording, lang),
+    findings: violationTexts(counterexample, soFar, wording),
   };
 }
 

@@ -108,6 +108,7 @@ export const exploration = {
   allMasked:
     'An invariant is violated even without an injected fault, and no single fault violates another one. Fix that first: it masks the effects of the faults.',
 
+  firstCounterexample: 'A first counterexample, not yet shortened. The search goes on.',
   shortest: (faults: number, steps: number) =>
     `Shortest counterexample: ${faults === 0 ? 'no fault' : pluralize(faults, 'fault')}, ${pluralize(steps, 'step')}`,
   /** This message and the next replace `shortest` and `noFault` if the scenario's own steps include a crash. */

@@ -100,6 +100,7 @@ export const exploration = {
   allMasked:
     'Инвариант нарушается и без внесённых сбоев, а одиночные сбои новых нарушений не добавляют. Сначала исправьте это: пока влияния сбоев не видно.',
 
+  firstCounterexample: 'Первый контрпример, ещё не сокращённый. Поиск продолжается.',
   shortest: (faults, steps) =>
     `Кратчайший контрпример: ${faults === 0 ? 'без сбоев' : formatFaults(faults)}, ${pluralize(steps, 'шаг', 'шага', 'шагов')}`,
   shortestWithCrash: (steps) =>

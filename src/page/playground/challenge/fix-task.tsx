@@ -1,3 +1,4 @@
+import type { FirstLoss } from '../../../app/challenge/attack-result.js';
 import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
@@ -56,6 +57,7 @@ export function FixTask({ game }: { game: Game }) {
       <AttackButton game={game} attack={attack} isWon={result?.end.kind === 'won' && !isOutdated} />
       <EngineStatus client={client} lang={lang} />
       <div role="status">
+        {attack.progress?.firstLoss && <EarlyLoss game={game} loss={attack.progress.firstLoss} />}
         {result && !isErrorInEditor && <Result game={game} result={result} isOutdated={isOutdated} />}
       </div>
       <div class="playground-row challenge-links">
@@ -87,9 +89,9 @@ interface ButtonProps {
   readonly isWon: boolean;
 }
 
-function AttackButton({ game: { words, client }, attack: { scheduleCount, start, stop }, isWon }: ButtonProps) {
+function AttackButton({ game: { words, client }, attack: { progress, start, stop }, isWon }: ButtonProps) {
   const isLoading = usePlaygroundStatus(client).kind === 'loading';
-  const isIdle = scheduleCount === null;
+  const isIdle = progress === null;
   const onClick = ({ detail: clickCount }: MouseEvent) => {
     if (isIdle) void start();
     // A double click must not stop the attack that it started.
@@ -105,7 +107,18 @@ function AttackButton({ game: { words, client }, attack: { scheduleCount, start,
       >
         {isIdle ? words.attack : words.stop}
       </button>
-      {!isIdle && !isLoading && <span class="playground-hint">{words.attacking(scheduleCount)}</span>}
+      {!isIdle && !isLoading && <span class="playground-hint">{words.attacking(progress.scheduleCount)}</span>}
+    </div>
+  );
+}
+
+function EarlyLoss({ game: { words, lang }, loss }: { game: Game; loss: FirstLoss }) {
+  return (
+    <div class="playground-notice" data-kind="error" data-result="first-loss">
+      <p>
+        <b>{loss.what[lang]}</b> {loss.why[lang]}
+      </p>
+      <p class="playground-hint">{words.shortening}</p>
     </div>
   );
 }

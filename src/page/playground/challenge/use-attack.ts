@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import type { FixAttemptResult } from '../../../app/playground/challenge.js';
+import type { AttackProgress, FixAttemptResult } from '../../../app/playground/challenge.js';
 import { labels } from './labels.js';
 import { findDecisiveMoment, withOneViolation } from './shown-run.js';
 import type { ChallengeWork } from './stored-work.js';
@@ -12,13 +12,13 @@ export interface AttackResult extends FixAttemptResult {
 
 export function useAttack({ challenge, client, source, lang, start: startPicture, work: { texts }, show, win }: Game) {
   const running = useRef<AbortController | null>(null);
-  /** The number of schedules run so far; null if no attack is running. */
-  const [scheduleCount, setScheduleCount] = useState<number | null>(null);
+  /** Null if no attack is running. */
+  const [progress, setProgress] = useState<AttackProgress | null>(null);
   const [result, setResult] = useState<AttackResult | null>(null);
   const cancel = () => {
     running.current?.abort();
     running.current = null;
-    setScheduleCount(null);
+    setProgress(null);
     setResult(null);
   };
   const undecided = (en: string, ru = en): FixAttemptResult => ({
@@ -29,16 +29,16 @@ export function useAttack({ challenge, client, source, lang, start: startPicture
     cancel();
     running.current = new AbortController();
     const { signal } = running.current;
-    setScheduleCount(0);
-    const onProgress = (count: number) => {
-      if (!signal.aborted) setScheduleCount(count);
+    setProgress({ scheduleCount: 0, firstLoss: null });
+    const onProgress = (latest: AttackProgress) => {
+      if (!signal.aborted) setProgress(latest);
     };
     const concurrencyLesson = challenge.kind === 'mend' ? challenge.concurrencyLesson : null;
     const attackResult = await client
       .call('attackCode', { source, texts, concurrencyLesson }, { lang, signal, onProgress })
       .catch(({ message }: Error) => undecided(message));
     if (signal.aborted) return;
-    setScheduleCount(null);
+    setProgress(null);
     setResult({ ...attackResult, texts });
     const { end, picture } = attackResult;
     if (end.kind === 'won') win();
@@ -50,5 +50,5 @@ export function useAttack({ challenge, client, source, lang, start: startPicture
     cancel();
     setResult({ ...undecided(labels.en.stopped, labels.ru.stopped), texts });
   };
-  return { scheduleCount, result, start, stop, cancel };
+  return { progress, result, start, stop, cancel };
 }

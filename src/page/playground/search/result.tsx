@@ -1,6 +1,7 @@
 import { Fragment } from 'preact';
 import type { SearchResult } from '../../../app/playground/search.js';
 import type { StepSummary } from '../../../output/report/explore/counterexample.js';
+import type { CounterexampleView } from '../../../output/report/explore/view.js';
 import type { Playground } from '../use-playground.js';
 import { searchLabels } from './labels.js';
 import { FaultTable, Statistics } from './tables.js';
@@ -52,13 +53,7 @@ export function Result({
               </button>
             )}
           </div>
-          <h3 class="playground-heading">{shortest.title}</h3>
-          <Steps steps={shortest.steps} />
-          <div class="search-notes">
-            {shortest.findings.map((text, index) => (
-              <p key={index}>{text}</p>
-            ))}
-          </div>
+          <CounterexampleSteps view={shortest} />
         </>
       )}
       {errors.map(({ title, steps, finding }) => (
@@ -86,6 +81,20 @@ export function Result({
       )}
       <FaultTable matrix={matrix} />
       <Statistics statistics={statistics} />
+    </>
+  );
+}
+
+export function CounterexampleSteps({ view: { title, steps, findings } }: { readonly view: CounterexampleView }) {
+  return (
+    <>
+      <h3 class="playground-heading">{title}</h3>
+      <Steps steps={steps} />
+      <div class="search-notes">
+        {findings.map((text, index) => (
+          <p key={index}>{text}</p>
+        ))}
+      </div>
     </>
   );
 }

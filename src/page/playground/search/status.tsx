@@ -1,6 +1,7 @@
 import type { SearchResult } from '../../../app/playground/search.js';
 import type { Language } from '../../../common/model/text.js';
 import { searchLabels } from './labels.js';
+import { CounterexampleSteps } from './result.js';
 import type { RunningSearch, Search } from './use-search.js';
 
 interface Props {
@@ -38,6 +39,7 @@ export function SearchStatus({ search, isCurrent, lang }: Props) {
           </p>
         </div>
       )}
+      {progress?.firstCounterexample && <CounterexampleSteps view={progress.firstCounterexample[lang]} />}
     </>
   );
 }

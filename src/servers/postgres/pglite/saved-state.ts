@@ -8,7 +8,7 @@ import { schemaOidsSql } from '../table.js';
 import type { Connection } from './connection.js';
 import type { DatabaseState } from './database-state.js';
 
-type Databases = ReadonlyMap<string, Pick<DatabaseState, 'tables' | 'schemas'>>;
+type Databases = ReadonlyMap<string, Pick<DatabaseState, 'tables' | 'schemas' | 'reusable'>>;
 
 /** PostgreSQL's page size. */
 const pageBytes = 8192;
@@ -19,6 +19,7 @@ export class SavedRows {
   readonly #versions = new Map<string, number>();
   #lastVersion = 0;
   readonly #columns = new Map<string, readonly string[]>();
+  readonly #sequences = new WeakMap<DatabaseState['schemas'], readonly string[]>();
   /** Databases whose tables have grown beyond a page. */
   readonly #largeDatabases = new Set<string>();
   /** The bytes written to each database since it was truncated. */
@@ -79,7 +80,12 @@ export class SavedRows {
 
   readSequences(): SavedState['sequences'] {
     const names = [
-      ...[...this.databases.values()].flatMap(({ schemas }) => this.#listSequences(schemas.all)),
+      ...[...this.databases.values()].flatMap(({ schemas, reusable }) => {
+        const sequences = this.#sequences.get(schemas) ?? this.#listSequences(schemas.all);
+        // Only a function can create a sequence later.
+        if (reusable) this.#sequences.set(schemas, sequences);
+        return sequences;
+      }),
       'inbox_sim.uuid',
     ];
     const results = this.admin.runInternalBatch(names.map((name) => `SELECT last_value, is_called FROM ${name}`));

@@ -36,6 +36,11 @@ export interface Violation {
   readonly reason: EvidenceCode | undefined;
 }
 
+export interface ViolatingSteps {
+  readonly steps: readonly ScheduledStep[];
+  readonly violation: Violation;
+}
+
 /** In a step's list of expected errors, this marks an operation that succeeds. */
 const noError = '-';
 
@@ -122,6 +127,27 @@ export async function shrink(
   const counterexample = await toScenario(base, schedule, server);
   assert(counterexample, `a counterexample of ${base.scenario.id} is not reproducible`);
   return counterexample;
+}
+
+/** Runs the steps once on `server`, without shrinking them. Returns null if that does not reproduce the violation. */
+export async function confirm(
+  { base, time }: RunSetup,
+  { steps, violation }: ViolatingSteps,
+  server: DatabaseServer,
+): Promise<Counterexample | null> {
+  const schedule = { steps, without: {} };
+  const text = scheduleToYaml(base, schedule);
+  const executed = await loadAndRun(text, () => server, time);
+  if (!reproduces(violation, executed)) return null;
+  return { schedule, violated: listViolated(executed.run), faults: countAllFaults(steps), text, ...executed };
+}
+
+function listViolated({ invariants }: Run): string[] {
+  return invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+}
+
+function countAllFaults(steps: readonly ScheduledStep[]): number {
+  return steps.reduce((sum, step) => sum + (isSlowStep(step) ? 1 : countFaults(step)), 0);
 }
 
 /**
@@ -247,14 +273,13 @@ export async function toScenario(
     hasPartialFailure || findSqlTraits(firstRun.scenario).transactionIds
       ? await rerun(scheduleToYaml(base, { steps, without }), server)
       : firstRun;
-  const violated = run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+  const violated = listViolated(run);
   const end = { ...describeFinalState(firstRun.run.world, run.world), violates: violated };
   const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, firstRun.scenario, run));
   const confirmationRun = await rerun(text, server);
   const isAsExpected = confirmationRun.run.verdict === 'as-announced';
   if (!isAsExpected) return null;
-  const faults = steps.reduce((sum, step) => sum + (isSlowStep(step) ? 1 : countFaults(step)), 0);
-  return { schedule: { steps, without }, violated, faults, text, ...confirmationRun };
+  return { schedule: { steps, without }, violated, faults: countAllFaults(steps), text, ...confirmationRun };
 }
 
 /** Adds the outcome and the errors that the step had in `run`, as its expectations. */

@@ -3,8 +3,8 @@ import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Move } from '../free-run/move.js';
 import { type RunSetup, runsBuggyVariant, startRun } from '../free-run/setup.js';
 import type { CachingServer } from '../reply-cache/caching-server.js';
-import { type State, violatedWithoutFaults } from '../search/state-graph.js';
-import { type Counterexample, shrink } from './counterexample.js';
+import { postOrder, type State, violatedWithoutFaults } from '../search/state-graph.js';
+import { type Counterexample, shrink, type ViolatingSteps } from './counterexample.js';
 import { groupByImpact } from './impact.js';
 import { ScheduleRecorder } from './schedule-recorder.js';
 import { shortestPaths } from './shortest-paths.js';
@@ -24,20 +24,41 @@ export async function findCounterexample(
   const violatedAtEnds = states.flatMap(({ violated }) => violated ?? []);
   for (const targetInvariants of groupByImpact(setup, violatedAtEnds)) {
     for (const moves of candidatePaths(setup, root, states, targetInvariants, signal)) {
-      const run = await startRun(setup, cachingServer);
-      const recorder = new ScheduleRecorder(run);
-      for (const move of moves) await recorder.take(move);
-      const { steps, verdicts } = await recorder.finish();
-      // Stopping early can itself violate an invariant, so accept only violations that a complete schedule has too.
-      const verdict = verdicts.find(({ name }) => targetInvariants.includes(name));
-      if (!verdict) continue;
-      cachingServer.release();
-      const violation = { invariant: verdict.name, reason: verdict.evidence[0]?.code };
-      const counterexample = await shrink(setup, steps, violation, server, signal);
+      const recorded = await recordViolation(setup, moves, targetInvariants, cachingServer);
+      const counterexample = recorded && (await shrink(setup, recorded.steps, recorded.violation, server, signal));
       if (counterexample) return counterexample;
     }
   }
   return null;
+}
+
+/** Records the shortest schedule to a violating end state of an unfinished search. */
+export async function recordFirstViolation(
+  setup: RunSetup,
+  root: State,
+  cachingServer: CachingServer,
+): Promise<ViolatingSteps | null> {
+  const violatedAtEnds = postOrder(root).flatMap(({ violated }) => violated ?? []);
+  const [targetInvariants = []] = groupByImpact(setup, violatedAtEnds);
+  const [moves] = shortestPaths(root, ({ violated }) => targetInvariants.some((name) => violated?.includes(name)));
+  return moves ? recordViolation(setup, moves, targetInvariants, cachingServer) : null;
+}
+
+/** If the moves violate one of `targetInvariants`, this also frees the server behind `cachingServer` to confirm that. */
+async function recordViolation(
+  setup: RunSetup,
+  moves: readonly Move[],
+  targetInvariants: readonly string[],
+  cachingServer: CachingServer,
+): Promise<ViolatingSteps | null> {
+  const recorder = new ScheduleRecorder(await startRun(setup, cachingServer));
+  for (const move of moves) await recorder.take(move);
+  const { steps, verdicts } = await recorder.finish();
+  // Stopping early can itself violate an invariant, so accept only violations that a complete schedule has too.
+  const verdict = verdicts.find(({ name }) => targetInvariants.includes(name));
+  if (!verdict) return null;
+  cachingServer.release();
+  return { steps, violation: { invariant: verdict.name, reason: verdict.evidence[0]?.code } };
 }
 
 /**

@@ -11,6 +11,8 @@ export interface GeneratedRun {
   readonly run: Run;
   /** The violations that Kafka's retention or an expired offset caused. */
   readonly unavoidable: readonly string[];
+  /** PostgreSQL's error messages, by operation id. */
+  readonly serverMessages: ReadonlyMap<number, string>;
 }
 
 /** Runs the only branch of a generated scenario. */
@@ -20,11 +22,15 @@ export async function runGenerated(
   time?: TimeDependence,
 ): Promise<GeneratedRun> {
   const losses = new KafkaLosses(time?.offsetsExpire ?? false);
+  let serverMessages: ReadonlyMap<number, string> = new Map();
   const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server, {
+    onStart: ({ recorder }) => {
+      serverMessages = recorder.serverMessages;
+    },
     onEvent: (event, world) => losses.observe(event, world),
   });
   const explainedByLosses = run.invariants.filter(
     (invariant) => invariant.verdict === 'violated' && losses.explains(invariant, run.world),
   );
-  return { scenario, run, unavoidable: explainedByLosses.map(({ name }) => name) };
+  return { scenario, run, serverMessages, unavoidable: explainedByLosses.map(({ name }) => name) };
 }

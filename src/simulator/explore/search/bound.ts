@@ -22,9 +22,13 @@ export interface FaultsUsed {
 
 export const noFaultsUsed: FaultsUsed = { faults: 0, crashes: 0 };
 
-export function countFault({ faults, crashes }: FaultsUsed, { fault, isEarly }: Move): FaultsUsed {
-  if (fault === null && !isEarly) return { faults, crashes };
-  return { faults: faults + 1, crashes: crashes + (isCrash(fault) ? 1 : 0) };
+export function countsAsFault({ fault, isEarly }: Move): boolean {
+  return fault !== null || isEarly === true;
+}
+
+export function countFault(used: FaultsUsed, move: Move): FaultsUsed {
+  if (!countsAsFault(move)) return used;
+  return { faults: used.faults + 1, crashes: used.crashes + (isCrash(move.fault) ? 1 : 0) };
 }
 
 /** Returns the move itself, plus a copy for each fault that can hit it and that the bound still allows. */

@@ -61,7 +61,9 @@ export class Explorer {
   /** Advances the search by one schedule or one batch of queries. Returns false once the search is complete. */
   async explore(): Promise<boolean> {
     const { space, root } = this;
-    let path = space.findPathToUnexplored(root, 0);
+    // Schedules with a fault are the vast majority, so a race that needs none would otherwise be found late.
+    const prefersNoFaults = this.executedCounts.schedules % 2 === 0;
+    let path = this.#findPath(root, 0, prefersNoFaults);
     if (!path || space.pendingQueries.size >= limits.explore.queriesPerBatch) {
       await this.#runPendingQueries();
       return !root.done;
@@ -80,12 +82,20 @@ export class Explorer {
         await this.#checkEndState(run, state);
         break;
       }
-      path = space.findPathToUnexplored(state, depth);
+      path = this.#findPath(state, depth, prefersNoFaults);
       if (path || state.done) continue;
       await this.#runPendingQueries();
-      path = space.findPathToUnexplored(state, depth);
+      path = this.#findPath(state, depth, prefersNoFaults);
     }
     return true;
+  }
+
+  #findPath(state: SearchState, depth: number, prefersNoFaults: boolean): SearchEdge[] | null {
+    if (prefersNoFaults && !state.isDoneWithoutFaults) {
+      const path = this.space.findPathToUnexplored(state, depth, prefersNoFaults);
+      if (path || this.space.pendingQueries.size > 0) return path;
+    }
+    return this.space.findPathToUnexplored(state, depth);
   }
 
   /** Call it when the search is complete. Returns true if some schedules now continue at a later time. */

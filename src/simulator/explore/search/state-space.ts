@@ -2,7 +2,7 @@ import { limits } from '../../../common/base/limits.js';
 import type { RefusalKey } from '../../../servers/postgres/database.js';
 import type { Move } from '../free-run/move.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
-import { countFault, type FaultBound, type FaultsUsed } from './bound.js';
+import { countFault, countsAsFault, type FaultBound, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
 import type { FinalCheckResult } from './end-check.js';
 import type { GlobalState } from './global-state.js';
@@ -14,6 +14,8 @@ export interface SearchState extends State {
   edges: SearchEdge[] | null;
   readonly globalState: GlobalState;
   readonly faultsUsed: FaultsUsed;
+  /** Whether everything that is reachable from it without another fault is explored. */
+  isDoneWithoutFaults: boolean;
   /** The number of the last search pass that visited this state. */
   lastSearch: number;
 }
@@ -59,6 +61,7 @@ export class StateSpace {
       edges: null,
       violated: null,
       done: false,
+      isDoneWithoutFaults: false,
       globalState,
       faultsUsed,
       lastSearch: 0,
@@ -73,8 +76,9 @@ export class StateSpace {
    * of `start` from the root. Returns null if there is no such path or this pass reaches its limit. On the way it
    * collects pending queries and marks fully explored states as done.
    */
-  findPathToUnexplored(start: SearchState, depth: number): SearchEdge[] | null {
+  findPathToUnexplored(start: SearchState, depth: number, skipsFaults = false): SearchEdge[] | null {
     const searchNumber = ++this.#searchCount;
+    const isFinished = skipsFaults ? isExploredOrFault : isExplored;
     const states = [start];
     const path: SearchEdge[] = [];
     for (let visits = 0; visits < limits.explore.statesPerSearch; visits++) {
@@ -82,16 +86,17 @@ export class StateSpace {
       if (!state) return null;
       if (state.lastSearch !== searchNumber) {
         state.lastSearch = searchNumber;
-        const uncached = this.#resolveEdges(state);
+        const uncached = this.#resolveEdges(state, isFinished);
         if (uncached) return [...path, uncached];
         // An edge back into the current path is a cycle.
         for (const edge of this.expandEdges(state)) if (edge.to && states.includes(edge.to)) this.markEndless(edge);
       }
       // A state also becomes an end if all its moves turn out to be impossible.
       if (state.edges?.length === 0 && !state.done && !this.#reuseVerdict(state)) return path;
-      const next = state.edges?.find(({ to, pruned }) => to && !pruned && !to.done && to.lastSearch !== searchNumber);
+      const next = state.edges?.find((edge) => edge.to && !isFinished(edge) && edge.to.lastSearch !== searchNumber);
       if (!next?.to) {
         state.done ||= state.edges?.every(isExplored) ?? false;
+        state.isDoneWithoutFaults ||= state.edges?.every(isExploredOrFault) ?? false;
         states.pop();
         path.pop();
       } else if (depth + states.length > limits.explore.moves) this.markEndless(next);
@@ -157,9 +162,9 @@ export class StateSpace {
   }
 
   /** Resolves the state's edges from the transition cache. Stops at the first edge that must be run and returns it. */
-  #resolveEdges(state: SearchState): SearchEdge | undefined {
-    for (const edge of [...this.expandEdges(state)]) {
-      if (edge.to || edge.pruned) continue;
+  #resolveEdges(state: SearchState, isFinished: (edge: SearchEdge) => boolean): SearchEdge | undefined {
+    for (const edge of this.expandEdges(state)) {
+      if (edge.to || isFinished(edge)) continue;
       const lookupResult = this.transitions.lookUp(state.globalState, edge.move);
       if (lookupResult === null) return edge;
       if (typeof lookupResult === 'object' && 'query' in lookupResult)
@@ -186,6 +191,11 @@ export class StateSpace {
 
 function isExplored({ to, pruned }: Edge): boolean {
   return pruned || to?.done === true;
+}
+
+/** Whether a search without faults has nothing left to do behind this edge. */
+function isExploredOrFault(edge: SearchEdge): boolean {
+  return isExplored(edge) || countsAsFault(edge.move) || edge.to?.isDoneWithoutFaults === true;
 }
 
 function globalStateKey({ serverStateId, shared, locals, invariants }: GlobalState): string {

@@ -7,6 +7,7 @@ import { readSolutionFile } from '../../../files/read-solution.js';
 import type { Output } from '../../../output.js';
 import { createPrompter } from '../../../terminal/prompter.js';
 import { detectDisplay } from '../../../terminal/terminal.js';
+import { openExtraServer } from '../../challenge/extra-servers.js';
 import type { GameContext } from '../../challenge/game.js';
 import { Screen } from '../../challenge/screen.js';
 import type { ScenarioCommand } from '../../scenario-command.js';
@@ -25,7 +26,8 @@ export function createGradingContext(
   const display = detectDisplay(process.stdout, process.env, flags.out !== undefined);
   const format = new Formatter(lang, { ...display, tables: 'changed' });
   const screen = new Screen(format, output, createPrompter(true), flags.plain === true, null);
-  return { loaded, screen, server: async () => (await engine).server };
+  const openServer = (serverCount: number) => openExtraServer(flags, serverCount);
+  return { loaded, screen, server: async () => (await engine).server, openServer };
 }
 
 /** `path` is null if the solution consists only of modules. */

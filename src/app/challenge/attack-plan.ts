@@ -1,0 +1,97 @@
+// The parts of an attack, cheap and likely ones first. The first part that the code loses is reported, on any machine.
+
+import { present } from '../../common/base/assert.js';
+import type { Run } from '../../simulator/engine/run.js';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
+import type { BranchSpec } from '../../simulator/scenario/scenario.js';
+import type { AttackRecord } from './attack-record.js';
+import type { Attacker, AttackPart } from './attacker.js';
+import { Backlog } from './conditions/backlog.js';
+import { runOutage } from './conditions/outage.js';
+import { runReplays } from './conditions/replay.js';
+import { planSearches } from './searches.js';
+
+/** A run that one part makes and later parts wait for. It stays null unless it passes. */
+class SharedRun {
+  #settle: (run: Run | null) => void = () => {};
+  readonly result = new Promise<Run | null>((resolve) => {
+    this.#settle = resolve;
+  });
+
+  /** Turns `makeRun` into a part that releases the waiting parts however it ends. */
+  provideWith(makeRun: (share: (run: Run) => void) => AttackPart): AttackPart {
+    return (attacker) => makeRun(this.#settle)(attacker).finally(() => this.#settle(null));
+  }
+}
+
+interface BranchParts {
+  readonly run: AttackPart;
+  readonly races: readonly AttackPart[];
+  readonly faultSearches: readonly AttackPart[];
+}
+
+export function planAttack(record: AttackRecord): AttackPart[] {
+  const branches = record.edited.scenario.branches.map((branch) => planBranch(record, branch));
+  // The first branch is the one that the goal describes, and most wrong solutions lose there.
+  const first = present(branches.shift(), 'branch');
+  return [
+    first.run,
+    ...first.races,
+    ...first.faultSearches,
+    ...branches.map(({ run }) => run),
+    ...branches.flatMap(({ races }) => races),
+    ...branches.flatMap(({ faultSearches }) => faultSearches),
+    ...planConditions(record),
+  ];
+}
+
+function planBranch({ challenge, edited }: AttackRecord, branch: BranchSpec): BranchParts {
+  const faultFreeRun = new SharedRun();
+  const isScripted = challenge.scripted.some((name) => name === branch.name);
+  const searches = isScripted ? [] : planSearches(challenge, edited.scenario, { branch });
+  const select = (hasFaults: boolean): AttackPart[] =>
+    searches
+      .filter(({ maxFaults }) => maxFaults > 0 === hasFaults)
+      .map((searchLimits) => async (attacker) => {
+        const run = await faultFreeRun.result;
+        return run && attacker.search(branch, run, searchLimits);
+      });
+  return {
+    run: faultFreeRun.provideWith((share) => (attacker) => attacker.runWithoutFaults(branch, share)),
+    races: select(false),
+    faultSearches: select(true),
+  };
+}
+
+/** The long backlog comes last: measuring a batch takes dynamic SQL, after which PostgreSQL has to restart. */
+function planConditions({ challenge }: AttackRecord): AttackPart[] {
+  const { outages, backlog: backlogFields, replay } = challenge;
+  const createBacklog = (base: BaseScenario, attacker: Attacker) =>
+    new Backlog(base, challenge, attacker.server, () => attacker.shouldContinue());
+  const shortRun = new SharedRun();
+  const outageParts = outages.map(
+    (target): AttackPart =>
+      (attacker) =>
+        attacker.tryRuns(async function* (base) {
+          yield await runOutage(base, target, attacker.server);
+        }),
+  );
+  const shortBacklogAndReplays = shortRun.provideWith(
+    (share) => (attacker) =>
+      attacker.tryRuns(async function* (base) {
+        const backlog = backlogFields && createBacklog(base, attacker);
+        const singleRun = await backlog?.runShort();
+        if (singleRun) {
+          yield singleRun;
+          share(singleRun.run);
+        }
+        if (replay) yield* runReplays(base, replay, backlog, attacker.server);
+      }),
+  );
+  const longBacklog: AttackPart = async (attacker) => {
+    const run = await shortRun.result;
+    return run && attacker.tryRuns((base) => createBacklog(base, attacker).runLongIfBatched(run));
+  };
+  if (backlogFields) return [...outageParts, shortBacklogAndReplays, longBacklog];
+  return replay ? [...outageParts, shortBacklogAndReplays] : outageParts;
+}

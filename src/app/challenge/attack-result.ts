@@ -1,0 +1,27 @@
+import type { LocalText } from '../../common/model/text.js';
+import type { LossFeedback } from './feedback/loss.js';
+import type { Undecided } from './undecided.js';
+
+/** The result of an attack. It is plain data, so that a worker can send it to the page. */
+export type AttackResult =
+  /**
+   * The search completed without a violation. `schedules` is a count, stored as a string because it may be huge.
+   * `tried` says what was and was not tested, and `remark` points out a weakness in the code.
+   */
+  | { readonly kind: 'won'; readonly schedules: string; readonly tried: LocalText; readonly remark?: LocalText }
+  /**
+   * `source` is a scenario that reproduces the shortest attack. `isOtherInput` means that the code passed the first
+   * branch but failed a later one.
+   */
+  | (LossFeedback & {
+      readonly kind: 'lost';
+      readonly source: string;
+      readonly branch: string | null;
+      readonly isOtherInput: boolean;
+    })
+  /** The student's code has an error and cannot run. `line` is 1-based within the part. */
+  | { readonly kind: 'mistake'; readonly part: string | null; readonly line: number | null; readonly why: LocalText }
+  | Undecided;
+
+/** What a student can be told about a loss before its shortest attack is known. */
+export type FirstLoss = Pick<LossFeedback, 'what' | 'why' | 'faults'>;
