@@ -70,6 +70,14 @@ export const measurements = [
     figures: [time('explore'), memory('explore-memory')],
   },
   { file: 'explore.mjs', run: 'exploreModule', needs: 'programs', seconds: 60, figures: [time('explore-module', 2)] },
+  { file: 'verdicts.mjs', run: 'exploreInline', seconds: 20, figures: [time('explore-inline')] },
+  {
+    file: 'verdicts.mjs',
+    run: 'firstFindings',
+    needs: 'solution',
+    seconds: 30,
+    figures: [time('first-explore', 2), time('first-duplicate', 2), time('first-race', 2)],
+  },
   {
     file: 'challenges.mjs',
     run: 'challenges',
@@ -124,6 +132,8 @@ export const notInShort = [
   'workers',
   'manyRecords',
   'exploreLarge',
+  'exploreInline',
+  'firstFindings',
   'challenges',
   'goProgram',
   'check',

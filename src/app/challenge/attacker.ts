@@ -155,7 +155,7 @@ export class Attacker {
 
   /** Reports progress. Returns false if this part was stopped. */
   async shouldContinue(): Promise<boolean> {
-    await this.record.reportProgress();
+    if (!this.signal.aborted) await this.record.reportProgress();
     return !this.signal.aborted;
   }
 

@@ -120,3 +120,12 @@ it("shows the final challenge's whole pipeline before any code is written", asyn
   await page.locator('[data-member=billing] button').click();
   expect(await page.locator('[data-line]:visible').allTextContents()).toEqual(['1commit offset']);
 });
+
+it('shows a loss as soon as it is confirmed, and then replaces it with the shortest attack', async () => {
+  const student = await studentAt('save-boris', 'laptop');
+  const firstLoss = student.page.locator('[data-first-loss]');
+  await student.waitForPostgres();
+  const firstText = firstLoss.textContent({ timeout: 120_000 });
+  expect(await student.attack()).toBe('lost');
+  expect([await firstText, await firstLoss.count()]).toEqual([expect.stringMatching(/Boris.*shortest run/), 0]);
+});

@@ -135,3 +135,12 @@ it('says why a scenario cannot be explored', async () => {
   await see(page, 'cannot be explored');
   expect(await textOf(page)).toContain('its database near is a replica');
 });
+
+it('shows the first counterexample while the search goes on', async () => {
+  const page = await open(`${await servePlayground('duplicate-900')}#panel=search`);
+  await new Player(page).choose('variant', 'no-inbox');
+  await startLongSearch(page);
+  await see(page, 'A first counterexample, not yet shortened');
+  expect(await textOf(page)).toMatch(/Stop.*Found a violation.*✗/s);
+  expect(await axeFindings(page)).toEqual([]);
+});

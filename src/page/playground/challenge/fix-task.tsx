@@ -114,7 +114,7 @@ function AttackButton({ game: { words, client }, attack: { progress, start, stop
 
 function EarlyLoss({ game: { words, lang }, loss }: { game: Game; loss: FirstLoss }) {
   return (
-    <div class="playground-notice" data-kind="error" data-result="first-loss">
+    <div class="playground-notice" data-kind="error" data-first-loss>
       <p>
         <b>{loss.what[lang]}</b> {loss.why[lang]}
       </p>

@@ -54,11 +54,32 @@ const channelWorkloads = fc.noBias(
   ),
 );
 
+const rowStatement = fc.constantFrom(
+  'UPDATE t SET n = n + 1 WHERE id = 1',
+  'UPDATE t SET n = n + 1 WHERE id = 2',
+  'UPDATE t SET n = 5 WHERE id = 1 AND n = 0',
+  'UPDATE t SET n = n WHERE id = 1',
+  'DELETE FROM t WHERE id = 1 AND n = 0',
+  'INSERT INTO t VALUES (3, 0) ON CONFLICT DO NOTHING',
+  'SELECT n FROM t WHERE id = 1 AND n = 0 FOR UPDATE',
+);
+/** No row lock is shared, so the cache ignores which transaction began first. A waiter may lock a row and skip it. */
+const rowWorkloads = fc.noBias(
+  fc.array(
+    fc
+      .tuple(rowStatement, rowStatement, fc.constantFrom('COMMIT', 'COMMIT', 'ROLLBACK'))
+      .map((statements) => ['BEGIN', ...statements]),
+    { minLength: 3, maxLength: 3 },
+  ),
+);
+const twoRows = 'CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)';
+
 describe('the reply cache answers as PostgreSQL does, and from the cache the second time', () => {
   it.for([
     ['with tables only', definitionOf(plainSchema), plainWorkloads],
     ['with functions and triggers', definitionOf(schema), workloads],
     ['with notifications', 'CREATE TABLE signals AS SELECT 0 AS n', channelWorkloads],
+    ['with exclusive row locks', twoRows, rowWorkloads],
   ] as const)('%s', { tags: 'slow', timeout: 60_000 * count }, async ([, definition, drawn]) => {
     const swaps = fc.noBias(fc.array(fc.nat(), { minLength: 25, maxLength: 25 }));
     const totals = { replies: 0, misses: 0 };
@@ -67,7 +88,12 @@ describe('the reply cache answers as PostgreSQL does, and from the cache the sec
         texts.flatMap((text) => (fails && text === 'ROLLBACK' ? [failure, text] : text)),
       );
       const caching = new CachingServer(backing);
-      caching.setSqlTraits({ observesSessions: false, locksTables: false, listens: drawn === channelWorkloads });
+      caching.setSqlTraits({
+        observesSessions: false,
+        locksTables: false,
+        listens: drawn === channelWorkloads,
+        sharesRows: drawn !== rowWorkloads,
+      });
       await plain.reset();
       const database = await plain.createDatabase('d', definition);
       const initial = await plain.save();

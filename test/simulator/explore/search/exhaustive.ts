@@ -3,7 +3,12 @@ import { prepareSetup } from '../../../../src/simulator/explore/free-run/setup.j
 import type { StateTracker } from '../../../../src/simulator/explore/reply-cache/server-state.js';
 import type { FaultBound } from '../../../../src/simulator/explore/search/bound.js';
 import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
-import { collectUnavoidable, countSchedules, postOrder } from '../../../../src/simulator/explore/search/state-graph.js';
+import {
+  buildFaultMatrix,
+  collectUnavoidable,
+  countSchedules,
+  postOrder,
+} from '../../../../src/simulator/explore/search/state-graph.js';
 import { loadValidScenario } from '../../../support/play.js';
 
 export const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
@@ -40,16 +45,34 @@ export function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
   }) as DatabaseServer & StateTracker;
 }
 
-export async function explored(source: string, bound: FaultBound, on: DatabaseServer & StateTracker, processes = 1) {
+export async function explored(
+  source: string,
+  bound: FaultBound,
+  on: DatabaseServer & StateTracker,
+  processes = 1,
+  tracksErrors = false,
+) {
   const scenario = loadValidScenario(source);
   const [branch] = scenario.branches;
   const world = { source, scenario, branch: branch?.name ?? null, variant: null, processes };
-  const explorer = await Explorer.open(prepareSetup(world), on, bound);
+  const explorer = await Explorer.open({ ...prepareSetup(world), tracksErrors }, on, bound);
   while ((await explorer.explore()) || explorer.continueWithLateWork());
   const { size: states, refused, endlessPaths } = explorer.space;
   const unavoidable = collectUnavoidable(explorer.root, postOrder(explorer.root));
+  const graph = postOrder(explorer.root);
+  const cells = buildFaultMatrix(
+    explorer.root,
+    new Map(explorer.setup.scenario.processes.map(({ name }) => [name, name])),
+  );
+  const distinct = (values: readonly unknown[]) => [...new Set(values.map((value) => JSON.stringify(value)))].sort();
   return {
     ends: countSchedules(explorer.root),
+    /** What a report says besides the end states. */
+    findings: {
+      cells: distinct(cells.byCallSite.map((cell) => ({ ...cell, violated: cell.violated.toSorted() }))),
+      errors: distinct(graph.flatMap(({ errors }) => errors ?? [])),
+      work: [...explorer.work.inSchedules].sort(),
+    },
     unavoidable,
     played: explorer.executedCounts.schedules,
     states,

@@ -87,8 +87,8 @@ test.each([
   ['an invariant that joins two databases', twoDatabases, noFaults, ['fresh']],
 ])('the search agrees with an exhaustive run: %s', async (_, text, bound, violated) => {
   const naive = await explored(text, bound, naively(server));
-  const { ends } = await explored(text, bound, new CachingServer(server));
-  expect(ends).toEqual(naive.ends);
+  const { ends, findings } = await explored(text, bound, new CachingServer(server));
+  expect([ends, findings]).toEqual([naive.ends, naive.findings]);
   expect(ends.flatMap((end) => end.violated)).toEqual(violated);
 });
 

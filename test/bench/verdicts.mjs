@@ -1,0 +1,56 @@
+// How long a user waits for a verdict, from the start of the process. The floor is a lesson.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse, stringify } from 'yaml';
+import { temporaryFolder } from './checkouts.mjs';
+import { inboxScenario } from './inbox-scenario.mjs';
+import { bin, measure, measureCommand, pathOf } from './process.mjs';
+
+/** See first-finding.mjs. */
+const shownExitCode = 42;
+
+function withLostUpdate(code) {
+  return code.replace(
+    /^( *)UPDATE accounts SET balance = (.*) (WHERE .*)/m,
+    '$1SELECT $2 AS total FROM accounts $3\n$1UPDATE accounts SET balance = :total $3',
+  );
+}
+
+function writeInput(text) {
+  const file = join(temporaryFolder(), 'input.yaml');
+  writeFileSync(file, text);
+  return file;
+}
+
+async function measureLesson() {
+  return (await measureCommand(['run', 'duplicate-900'])).milliseconds;
+}
+
+async function measureFirstFinding(args) {
+  const nodeArgs = ['--import', pathOf('first-finding.mjs'), bin, ...args];
+  return (await measure(nodeArgs, { allowExit: [shownExitCode] })).milliseconds;
+}
+
+export function exploreInline({ repeat }) {
+  const args = ['explore', writeInput(inboxScenario), '--processes', '2'];
+  return repeat(async () => ({ 'explore-inline': [(await measureCommand(args)).milliseconds, await measureLesson()] }));
+}
+
+export function firstFindings({ repeat }) {
+  const { solution } = parse(readFileSync(pathOf('../../scenarios/challenges/build-it-all.yaml'), 'utf8')).challenge;
+  const gradeWith = (billing) => {
+    const file = writeInput(stringify({ ...solution, code: { ...solution.code, billing } }));
+    return ['run', 'build-it-all', '--solution', file];
+  };
+  const commands = {
+    'first-explore': ['explore', writeInput(withLostUpdate(inboxScenario)), '--processes', '2'],
+    'first-duplicate': gradeWith(solution.code.billing.replace(/^INSERT INTO inbox.*/m, 'SELECT 1')),
+    'first-race': gradeWith(withLostUpdate(solution.code.billing)),
+  };
+  return repeat(async () => {
+    const lesson = await measureLesson();
+    const pair = {};
+    for (const [name, args] of Object.entries(commands)) pair[name] = [await measureFirstFinding(args), lesson];
+    return pair;
+  });
+}
