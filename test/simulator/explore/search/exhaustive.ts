@@ -1,4 +1,5 @@
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
+import { actorCallSites } from '../../../../src/simulator/explore/explored-actors.js';
 import { prepareSetup } from '../../../../src/simulator/explore/free-run/setup.js';
 import type { StateTracker } from '../../../../src/simulator/explore/reply-cache/server-state.js';
 import type { FaultBound } from '../../../../src/simulator/explore/search/bound.js';
@@ -63,6 +64,9 @@ export async function explored(
   const cells = buildFaultMatrix(
     explorer.root,
     new Map(explorer.setup.scenario.processes.map(({ name }) => [name, name])),
+    [],
+    graph,
+    actorCallSites(explorer.setup),
   );
   const distinct = (values: readonly unknown[]) => [...new Set(values.map((value) => JSON.stringify(value)))].sort();
   return {

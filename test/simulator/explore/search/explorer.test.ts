@@ -148,7 +148,7 @@ describe('an exploration', () => {
   it('blocks a session that truncates a table which another session has read', async () => {
     const naive = await explored(emptied, noFaults, naively(server));
     const quick = await explored(emptied, noFaults, new CachingServer(server));
-    expect([quick.ends, quick.refused.size]).toEqual([naive.ends, 0]);
+    expect([quick.ends, quick.findings, quick.refused.size]).toEqual([naive.ends, naive.findings, 0]);
     expect(quick.ends).toEqual([{ violated: [], count: 4n }]);
   });
 
@@ -176,7 +176,7 @@ describe('an exploration', () => {
       const postgres = count > 100n ? new CachingServer(server) : server;
       const naive = await explored(world, bound, naively(postgres), processes);
       const quick = await explored(world, bound, new CachingServer(server), processes);
-      expect(quick.ends).toEqual(naive.ends);
+      expect([quick.ends, quick.findings]).toEqual([naive.ends, naive.findings]);
       expect(naive).toMatchObject({ ends: [{ violated: [], count }], played: Number(count) });
       expect(quick.played).toBeLessThanOrEqual(naive.played);
     },
@@ -191,7 +191,7 @@ describe('an exploration', () => {
     const bound = { faults, maxFaults, crashes: maxFaults };
     const naive = await explored(world, bound, naively(new CachingServer(server)));
     const quick = await explored(world, bound, new CachingServer(server));
-    expect([quick.ends, quick.endless]).toEqual([naive.ends, 0]);
+    expect([quick.ends, quick.findings, quick.endless]).toEqual([naive.ends, naive.findings, 0]);
     expect(quick.states).toBeLessThan(naive.states);
   });
 
@@ -234,7 +234,12 @@ describe('an exploration', () => {
     async (_, world, bound) => {
       const naive = await explored(world, bound, naively(new CachingServer(server)));
       const quick = await explored(world, bound, new CachingServer(server));
-      expect([quick.ends, quick.endless, quick.refused.size]).toEqual([naive.ends, 0, 0]);
+      expect([quick.ends, quick.findings, quick.endless, quick.refused.size]).toEqual([
+        naive.ends,
+        naive.findings,
+        0,
+        0,
+      ]);
       expect(quick.states).toBeLessThan(naive.states);
     },
     300_000,
@@ -266,7 +271,12 @@ describe('an exploration', () => {
     async (_, world, bound, isCached) => {
       const naive = await explored(world, bound, naively(isCached ? new CachingServer(server) : server));
       const quick = await explored(world, bound, new CachingServer(server));
-      expect([quick.ends, quick.unavoidable, quick.refused.size]).toEqual([naive.ends, naive.unavoidable, 0]);
+      expect([quick.ends, quick.findings, quick.unavoidable, quick.refused.size]).toEqual([
+        naive.ends,
+        naive.findings,
+        naive.unavoidable,
+        0,
+      ]);
     },
   );
 });

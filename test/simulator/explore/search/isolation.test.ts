@@ -75,7 +75,7 @@ describe('the search finds the same ends with its caches as without them', () =>
       const source = scenarioOf(scripts);
       const naive = await explored(source, noFaults, naively(server));
       const quick = await explored(source, noFaults, new CachingServer(server));
-      expect([quick.ends, quick.refused.size]).toEqual([naive.ends, 0]);
+      expect([quick.ends, quick.findings, quick.refused.size]).toEqual([naive.ends, naive.findings, 0]);
       expect(naive.ends.length).toBeGreaterThan(1);
     },
     300_000,
