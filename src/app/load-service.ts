@@ -15,6 +15,7 @@ import { parseTimeoutValue } from '../verify/service-file/values.js';
 import { catalog } from './catalog.js';
 import { currentLanguage } from './cli-messages.js';
 import { UsageError } from './errors.js';
+import { composeFileError } from './load.js';
 import { createFileReader, readScenario, type ScenarioFile } from './scenario-files.js';
 
 const { files } = platform;
@@ -120,9 +121,13 @@ function loadFromFile({ target, send = [], setup = [] }: ServiceArguments): Sour
     throw new UsageError(wording().notFile(escapeControlChars(target)));
   const file = readScenario(target);
   const { name } = file;
-  if (detectFileKind(file.text) === 'scenario') throw new UsageError(wording().isScenario(name));
-  const errorHeading = (errors: string) => wording().invalidFile(name, errors);
-  return { name, text: normalizeSource(file.text), loaded: parseServiceFile(file, 'run'), errorHeading };
+  const kind = detectFileKind(file.text);
+  if (kind === 'scenario') throw new UsageError(wording().isScenario(name));
+  if (kind === 'compose') throw composeFileError(file);
+  const loaded = parseServiceFile(file, 'run');
+  const isDraft = loaded.kind === 'diagnostics' && loaded.diagnostics.some(({ code }) => code === 'todo');
+  const errorHeading = (errors: string) => (isDraft ? wording().isDraft(name) : wording().invalidFile(name, errors));
+  return { name, text: normalizeSource(file.text), loaded, errorHeading };
 }
 
 function loadFromCommand({ target, send = [], setup = [] }: ServiceArguments): Source {

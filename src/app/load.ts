@@ -1,5 +1,6 @@
 import { type Diagnostic, isWarning } from '../common/model/diagnostic.js';
 import type { Language, LocalText } from '../common/model/text.js';
+import { quoteArgument } from '../common/text/shell.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
 import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../output/report/errors/diagnostics.js';
 import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
@@ -61,11 +62,16 @@ export function loadFile(
   }
   const kind = file.attached ? 'scenario' : detectFileKind(file.text);
   if (kind === 'service') throw new UsageError(cliMessages().isServiceFile(file.name));
+  if (kind === 'compose') throw composeFileError(file);
   if (kind === 'course') throw new UsageError(courseMessages().isCourseFile(file.name));
   const { invalidScenario, errors } = diagnosticWordings[lang];
   const errorCount = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
   const paragraphs = [invalidScenario(file.name, errors(errorCount)), render(parsed.diagnostics).trimEnd()];
   throw new UsageError([...paragraphs, ...(lacksCode(parsed.diagnostics) ? [moduleHint[lang]] : [])].join('\n\n'));
+}
+
+export function composeFileError({ name, path }: Pick<ScenarioFile, 'name' | 'path'>): UsageError {
+  return new UsageError(cliMessages().isComposeFile(name, quoteArgument(path)));
 }
 
 export function lacksCode(diagnostics: readonly Diagnostic[]): boolean {

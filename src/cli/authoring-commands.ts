@@ -29,6 +29,7 @@ export function addAuthoringCommands(program: Command, setExitCode: (code: numbe
     .description(help.new.about)
     .argument('[id]', help.new.id)
     .addOption(new Option('--template <what>', help.new.template).choices(TEMPLATES))
+    .option('--from <file>', help.new.from)
     .option('--dir <folder>', help.new.dir, '.')
     .addOption(languageOption())
     .option('--no-input', help.new.noInput)

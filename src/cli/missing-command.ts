@@ -24,6 +24,7 @@ export function suggestMissingCommand([target = '', ...rest]: readonly string[])
 function commandForFile(path: string): string[] {
   const kind = unlessUsageError(() => detectFileKind(readText(path, path)));
   if (kind === 'course') return ['list', '--course', path];
+  if (kind === 'compose') return ['new', '--template', 'service', '--from', path];
   return [kind === 'service' ? 'verify' : 'run', path];
 }
 

@@ -136,9 +136,10 @@ export interface ErrorArgs {
   /** `line` counts within the code of a program, from 1. */
   readonly 'wrong-code': { readonly line: number; readonly why: LocalText };
   readonly 'wrong-challenge': { readonly why: LocalText };
-  /** This code and the next occur only in a service file. Their reasons are in `src/verify/service-file/texts.ts`. */
+  /** This code and the next two occur only in a service file. Their reasons are in `src/verify/service-file/texts.ts`. */
   readonly 'wrong-template': { readonly found: string; readonly why: LocalText };
   readonly 'unusable-file': { readonly file: string; readonly why: FileProblem | LocalText };
+  readonly todo: { readonly text: string };
 }
 
 /** The message arguments for each warning code. A warning marks something valid that is probably a mistake. */
@@ -260,6 +261,7 @@ const errors: Readonly<Record<keyof ErrorArgs, true>> = {
   'wrong-challenge': true,
   'wrong-template': true,
   'unusable-file': true,
+  todo: true,
 };
 
 const warnings: Readonly<Record<keyof WarningArgs, true>> = {
@@ -299,6 +301,7 @@ export const DIAGNOSTIC_CODES: readonly DiagnosticCode[] = [...ERROR_CODES, ...W
 export const SERVICE_CODES: readonly DiagnosticCode[] = [
   'wrong-template',
   'unusable-file',
+  'todo',
   'array-as-record',
   'bytes-as-json',
 ];

@@ -1,5 +1,5 @@
 import { UsageError } from '../../app/errors.js';
-import { parseFile } from '../../app/load.js';
+import { composeFileError, parseFile } from '../../app/load.js';
 import { parseCourseFile } from '../../app/load-course.js';
 import { parseServiceFile } from '../../app/load-service.js';
 import type { ScenarioFile } from '../../app/scenario-files.js';
@@ -20,6 +20,7 @@ export function validateFile(
   try {
     const { path, name, text } = read(target);
     const kind = detectFileKind(text);
+    if (kind === 'compose') throw composeFileError({ name, path });
     // A typo in "chapters" must not cause a course to be treated as a scenario.
     const looksLikeCourse = courseFileName.test(path) && !scenarioKey.test(text);
     const isCourse = kind === 'course' || looksLikeCourse;

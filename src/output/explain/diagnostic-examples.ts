@@ -278,6 +278,7 @@ steps:
   },
   'wrong-template': { wrong: 'env:\n  DB_DSN: ${postgres.uri}', right: 'env:\n  DB_DSN: ${postgres.url}' },
   'unusable-file': { wrong: 'setup:\n  - ./bin/api migrate', right: 'setup:\n  - run: ./bin/api migrate' },
+  todo: { wrong: 'todo:\n  - Add the topics.', right: 'topics:\n  orders: {partitions: 3}' },
   'array-as-record': {
     wrong: 'input:\n  # The file has [{"id": "e1"}, {"id": "e2"}].\n  - send: {topic: orders, file: events.json}',
     right: 'input:\n  # The file has one object on each line.\n  - send: {topic: orders, file: events.jsonl}',

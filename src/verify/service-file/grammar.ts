@@ -115,6 +115,10 @@ const knownBug = mapping({
 });
 
 export const serviceFileGrammar = mapping({
+  todo: key(
+    'What remains to be done in a draft. verify does not start while the list has items.',
+    orNothing(list(text)),
+  ),
   setup,
   databases: key(
     'Several databases by name, each with its own "setup". Use it instead of the top-level "setup".',

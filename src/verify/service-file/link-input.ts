@@ -35,7 +35,9 @@ export function linkInput(items: Located<readonly ParsedInput[]>, inputScope: In
   const scope = { ...inputScope, saved: new Set<string>() };
   const { reader } = scope;
   const inputs: Input[] = [];
-  if (items.value.length === 0 && !reader.hasReportedIn(items.span)) reader.wrongValue(items.span, expected.someInput);
+  // A draft already asks for input under `todo`.
+  const isReported = reader.hasReportedIn(items.span) || reader.diagnostics.some(({ code }) => code === 'todo');
+  if (items.value.length === 0 && !isReported) reader.wrongValue(items.span, expected.someInput);
   for (const item of items.value) {
     if (!hasOneOf(item, ['send', 'http', 'run'], reader)) continue;
     const commandOnlyKey = item.run ? undefined : commandKeys.find((key) => item[key] !== undefined);

@@ -58,6 +58,7 @@ export class ServiceLinker {
     const parsed = this.#parsed;
     const reader = this.#reader;
     const { processes, stubs, hasPostgres } = this.#scope;
+    for (const { value, span } of parsed.todo ?? []) reader.report('todo', span, { text: value });
     if (processes.length > serviceLimits.processes) return reader.wrongValue(parsed.processes.span, expected.processes);
     if (parsed.stubs && stubs.length > serviceLimits.stubs) return reader.wrongValue(parsed.stubs.span, expected.stubs);
     if (processes.length === 0 && !reader.hasReportedIn(parsed.processes.span))

@@ -28,6 +28,8 @@ import {
 
 export interface NewFlags {
   readonly template?: TemplateName;
+  /** The compose file to draft a service file from. */
+  readonly from?: string;
   readonly dir: string;
   readonly lang?: string;
   /** False with `--no-input`. */
@@ -46,6 +48,11 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   if (id !== undefined) checkId(id);
   checkFolder(flags.dir);
+  if (flags.from !== undefined) {
+    if ((flags.template ?? 'service') !== 'service') throw new UsageError(cliMessages().examples.fromNeedsService);
+    const { newDraft } = await import('./new-draft.js');
+    return print(newDraft(id ?? 'service', flags.from, flags));
+  }
   const choice = await resolveChoice(id, flags);
   if (!choice) {
     writeStderr(`inbox-sim: ${cliMessages().nothingWritten}\n`);

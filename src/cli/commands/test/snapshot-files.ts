@@ -124,7 +124,7 @@ function isSnapshot(path: string): boolean {
 function possibleSnapshotNames(path: string): string[] {
   if (!existsSync(path)) return [];
   const text = readFileSync(path, 'utf8');
-  if (['service', 'course'].includes(detectFileKind(text))) return [];
+  if (['service', 'course', 'compose'].includes(detectFileKind(text))) return [];
   const loaded = parseFile({ path, text });
   if (loaded.kind === 'scenario') {
     const { scenario } = loaded;

@@ -23,6 +23,8 @@ export const examples = {
   },
   testNext: 'Install the dependencies and run the test:',
   findBug: (file: string) => `The test fails until you fix the bug in ${file}.`,
+  fromNeedsService: '--from works only with --template service',
+  draftNext: (count: number) => `Resolve and delete the items under "todo" in this file (${count}), and then run:`,
   verifyNext: 'Build the service and verify it:',
   serviceStart: (file: string) => `Start reading at ${file}.`,
   checkAgain: 'After each change, repeat the last command.',

@@ -259,6 +259,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: `A string in a service file has a \${...} that inbox-sim cannot resolve.`,
     why: `The service would get a wrong address. If the text is meant for the shell or for Spring, write $\${ instead of \${. "inbox-sim explain template" lists the templates.`,
   },
+  todo: {
+    means: 'A service file has an item under "todo": something that its draft could not take from the compose file.',
+    why: 'Until it is resolved, the service may not start, or may connect to a real server. Do what the item says, and delete it.',
+  },
   'unusable-file': {
     means:
       'A file or a folder that a service file or a course file names is missing, too large or in the wrong format.',

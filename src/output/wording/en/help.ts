@@ -148,6 +148,7 @@ export const help = {
     id: 'the id of the scenario, also used as the file name; for a course, a module, a consumer or a service, its folder (default: my-course, billing, history or shop)',
     template:
       'code: a handler in a few lines, with a bug and its fix; operations: actors and SQL; program: a consumer and a fault; challenge: an exercise for students; module: a vitest project with a bug to find; a language name: a consumer in that language; service: a complete service in Go; course: your own course',
+    from: 'with --template service: draft service.yaml from this compose file',
     dir: 'the folder for the new file',
     noInput: 'never prompt, even on a terminal',
   },

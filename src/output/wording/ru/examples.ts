@@ -24,6 +24,8 @@ export const examples = {
   },
   testNext: 'Установите зависимости и запустите тест:',
   findBug: (file) => `Тест будет падать, пока вы не исправите баг в ${file}.`,
+  fromNeedsService: '--from работает только с --template service',
+  draftNext: (count) => `Выполните и удалите пункты из "todo" в этом файле (их ${count}), затем запустите:`,
   verifyNext: 'Соберите сервис и проверьте его:',
   serviceStart: (file) => `Читать код начните с ${file}.`,
   checkAgain: 'После каждой правки повторяйте последнюю команду.',

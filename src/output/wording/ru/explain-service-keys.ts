@@ -1,5 +1,6 @@
 /** The keys of a service file, as `parent.key` or, for every other parent, as `key`. The grammar has the English texts. */
 export const serviceKeys: Readonly<Record<string, string>> = {
+  todo: 'Что осталось сделать в черновике. Пока в списке есть пункты, verify не запускается.',
   setup: 'SQL-файлы, папки с миграциями и команды для подготовки базы, в порядке выполнения.',
   topics: 'Топики по именам. Любой другой топик получит одну партицию, если понадобится сервису.',
   databases: 'Несколько баз по именам, у каждой свой "setup". Заменяет "setup" верхнего уровня.',

@@ -2,6 +2,7 @@ import type { en } from '../en/service-file.js';
 
 export const ru = {
   invalidFile: (file, errors) => `файл сервиса ${file} не прошёл проверку (${errors}):`,
+  isDraft: (file) => `${file} — ещё черновик; выполните и удалите каждый пункт из "todo":`,
   invalidCommand: (errors) => `сервис в командной строке описан неверно (${errors}):`,
   commandLine: 'командная строка',
   isScenario: (name) => `${name} — сценарий, а не сервис; запустите его так: "inbox-sim run ${name}"`,

@@ -112,7 +112,9 @@ const topLevelKeyPattern = /^[a-z-]+(?=:)/gm;
 /**
  * Detects the kind of YAML file from its top-level keys, even if it has errors. `definitions` means an include file.
  */
-export function detectFileKind(source: string): 'scenario' | 'definitions' | 'service' | 'course' | 'unknown' {
+export function detectFileKind(
+  source: string,
+): 'scenario' | 'definitions' | 'service' | 'course' | 'compose' | 'unknown' {
   const text = normalizeSource(source);
   // A fast path that avoids parsing each scenario twice.
   if (idLinePattern.test(text) && !serviceOrCourseLinePattern.test(text)) return 'scenario';
@@ -126,6 +128,7 @@ export function detectFileKind(source: string): 'scenario' | 'definitions' | 'se
   const processes = pairs.filter(({ key }) => textOf(key) === 'processes').flatMap((pair) => pairsOf(valueNode(pair)));
   const startsProgram = processes.some((pair) => pairsOf(valueNode(pair)).some(({ key }) => textOf(key) === 'run'));
   if (startsProgram || hasAnyKey('input')) return 'service';
+  if (hasAnyKey('services') && !hasAnyKey('processes')) return 'compose';
   const isIncludeFile =
     pairs.length > 0 && keys.every((key) => key === 'include' || Object.hasOwn(includedFileGrammar.fields, key));
   return isIncludeFile ? 'definitions' : 'unknown';

@@ -1,0 +1,262 @@
+// Rewrites the addresses and credentials in a container's settings as templates. An address that has no template is
+// removed, so that the service cannot reach a real server.
+
+import { escapeTemplate } from '../template.js';
+import type { Container } from './compose.js';
+import type { Role } from './roles.js';
+import { hasSecret, isPlain, secretPlaceholder } from './variables.js';
+
+/** The `.invalid` domain never resolves. */
+export const removedAddress = 'removed.invalid';
+
+/** What all containers share. The mappers add the databases, stubs and peers that they find. */
+export interface Network {
+  readonly roles: ReadonlyMap<Container, Role>;
+  readonly databases: Database[];
+  readonly stubs: Set<string>;
+  readonly reached: Set<Container>;
+}
+
+export interface Database {
+  /** Its unique name in the draft. */
+  readonly key: string;
+  readonly name: string;
+  readonly server: Container | undefined;
+}
+
+interface Target {
+  readonly role: Role | 'self';
+  readonly container?: Container | undefined;
+}
+
+const nameHints: readonly (readonly [RegExp, Role])[] = [
+  [/REGISTRY|CONNECT_|ZOOKEEPER|MONGO|MYSQL|MARIA|CLICKHOUSE|INFLUX|RABBIT|AMQP|MQTT|CELERY/, 'unsupported'],
+  [/REDIS/, 'redis'],
+  [/KAFKA|BROKER|BOOTSTRAP|REDPANDA/, 'kafka'],
+  [/POSTGRES|(?:^|_)(?:PG|DB)|DATABASE|DATASOURCE/, 'postgres'],
+];
+const defaultPorts: Readonly<Record<string, Role>> = { 5432: 'postgres', 9092: 'kafka' };
+const addressName =
+  /(?:HOST(?:NAME)?|SERVER|ADDR(?:ESS)?(?:ES)?|BROKER|BOOTSTRAP|ENDPOINT|UR[LI]|DOMAIN|DSN|NODE|(?:^|_)IP)S?$/;
+const partName =
+  /^(.*?)_*(HOST(?:NAME)?|SERVER|ADDR(?:ESS)?|PORT|USER(?:_?NAME)?|PASS(?:WORD)?|PWD|(?:DB_?|DATABASE_)?NAME|DB|DATABASE)$/;
+const ownHost = /^(?:|0\.0\.0\.0|\[::1?\]|[+*]|localhost|127\.0\.0\.1|host\.docker\.internal)$/;
+const urlPattern = /^([\w+:]+):\/\/(?:.*@)?([^/?#;\s]*)([^?#;\s]*)(?:[?;]([^#\s]*))?/;
+const hostAndPort = /^(\[.*\]|[^:]*)(?::(\d*))?$/;
+const hostList = /^(?:(?:[A-Za-z][\w.-]*|\d+(?:\.\d+){3}|\[[\da-f:]+\]|):\d{2,5}(?:[,; ]+|$))+$/;
+const anyAddress =
+  /:\/\/|\b\d+(?:\.\d+){3}\b|[a-z][\w.-]*:\d{2,5}\b|@tcp\(|(?<![@\w.-])[\w.-]+\.(?:com|net|org|io|dev|cloud|internal|local|svc|ru)(?![\w.-])/i;
+const connectionParts: readonly (readonly [RegExp, string])[] = [
+  [/^(?:host|server)$/i, 'host'],
+  [/^port$/i, 'port'],
+  [/^(?:user ?(?:name|id)?|uid)$/i, 'user'],
+  [/^(?:password|pwd)$/i, 'password'],
+  [/^(?:dbname|database)$/i, 'database'],
+];
+
+const template = (name: string) => `\${${name}}`;
+export const toName = (text: string): string =>
+  text
+    .replace(/[^\w-]+/g, '-')
+    .replace(/^[-_]+/, '')
+    .slice(0, 60);
+const normalize = (name: string) => name.toUpperCase().replace(/\W+/g, '_');
+
+export function defaultDatabase(server: Container | undefined): string {
+  const names = ['POSTGRES_DB', 'POSTGRESQL_DATABASE', 'POSTGRES_USER'].map((name) => server?.env.get(name));
+  return names.find(Boolean) ?? 'postgres';
+}
+
+export function addDatabase({ databases }: Network, server: Container | undefined, wanted = ''): Database {
+  const name = wanted || defaultDatabase(server);
+  const known = databases.find((database) => database.server === server && database.name === name);
+  if (known) return known;
+  const isTaken = databases.some(({ key }) => key === toName(name));
+  const database = { key: toName(isTaken ? `${server?.name ?? 'other'}-${name}` : name), name, server };
+  databases.push(database);
+  return database;
+}
+
+/** Maps the variables and command-line options of one container. */
+export class AddressMapper {
+  readonly #container: Container;
+  readonly #network: Network;
+  readonly #settings: readonly (readonly [name: string, value: string])[];
+  /** The port that `${port}` stands for. */
+  #ownPort: string | undefined;
+
+  constructor(container: Container, network: Network) {
+    this.#container = container;
+    this.#network = network;
+    this.#settings = [...container.env].map(([name, value]) => [normalize(name), value]);
+  }
+
+  /** Returns the value as a template. */
+  map(setting: string, value: string): string {
+    const name = normalize(setting);
+    const url = urlPattern.exec(value);
+    if (url) return this.#mapUrl(name, url);
+    if (/(?:^|[\s;])(?:host|server)=/i.test(value)) return this.#mapConnectionString(name, value);
+    const list = /^\[\s*"(.*)"\s*\]$/.exec(value)?.[1];
+    if (list && addressName.test(name)) return `["${this.map(name, list.replace(/"\s*,\s*"/g, ','))}"]`;
+    const isIdentifier = /TOPICS?$|GROUP(?:_ID)?$|IMAGE$|VERSION$/.test(name) && !value.includes('@');
+    if (hostList.test(value) && !isIdentifier) return this.#mapHost(name, value);
+    const part = this.#mapPart(name, value);
+    if (part !== undefined) return part;
+    const isHost = addressName.test(name) && !/^(?:\/.*|\d+|true|false|\*)$/i.test(value);
+    if (isHost && value !== secretPlaceholder) return this.#mapHost(name, value);
+    if (/KAFKA.*SECURITY_PROTOCOL$/.test(name)) return 'PLAINTEXT';
+    if (/SSL_?MODE$/.test(name) && this.#hint(name) === 'postgres') return 'disable';
+    if (anyAddress.test(value) && !isIdentifier) return removedAddress;
+    return hasSecret(value) ? secretPlaceholder : escapeTemplate(value);
+  }
+
+  #hint(name: string): Role | undefined {
+    return nameHints.find(([pattern]) => pattern.test(name))?.[1];
+  }
+
+  /** Finds what an address refers to: by its host, then by a published port, and then by the setting's name. */
+  #findTarget(name: string, address: string, hint = this.#hint(name)): Target {
+    const [, host = '', port = ''] = hostAndPort.exec(address.split(/[,; ]/)[0] ?? '') ?? [];
+    const { roles, reached } = this.#network;
+    const containers = [...roles.keys()];
+    const isLocal = ownHost.test(host);
+    const isListenAddress = /^(?:|0\.0\.0\.0|\[::\]|[+*])$/.test(host) && address !== '';
+    const isOwn =
+      isListenAddress || this.#container.ports.includes(port) || /^(?:APP_|HTTP_|SERVER_|API_)?HOST$/.test(name);
+    if (isLocal && isOwn && (hint === undefined || port !== '')) return { role: 'self' };
+    const container = containers.find(({ hosts, publishedPorts }) =>
+      isLocal ? publishedPorts.includes(port) : hosts.includes(host),
+    );
+    if (container) {
+      reached.add(container);
+      return { role: roles.get(container) ?? 'unsupported', container };
+    }
+    const role = defaultPorts[port] ?? hint ?? 'unsupported';
+    const server = containers.find((other) => roles.get(other) === role);
+    if (role === 'redis' && server) reached.add(server);
+    return role === 'unsupported' || (role === 'redis' && !server)
+      ? { role: 'unsupported' }
+      : { role, container: server };
+  }
+
+  #address({ role, container }: Target, port = ''): { readonly host: string; readonly port: string } | undefined {
+    if (role === 'postgres' || role === 'kafka')
+      return { host: template(`${role}.host`), port: template(`${role}.port`) };
+    if (role === 'self') return { host: '127.0.0.1', port: this.#mapOwnPort(port) };
+    if ((role !== 'process' && role !== 'redis') || !container) return undefined;
+    return { host: '127.0.0.1', port: template(`processes.${toName(container.name)}.port`) };
+  }
+
+  /** A process has one `${port}`, so any further port stays as it is. */
+  #mapOwnPort(port: string): string {
+    if (port !== '') this.#ownPort ??= port;
+    return port === this.#ownPort || port === '' ? template('port') : port;
+  }
+
+  get ownPort(): string | undefined {
+    return this.#ownPort;
+  }
+
+  #mapHost(name: string, value: string): string {
+    const target = this.#findTarget(name, value);
+    const port = /:(\d+)/.exec(value)?.[1];
+    const address = this.#address(target, port);
+    if (!address) return value === '' ? '' : removedAddress;
+    const isWholeAddress =
+      port !== undefined || (target.role !== 'self' && /(?:BROKER|SERVER|UR[LI]|DSN)S?$/.test(name));
+    const hasPortSetting = this.#settings.some(([other]) => other === name.replace(/[A-Z]+$/, 'PORT'));
+    if (port === undefined && (hasPortSetting || !isWholeAddress)) return address.host;
+    if (target.role === 'postgres' && port === undefined && /(?:UR[LI]|DSN)$/.test(name))
+      return this.#databaseTemplate(target.container, '', 'url');
+    if (value.startsWith(':')) return `:${address.port}`;
+    if (target.role === 'kafka') return template('kafka.brokers');
+    return `${address.host}:${address.port}`;
+  }
+
+  #databaseTemplate(server: Container | undefined, database: string, part: string): string {
+    return template(`databases.${addDatabase(this.#network, server, database).key}.${part}`);
+  }
+
+  #mapUrl(name: string, [whole, scheme = '', authority = '', path = '', query = '']: RegExpExecArray): string {
+    const isPostgres = /postgres|^pgx?\d?$/i.test(scheme);
+    const isHttp = /^https?$/i.test(scheme);
+    if (authority === '' && /^(?:file|sqlite)/.test(scheme)) return escapeTemplate(whole);
+    const otherHint = /^(?:plaintext|kafka|ssl|sasl_\w+|tcp|rediss?)$/i.test(scheme) ? this.#hint(name) : 'unsupported';
+    const hint = isPostgres ? 'postgres' : otherHint;
+    const target = this.#findTarget(name, authority, hint);
+    if (isPostgres) return this.#mapPostgresUrl(scheme, target.container, path.slice(1), query);
+    const plainPath = isPlain(path) ? path : '';
+    const address = this.#address(target, /:(\d+)/.exec(authority)?.[1]);
+    if (target.role === 'kafka' && !isHttp)
+      return `${scheme.replace(/^(?:sasl_\w+|ssl)$/i, 'PLAINTEXT')}://\${kafka.brokers}`;
+    if (address && target.role !== 'kafka')
+      return `${scheme.replace(/^(http|redis)s$/, '$1')}://${address.host}:${address.port}${plainPath}`;
+    if (!isHttp) return `${scheme}://${removedAddress}`;
+    const stub = target.container?.name ?? name.toLowerCase().replace(/(?:_(?:base|api|ur[li]|endpoint))+$/, '');
+    this.#network.stubs.add(toName(stub) || 'http');
+    return template(`stubs.${toName(stub) || 'http'}.url`) + plainPath;
+  }
+
+  #mapPostgresUrl(scheme: string, server: Container | undefined, database: string, query: string): string {
+    const part = (name: string) => this.#databaseTemplate(server, database, name);
+    const options = query
+      .split('&')
+      .filter(
+        (option) =>
+          /^\w+=[\w,-]+$/.test(option) &&
+          !/^(?:ssl|host|port|user|channel_binding)/i.test(option) &&
+          !hasSecret(option),
+      );
+    if (/\bsslmode=/.test(query)) options.unshift('sslmode=disable');
+    const suffix = options.length > 0 ? `?${options.join('&')}` : '';
+    if (scheme === 'jdbc:postgresql') return part('jdbc') + suffix;
+    if (scheme === 'postgresql') return part('url') + suffix;
+    return `${scheme}://\${postgres.user}:\${postgres.password}@\${postgres.address}/${part('database')}${suffix}`;
+  }
+
+  /** Handles libpq's `host=db user=app`, and ADO.NET's `Host=db;Username=app`. */
+  #mapConnectionString(name: string, value: string): string {
+    const separator = value.includes(';') ? ';' : ' ';
+    const pairs = value.split(separator).map((pair) => pair.trim().split(/=(.*)/s));
+    const parts = pairs.map(([key = '', text = '']) => ({
+      key,
+      text,
+      part: connectionParts.find(([pattern]) => pattern.test(key))?.[1],
+    }));
+    const find = (wanted: string) => parts.find(({ part }) => part === wanted)?.text ?? '';
+    const { role, container } = this.#findTarget(name, `${find('host').replace(/:\d+$/, '')}:${find('port')}`);
+    if (role !== 'postgres') return removedAddress;
+    const database = this.#databaseTemplate(container, find('database'), 'database');
+    const kept = parts.flatMap(({ key, text, part }) => {
+      if (part) return `${key}=${part === 'database' ? database : template(`postgres.${part}`)}`;
+      if (/^ssl ?mode$/i.test(key)) return `${key}=disable`;
+      return text !== '' && isPlain(text) && !hasSecret(`${key}=`) ? `${key}=${text}` : [];
+    });
+    return [...kept, ...(find('port') === '' ? ['port=${postgres.port}'] : [])].join(separator);
+  }
+
+  /** Maps a port, a user, a password or a database name, using the address in a setting with the same prefix. */
+  #mapPart(name: string, value: string): string | undefined {
+    const [, prefix = '', part = ''] = partName.exec(name) ?? [];
+    if (part === '' || /HOST|SERVER|ADDR/.test(part)) return undefined;
+    const prefixes = [prefix, name.replace(/_*[A-Z]+$/, '')];
+    const [siblingName = name, address] =
+      this.#settings.find(([other]) => addressName.test(other) && prefixes.includes(other.replace(/_*[A-Z]+$/, ''))) ??
+      [];
+    const host = address && (urlPattern.exec(address)?.[2] ?? address);
+    const port = part === 'PORT' ? value : '';
+    const hint = this.#hint(name);
+    const isOwnPort = this.#container.ports.includes(value) || /^(?:|APP|HTTP|SERVER|API|SERVICE|WEB)$/.test(prefix);
+    if (part === 'PORT' && !hint && isOwnPort && ownHost.test(host ?? '')) return this.#mapOwnPort(value);
+    if (host === undefined && hint === undefined) return undefined;
+    const target = this.#findTarget(siblingName, host || (port && `localhost:${port}`), hint);
+    if (part === 'PORT') return this.#address(target, port)?.port;
+    if (target.role === 'redis' && /^P/.test(part)) return '';
+    if (target.role !== 'postgres') return undefined;
+    if (part.startsWith('USER')) return template('postgres.user');
+    if (part.startsWith('P')) return template('postgres.password');
+    const isDatabaseName = part !== 'NAME' || host !== undefined || /(?:DB|DATABASE|POSTGRES|PG)$/.test(prefix);
+    return isDatabaseName ? this.#databaseTemplate(target.container, value, 'database') : undefined;
+  }
+}

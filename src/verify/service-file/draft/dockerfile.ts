@@ -1,0 +1,144 @@
+// Reads from a Dockerfile how its image starts, and where the image's files come from.
+
+import { dirname, join, posix, resolve } from 'node:path';
+import { parseJson } from '../../../common/model/json.js';
+import type { ReadFile } from '../../../common/yaml/read-file.js';
+import { conceal, hasSecret, interpolate, splitWords, type Variables } from './variables.js';
+
+/** A path in the container (`target`), and the file or folder on the host that it corresponds to. */
+export interface Mount {
+  readonly source: string;
+  readonly target: string;
+}
+
+export interface Image {
+  readonly context: string;
+  base: string;
+  workdir: string;
+  entrypoint: string[];
+  command: string[];
+  readonly env: Map<string, string>;
+  readonly ports: string[];
+  readonly mounts: Mount[];
+  /** The commands that install packages or compile the service. */
+  readonly buildSteps: string[];
+}
+
+interface BuildOptions {
+  readonly name: string;
+  readonly context: string;
+  readonly args: Variables;
+  readonly target: string;
+}
+
+const buildTool =
+  /^(?:\S*\/)?(?:npm|npx|yarn|pnpm|bun|pip3?|poetry|uv|mvnw?|gradlew?|cargo|dotnet|make|bundle|mix|sbt|go (?:build|install|generate))(?: |$)/;
+
+/** Returns the host path for a container path. The latest mount wins, and one of the exact path comes first. */
+export function toHostPath(path: string, mounts: readonly Mount[]): string | undefined {
+  const mount =
+    mounts.findLast(({ target }) => target === path) ??
+    mounts.findLast(({ target }) => path.startsWith(posix.join(target, '/')));
+  return mount && join(mount.source, path.slice(mount.target.length));
+}
+
+export function readDockerfile(text: string, options: BuildOptions, readFile: ReadFile): Image {
+  const { context, target } = options;
+  const empty: Image = {
+    context,
+    base: '',
+    workdir: '/',
+    entrypoint: [],
+    command: [],
+    env: new Map(),
+    ports: [],
+    mounts: [],
+    buildSteps: [],
+  };
+  const stages: { readonly name: string; readonly image: Image }[] = [];
+  const findStage = (id: string) => stages.find(({ name }, index) => [name, String(index)].includes(id))?.image;
+  const args = new Map<string, string>();
+  const lines = text.replace(/^\s*#.*\n/gm, '').replace(/\\[ \t]*\n/g, ' ');
+  let image = structuredClone(empty);
+  let hasOwnCommand = false;
+  for (const [, keyword = '', source = ''] of lines.matchAll(/^[ \t]*([A-Za-z]+)[ \t]+(.*)/gm)) {
+    const expanded = interpolate(source, (name) => image.env.get(name) ?? args.get(name));
+    const words = parseExecForm(expanded) ?? splitWords(expanded);
+    const operands = words.filter((word) => !word.startsWith('--'));
+    const [first = ''] = operands;
+    const instruction = keyword.toUpperCase();
+    if (instruction === 'FROM') {
+      image = structuredClone(findStage(first.toLowerCase()) ?? { ...empty, base: first });
+      stages.push({ name: operands[2]?.toLowerCase() ?? '', image });
+      hasOwnCommand = false;
+    } else if (instruction === 'ARG') {
+      for (const [name = '', fallback = args.get(name)] of words.map((word) => word.split(/=(.*)/s)))
+        args.set(name, conceal(name, options.args.get(name) ?? fallback ?? '', false));
+    } else if (instruction === 'ENV') {
+      const pairs = first.includes('=') ? words : [`${first}=${words.slice(1).join(' ')}`];
+      for (const [name = '', value = ''] of pairs.map((pair) => pair.split(/=(.*)/s)))
+        image.env.set(name, conceal(name, value, false));
+    } else if (instruction === 'WORKDIR') image.workdir = posix.resolve(image.workdir, first);
+    else if (instruction === 'EXPOSE') image.ports.push(...words.map((port) => port.replace('/tcp', '')));
+    else if (instruction === 'CMD') {
+      image.command = parseExecForm(source) ?? ['sh', '-c', source];
+      hasOwnCommand = true;
+    } else if (instruction === 'ENTRYPOINT') {
+      image.entrypoint = parseExecForm(source) ?? ['sh', '-c', source];
+      if (!hasOwnCommand) image.command = [];
+    } else if (instruction === 'RUN') addBuildSteps(image, expanded, options.name);
+    else if (instruction === 'COPY' || instruction === 'ADD') {
+      const from = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
+      const stage = from === undefined ? undefined : findStage(from.toLowerCase());
+      if (from === undefined || stage) addCopy(image, operands, stage, readFile);
+    }
+  }
+  return (target ? findStage(target.toLowerCase()) : undefined) ?? image;
+}
+
+function parseExecForm(source: string): string[] | undefined {
+  const parsed = parseJson(source);
+  return Array.isArray(parsed) ? parsed.map(String) : undefined;
+}
+
+function addBuildSteps(image: Image, script: string, name: string): void {
+  for (const part of script.split(/&&|;/)) {
+    const step = part.replace(/^(?:\s*(?:--\S+|\w+=\S*))*/, '').trim();
+    const goBuild = /^go build\b.*?\s-o[ =](\S+)/.exec(step);
+    if (goBuild?.[1]) {
+      // The binary often lies outside the copied sources, and several services may give it the same name.
+      const binary = join(image.context, 'bin', name);
+      image.mounts.push({ source: binary, target: posix.resolve(image.workdir, goBuild[1].replaceAll('"', '')) });
+      const packages = splitWords(step.replace(/\s-o[ =]\S+/, '')).filter((word) =>
+        /^[\w./*]*[./][\w./*-]*$/.test(word),
+      );
+      image.buildSteps.push(['go build -o', `bin/${name}`, ...packages].join(' '));
+    } else if (buildTool.test(step) && !hasSecret(step) && !/:\/\/|\bconfig\b/.test(step))
+      image.buildSteps.push(step.replace(/\s+/g, ' '));
+  }
+}
+
+function addCopy(image: Image, operands: readonly string[], stage: Image | undefined, readFile: ReadFile): void {
+  const destination = operands.at(-1) ?? '';
+  const target = posix.resolve(image.workdir, destination);
+  image.buildSteps.push(...(stage?.buildSteps ?? []));
+  for (const operand of operands.slice(0, -1)) {
+    const path = posix.resolve('/', operand);
+    const source = stage ? toHostPath(path, stage.mounts) : resolve(image.context, `.${path}`);
+    if (source === undefined) continue;
+    // A build result does not exist yet, so only its name can tell whether it is a file.
+    const isGoBinary = stage?.mounts.some(
+      (mount) => mount.target === path && mount.source.includes(join(image.context, 'bin')),
+    );
+    const isFile =
+      !readFile.list?.(source) && (isGoBinary || /.\.\w+$|\*/.test(posix.basename(path)) || 'text' in readFile(source));
+    const isIntoFolder = /(?:^|\/)\.?$/.test(destination) || target === image.workdir;
+    image.mounts.push({ source, target: isFile && isIntoFolder ? posix.join(target, posix.basename(path)) : target });
+    // Files such as package.json show which folder the destination stands for, unless a whole folder is copied there.
+    if (isFile && isIntoFolder && !isGoBinary) image.mounts.unshift({ source: dirname(source), target });
+    // A copied folder also brings what was built or copied into it.
+    const nested = stage?.mounts.filter((mount) => mount.target.startsWith(`${path}/`)) ?? [];
+    for (const mount of nested)
+      image.mounts.push({ source: mount.source, target: posix.join(target, mount.target.slice(path.length)) });
+  }
+}
