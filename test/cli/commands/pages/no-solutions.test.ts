@@ -10,6 +10,7 @@ import { readScenario } from '../../../../src/app/scenario-files.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { gradedCourseFiles } from '../../../support/graded-course.js';
 import { writeFiles } from '../../../support/write-files.js';
+import { Student } from '../challenge/student.js';
 
 const secret = 'zq7secret';
 const load = (text: string) => loadFile({ target: 'a.yaml', path: '', name: 'a.yaml', text }, 'en').scenario;
@@ -99,4 +100,18 @@ test('a published copy grades moves without naming the minimum, and cannot be te
       out: expect.stringContaining('This copy has no solution to test.'),
     });
     expect(() => load(published.replace('moves: []', `moves: [${move}]`))).toThrow('the solution must be');
+  }));
+
+test('the terminal menu of a published copy offers no hint or solution', () =>
+  inFolder(async (cwd) => {
+    const complete = gradedCourseFiles(secret)['break.yaml'];
+    const offersHelp = async (text: string) => {
+      writeFiles(cwd, { 'a.yaml': text });
+      const student = new Student(['a.yaml'], cwd);
+      const screen = await student.read();
+      student.terminal.press('\u0003');
+      await student.terminal.ended;
+      return /hint|Show the solution/i.test(screen);
+    };
+    expect([await offersHelp(complete), await offersHelp(publish(complete))]).toEqual([true, false]);
   }));
