@@ -112,7 +112,10 @@ export function explainStuckRun(
   const hasCommitted = operations.some(
     ({ name, id }) => name === 'commit-offset' && id > (lastHandlerStatement?.id ?? 0),
   );
-  return lastHandlerStatement && !hasCommitted ? challengeTexts.noOffsetCommit(lastHandlerStatement.actor) : null;
+  const endsInError = (eventsOf(trace, 'concluded').at(-1)?.errorFrom ?? null) !== null;
+  return lastHandlerStatement && !hasCommitted && !endsInError
+    ? challengeTexts.noOffsetCommit(lastHandlerStatement.actor)
+    : null;
 }
 
 function asSentence({ en, ru }: LocalText): LocalText {

@@ -18,6 +18,7 @@ interface Setup {
   readonly records?: readonly Fields[];
   readonly process?: object;
   readonly search?: object;
+  readonly losses?: object;
 }
 
 async function explain(setup: Setup, lines: readonly string[], steps: readonly unknown[]): Promise<string> {
@@ -28,6 +29,7 @@ async function explain(setup: Setup, lines: readonly string[], steps: readonly u
     challenge: {
       goal: 'Fix it.',
       'max-faults': 0,
+      losses: setup.losses,
       searches: search && { main: search },
       solution: { code: { worker: code } },
     },
@@ -100,8 +102,15 @@ const stock: Setup = {
     CREATE TABLE reservations (order_id integer PRIMARY KEY, status text);
     INSERT INTO stock VALUES ('tea', 0, 0);`,
   invariant: {
-    'counter-matches-events': { counter: 'store.stock.reserved', topic: 'orders', add: 'quantity', key: 'sku' },
+    'counter-matches-events': {
+      name: 'sum',
+      counter: 'store.stock.reserved',
+      topic: 'orders',
+      add: 'quantity',
+      key: 'sku',
+    },
   },
+  losses: { sum: { wrong: `The wrong amount of \${sku} is reserved.` } },
   records: [cancelled, placed],
 };
 const reserve = 'UPDATE stock SET reserved = reserved + :quantity, version = version + 1 WHERE sku = :sku';
@@ -179,6 +188,47 @@ test.each<[string, Setup, string[], unknown[]]>([
     stock,
     reserveOrRelease('else', insertReservation),
     [{ shop: { produce: 'cancelled' } }, ...runAll],
+  ],
+  [
+    'a tombstone that is deleted before a duplicate arrives',
+    { ...stock, records: [cancelled, placed, { ...placed, event_id: 'other', order_id: 8 }] },
+    [
+      'DELETE FROM reservations WHERE order_id < :order_id',
+      insertReservation,
+      'if row',
+      `${reserve} AND :quantity > 0`,
+      'end',
+      'commit offset',
+    ],
+    [{ shop: { produce: 'placed' } }, ...runAll],
+  ],
+  [
+    'two events that cannot see each other',
+    racing(
+      { ...stock, schema: `${stock.schema} CREATE TABLE seen (order_id integer, event_id text);` },
+      placed,
+      cancelled,
+    ),
+    [
+      ...['BEGIN', 'INSERT INTO seen VALUES (:order_id, :event_id)'],
+      'SELECT 1 FROM seen WHERE order_id = :order_id AND event_id <> :event_id',
+      ...[
+        'if row',
+        `${reserve} AND :quantity < 0`,
+        'else',
+        `${reserve} AND :quantity > 0`,
+        'end',
+        'COMMIT',
+        'commit offset',
+      ],
+    ],
+    runAll,
+  ],
+  [
+    'a record that waits for a later one',
+    stock,
+    ['SELECT 1 FROM reservations WHERE order_id = :order_id', 'if no row', 'fail', 'end', 'commit offset'],
+    [{ run: 'worker' }],
   ],
   ['a worker that outlives its lease', jobs, finish('INSERT INTO parcels VALUES (:id)'), outliveLease],
   [

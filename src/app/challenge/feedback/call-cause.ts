@@ -1,6 +1,6 @@
 // Explains why an external service applied a call twice, or ignored one.
 
-import { explainRedelivery } from './duplicate-cause.js';
+import { explainRedelivery, isSameRecord } from './duplicate-cause.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, isApplied, type Pass } from './passes.js';
 import { findStaleRead } from './related-writes.js';
@@ -46,7 +46,13 @@ function explainSecondAttempt(narrator: Narrator, first: Call, second: Call): st
     const staleRead = lastLine && findStaleRead(narrator, pass, lastLine);
     if (staleRead) return describeStaleRead(narrator, pass, staleRead);
   }
-  return [explainRedelivery(narrator, first.pass, second.pass)];
+  // A failure does not cause a duplicate in a new record, but it explains why the code did not recognize that one.
+  const isNewRecord = first.pass.record && !isSameRecord(first.pass, second.pass);
+  const failure = isNewRecord ? findFailure(first.pass) : undefined;
+  return [
+    ...(failure ? [narrator.describeFailure(failure)] : []),
+    explainRedelivery(narrator, first.pass, second.pass),
+  ];
 }
 
 function explainKeys(narrator: Narrator, first: Call, second: Call): string[] {

@@ -7,7 +7,7 @@ import { describeSend, explainMissing, explainPending } from './missing-cause.js
 import type { Narrator } from './narrator.js';
 import { explainOtherHarm } from './other-cause.js';
 import { listOutboxTables } from './outbox.js';
-import { isApplied, type Pass } from './passes.js';
+import { isApplied, type Pass, rowCount } from './passes.js';
 import { describeEventWrite, describeResult, describeWrite, explainStaleWrite } from './row-cause.js';
 import { explainSleep } from './sleep.js';
 import { findFailure, findGuard, flatten, listWrites } from './writes.js';
@@ -50,7 +50,7 @@ export function explainCause(narrator: Narrator): string[] {
     case 'wrong':
       return explainValues(narrator, tables);
     case 'stuck':
-      return [];
+      return explainRepeatedFail(narrator);
     default:
       return explainOtherHarm(narrator, harm.table ? tables : (harm.queriedTables ?? []).flatMap(inOwnDatabase));
   }
@@ -61,6 +61,17 @@ function explainResponse(narrator: Narrator): string[] {
   const lines = narrator.passes.flatMap((pass) => pass.lines);
   const failure = lines.findLast(({ operation }) => operation.error && !operation.fault);
   return failure ? [narrator.describeFailure(failure)] : [];
+}
+
+/** Returns a clause if the last attempt ended in a branch with `fail`. */
+function explainRepeatedFail(narrator: Narrator): string[] {
+  const decision = narrator.attempts.at(-1)?.decisions.at(-1);
+  if (decision?.block.kind !== 'if') return [];
+  const { block, tested } = decision;
+  const instruction = (rowCount(tested) ? block.ifRowBody : block.ifNoRowBody).find(({ kind }) => kind === 'fail');
+  return instruction
+    ? [narrator.texts.failsAgain(describeResult(narrator, tested), narrator.mention({ instruction }))]
+    : [];
 }
 
 function explainRepeatedWork(narrator: Narrator, tables: readonly string[]): string[] {

@@ -4,7 +4,7 @@ import { recordName } from '../../../common/model/record.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, type Pass, rowCount } from './passes.js';
 import { findStaleRead, listRelatedWrites } from './related-writes.js';
-import { describeResult, explainStaleWrite } from './row-cause.js';
+import { describeResult, explainEmptyLock, explainStaleWrite } from './row-cause.js';
 import {
   findCheck,
   findFailure,
@@ -36,12 +36,12 @@ export function explainDuplicate(narrator: Narrator, first: Write, second: Write
 
 /** Returns null unless the pass had committed a claim of its row, and then lost that row to another instance. */
 function explainTakeover(narrator: Narrator, write: Write): string[] | null {
-  const staleRead = findStaleRead(narrator, write.pass, write.line);
+  const staleRead = findStaleRead(narrator, write.pass, write.commit);
   const isClaim = listWrites([write.pass]).some(({ commit }) => staleRead && commit.endedAt <= staleRead.read.endedAt);
-  return isClaim ? explainStaleWrite(narrator, write) : null;
+  return isClaim ? explainStaleWrite(narrator, write, write.commit) : null;
 }
 
-function isSameRecord({ record: one }: Pass, { record: other }: Pass): boolean {
+export function isSameRecord({ record: one }: Pass, { record: other }: Pass): boolean {
   return Boolean(one && other && recordName(one) === recordName(other));
 }
 
@@ -110,18 +110,6 @@ export function explainRace(narrator: Narrator, first: Write, second: Write): st
     Math.max(secondCheck.sentAt, firstCheck.sentAt) < Math.min(firstCommit.sentAt, secondCommit.sentAt);
   const describeRace = areChecksBeforeCommits ? race.beforeLine : race.beforeCommit;
   return [describeRace(checkLine, commitLine), ...remarks];
-}
-
-const rowLockClause = /\bfor (?:no key |key )?(?:update|share)\b/;
-
-/** Returns a clause if a row lock before the write found nothing to lock. */
-function explainEmptyLock(narrator: Narrator, { pass, line: write }: Write): string[] {
-  for (const line of pass.lines) {
-    const clause = rowLockClause.exec(sqlWords(line.instruction).join(' '))?.[0];
-    if (clause && line.sentAt < write.sentAt && rowCount(line) === 0)
-      return [narrator.texts.race.missingRow(clause.toUpperCase(), narrator.mention(line))];
-  }
-  return [];
 }
 
 /** Explains why the code ran for the same event again. */

@@ -75,9 +75,15 @@ export function findHarm(run: Run, losses: readonly LossMessage[]): Harm {
 /** The ranks of harms without a sentence from the author. The lowest rank is reported. */
 const defaultRanks = { customInvariant: 0, knownKind: 1, unknownKind: 2, unfinishedWork: 3 };
 
-function rankHarm({ invariant, kind, evidence }: Harm, losses: readonly LossMessage[]): number {
+/** A counter does not show whether an event is duplicated or missing, so its sentence is `wrong`. */
+export function isLossFor({ invariant, kind, evidence }: Harm, loss: LossMessage): boolean {
+  return loss.invariant === invariant && loss.kind === (evidence?.code === 'counter-differs' ? 'wrong' : kind);
+}
+
+function rankHarm(harm: Harm, losses: readonly LossMessage[]): number {
+  const { invariant, kind, evidence } = harm;
   if (invariant === 'drained') return losses.length + defaultRanks.unfinishedWork;
-  const authorsRank = losses.findIndex((loss) => loss.invariant === invariant && loss.kind === kind);
+  const authorsRank = losses.findIndex((loss) => isLossFor(harm, loss));
   if (authorsRank >= 0) return authorsRank;
   if (evidence?.code === 'query-found-rows') return losses.length + defaultRanks.customInvariant;
   return losses.length + (kind ? defaultRanks.knownKind : defaultRanks.unknownKind);

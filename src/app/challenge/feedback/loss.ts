@@ -13,7 +13,7 @@ import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { explainCause, explainHowItGotStuck } from './cause.js';
 import { findEndlessSend, findEndlessWait } from './endless-work.js';
-import { affectedRows, findHarm, type Harm } from './harm.js';
+import { affectedRows, findHarm, type Harm, isLossFor } from './harm.js';
 import { describeModuleFaults } from './module.js';
 import { Narrator } from './narrator.js';
 import { listOutboxTables } from './outbox.js';
@@ -160,7 +160,7 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   const { code, args, shownArgs } = evidence;
   if (code === 'query-found-rows') return toOneLine(args[language] ?? '');
   const count = Number(args.count ?? (harm.effect ? countCalls(harm, run) : affectedRows(harm, run).length));
-  const template = losses.find((loss) => loss.invariant === invariant && loss.kind === kind)?.text[language];
+  const template = losses.find((loss) => isLossFor(harm, loss))?.text[language];
   // An author may write one sentence for both languages.
   const templateLanguage = /\p{Script=Cyrillic}/u.test(template ?? '') ? 'ru' : 'en';
   const { times, value } = feedbackWordings[templateLanguage].what;

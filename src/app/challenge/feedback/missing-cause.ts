@@ -1,12 +1,13 @@
 // Explains why an event was never written to a table, or never sent.
 
+import type { RowChange } from '../../../common/model/sql.js';
 import type { Instruction } from '../../../simulator/programs/written/code.js';
 import { receivedResponse } from '../../../simulator/trace/step-facts.js';
 import { explainIgnoredCall } from './call-cause.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, isApplied, type Pass, rowCount } from './passes.js';
 import { findStaleRead } from './related-writes.js';
-import { describeResult, describeStaleRead, describeWrite, explainOrigin } from './row-cause.js';
+import { describeResult, describeStaleRead, describeWrite, explainOrigin, findOrigin } from './row-cause.js';
 import {
   findCheck,
   findFailure,
@@ -72,7 +73,11 @@ function explainInterruption(narrator: Narrator, failedPass: Pass, failure: Exec
   const describeEffects = (pass: Pass, isWanted: (line: ExecutedLine) => boolean = () => true) =>
     pass.lines.filter(isWanted).flatMap((line) => describeEffect(narrator, pass, line) ?? []);
   const describeContinuation = (clauses: string[]) => (clauses.length > 0 ? [texts.continued(clauses)] : []);
-  const effectsBefore = describeEffects(failedPass, ({ sentAt }) => sentAt <= failure.sentAt);
+  const earlierLines = failedPass.lines.filter(({ sentAt }) => sentAt <= failure.sentAt);
+  const effectsBefore = describeEffects(
+    failedPass,
+    (line) => earlierLines.includes(line) && !isSuperseded(line, earlierLines),
+  );
   const continuationClauses = describeContinuation(
     describeEffects(failedPass, ({ sentAt }) => sentAt > failure.sentAt),
   );
@@ -92,6 +97,14 @@ function explainInterruption(narrator: Narrator, failedPass: Pass, failure: Exec
     ...skipped,
     ...describeContinuation(describeEffects(peer, ({ instruction }) => instruction.kind === 'commit-offset')),
   ];
+}
+
+/** Whether a later line changed every row of this commit again. */
+function isSuperseded({ changes, sentAt }: ExecutedLine, lines: readonly ExecutedLine[]): boolean {
+  const laterChanges = lines.filter((line) => line.sentAt > sentAt).flatMap((line) => line.changes);
+  const isChangedAgain = ({ table, after }: RowChange) =>
+    after && laterChanges.some((later) => later.table === table && String(later.before) === String(after));
+  return changes.length > 0 && changes.every(isChangedAgain);
 }
 
 const isStatement = ({ instruction }: ExecutedLine) => instruction.kind === 'sql';
@@ -158,13 +171,13 @@ function explainSkippedWork(
   const workLine = pass.lines.findLast(({ instruction }) => doesWork(instruction));
   if (workLine?.instruction.kind === 'send') return describeSend(narrator, workLine);
   if (workLine?.instruction.kind === 'effect') return explainIgnoredCall(narrator, workLine).flatMap(toClauses);
-  if (workLine && rowCount(workLine) === 0)
-    return (
-      explainStaleCondition(narrator, pass, workLine) ?? [
-        ...toClauses(describeResult(narrator, workLine)),
-        ...explainOrigin(narrator, pass, workLine, tables),
-      ]
-    );
+  if (workLine && rowCount(workLine) === 0) {
+    const staleCondition = explainStaleCondition(narrator, pass, workLine);
+    if (staleCondition) return staleCondition;
+    const decisiveLine = findDecisiveLine(narrator, pass, work) ?? workLine;
+    const results = [...new Set([decisiveLine, workLine])].map((line) => describeResult(narrator, line));
+    return [...toClauses(texts.list(results)), ...explainOrigin(narrator, pass, decisiveLine, tables)];
+  }
   if (workLine) return explainRollback(narrator, pass, workLine).flatMap(toClauses);
   const skipped = findSkippedWork(pass, work);
   if (!skipped) return [describeNoWork(narrator, work)];
@@ -182,8 +195,17 @@ function describeNoWork({ texts, event }: Narrator, { tables, maySend, effect }:
   return effect ? texts.call.none(effect, event) : texts.noWork(event, tables, maySend);
 }
 
+/** Finds the statement that kept the pass from its work, if a change to its row explains its result. */
+export function findDecisiveLine(narrator: Narrator, pass: Pass, work: MissingWork): ExecutedLine | undefined {
+  const workLine = pass.lines.findLast(({ instruction }) => isWork(instruction, work));
+  const candidates = workLine
+    ? [workLine, findCheck(pass, workLine.instruction)]
+    : [findSkippedWork(pass, work)?.check];
+  return candidates.find((line) => line && findOrigin(narrator, pass, line));
+}
+
 /** Of the lines that would have done the work, finds the one that the pass came closest to, and what kept it away. */
-export function findSkippedWork(pass: Pass, work: MissingWork) {
+function findSkippedWork(pass: Pass, work: MissingWork) {
   const candidates = flatten(pass.process.code.main).flatMap((instruction) => {
     const guard = isWork(instruction, work) && findGuard(pass, instruction);
     return guard ? { instruction, guard, check: findCheck(pass, instruction) ?? guard } : [];

@@ -1,9 +1,9 @@
 // Explains a violation that does not say what went wrong with which event.
 
 import { explainDuplicate, explainRace, explainRedelivery } from './duplicate-cause.js';
-import { explainMissing, findSkippedWork } from './missing-cause.js';
+import { explainMissing, findDecisiveLine } from './missing-cause.js';
 import type { Narrator } from './narrator.js';
-import { type Pass, rowCount } from './passes.js';
+import { type ExecutedLine, type Pass, rowCount } from './passes.js';
 import { listRelatedWrites } from './related-writes.js';
 import {
   changesValues,
@@ -14,7 +14,7 @@ import {
   explainStaleWrite,
   findOrigin,
 } from './row-cause.js';
-import { eventOf, findCheck, findFailure, listWrites, type Write, writesTo } from './writes.js';
+import { eventOf, findCheck, findFailure, listWrites, type Write } from './writes.js';
 
 /** Explains a wrong counter, a custom invariant or an unmet expectation from how often each event changed the tables. */
 export function explainOtherHarm(narrator: Narrator, tables: readonly string[]): string[] {
@@ -58,17 +58,29 @@ export function explainOtherHarm(narrator: Narrator, tables: readonly string[]):
   return explainMissing(event ? narrator.focusOn(event) : narrator, { tables, maySend: false });
 }
 
-/** Returns null unless a duplicate passed a check only because of what the first delivery had written. */
+/** Returns null unless a duplicate passed a check that had stopped the first delivery, because the row had changed. */
 function explainChangedDecision(narrator: Narrator, write: Write): string[] | null {
   const { pass, line } = write;
+  const event = eventOf(write);
   const check = findCheck(pass, line.instruction);
-  const origin = check && listRelatedWrites(narrator, pass, check, (at) => at < check.endedAt).at(-1);
-  if (!origin || !eventOf(write) || eventOf(origin) !== eventOf(write)) return null;
-  const firstCheck = origin.pass.lines.find(({ instruction }) => instruction === check.instruction);
-  if (!firstCheck || Boolean(rowCount(firstCheck)) === Boolean(rowCount(check))) return null;
+  if (!event || !check) return null;
+  const hasOtherResult = (other: ExecutedLine) =>
+    other.instruction === check.instruction &&
+    other.sentAt < check.sentAt &&
+    other.operation.client === 'ok' &&
+    Boolean(rowCount(other)) !== Boolean(rowCount(check));
+  const firstPass = narrator.passes.findLast(
+    ({ record, lines }) => record?.event === event && lines.some(hasOtherResult),
+  );
+  const firstCheck = firstPass?.lines.find(hasOtherResult);
+  if (!firstPass || !firstCheck) return null;
+  const origin = listRelatedWrites(narrator, pass, check, (at) => at > firstCheck.endedAt && at < check.endedAt).at(-1);
+  // Another event's insert or update is a good reason for a retry to succeed.
+  if (!origin || (origin.change.after && eventOf(origin) !== event)) return null;
   return [
-    describeEventWrite(narrator, origin),
-    explainRedelivery(narrator, origin.pass, pass),
+    narrator.texts.forEvent(event, describeResult(narrator, firstCheck)),
+    narrator.texts.continued([describeWrite(narrator, origin)]),
+    explainRedelivery(narrator, firstPass, pass),
     narrator.texts.thisTime(describeResult(narrator, check), describeWrite(narrator, write)),
   ];
 }
@@ -86,9 +98,7 @@ function findUnappliedEvent(
   const appliedEvents = new Set(writes.map(eventOf));
   const candidates = passes.filter(({ record }) => record?.event && !appliedEvents.has(record.event));
   const meetsAppliedEvent = (pass: Pass) => {
-    const line =
-      pass.lines.findLast(({ instruction }) => tables.some((table) => writesTo(instruction, table))) ??
-      findSkippedWork(pass, { tables, maySend: false })?.check;
+    const line = findDecisiveLine(narrator, pass, { tables, maySend: false });
     const origin = line && findOrigin(narrator, pass, line);
     return origin && appliedEvents.has(eventOf(origin));
   };

@@ -1,9 +1,9 @@
 // Connects a statement with the changes that other passes made to the rows that it looked for.
 
-import type { Row, SqlValue } from '../../../common/model/sql.js';
+import type { Row, RowChange, SqlValue } from '../../../common/model/sql.js';
 import type { Narrator } from './narrator.js';
 import type { ExecutedLine, Pass } from './passes.js';
-import { findSnapshot, listWrites, sqlWords, suppliesValue, type Write } from './writes.js';
+import { findSnapshot, isQuery, listWrites, sqlWords, suppliesValue, type Write } from './writes.js';
 
 /** A result that the code relied on, and the change that made it stale. */
 export interface StaleRead {
@@ -26,7 +26,7 @@ export function findStaleRead(narrator: Narrator, pass: Pass, line: ExecutedLine
   return undefined;
 }
 
-/** Lists the changes of other passes to the statement's row, in commit order. `isInPeriod` gets a commit's position. */
+/** Lists the changes that can affect the statement's result, in commit order. `isInPeriod` gets a commit's position. */
 export function listRelatedWrites(
   narrator: Narrator,
   pass: Pass,
@@ -34,11 +34,10 @@ export function listRelatedWrites(
   isInPeriod: (position: number) => boolean,
 ): Write[] {
   const words = sqlWords(line.instruction);
-  const otherPasses = narrator.allPasses.filter(
-    (other) => other !== pass && other.process.database === pass.process.database,
-  );
-  const rated = listWrites(otherPasses)
+  const rated = listWrites(narrator.allPasses.filter(({ process }) => process.database === pass.process.database))
+    .filter((write) => write.pass !== pass || write.commit.endedAt < line.sentAt)
     .filter(({ change, commit }) => words.includes(change.table) && isInPeriod(commit.endedAt))
+    .filter((write) => canChangeResult(line, narrator.columnsOf(write), write.change))
     .map((write) => {
       const { before, after } = write.change;
       const columns = narrator.columnsOf(write);
@@ -46,6 +45,16 @@ export function listRelatedWrites(
     });
   const bestRating = rated.reduce((best, { rating }) => Math.max(best, rating), 1);
   return rated.filter(({ rating }) => rating === bestRating).map(({ write }) => write);
+}
+
+/** An update matters only if it changed a column that the statement tests or returns. */
+function canChangeResult(line: ExecutedLine, columns: readonly string[], { before, after }: RowChange): boolean {
+  if (!before || !after) return true;
+  const words = sqlWords(line.instruction);
+  const start = isQuery(line) ? 0 : words.findIndex((word) => word === 'where' || word === 'returning');
+  const { result } = line.operation;
+  const usedNames = [...(start < 0 ? [] : words.slice(start)), ...(result?.kind === 'sql' ? result.columns : [])];
+  return columns.some((column, index) => before[index] !== after[index] && usedNames.includes(column));
 }
 
 /**

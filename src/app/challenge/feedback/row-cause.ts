@@ -4,7 +4,7 @@ import type { Row } from '../../../common/model/sql.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, type Pass, rowCount } from './passes.js';
 import { findStaleRead, listRelatedWrites, type StaleRead } from './related-writes.js';
-import { findCheck, ignoresTables, isQuery, listWrites, sqlWords, type Write, writesTo } from './writes.js';
+import { eventOf, findCheck, ignoresTables, isQuery, listWrites, sqlWords, type Write, writesTo } from './writes.js';
 
 /** Returns a clause that says whether a statement found or changed a row. */
 export function describeResult(narrator: Narrator, line: ExecutedLine): string {
@@ -61,14 +61,15 @@ function describeInterference(narrator: Narrator, { read, change }: StaleRead): 
   return narrator.texts.stale.changed(otherInstance, change.line.clock - read.clock, describeWrite(narrator, change));
 }
 
-/** Returns null unless the write relied on a result that had become stale. */
-export function explainStaleWrite(narrator: Narrator, write: Write): string[] | null {
-  const staleRead = findStaleRead(narrator, write.pass, write.line);
+/** Returns null unless the write relied on a result that had become stale by the line `until`. */
+export function explainStaleWrite(narrator: Narrator, write: Write, until = write.line): string[] | null {
+  const staleRead = findStaleRead(narrator, write.pass, until);
   if (!staleRead) return null;
   return [
     ...describeStaleRead(narrator, write.pass, staleRead),
     ...describeLaterCheck(narrator, write, staleRead),
     narrator.texts.stale.usedAnyway(write.pass.actor, describeWrite(narrator, write)),
+    ...explainEmptyLock(narrator, write),
   ];
 }
 
@@ -89,13 +90,14 @@ function describeLaterCheck(narrator: Narrator, { pass, line }: Write, { read, c
   return isLaterCheck ? [stale.unnoticed(describeResult(narrator, check))] : [];
 }
 
-/** Finds the change for another event that left the statement's row as it was, or else the one that created it too late. */
+/** Finds the change that decided a result: one that was not committed yet, the latest one, or an insert that came too late. */
 export function findOrigin(narrator: Narrator, pass: Pass, line: ExecutedLine): Write | undefined {
-  const isForOtherEvent = (write?: Write) => write?.pass.record?.event !== pass.record?.event;
+  const isForOtherEvent = (write: Write) => eventOf(write) !== pass.record?.event;
+  const [laterWrite] = listRelatedWrites(narrator, pass, line, (at) => at > line.endedAt).filter(isForOtherEvent);
+  if (laterWrite && laterWrite.line.sentAt < line.sentAt) return laterWrite;
   const earlierWrite = listRelatedWrites(narrator, pass, line, (at) => at < line.endedAt).at(-1);
-  if (earlierWrite) return isForOtherEvent(earlierWrite) ? earlierWrite : undefined;
-  const [laterWrite] = rowCount(line) === 0 ? listRelatedWrites(narrator, pass, line, (at) => at > line.endedAt) : [];
-  return laterWrite?.change.kind === 'insert' && isForOtherEvent(laterWrite) ? laterWrite : undefined;
+  if (earlierWrite) return isForOtherEvent(earlierWrite) || !earlierWrite.change.after ? earlierWrite : undefined;
+  return rowCount(line) === 0 && laterWrite?.change.kind === 'insert' ? laterWrite : undefined;
 }
 
 /** Explains why a statement had its result. `tables` are those whose rows are wrong. */
@@ -138,4 +140,16 @@ export function explainContention(narrator: Narrator, claim: Write): string[] {
     stale.read(pass.actor, describeWrite(narrator, claim)),
     stale.next(rival.operation.actor, result, rival.clock - line.clock),
   ];
+}
+
+const rowLockClause = /\bfor (?:no key |key )?(?:update|share)\b/;
+
+/** Returns a clause if a row lock before the write found nothing to lock. */
+export function explainEmptyLock(narrator: Narrator, { pass, line: write }: Write): string[] {
+  for (const line of pass.lines) {
+    const clause = rowLockClause.exec(sqlWords(line.instruction).join(' '))?.[0];
+    if (clause && line.sentAt < write.sentAt && rowCount(line) === 0)
+      return [narrator.texts.race.missingRow(clause.toUpperCase(), narrator.mention(line))];
+  }
+  return [];
 }

@@ -117,6 +117,8 @@ export const challengeFeedback = {
     overwritten: (event: string, result: string | null, change: string) =>
       `the older event ${event} was handled later: ${result ? `${result}, and ` : ''}${change}`,
     list: (clauses: readonly string[]) => formatList(clauses),
+    failsAgain: (result: string, line: number) =>
+      `${result}, so line ${line} fails on every attempt, and the later records of the partition wait behind this one`,
     thisTime: (result: string, change: string) => `this time, ${result}, so ${change}`,
     skippedUndo: (line: number, condition: string, result: string) =>
       `line ${line} would delete that row, but it is inside "${condition}", and this time ${result}`,

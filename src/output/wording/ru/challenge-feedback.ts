@@ -114,6 +114,8 @@ export const challengeFeedback: FeedbackWording = {
     overwritten: (event, result, change) =>
       `позже обработалось более старое событие ${event}: ${result ? `${result}, а ` : ''}${change}`,
     list: (clauses) => clauses.join(', а '),
+    failsAgain: (result, line) =>
+      `${result}, поэтому строка ${line} падает при каждой попытке, а следующие записи партиции ждут`,
     thisTime: (result, change) => `на этот раз ${result}, и ${change}`,
     skippedUndo: (line, condition, result) =>
       `строка ${line} удалила бы эти данные, но она стоит внутри «${condition}», а на этот раз ${result}`,
