@@ -61,7 +61,8 @@ processes:
       BEGIN
       INSERT INTO order_list VALUES (:event_id, :customer)
         ON CONFLICT DO NOTHING
-      UPDATE progress SET version = greatest(version, :version)
+      UPDATE progress
+        SET version = greatest(version, :version)
       COMMIT
       commit offset
   page:
@@ -74,7 +75,8 @@ processes:
       if row
         INSERT INTO shown VALUES (:customer, :list)
       else
-        INSERT INTO shown VALUES (:customer, :list || ' + ' || :placed)
+        INSERT INTO shown
+          VALUES (:customer, :list || ' + ' || :placed)
       end
 invariants:
   - name: anna-sees-her-order
