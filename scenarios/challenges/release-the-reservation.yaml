@@ -34,6 +34,11 @@ challenge:
     two-consumers-two-customers: { instances: { warehouse: 2 }, max-faults: 0 }
     two-customers: { max-faults: 0 }
   scripted: [busy-day, late-cancellation]
+  losses:
+    only-open-orders-are-reserved:
+      wrong:
+        en: The reserved quantity of the ${sku} does not match the open orders.
+        ru: Резерв товара ${sku} не совпадает с неотменёнными заказами.
   hints:
     - en: The cancellation arrives first and deletes nothing. What tells warehouse later that the order is cancelled?
       ru: Отмена пришла первой и ничего не удалила. Откуда warehouse потом узнает, что заказ отменён?

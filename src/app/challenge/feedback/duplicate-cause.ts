@@ -34,11 +34,11 @@ export function explainDuplicate(narrator: Narrator, first: Write, second: Write
   return [...sentences, ...explainSharedRecord(narrator, first.pass, second.pass)];
 }
 
-/** Returns null unless the pass had committed a claim of its row, and then lost that row to another instance. */
+/** Returns null unless a poller, or a pass that had committed a claim of its row, lost that row to another instance. */
 function explainTakeover(narrator: Narrator, write: Write): string[] | null {
   const staleRead = findStaleRead(narrator, write.pass, write.commit);
   const isClaim = listWrites([write.pass]).some(({ commit }) => staleRead && commit.endedAt <= staleRead.read.endedAt);
-  return isClaim ? explainStaleWrite(narrator, write, write.commit) : null;
+  return isClaim || narrator.process.role === 'poller' ? explainStaleWrite(narrator, write, write.commit) : null;
 }
 
 export function isSameRecord({ record: one }: Pass, { record: other }: Pass): boolean {

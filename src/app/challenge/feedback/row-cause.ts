@@ -124,11 +124,12 @@ export function explainOrigin(narrator: Narrator, pass: Pass, line: ExecutedLine
   ];
 }
 
-/** Tells what another instance got from the statement with which a poller had claimed a row that it was still working on. */
+/** Tells how another instance's claim ended, if it came between a poller's claim and that poller's next commit. */
 export function explainContention(narrator: Narrator, claim: Write): string[] {
   const { stale } = narrator.texts;
   const { pass, line, commit } = claim;
-  const endedAt = pass.lines.at(-1)?.endedAt ?? 0;
+  const nextCommit = pass.lines.find(({ sentAt, changes }) => sentAt > commit.sentAt && changes.length > 0);
+  const endedAt = (nextCommit ?? pass.lines.at(-1))?.endedAt ?? 0;
   const isRival = (other: ExecutedLine) =>
     other.instruction === line.instruction && other.sentAt > commit.endedAt && other.sentAt < endedAt;
   const otherPasses = narrator.passes.filter(({ actor }) => actor !== pass.actor);
