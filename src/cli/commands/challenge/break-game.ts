@@ -38,6 +38,7 @@ export class BreakGame implements Game {
   ) {
     this.#fileMenu = new FileMenu(context, {
       format: () => this.#formatSolution(),
+      hasNoMoves: () => this.#runsAfterMoves.length === 0,
       prepareLoad: (file) => this.#prepareLoad(file),
     });
     this.#hints = new Hints(challenge, context.screen, () => this.#solutionLines());

@@ -30,6 +30,8 @@ export interface PendingLoad {
 
 interface StudentWork {
   format(): string;
+  /** Whether the student has made no move. A reopened challenge starts that way, even after a win. */
+  hasNoMoves?(): boolean;
   prepareLoad(file: SolutionFile): Promise<PendingLoad | InvalidSolution> | PendingLoad;
 }
 
@@ -90,6 +92,7 @@ export class FileMenu {
         await output.finish().finally(output.abandon);
         this.#suggestedPath = path;
         screen.say(`✓ ${texts.files.saved(escapeControlChars(resolve(path)))}`, format.paint.good);
+        if (this.work.hasNoMoves?.()) screen.say(texts.files.noMoves, format.paint.warning);
         return path;
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;

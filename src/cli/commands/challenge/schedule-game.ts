@@ -33,6 +33,7 @@ export class ScheduleGame implements Game {
     this.#words = scheduleWordings[loaded.lang];
     this.#fileMenu = new FileMenu(context, {
       format: () => formatScheduleSolution(loaded.scenario.id, this.#schedule),
+      hasNoMoves: () => this.#schedule.length === 0,
       prepareLoad: (file) => this.#prepareLoad(file),
     });
     this.#hints = new Hints(challenge, screen, () =>

@@ -41,6 +41,7 @@ export const challenge = {
     load: 'Load a solution from a file',
     name: 'File name',
     saved: (path: string) => `Saved to ${path}`,
+    noMoves: 'The file has no moves, so it cannot win. Make your moves, and then save again.',
     confirmOverwrite: (path: string) => `${path} already exists. Replace it?`,
     otherName: 'No, choose another name',
     replace: 'Yes, replace',

@@ -86,3 +86,15 @@ test('a file replaces the whole draft, but only with consent', () =>
     await student.pick(files.replace);
     expect(readDrafts()).toEqual([{ 'schema:billing': 'SELECT 1' }]);
   }));
+
+test('saving before the first move warns that the file cannot win', () =>
+  inFolder(async (cwd) => {
+    const student = new Student([breakId], cwd);
+    await student.read();
+    expect(await useFile(student, files.save, 'anna.yaml')).toContain(files.noMoves);
+    await student.pick('offset 2');
+    await student.pick(moves.faults['crash-after']('billing'));
+    expect(await useFile(student, files.save, 'later.yaml')).not.toContain(files.noMoves);
+    student.terminal.press('\u0003');
+    await student.terminal.ended;
+  }));
