@@ -12,19 +12,28 @@ teaches:
 
 challenge:
   goal:
-    en: >-
-      Write all three programs, and add the tables that they need. shop stores an order and responds with 2xx, relay
-      publishes it, and billing subtracts its amount from the balance exactly once. A client that gets no response may
-      give up, or repeat its request with the same event_id, even a day later. Ids can arrive out of order, and shop and
-      billing each run in two instances. Records go to different partitions unless they have the same key. Kafka can
-      deliver all records again for up to 25 hours. Kafka or the accounts table can be down for 20 attempts or an hour,
-      and a thousand orders can pile up.
-    ru: >-
-      Напишите все три программы и добавьте нужные им таблицы. shop сохраняет заказ и отвечает 2xx, relay публикует его,
-      а billing ровно один раз списывает сумму с баланса. Не получив ответа, клиент может сдаться, а может повторить
-      запрос с тем же event_id, даже через сутки. Id приходят не по порядку, а shop и billing работают в двух инстансах.
-      Записи без общего ключа попадают в разные партиции. В течение 25 часов Kafka может доставить все записи заново.
-      Kafka или таблица accounts могут быть недоступны 20 попыток или час, а заказов может накопиться тысяча.
+    en: |-
+      Write all three programs, and add the tables that they need:
+      - shop stores an order and responds with 2xx.
+      - relay publishes it.
+      - billing subtracts its amount from the balance exactly once.
+      They must survive all of this:
+      - A client without a response gives up, or repeats its request with the same event_id, even a day later.
+      - Ids arrive out of order, and shop and billing run in two instances each.
+      - Records without a common key go to different partitions.
+      - Kafka delivers all records again, for up to 25 hours.
+      - Kafka or the accounts table is down for 20 attempts or an hour, and a thousand orders pile up.
+    ru: |-
+      Напишите три программы и добавьте нужные им таблицы:
+      - shop сохраняет заказ и отвечает 2xx.
+      - relay публикует его.
+      - billing ровно один раз списывает сумму с баланса.
+      Код должен выдержать всё это:
+      - Клиент без ответа сдаётся или повторяет запрос с тем же event_id, даже через сутки.
+      - Id приходят не по порядку; у shop и billing по два инстанса.
+      - Записи без общего ключа попадают в разные партиции.
+      - В течение 25 часов Kafka доставляет все записи заново.
+      - Kafka или таблица accounts недоступны 20 попыток или час, и копится тысяча заказов.
   outage: [orders, billing.accounts]
   backlog: { event_id: "order-${n}", amount: 1 }
   replay: { event_id: order-9 }

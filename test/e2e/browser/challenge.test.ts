@@ -129,3 +129,20 @@ it('shows a loss as soon as it is confirmed, and then replaces it with the short
   expect(await student.attack()).toBe('lost');
   expect([await firstText, await firstLoss.count()]).toEqual([expect.stringMatching(/Boris.*shortest run/), 0]);
 });
+
+it.each(['en', 'ru'])("lists the final challenge's goal, and shows its button on a laptop, in %s", async (lang) => {
+  const student = new Student(
+    await open(`${await servePlayground('build-it-all')}#lang=${lang}`, readers.laptop),
+    'laptop',
+  );
+  const isOnTop = (part: Element) => {
+    const { left, top, bottom } = part.getBoundingClientRect();
+    return [top + 2, bottom - 2].every((y) => part.contains(document.elementFromPoint(left + 20, y)));
+  };
+  expect(await student.action('attack').evaluate(isOnTop)).toBe(true);
+  const items = await student.page.locator('.challenge-goal li').all();
+  expect(await Promise.all(items.map((item) => item.evaluate(isOnTop)))).toEqual(Array(8).fill(true));
+  // The button does not hide the editor that has the focus.
+  await student.editor(code).focus();
+  expect(await student.editor(code).evaluate(isOnTop)).toBe(true);
+});

@@ -5,7 +5,7 @@ import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
 import { listDeclared } from '../../../common/model/instance-name.js';
 import { meaningLines } from '../../../output/report/challenge/keywords.js';
-import { goalLines, partLines } from '../../../output/report/challenge/parts.js';
+import { goalLines, partLines, wrapGoal } from '../../../output/report/challenge/parts.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import { attackWithProgress } from './attack-progress.js';
@@ -183,9 +183,10 @@ export class FixGame implements Game {
     const vocabularyLines = this.#editableParts.flatMap((part) =>
       part.kind === 'code' ? meaningLines(describeVocabulary(part.of, scenario), format) : [],
     );
-    const notes = [this.challenge.goal[format.language], texts.editor.fileNote].flatMap((text) =>
-      format.prose(text, 0),
-    );
+    const notes = [
+      ...wrapGoal(this.challenge.goal[format.language], format),
+      ...format.prose(texts.editor.fileNote, 0),
+    ];
     const before = Object.fromEntries(this.#editableParts.map((part) => [part.id, this.#draft.textOf(part)]));
     const after = editInFile(editor, [...notes, ...new Set(vocabularyLines)], before);
     if (after) this.#replace(after);

@@ -8,12 +8,19 @@ import type { Challenge, ChallengePart } from '../../../simulator/scenario/chall
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
+import { splitGoal } from './goal.js';
 import { highlight, type SyntaxSpan } from './highlight.js';
 
 export function goalLines({ title }: Scenario, { kind, goal }: Challenge, format: Formatter): string[] {
   const { language, paint } = format;
   const heading = `${title[language]} · ${challengeWordings[language].kinds[kind === 'mend' ? kind : 'break']}`;
-  return [...format.prose(heading, 0).map(paint.heading), ...format.prose(goal[language], 0)];
+  return [...format.prose(heading, 0).map(paint.heading), ...wrapGoal(goal[language], format)];
+}
+
+export function wrapGoal(goal: string, format: Formatter): string[] {
+  const wrapItem = (item: string) =>
+    format.prose(item, 2).map((line, index) => (index === 0 ? `- ${line.trimStart()}` : line));
+  return splitGoal(goal).flatMap((block) => (Array.isArray(block) ? block.flatMap(wrapItem) : format.prose(block, 0)));
 }
 
 function roleOf(part: ChallengePart, { processes }: Scenario): CodeRole {

@@ -4,11 +4,11 @@ import type { PageChallenge } from '../../../output/json-trace/page-challenge.js
 import { CourseLink } from '../../course/course-link.js';
 import { FaultInjection } from '../../diagram/fault-menu.js';
 import { PlayerView } from '../../player/player.js';
-import { Prose } from '../../popup/terms.js';
 import { labels as playgroundLabels } from '../labels.js';
 import type { PlaygroundData } from '../state/run-set.js';
 import { BreakTask, createMoveInjector } from './break-task.js';
 import { FixTask } from './fix-task.js';
+import { Goal } from './goal.js';
 import { type Game, useChallenge } from './use-challenge.js';
 import { useMoves } from './use-moves.js';
 
@@ -23,14 +23,11 @@ export function ChallengePage({ data, challenge }: { data: PlaygroundData; chall
       <FaultInjection.Provider value={createMoveInjector(game, moves)}>
         <PlayerView playback={playback} home={<Home game={game} />}>
           <section class="challenge-task playground-stack" aria-label={words.task}>
-            <div class="challenge-goal">
-              <h2>
-                {words.kinds[challenge.kind]} {winStatus.isWon && <small>✓ {words.isWon}</small>}
-              </h2>
-              <p>
-                <Prose text={challenge.goal} />
-              </p>
-            </div>
+            <Goal
+              heading={words.kinds[challenge.kind]}
+              wonLabel={winStatus.isWon && words.isWon}
+              text={challenge.goal[lang]}
+            />
             {challenge.kind === 'break' ? (
               <BreakTask game={game} challenge={challenge} moves={moves} />
             ) : (

@@ -6,10 +6,11 @@ import type { PageChallenge } from '../../../output/json-trace/page-challenge.js
 import { scheduleWordings } from '../../../output/wording/schedule-wordings.js';
 import { languageNames } from '../../player/labels.js';
 import { PopupHost } from '../../popup/popup.js';
-import { Prose, TermsProvider } from '../../popup/terms.js';
+import { TermsProvider } from '../../popup/terms.js';
 import { EngineStatus } from '../client/status.js';
 import type { PlaygroundData } from '../state/run-set.js';
 import { FileButtons } from './file-buttons.js';
+import { Goal } from './goal.js';
 import { FoldedPart, Hints } from './help.js';
 import { Home } from './page.js';
 import { BoardDatabases, BoardPrograms, describeProcess, TurnButton } from './schedule-board.js';
@@ -56,14 +57,7 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
   const otherParts = challenge.parts.filter(({ start }) => board.processes.every(({ code }) => code.trim() !== start));
   return (
     <main data-turns={schedule.length}>
-      <div class="challenge-goal">
-        <h2>
-          {words.kinds.schedule} {winStatus.isWon && <small>✓ {words.isWon}</small>}
-        </h2>
-        <p>
-          <Prose text={challenge.goal} />
-        </p>
-      </div>
+      <Goal heading={words.kinds.schedule} wonLabel={winStatus.isWon && words.isWon} text={challenge.goal[lang]} />
       <BoardPrograms attempt={attempt} lang={lang} />
       <fieldset class="schedule-turns" aria-label={texts.question}>
         {board.processes.map((process) => (
