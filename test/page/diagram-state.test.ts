@@ -14,9 +14,16 @@ import { traceDocument } from '../../src/output/report/json-trace.js';
 import { formats } from '../../src/output/report/picture/local-text.js';
 import { finalStateDifferences } from '../../src/output/report/run-report/final-states.js';
 import { layOut } from '../../src/output/report/timeline/layout.js';
+import { EventIndex } from '../../src/page/diagram/events.js';
+import { labels } from '../../src/page/diagram/labels.js';
+import { traceFlow } from '../../src/page/diagram/layout.js';
+import { listOwners } from '../../src/page/diagram/owners.js';
 import { createValueSummarizer, prettyPrintValue } from '../../src/page/diagram/record-value.js';
+import { findReminder } from '../../src/page/diagram/reminder.js';
 import { measureReservedSpace, topicsIn } from '../../src/page/diagram/reserved-space.js';
 import { buildTableLines, buildTableNotes } from '../../src/page/diagram/table-lines.js';
+import type { View } from '../../src/page/diagram/view.js';
+import { deriveProgramState, splitIntoUnits } from '../../src/page/diagram/work-units.js';
 import { runAllBranches } from '../../src/simulator/suite/run-all-branches.js';
 import { bundledText } from '../support/bundled.js';
 import { expectPicturesToFit } from '../support/picture.js';
@@ -228,4 +235,146 @@ test('a value wraps across lines without losing digits', () => {
   expect(prettyPrintValue('{"n":12345678901234567890,"s":"a, {b}: \\"c\\"","o":{"x":[1,2]}}')).toBe(
     '{\n  "n": 12345678901234567890,\n  "s": "a, {b}: \\"c\\"",\n  "o": {"x": [1, 2]}\n}',
   );
+});
+
+test('a stopped broker keeps the record that an election removes from the log', async () => {
+  const pictures = await picturesFor(bundledText('acks-all-with-one-replica'));
+  const copies = ({ partitions }: Scene) =>
+    partitions.flatMap((log) =>
+      (log.replicas?.replicas ?? []).flatMap((replica) =>
+        log.recordsOn(replica).map(({ event }) => `${event} on ${replica.broker}`),
+      ),
+    );
+  expect(pictures.map((picture) => transcript(picture, copies))).toMatchInlineSnapshot(`
+    [
+      [
+        "3 produce: order-7 on 1",
+      ],
+      [
+        "5 produce: payment-7 on 1, payment-7 on 2",
+      ],
+    ]
+  `);
+});
+
+test('a partition changes its owner in a rebalance', async () => {
+  const [picture] = await picturesFor(bundledText('second-consumer-joins'));
+  const owners = (scene: Scene) => scene.partitions.map((log) => listOwners(picture, scene, log).join() || 'nobody');
+  expect(transcript(picture, owners)).toMatchInlineSnapshot(`
+    [
+      "3 rebalance: billing-1, billing-1",
+      "7 rebalance: billing-1, nobody",
+      "8 rebalance: billing-1, billing-2",
+    ]
+  `);
+});
+
+test('a table is not drawn if it stays empty and no program names it', async () => {
+  const [picture] = await picturesFor(`id: tables
+databases:
+  d:
+    schema: CREATE TABLE charges (event_id text); CREATE TABLE asked (id int); CREATE TABLE seeded (id int); CREATE TABLE other (id int)
+    rows: { seeded: [[1]] }
+    roles: { effect: charges }
+actors: { A: { database: d } }
+steps: [A: SELECT id FROM Asked]`);
+  const { finalScene, unusedTables } = measureReservedSpace(picture);
+  expect([...unusedTables].map((index) => finalScene.tables[index]?.name)).toEqual(['other']);
+});
+
+describe('a code panel', () => {
+  /** The panel's lines at the last violation of a lesson's branch. */
+  async function panelAtViolation(lesson: string, branch: number, name: string): Promise<string[]> {
+    const picture = present((await picturesFor(bundledText(lesson)))[branch], 'branch');
+    const at = picture.moments.findLastIndex(({ breaches }) => breaches) + 1;
+    const flow = traceFlow(picture);
+    const events = new EventIndex(picture);
+    const view: View = {
+      picture,
+      flow,
+      events,
+      cast: picture.cast,
+      units: splitIntoUnits(picture, events),
+      scene: sceneAt(picture, at),
+      reservedSpace: measureReservedSpace(picture),
+      moment: picture.moments[at - 1],
+      lang: 'en',
+      words: labels.en,
+    };
+    const program = deriveProgramState(
+      view,
+      present(
+        flow.programs.find(({ id }) => id === name),
+        name,
+      ),
+    );
+    const lines = program.lines.map(({ text, isSkipped }) => (isSkipped ? `${text} (skipped)` : text));
+    const mark = program.cut ? { ...program.cut, text: 'crash' } : findReminder(view, program);
+    return mark ? lines.toSpliced(mark.index, 0, `--- ${mark.text}`) : lines;
+  }
+
+  test('without code keeps the requests before a crash', async () => {
+    expect(await panelAtViolation('exactly-once-and-a-database', 0, 'billing')).toMatchInlineSnapshot(`
+      [
+        "produce receipt-7",
+        "send-offsets",
+        "INSERT INTO charges VALUES ('order-7', '100')",
+        "--- crash",
+        "commit-transaction",
+        "init-transactions",
+        "fetch order-7",
+        "produce receipt-7",
+        "send-offsets",
+        "INSERT INTO charges VALUES ('order-7', '100')",
+      ]
+    `);
+  });
+
+  test('recalls the request that failed last time', async () => {
+    expect(await panelAtViolation('commit-without-answer', 2, 'billing')).toMatchInlineSnapshot(`
+      [
+        "BEGIN",
+        "INSERT INTO charges VALUES (:event_id, :amount)",
+        "COMMIT",
+        "--- ↑ last time: reply lost (PostgreSQL: The transaction is committed)",
+        "commit offset",
+      ]
+    `);
+  });
+
+  test('recalls a pause between two lines', async () => {
+    expect(await panelAtViolation('fencing-token', 0, 'worker-1')).toMatchInlineSnapshot(`
+      [
+        "UPDATE jobs SET token = token + 1, lease_until = now() + interval '30s'",
+        "  WHERE NOT done AND (lease_until IS NULL OR lease_until < now())",
+        "  RETURNING order_id, token",
+        "for each row",
+        "--- ‖ 31 s passed here",
+        "  BEGIN",
+        "  UPDATE jobs SET done = true WHERE order_id = :order_id",
+        "  if row",
+        "    INSERT INTO shipments VALUES (:order_id, :token)",
+        "  end",
+        "  COMMIT",
+        "end",
+      ]
+    `);
+  });
+
+  test("does not call another routine's lines skipped", async () => {
+    expect(await panelAtViolation('stale-dashboard', 0, 'anna')).toMatchInlineSnapshot(`
+      [
+        "-- anna.orders: POST /orders",
+        "BEGIN",
+        "INSERT INTO orders (id, customer_id, status)",
+        "  VALUES (:order_id, :customer, 'pending')",
+        "INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)",
+        "  VALUES (gen_random_uuid(), 'order', :order_id, 'OrderPlaced', :payload)",
+        "COMMIT",
+        "",
+        "-- anna.dashboard: GET /dashboard",
+        "SELECT order_id, status FROM order_list WHERE customer_id = :customer",
+      ]
+    `);
+  });
 });

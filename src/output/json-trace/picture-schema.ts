@@ -140,6 +140,8 @@ export const pictureDefinitions = {
       oneWay: flag,
       record: object({ key: textOrNull, value: textOrNull }),
       locks: object({ session: text, table: text, rows: list(list(textOrNull)) }),
+      wrote: object({ item: text, value: textOrNull }),
+      saw: object({ item: text, found: flag, rows: list(list(textOrNull)), count }),
     },
   ),
   pictureChange: byKind(

@@ -1,7 +1,7 @@
 // The `picture` key of a branch in the JSON trace: the run moment by moment, with its texts in both languages.
 
 import type { InvariantVerdict, Outcome } from '../../common/model/names.js';
-import type { Row, RowChange, TableRole } from '../../common/model/sql.js';
+import type { Row, RowChange, SqlValue, TableRole } from '../../common/model/sql.js';
 import type { Language, LocalText } from '../../common/model/text.js';
 import type { CodePosition } from '../../simulator/trace/code-position.js';
 import type { ClientView, ServerView } from '../../simulator/trace/event.js';
@@ -181,6 +181,15 @@ export interface Message {
   readonly record?: { readonly key: string | null; readonly value: string | null };
   /** The stored rows that `SELECT ... FOR UPDATE` has locked until the session's transaction ends. */
   readonly locks?: { readonly session: string; readonly table: string; readonly rows: readonly Row[] };
+  /** The item whose write this reply confirms, if the step names one with `writes`. */
+  readonly wrote?: { readonly item: string; readonly value: SqlValue };
+  /** What the client got, if the step names an item with `reads`. `rows` holds the first few of `count` rows. */
+  readonly saw?: {
+    readonly item: string;
+    readonly found: boolean;
+    readonly rows: readonly Row[];
+    readonly count: number;
+  };
 }
 
 interface AtPartition {

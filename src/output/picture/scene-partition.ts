@@ -25,6 +25,10 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
   readonly compacted = new Map<number, { readonly record: SceneRecord | undefined; readonly at: number }>();
   /** Records lost in a leader change, keyed by offset. Each is kept until its offset is reused. */
   readonly lost = new Map<number, SceneRecord>();
+  /** Records below the log start, keyed by offset. */
+  readonly deleted = new Map<number, SceneRecord>();
+  /** The records of each replica that has stopped copying from the leader, keyed by broker. */
+  readonly #staleCopies = new Map<number, readonly SceneRecord[]>();
   lastStable: OffsetPointer | undefined;
   replicas: (PictureReplicas & { readonly at: number }) | undefined;
 
@@ -50,6 +54,11 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
     return 'open';
   }
 
+  /** The records on one broker's disk. A broker that is down keeps those that an election has removed from the log. */
+  recordsOn({ broker, logEnd }: PictureReplicas['replicas'][number]): SceneRecord[] {
+    return (this.#staleCopies.get(broker) ?? this.records).filter(({ offset }) => offset < logEnd);
+  }
+
   apply(change: Extract<PictureChange, { partition: number }>, at: number): void {
     switch (change.kind) {
       case 'record':
@@ -64,6 +73,7 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
         this.lost.delete(change.offset);
         break;
       case 'log-start':
+        for (const record of this.records) if (record.offset < change.offset) this.deleted.set(record.offset, record);
         this.deleteBefore(change.offset);
         this.#dropMarkersAndCompacted((offset) => offset < change.offset);
         break;
@@ -80,6 +90,7 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
         break;
       case 'replicas':
         this.replicas = { ...change, at };
+        this.#keepStaleCopies(change, at);
         break;
       case 'last-stable':
         this.lastStable = updatedPointer(this.lastStable, change.offset, at);
@@ -95,6 +106,14 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
         break;
       default:
         change satisfies never;
+    }
+  }
+
+  #keepStaleCopies({ leader, replicas }: PictureReplicas, at: number): void {
+    const justLost = [...this.lost.values()].filter((record) => record.at === at);
+    for (const { broker, state } of replicas) {
+      if (state === 'running' || broker === leader) this.#staleCopies.delete(broker);
+      else if (!this.#staleCopies.has(broker)) this.#staleCopies.set(broker, [...this.records, ...justLost]);
     }
   }
 

@@ -52,7 +52,7 @@ function isDuplicate(log: ScenePartition, { offset, event, value }: SceneRecord)
   return event !== null && log.records.some((other) => isOriginal(other) && log.transactionState(other) !== 'aborted');
 }
 
-const nameOf = ({ event, key }: SceneRecord) => shortenIds(event ?? key ?? '');
+export const recordName = ({ event, key }: SceneRecord) => shortenIds(event ?? key ?? '');
 
 /** Draws one log offset or a gap. Clicking a record shows its details. */
 export function Cell({ view, log, offset, lastOffset, order, summarizeValue }: CellProps) {
@@ -111,7 +111,7 @@ export function Cell({ view, log, offset, lastOffset, order, summarizeValue }: C
           onClick={({ currentTarget }) => openDetails(currentTarget, record)}
         >
           {head}
-          <span>{nameOf(record)}</span>
+          <span>{recordName(record)}</span>
           <small>{summarizeValue(record)}</small>
           {isDuplicate(log, record) && <mark>{words.duplicate}</mark>}
         </button>
@@ -135,17 +135,19 @@ function describeEmptyCell({ view: { words }, log }: LogProps, offset: number): 
         <Term term="transaction marker">{words.markers[marker.outcome]}</Term>
       </span>
     );
-  if (!compacted && !lost) {
+  const deleted = log.deleted.get(offset);
+  if (!compacted && !lost && !deleted) {
     if (offset < log.start) return <span>{words.deletedRecord}</span>;
     return <span>{offset < log.end ? words.gap : words.endOfLog}</span>;
   }
-  const record = lost ?? compacted?.record;
+  const record = lost ?? deleted ?? compacted?.record;
+  const removal = deleted ? words.deletedRecord : <Term term="compaction">{words.compacted}</Term>;
   return (
     <>
       <span>
-        <s>{record && nameOf(record)}</s>
+        <s>{record && recordName(record)}</s>
       </span>
-      <small>{lost ? words.lostRecord : <Term term="compaction">{words.compacted}</Term>}</small>
+      <small>{lost ? words.lostRecord : removal}</small>
     </>
   );
 }

@@ -7,9 +7,17 @@ import { useFaultMenu } from './fault-menu.js';
 import type { Participant } from './layout.js';
 import { describeResult } from './line-result.js';
 import { scrollableProps } from './parts.js';
+import { findReminder } from './reminder.js';
 import { shortenIds } from './short-id.js';
 import type { View } from './view.js';
-import { coversLine, listStatements, type ProgramLine, type ProgramState } from './work-units.js';
+import {
+  coversLine,
+  findPreviousWork,
+  listEarlierStatements,
+  listStatements,
+  type ProgramLine,
+  type ProgramState,
+} from './work-units.js';
 
 interface Props {
   readonly view: View;
@@ -19,6 +27,8 @@ interface Props {
 }
 
 const maxReservedStatements = 8;
+/** About how many characters fit into a row of a panel. */
+const rowLength = 60;
 const indentOf = (text: string) => ({ '--indent': `${text.length - text.trimStart().length + 2}ch` });
 
 function highlightRequest({ text, action }: ProgramLine): SyntaxSpan[] | undefined {
@@ -34,20 +44,28 @@ export function CodePanel(props: Props) {
   const listing = useMemo(() => highlight(member.listing?.join('\n') ?? ''), [member]);
   const reserved = useMemo(() => {
     const unlisted = (units.get(member.id) ?? []).filter((unit) => !unit.some(({ code }) => code?.isListed));
-    const texts = unlisted.map((unit) =>
-      listStatements(unit)
+    const texts = unlisted.map((unit, index) =>
+      [...listEarlierStatements(member, findPreviousWork(unlisted.slice(0, index))), ...listStatements(unit)]
         .slice(0, maxReservedStatements)
-        .map(({ text }) => shortenIds(text)),
+        .flatMap(({ text, action }) =>
+          action?.message?.client === 'error' ? [shortenIds(text), ''] : shortenIds(text),
+        ),
     );
-    return [member.listing ?? [], ...texts].sort((one, other) => other.length - one.length)[0] ?? [];
+    const sizeOf = (lines: readonly string[]) =>
+      lines.reduce((sum, text) => sum + Math.ceil((text.length + 1) / rowLength), 0);
+    return [member.listing ?? [], ...texts].sort((one, other) => sizeOf(other) - sizeOf(one))[0] ?? [];
   }, [units, member]);
-  const cutMark = cut && (
+  const reminder = findReminder(view, program);
+  const markIndex = (cut ?? reminder)?.index ?? -1;
+  const mark = cut ? (
     <li class="code-cut" data-past={cut.isPast}>
       ↯{' '}
       {cut.isPast
         ? words.crashedEarlier(cut.event === program.latest?.event ? '' : shortenIds(cut.event ?? ''))
         : words.crashedHere}
     </li>
+  ) : (
+    <li class="code-reminder">{reminder?.text}</li>
   );
   return (
     <div class="code" data-short={Boolean(member.listing) && reserved.length <= maxReservedStatements}>
@@ -60,7 +78,7 @@ export function CodePanel(props: Props) {
         <ol>
           {lines.map((line, index) => (
             <Fragment key={index}>
-              {cut?.index === index && cutMark}
+              {markIndex === index && mark}
               <Line
                 {...props}
                 line={line}
@@ -69,7 +87,7 @@ export function CodePanel(props: Props) {
               />
             </Fragment>
           ))}
-          {cut && cut.index >= lines.length && cutMark}
+          {markIndex >= lines.length && mark}
         </ol>
       </div>
     </div>
@@ -78,7 +96,7 @@ export function CodePanel(props: Props) {
 
 function Line(props: Props & { line: ProgramLine; index: number; spans: readonly SyntaxSpan[] }) {
   const { view, member, program, line, index, spans, nextLine } = props;
-  const { action, number, text, isSkipped } = line;
+  const { action, number, text, isSkipped, isEarlier = false } = line;
   const { cut, lines, latest } = program;
   const executions = (view.units.get(member.id) ?? [])
     .flat()
@@ -89,6 +107,9 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
   const isCurrent = nextLine === undefined ? action?.at === view.scene.at : number === nextLine;
   const result = action && lines[index + 1]?.action !== action ? describeResult(view, action) : undefined;
   const note = isCurrent && !action ? view.words.runsNext : result?.text;
+  const error = result && action?.message?.client === 'error' && action.message;
+  // The bound values usually explain an error. A line without a number already has them.
+  const values = error && number && action === latest ? shortenIds(error.request) : '';
   const Tag = openFaultMenu ? 'button' : 'div';
   return (
     <li
@@ -96,6 +117,7 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
       data-tone={result?.tone}
       data-latest={action && action === latest}
       data-dim={isCutOff || isSkipped}
+      data-earlier={isEarlier}
       aria-current={isCurrent ? 'step' : undefined}
     >
       <Tag
@@ -108,10 +130,7 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
         <CodeLine spans={spans} />
         <small title={action?.message?.clientKnows[view.lang]}>{isSkipped ? view.words.skipped : note}</small>
       </Tag>
-      {/* The bound values usually explain an error. */}
-      {result && number && action === latest && action?.message?.client === 'error' && (
-        <p class="code-error">{`${shortenIds(action.message.request)} → ${action.message.clientKnows[view.lang]}`}</p>
-      )}
+      {error && <p class="code-error">{`${values} → ${error.clientKnows[view.lang]}`}</p>}
     </li>
   );
 }

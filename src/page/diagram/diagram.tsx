@@ -6,6 +6,7 @@ import { IdleDatabases } from './idle.js';
 import { arrangeStage } from './layout.js';
 import { scrollableProps } from './parts.js';
 import { Programs } from './programs.js';
+import { ReaderScreen } from './reader-screen.js';
 import { useFit } from './use-fit.js';
 import { useTravel } from './use-travel.js';
 import { useWidth } from './use-width.js';
@@ -39,6 +40,12 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
       <Exchange view={view} />
     </div>
   );
+  const screens = flow.readers.map((member) => (
+    <ReaderScreen key={member.id} view={view} member={member} isLater={hiddenIds.includes(member.id)} />
+  ));
+  const programs = (
+    <Programs view={view} members={layout.programs} hiddenIds={hiddenIds} sharesPanel={layout.sharesPanel} />
+  );
   return (
     <div
       class="place"
@@ -52,6 +59,7 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
         class="place-stage"
         ref={stage}
         data-column={layout.hasSinkColumn}
+        data-grows={layout.growsPrograms ? 'programs' : 'servers'}
         style={{ '--sinks': `${layout.sinkWidth}px`, '--feeder': `${layout.feederWidth}px` }}
       >
         <div class="place-servers" {...(layout.isNarrow && scrollableProps(words.servers))}>
@@ -61,10 +69,18 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
           </div>
           <div class="place-sinks">
             {flow.sinks.map(cardOf)}
+            {layout.readerWidth === 0 && screens}
             {layout.hasRoomBelowSinks && difference}
           </div>
         </div>
-        <Programs view={view} members={layout.programs} hiddenIds={hiddenIds} sharesPanel={layout.sharesPanel} />
+        {layout.readerWidth > 0 ? (
+          <div class="place-front" style={{ '--reader': `${layout.readerWidth}px` }}>
+            {screens}
+            {programs}
+          </div>
+        ) : (
+          programs
+        )}
         {!layout.hasRoomBelowSinks && difference}
         <IdleDatabases view={view} />
         {!layout.isNarrow && <Wires key={width} view={view} hiddenIds={hiddenIds} />}

@@ -12,6 +12,8 @@ export interface Flow {
   readonly sources: readonly PictureNode[];
   readonly sinks: readonly PictureNode[];
   readonly programs: readonly Participant[];
+  /** The programs that read items, as the users of a service do. */
+  readonly readers: readonly Participant[];
   /** The ids of the cards between which data moves. */
   readonly links: readonly { readonly from: string; readonly to: string }[];
 }
@@ -24,13 +26,22 @@ const pixels = {
   feeder: 160,
   character: 8,
   minBroker: 200,
+  reader: 440,
+  /** For the values in a log's cells, which its width does not count. */
+  slack: 60,
   phone: 600,
+  minStage: 1010,
   smallStage: 1160,
   stage: 1320,
 };
 const maxSinkLines = 19;
+const longListingLines = 8;
 /** The height of the comparison of client and server, as a column. */
 const differenceLines = 7;
+
+export function hasLongListing({ listing = [] }: Participant): boolean {
+  return listing.length >= longListingLines;
+}
 
 export function traceFlow(picture: Picture): Flow {
   const { cast, moments } = picture;
@@ -63,11 +74,19 @@ export function traceFlow(picture: Picture): Flow {
   const servers = cast.filter(
     (member) => member.kind !== 'participant' && (active.includes(member) || isWritten(member.id)),
   );
-  return { sources: servers.filter(isSource), sinks: servers.filter((member) => !isSource(member)), programs, links };
+  const readers = programs.filter(({ id }) => moments.some(({ actor, message }) => actor === id && message?.saw));
+  return {
+    sources: servers.filter(isSource),
+    sinks: servers.filter((member) => !isSource(member)),
+    programs,
+    readers,
+    links,
+  };
 }
 
 /** Depends only on the run and the width, so that no card moves between moments. */
-export function arrangeStage({ sources, sinks, programs: all, links }: Flow, space: ReservedSpace, width: number) {
+export function arrangeStage(flow: Flow, space: ReservedSpace, width: number) {
+  const { sources, sinks, programs: all, readers, links } = flow;
   const sizes = new Map([...sources, ...sinks].map((member) => [member, measureServer(member, space)]));
   const widthOf = (member: PictureNode) => sizes.get(member)?.width ?? 0;
   const sinkWidth = Math.max(Math.min(width, pixels.smallStage) / 4, ...sinks.map(widthOf));
@@ -81,12 +100,26 @@ export function arrangeStage({ sources, sinks, programs: all, links }: Flow, spa
     pixels.feeder + pixels.character * Math.min(20, Math.max(0, ...space.logs.map((log) => log.maxTextLength)));
   const feeders = hasFeeder && pixels.minBroker + feederWidth + pixels.gap <= mainWidth ? senders : [];
   const programs = all.filter((member) => !feeders.includes(member));
-  const sharesPanel = programs.length > 1 && programs.length * pixels.minProgram > width;
+  const hasScreensInRow = readers.length * pixels.reader + pixels.minProgram <= width;
+  const screensWidth = hasScreensInRow ? readers.length * pixels.reader : 0;
+  const sharesPanel = programs.length > 1 && programs.length * pixels.minProgram > width - screensWidth;
   const sinkLines = sinks.reduce((sum, member) => sum + (sizes.get(member)?.lines ?? 0), 0);
   const codeWidth = (sharesPanel ? 1 : programs.length) * pixels.program;
   const isSinkShort = sinks.length === 1 || sinkLines <= maxSinkLines;
   const hasSinkColumn =
-    sinks.length > 0 && programs.length > 0 && isSinkShort && Math.max(codeWidth, sourceWidth) <= mainWidth;
+    sinks.length > 0 &&
+    programs.length > 0 &&
+    readers.length === 0 &&
+    isSinkShort &&
+    Math.max(codeWidth, sourceWidth) <= mainWidth;
+  const growsPrograms = screensWidth > 0 || programs.some(hasLongListing);
+  const rowWidth = (members: readonly PictureNode[]) =>
+    members.reduce((sum, member) => sum + widthOf(member) + pixels.gap, 0);
+  const sinksWidth = hasSinkColumn ? sinkWidth + pixels.gap : rowWidth(sinks);
+  const topWidth = rowWidth(sources) + sinksWidth + feeders.length * (feederWidth + pixels.gap) + pixels.slack;
+  const bottomWidth = codeWidth + screensWidth + (hasSinkColumn ? sinkWidth : 0);
+  const usualWidth = programs.length > 1 ? pixels.stage : pixels.smallStage;
+  const neededWidth = Math.min(usualWidth, Math.max(pixels.minStage, topWidth, bottomWidth));
   return {
     /** A producer that only sends records. It stands before Kafka, and leaves the width to the other programs. */
     feeders,
@@ -98,7 +131,11 @@ export function arrangeStage({ sources, sinks, programs: all, links }: Flow, spa
     /** Whether that column has room for the comparison of client and server. */
     hasRoomBelowSinks: hasSinkColumn && sinkLines + differenceLines <= maxSinkLines,
     isNarrow: width < pixels.phone,
-    maxZoom: Math.max(1, width / (programs.length > 1 ? pixels.stage : pixels.smallStage)),
+    /** Whether the programs' row gets the spare height. If not, the servers do, and they are zoomed as far as they fit. */
+    growsPrograms,
+    maxZoom: Math.max(1, width / (growsPrograms ? usualWidth : neededWidth)),
+    /** The width of a reader's screen next to the programs; 0 if it stands among the servers, or there is none. */
+    readerWidth: screensWidth > 0 ? pixels.reader : 0,
     sinkWidth,
     feederWidth,
     /** A card's share of its row. With enough width, a database shows its tables side by side. */
@@ -122,6 +159,7 @@ function measureServer(member: PictureNode, space: ReservedSpace): { width: numb
   let spread = 0;
   for (const { name, columns } of member.tables) {
     const index = space.finalScene.tables.findIndex((table) => table.database === member.name && table.name === name);
+    if (space.unusedTables.has(index)) continue;
     const table = space.tables[index] ?? emptyTableSpace();
     const described = describeColumns(columns, [...table.rows], table.updatedColumns);
     width = Math.max(width, firstColumnWidth(table) + informativeWidth(described) + pixels.card);

@@ -24,6 +24,11 @@ export function requestLabel(message: Message, words: Labels): string {
   return message.to === clientId ? words.reply[request] : words.request[request];
 }
 
+/** Says why a request got no reply. */
+export function silenceLabel(message: Message, words: Labels): string {
+  return messageLegs(message).request === 'arrived' ? replyLabel(message, words) : requestLabel(message, words);
+}
+
 export function replyLabel(message: Message, words: Labels): string {
   if (message.to === clientId) return '';
   const { reply } = messageLegs(message);

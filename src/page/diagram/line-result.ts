@@ -1,4 +1,4 @@
-import { messageLegs, replyLabel, requestLabel } from './legs.js';
+import { messageLegs, silenceLabel } from './legs.js';
 import type { View } from './view.js';
 import type { Action } from './work-units.js';
 
@@ -17,6 +17,9 @@ export function describeResult(view: View, { message, code, at }: Action): LineR
   if (message.client === 'ok') {
     if (message.differs) return { tone: 'unknown', text: `? ${result ?? words.oneWay}` };
     if (reservedSpace.violatingMoments.has(moment)) return { tone: 'harm', text: result ?? words.executed };
+    // A single record is named in the line itself.
+    const isPoll = message.operation === 'fetch' || message.operation === 'read-changes';
+    if (isPoll && !message.record) return { tone: 'done', text: message.clientKnows[lang] };
     return { tone: 'done', text: result ?? '✓' };
   }
   if (message.blockedBy) return { tone: 'unknown', text: words.blockedBy(message.blockedBy.join(', ')) };
@@ -24,8 +27,5 @@ export function describeResult(view: View, { message, code, at }: Action): LineR
   const { request } = messageLegs(message);
   if (request === 'none')
     return { tone: 'lost', text: message.client === 'crashed' ? words.notRun : words.request.none };
-  return {
-    tone: 'unknown',
-    text: `? ${request === 'arrived' ? replyLabel(message, words) : requestLabel(message, words)}`,
-  };
+  return { tone: 'unknown', text: `? ${silenceLabel(message, words)}` };
 }

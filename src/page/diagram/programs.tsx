@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { Prose } from '../popup/terms.js';
 import { Badge, describeRole, stateOf } from './card.js';
 import { CodePanel } from './code-panel.js';
-import type { Participant } from './layout.js';
+import { hasLongListing, type Participant } from './layout.js';
 import { shortenIds } from './short-id.js';
 import type { View } from './view.js';
 import { deriveProgramState, type ProgramState } from './work-units.js';
@@ -42,6 +42,7 @@ export function Programs({ view, members, hiddenIds, sharesPanel, nextLines }: P
             data-program={id}
             data-state={state}
             data-open={isOpen}
+            data-fitted={!member.listing || (members.length > 1 && !nextLines && !hasLongListing(member))}
             data-active={moment?.actor === id}
             data-later={hiddenIds.includes(id)}
           >
@@ -112,7 +113,7 @@ function Partitions({ view, member: { id, group } }: { view: View; member: Parti
   );
   const text = [...paused, ...(sharesGroup ? topics.map((topic) => describe(topic, assigned?.get(topic))) : [])];
   return (
-    <div class="place-note" title={text.join('; ')}>
+    <div class="place-note program-partitions" title={text.join('; ')}>
       {text.join('; ')}
     </div>
   );

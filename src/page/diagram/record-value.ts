@@ -32,7 +32,9 @@ export function createValueSummarizer(values: Iterable<string | null>): (record:
         ? field
         : `${name} ${stringifyJson(field)}`,
     );
-    return shortenIds(texts.join(', '));
+    // A generated id does not say what the record is about, but its key does.
+    const subject = event && key && key !== event && shortenIds(event) !== event ? [key] : [];
+    return shortenIds([...subject, ...texts].join(', '));
   };
 }
 

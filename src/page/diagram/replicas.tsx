@@ -1,45 +1,57 @@
 import type { PictureReplicas } from '../../output/picture/picture.js';
+import type { ScenePartition } from '../../output/picture/scene-partition.js';
 import { inSyncBrokers } from '../../simulator/trace/log-event.js';
 import { Term } from '../popup/terms.js';
+import { recordName } from './cell.js';
+import type { LogSpace } from './reserved-space.js';
 import type { View } from './view.js';
+import './replicas.css';
 
-/** The in-sync set of a partition, and a line for each replica. */
-export function Replicas({
-  view: { words },
-  state,
-  minInSync,
-}: {
-  view: View;
-  state: PictureReplicas;
-  minInSync: number;
-}) {
-  const inSync = inSyncBrokers(state);
+const maxRecords = 3;
+
+interface Props {
+  readonly view: View;
+  readonly log: ScenePartition;
+  readonly logSpace: LogSpace;
+  readonly state: PictureReplicas;
+  readonly minInSync: number;
+}
+
+/** The in-sync set of a partition, and each broker with the latest records of its own copy. */
+export function Replicas({ view: { words, events }, log, logSpace, state, minInSync }: Props) {
+  const inSyncCount = inSyncBrokers(state).length;
+  const lines = Math.max(1, Math.min(maxRecords, logSpace.cells.length - 1));
   return (
-    <div class="place-replicas">
-      <div class="place-note" data-short={state.leader === null || inSync.length < minInSync}>
-        <Term term="in-sync replicas">{words.inSync}</Term>: {words.outOf(inSync.length, state.replicas.length)}
-        {state.leader === null ? ` · ${words.noLeader}` : minInSync > 1 && ` · ${words.minInSync(minInSync)}`}
+    <div class="place-replicas" style={{ '--records': String(lines) }}>
+      <div class="place-note" data-short={state.leader === null || inSyncCount < minInSync}>
+        <Term term="in-sync replicas">{words.inSync}</Term>: {words.outOf(inSyncCount, state.replicas.length)}
+        {` · ${state.leader === null ? words.noLeader : words.minInSync(minInSync)}`}
       </div>
-      {state.replicas.map(({ broker, logEnd, inSync, state: health }) => {
+      {state.replicas.map((replica) => {
+        const { broker, logEnd, inSync, state: health } = replica;
         const isLeader = broker === state.leader;
-        const role = isLeader ? words.replicaStates.leader : health !== 'running' && words.replicaStates[health];
-        const text = [words.brokerNumber(broker), role, words.logEnd(logEnd)].filter(Boolean).join(' · ');
+        const followerRole = health === 'running' ? 'follower' : health;
+        const records = log.recordsOn(replica).slice(-lines);
         return (
-          <div
-            key={broker}
-            class="place-note"
-            title={text}
-            data-replica={broker}
-            data-in-sync={inSync}
-            data-leader={isLeader}
-          >
-            <span role="img" aria-label={inSync ? words.inSync : words.outOfSync}>
-              {inSync ? '●' : '○'}
-            </span>{' '}
-            {text}
+          <div key={broker} data-replica={broker} data-health={health} data-in-sync={inSync} data-leader={isLeader}>
+            <p>
+              <b>{words.brokerNumber(broker)}</b> <em>{words.replicaStates[isLeader ? 'leader' : followerRole]}</em>
+            </p>
+            <div class="place-copy">
+              {records.map((record) => (
+                <div key={record.offset} class="place-event" data-color={events.colorOf(record.event)}>
+                  {record.offset} <b>{recordName(record)}</b>
+                </div>
+              ))}
+              {records.length === 0 && words.emptyLog}
+            </div>
+            <p class="place-role">
+              <span>{inSync ? `● ${words.inSync}` : `○ ${words.outOfSync}`}</span> <span>{words.logEnd(logEnd)}</span>
+            </p>
           </div>
         );
       })}
+      <div class="place-note">{words.sharedLog}</div>
     </div>
   );
 }

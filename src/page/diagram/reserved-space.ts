@@ -2,10 +2,12 @@
 // shifts.
 
 import type { Row } from '../../common/model/sql.js';
+import { databaseId } from '../../output/picture/nodes.js';
 import type { Moment, Picture } from '../../output/picture/picture.js';
 import { advance, type Scene, type SceneTable, sceneAt } from '../../output/picture/scene.js';
 import type { ScenePartition } from '../../output/picture/scene-partition.js';
 import { findViolatingMoments } from '../../output/picture/violating-moments.js';
+import { listOwners } from './owners.js';
 import { shortenIds } from './short-id.js';
 import { buildTableLines, buildTableNotes, countNoteLines, measureHeight } from './table-lines.js';
 
@@ -29,6 +31,8 @@ export interface LogSpace {
   readonly values: Set<string | null>;
   readonly consumers: Set<string>;
   readonly groups: Set<string>;
+  /** The consumers that ever own the partition, if their group has several. */
+  readonly owners: Set<string>;
   /** The groups that ever have an offset in an open transaction. */
   readonly pendingGroups: Set<string>;
   hasLastStable: boolean;
@@ -41,9 +45,13 @@ export interface ReservedSpace {
   readonly tables: TableSpace[];
   readonly logs: LogSpace[];
   readonly unusedTopics: readonly string[];
+  /** The indexes of the tables that are not drawn. */
+  readonly unusedTables: Set<number>;
   readonly finalScene: Scene;
   /** The consumers that ever pause a partition. */
   readonly pausingConsumers: Set<string>;
+  /** The topics whose partitions ever have different owners at the same time. */
+  readonly dividedTopics: Set<string>;
   readonly violatingMoments: ReadonlySet<Moment>;
 }
 
@@ -57,8 +65,10 @@ export function measureReservedSpace(picture: Picture): ReservedSpace {
     tables: [],
     logs: [],
     unusedTopics: picture.cast.find((member) => member.kind === 'broker')?.unusedTopics ?? [],
+    unusedTables: new Set(),
     finalScene: scene,
     pausingConsumers: new Set(),
+    dividedTopics: new Set(),
     violatingMoments: findViolatingMoments(picture.moments),
   };
   for (const moment of [null, ...picture.moments]) {
@@ -68,9 +78,46 @@ export function measureReservedSpace(picture: Picture): ReservedSpace {
       reservedSpace.tables[index] = growTable(scene, table, reservedSpace.tables[index]);
     for (const consumer of scene.paused.keys()) reservedSpace.pausingConsumers.add(consumer);
     for (const [index, log] of scene.partitions.entries())
-      reservedSpace.logs[index] = growLog(log, reservedSpace.logs[index]);
+      reservedSpace.logs[index] = growLog(log, listOwners(picture, scene, log), reservedSpace.logs[index]);
+    for (const topic of findDividedTopics(picture, scene)) reservedSpace.dividedTopics.add(topic);
   }
+  for (const index of findUnusedTables(picture, reservedSpace)) reservedSpace.unusedTables.add(index);
   return reservedSpace;
+}
+
+/**
+ * Finds the tables that stay empty and that no program names, such as those of other branches. The business table is
+ * kept, because its lack of rows may be the point. So are the tables of a database that would have none left.
+ */
+function findUnusedTables({ cast, moments }: Picture, { finalScene, tables }: ReservedSpace): number[] {
+  const texts = [
+    ...cast.flatMap((member) => (member.kind === 'participant' ? (member.listing ?? []) : [])),
+    ...moments.map(({ message }) => message?.request ?? ''),
+  ];
+  const allCode = texts.join(' ').toLowerCase();
+  const words = new Set(allCode.split(/[^\p{L}\d_]+/u));
+  const isUsed = finalScene.tables.map(({ database, name }, index) => {
+    const member = cast.find(({ id }) => id === databaseId(database));
+    const role = member?.kind === 'database' && member.tables.find((table) => table.name === name)?.role;
+    const isNamed = name
+      .toLowerCase()
+      .split(/[^\p{L}\d_]+/u)
+      .some((word) => words.has(word));
+    return role === 'effect' || isNamed || Boolean(tables[index]?.rows.size);
+  });
+  const usedDatabases = finalScene.tables.filter((_, index) => isUsed[index]).map(({ database }) => database);
+  return finalScene.tables.flatMap(({ database }, index) =>
+    !isUsed[index] && usedDatabases.includes(database) ? index : [],
+  );
+}
+
+function findDividedTopics(picture: Picture, scene: Scene): string[] {
+  const ownersByTopic = new Map<string, Set<string>>();
+  for (const log of scene.partitions) {
+    const owners = listOwners(picture, scene, log).join();
+    if (owners) ownersByTopic.set(log.topic, (ownersByTopic.get(log.topic) ?? new Set<string>()).add(owners));
+  }
+  return [...ownersByTopic].flatMap(([topic, owners]) => (owners.size > 1 ? topic : []));
 }
 
 function mayNeedSpace({ changes, breaches, message }: Moment): boolean {
@@ -93,7 +140,7 @@ function growTable(scene: Scene, table: SceneTable, tableSpace = emptyTableSpace
   return tableSpace;
 }
 
-function growLog(log: ScenePartition, previousSpace: LogSpace | undefined): LogSpace {
+function growLog(log: ScenePartition, owners: readonly string[], previousSpace: LogSpace | undefined): LogSpace {
   const { topic, partition, start, end, positions, committed } = log;
   const logSpace = previousSpace ?? {
     topic,
@@ -103,6 +150,7 @@ function growLog(log: ScenePartition, previousSpace: LogSpace | undefined): LogS
     values: new Set(),
     consumers: new Set(),
     groups: new Set(),
+    owners: new Set(),
     pendingGroups: new Set(),
     hasLastStable: false,
     replicas: 0,
@@ -116,6 +164,7 @@ function growLog(log: ScenePartition, previousSpace: LogSpace | undefined): LogS
   for (const offset of log.markers.keys()) cells.add(offset).add(offset + 1);
   if (cells.size > logSpace.cells.length) logSpace.cells = [...cells].sort((one, other) => one - other);
   for (const consumer of positions.keys()) logSpace.consumers.add(consumer);
+  for (const owner of owners) logSpace.owners.add(owner);
   for (const group of committed.keys()) logSpace.groups.add(group);
   for (const group of log.pending.keys()) logSpace.pendingGroups.add(group);
   logSpace.hasLastStable ||= log.lastStable !== undefined;

@@ -49,13 +49,18 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
   // A replica shows the same columns as its primary, so that the two can be compared.
   const primaryTableIndex = (table: string) =>
     scene.tables.findIndex(({ database, name }) => name === table && database === (member.replicaOf ?? member.name));
+  const unused = scene.tables.filter(
+    ({ database }, index) => database === member.name && reservedSpace.unusedTables.has(index),
+  );
+  const unusedText = words.unusedTables(unused.map(({ name }) => name).join(', '));
   const openTransactionsText = sessions.length > 0 ? words.open(sessions.join(', ')) : '';
   return (
     <>
       <div class="place-tables">
         {scene.tables.map(
           (table) =>
-            table.database === member.name && (
+            table.database === member.name &&
+            !unused.includes(table) && (
               <Table
                 key={table.name}
                 name={table.name}
@@ -69,6 +74,11 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
             ),
         )}
       </div>
+      {unused.length > 0 && (
+        <div class="place-note" title={unusedText} data-unused>
+          {unusedText}
+        </div>
+      )}
       {hasTransactions && (
         <div class="place-note place-open" title={openTransactionsText}>
           {openTransactionsText}

@@ -12,7 +12,7 @@ export interface Column {
   isShownInFull(value: SqlValue): boolean;
 }
 
-const timestamp = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\+00|Z)?$/;
+const timestamp = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d(?:\.\d{1,3})?)(?:\+00|Z)?$/;
 /** Columns up to this rank are informative: they identify a row, change over time, or differ between rows. */
 const lastInformativeRank = 3;
 const maxCharacters = 24;

@@ -1,7 +1,9 @@
 import { useMemo, useState } from 'preact/hooks';
+import { sceneAt } from '../../output/picture/scene.js';
 import type { OffsetPointer, ScenePartition } from '../../output/picture/scene-partition.js';
 import { Prose, Term } from '../popup/terms.js';
 import { Cell, violationsIn } from './cell.js';
+import { listOwners } from './owners.js';
 import { ShowAll, scrollableProps, ViolationNote } from './parts.js';
 import { createValueSummarizer } from './record-value.js';
 import { Replicas } from './replicas.js';
@@ -12,6 +14,8 @@ import type { View } from './view.js';
 import './topic.css';
 
 const maxListedCells = 9;
+/** If consumers divide up to this many partitions, the empty ones are drawn too. */
+const maxDividedLogs = 3;
 /** Only the width above this counts when topics share a row. */
 const unweightedPixels = 120;
 
@@ -28,7 +32,9 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const logs = reservedSpace.logs.flatMap((log, index) =>
     log.topic === name ? [{ logSpace: log, log: scene.partitions[index] }] : [],
   );
-  const visibleLogs = logs.filter(({ logSpace }) => isOpen || !staysEmpty(logSpace) || logs.length === 1);
+  const isDivided = reservedSpace.dividedTopics.has(name);
+  const showsEmptyLogs = isOpen || logs.length === 1 || (isDivided && logs.length <= maxDividedLogs);
+  const visibleLogs = logs.filter(({ logSpace }) => showsEmptyLogs || !staysEmpty(logSpace));
   const hiddenEmptyLogs = logs.filter((log) => !visibleLogs.includes(log));
   const emptyPartitionList = hiddenEmptyLogs.flatMap(({ log }) => log?.partition ?? []).join(', ');
   // The consumers and groups of other branches appear only on request.
@@ -42,6 +48,9 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
     logs.some((log) => ![...log.logSpace.consumers].every(isInDiagram));
   const longestLogCells = Math.max(2, ...visibleLogs.map((log) => log.logSpace.cells.length));
   const isList = logs.some((log) => logWidth(log.logSpace) > width);
+  // The logs of a divided topic stand in one line, whichever consumers have read them.
+  const maxConsumers = Math.max(...logs.map(({ logSpace }) => logSpace.consumers.size));
+  const settings = settingsOf(view, name);
   const [onlyLog] = logs.length === 1 ? logs : [];
   const maxCells = isList && !isOpen ? maxListedCells : longestLogCells;
   return (
@@ -50,12 +59,13 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
       ref={ref}
       data-list={isList}
       data-single={logs.length === 1}
+      data-divided={isDivided}
       style={{ '--weight': String(topicWidth(reservedSpace, name) - unweightedPixels) }}
     >
       <div class="place-caption">
         <b title={name}>{name}</b>
         {isList && onlyLog?.log && <span class="place-count">{words.records(onlyLog.log.records.length)}</span>}
-        {settingsOf(view, name)?.compacted && (
+        {settings?.compacted && (
           <span class="place-count">
             <Term term="compaction">compact</Term>
           </span>
@@ -71,37 +81,44 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
           );
           const consumers = [...logSpace.consumers].filter((consumer) => isOpen || isInDiagram(consumer));
           const size = isList ? Math.min(maxCells, logSpace.cells.length) : Math.max(2, logSpace.cells.length);
-          // One line for each replica, and one for the in-sync set.
-          const replicaLines = logSpace.replicas > 0 ? logSpace.replicas + 1 : 0;
           const style = {
             '--least': `${isList ? 0 : logWidth(logSpace)}px`,
             '--cells': String(size),
-            '--positions': String(consumers.length + Number(logSpace.hasLastStable)),
+            '--positions': String((isDivided ? maxConsumers : consumers.length) + Number(logSpace.hasLastStable)),
             '--groups': String(visibleGroups.length + logSpace.pendingGroups.size),
-            '--notes': String(
-              countNoteLines(withoutRepeats(violationsIn(view.reservedSpace.finalScene, logSpace))) + replicaLines,
-            ),
+            '--notes': String(countNoteLines(withoutRepeats(violationsIn(reservedSpace.finalScene, logSpace)))),
             '--group-lines': visibleGroups.length > 1 ? '2' : '1',
           };
           return (
             <div
               key={logSpace.partition}
-              class="place-log"
+              class="place-copies"
               style={style}
               data-topic={log?.topic}
               data-partition={log?.partition}
             >
-              {log && (
-                <Log
+              {log?.replicas && (
+                <Replicas
                   view={view}
                   log={log}
                   logSpace={logSpace}
-                  groups={visibleGroups}
-                  consumers={consumers}
-                  from={windowStart(log, logSpace, size)}
-                  size={size}
+                  state={log.replicas}
+                  minInSync={settings?.minInSync ?? 1}
                 />
               )}
+              <div class="place-log">
+                {log && (
+                  <Log
+                    view={view}
+                    log={log}
+                    logSpace={logSpace}
+                    groups={visibleGroups}
+                    consumers={consumers}
+                    from={windowStart(log, logSpace, size)}
+                    size={size}
+                  />
+                )}
+              </div>
             </div>
           );
         })}
@@ -134,13 +151,16 @@ function Log({
   const summarizeValue = useMemo(() => createValueSummarizer(logSpace.values), [logSpace]);
   const offsets = logSpace.cells.slice(from, from + size).filter((offset) => offset <= log.end || log.lost.has(offset));
   const visibleRecordCount = offsets.filter((offset) => log.at(offset)).length;
+  const isCut = visibleRecordCount < recordCount;
   return (
     <>
       <div class="place-note place-partition">
-        <Prose text={words.partition(log.partition)} /> ·{' '}
-        {visibleRecordCount < recordCount
-          ? words.someRecords(visibleRecordCount, recordCount)
-          : words.records(recordCount)}
+        <span>
+          <Prose text={words.partition(log.partition)} />
+          {(isCut || logSpace.owners.size === 0) &&
+            ` · ${isCut ? words.someRecords(visibleRecordCount, recordCount) : words.records(recordCount)}`}
+        </span>
+        {logSpace.owners.size > 0 && <Owners view={view} log={log} />}
       </div>
       <div class="place-positions">
         {[...log.positions]
@@ -153,7 +173,7 @@ function Log({
               owner={owner}
               pin={pin}
               isPaused={isPaused(owner)}
-              text={words[isPaused(owner) ? 'pausedAt' : 'position'](owner, pin.offset)}
+              text={words[isPaused(owner) ? 'pausedAt' : positionKind(view, log, owner)](owner, pin.offset)}
             />
           ))}
         {log.lastStable && (
@@ -203,14 +223,31 @@ function Log({
           text={words.pendingOffset(pin.offset)}
         />
       ))}
-      {log.replicas && (
-        <Replicas view={view} state={log.replicas} minInSync={settingsOf(view, log.topic)?.minInSync ?? 1} />
-      )}
       {withoutRepeats(violationsIn(scene, log)).map((violation) => (
         <ViolationNote view={view} violation={violation} />
       ))}
     </>
   );
+}
+
+function Owners({ view: { picture, scene, words, moment }, log }: { view: View; log: ScenePartition }) {
+  const owners = listOwners(picture, scene, log);
+  const before = useMemo(() => listOwners(picture, sceneAt(picture, scene.at - 1), log), [picture, scene, log]);
+  return (
+    <b class="place-owner" data-owned={owners.length > 0} data-new={Boolean(moment) && before.join() !== owners.join()}>
+      {owners.length > 0 ? words.ownedBy(owners.join(', ')) : words.noOwner}
+    </b>
+  );
+}
+
+/** A consumer has skipped the log if it starts at the end, and no committed offset has put it there. */
+function positionKind({ picture }: View, log: ScenePartition, consumer: string): 'position' | 'skippedTo' {
+  const { offset = 0, before, at = 0 } = log.positions.get(consumer) ?? {};
+  const member = picture.cast.find(({ id }) => id === consumer);
+  const group = member?.kind === 'participant' ? member.group : null;
+  const hasFetched = picture.moments[at - 1]?.message?.operation === 'fetch';
+  const isPlaced = before === null && !hasFetched && !log.committed.has(group ?? '');
+  return isPlaced && offset === log.end && offset > log.start ? 'skippedTo' : 'position';
 }
 
 function settingsOf({ picture }: View, topic: string) {

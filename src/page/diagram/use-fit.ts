@@ -8,6 +8,8 @@ const ZOOM_STEP = 0.02;
 const MAX_STRETCH = 680;
 const MIN_SUMMARY_SCALE = 0.75;
 const PADDING = 20;
+/** At the minimum zoom, long code gives up to this much height and scrolls, so that the stage does not. */
+const MAX_SQUEEZE = 40;
 
 /**
  * Zooms the stage until it leaves the height `--text-room` to the narration, where the style sheet sets that. The
@@ -27,7 +29,7 @@ export function useFit(maxZoom: number, inputs: readonly unknown[]): RefObject<H
       const room = side.clientHeight - Number.parseFloat(getComputedStyle(side).getPropertyValue('--text-room'));
       if (room !== lastRoom) zoom = maxZoom;
       lastRoom = room;
-      Object.assign(stage.style, { zoom: String(zoom), minHeight: '', scale: '', marginBottom: '' });
+      Object.assign(stage.style, { zoom: String(zoom), minHeight: '', maxHeight: '', scale: '', marginBottom: '' });
       // A table that the user expanded is allowed to overflow.
       if (stage.querySelector('[aria-expanded="true"]')) return;
       // Zoom out in small steps, because a zoomed-out stage has more inner width and wraps less.
@@ -35,6 +37,9 @@ export function useFit(maxZoom: number, inputs: readonly unknown[]): RefObject<H
         zoom = Math.max(MIN_ZOOM, zoom - ZOOM_STEP);
         stage.style.zoom = String(zoom);
       }
+      const excess = (stage.parentElement?.clientHeight ?? 0) - room;
+      if (excess > 0 && excess <= MAX_SQUEEZE && stage.dataset.grows === 'programs')
+        stage.style.maxHeight = `${(room - PADDING) / zoom}px`;
       if (room > 0) stage.style.minHeight = `${Math.min(MAX_STRETCH, room - PADDING) / zoom}px`;
       if (room > 0 && side.querySelector('[data-end]')) shrinkAboveSummary(stage, viewport);
     };

@@ -63,3 +63,48 @@ it('moves an event into an outlined row, which a rollback removes', async () => 
   await goTo(page, 9);
   expect(await row.count()).toBe(0);
 });
+
+it('draws each broker with its own log', async () => {
+  const page = await open(`${await writePage(['acks-all-with-one-replica'])}#at=end`, { viewport: laptop });
+  expect(await texts(page, '[data-replica]')).toEqual([
+    'broker 1 ✕ stopped0 order-7○ out of sync log end 1',
+    'broker 2 leaderno records● in sync log end 0',
+    'broker 3 ✕ stoppedno records○ out of sync log end 0',
+  ]);
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+it('names the owner of each partition, also of an empty one', async () => {
+  const page = await open(`${await writePage(['second-consumer-joins'])}#at=6`, { viewport: laptop });
+  expect(await texts(page, '.place-owner')).toEqual(['owner: billing-1', 'owner: billing-1']);
+  await goTo(page, 17);
+  expect(await texts(page, '.place-owner')).toEqual(['owner: billing-1', 'owner: billing-2']);
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+it('shows what a reader sees', async () => {
+  const page = await open(`${await writePage(['stale-dashboard'])}#at=end`, { viewport: laptop });
+  expect(await texts(page, '.reader :is(.place-name, .place-note, p)')).toEqual([
+    'What anna sees',
+    '✓ saved order-42 (pending)',
+    '✗ earlier · dashboard',
+    'an empty list',
+    'order-42 is missing',
+    'now · dashboard',
+    'order-42 · pending',
+  ]);
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+it('ends a panel without code below its last request', async () => {
+  const page = await open(`${await writePage(['batch-deadlock'])}#at=8`, { viewport: laptop });
+  const emptyHeights = await page.locator('.place-stage > .programs .program-body').evaluateAll((panels) =>
+    panels.map((panel) => {
+      const isPainted = (part: Element) => getComputedStyle(part).backgroundColor !== 'rgba(0, 0, 0, 0)';
+      const bottomOf = (parts: Element[]) => Math.max(...parts.map((part) => part.getBoundingClientRect().bottom));
+      const painted = [panel, ...panel.querySelectorAll('*')].filter(isPainted);
+      return bottomOf(painted) - bottomOf([...panel.querySelectorAll('li')]);
+    }),
+  );
+  expect(emptyHeights.map((height) => height < 16)).toEqual([true, true]);
+});

@@ -29,12 +29,20 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
             .map((part) => box(part).bottom),
         );
         const covered = Math.round(bottom + stage.scrollTop - box(stage).bottom);
+        // The summary is the longest text. It must leave the whole stage in view, with every line of code that fits a panel.
+        const belowSummary = html.querySelector('[data-end]')
+          ? all('.place-card, .program[data-open=true] .code li')
+              .map((part) => Math.min(box(part).bottom, box(part.closest('.code-lines') ?? part).bottom))
+              .map((partBottom) => Math.round(partBottom + stage.scrollTop - box(one('.side-text')).top))
+          : [];
+        const hidden = Math.max(0, ...belowSummary);
         const now = cards.map(({ offsetLeft, offsetTop }) => [offsetLeft, offsetTop]).join(' ');
         const hasMoved = places !== '' && places !== now;
         places = now;
         return [
           hasMoved && 'a card moved',
           mustFit && covered > 0 && `${covered}px of the stage are covered`,
+          hidden > 0 && `the summary hides ${hidden}px of the stage`,
           html.scrollHeight > innerHeight && 'the page scrolls',
         ];
       };

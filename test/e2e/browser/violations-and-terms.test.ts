@@ -161,7 +161,7 @@ it("draws Kafka's transactions, pauses, compaction and replicas", async () => {
     'in.retry',
     'compacted',
     'in sync: 1 of 3 · 2 needed',
-    'broker 3 · stalled · log end 1',
+    'broker 3 stalled0 s1○ out of sync log end 1',
   ];
   expect(expected.filter((text) => !shown.includes(text))).toEqual([]);
   expect(await axeFindings(page)).toEqual([]);

@@ -47,9 +47,25 @@ export function buildMessage(facts: OperationFacts, database: string): Message {
     ...(isOneWay(operation) && { oneWay: true }),
     ...(record && { record: { key: record.key, value: shownValue(record.value) } }),
     ...(locks && { locks }),
+    ...describeItems(operation),
   };
   if (name === 'wait') return asWait(message, operation);
   return name === 'respond' ? asResponse(message, operation) : message;
+}
+
+const maxSeenRows = 4;
+
+function describeItems({ client, writes, reads, result }: OperationDone): Pick<Message, 'wrote' | 'saw'> {
+  if (client !== 'ok') return {};
+  const wrote = writes && { item: writes.item, value: shownValue(writes.value ?? null) };
+  const rows = result?.kind === 'sql' ? result.rows : [];
+  const saw = reads && {
+    item: reads.item,
+    found: reads.found,
+    rows: rows.slice(0, maxSeenRows).map((row) => row.map(shownValue)),
+    count: rows.length,
+  };
+  return { ...(wrote && { wrote }), ...(saw && { saw }) };
 }
 
 /** A wait gets no reply, and the server does nothing for it. */
