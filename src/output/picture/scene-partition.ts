@@ -26,7 +26,7 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
   /** Records lost in a leader change, keyed by offset. Each is kept until its offset is reused. */
   readonly lost = new Map<number, SceneRecord>();
   /** Records below the log start, keyed by offset. */
-  readonly deleted = new Map<number, SceneRecord>();
+  readonly deleted = new Map<number, { readonly record: SceneRecord; readonly at: number }>();
   /** The records of each replica that has stopped copying from the leader, keyed by broker. */
   readonly #staleCopies = new Map<number, readonly SceneRecord[]>();
   lastStable: OffsetPointer | undefined;
@@ -73,7 +73,8 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
         this.lost.delete(change.offset);
         break;
       case 'log-start':
-        for (const record of this.records) if (record.offset < change.offset) this.deleted.set(record.offset, record);
+        for (const record of this.records)
+          if (record.offset < change.offset) this.deleted.set(record.offset, { record, at });
         this.deleteBefore(change.offset);
         this.#dropMarkersAndCompacted((offset) => offset < change.offset);
         break;

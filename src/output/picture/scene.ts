@@ -109,6 +109,12 @@ export function sceneAt(picture: Picture, momentNumber: number, firstMerged = mo
   return scene;
 }
 
+/** The milliseconds from the start of the run to the end of a moment. */
+export function elapsedAt({ moments }: Picture, momentNumber: number): number {
+  const changes = moments.slice(0, momentNumber).flatMap((moment) => moment.changes);
+  return changes.findLast((change) => change.kind === 'clock')?.elapsed ?? 0;
+}
+
 /** Applies one moment to `scene`, in place. */
 export function advance(scene: Scene, moment: Moment): void {
   const { actor, message, outcome } = moment;

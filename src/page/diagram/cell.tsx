@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
+import { durationText } from '../../common/text/duration.js';
 import type { PictureViolation } from '../../output/picture/picture.js';
-import type { Scene } from '../../output/picture/scene.js';
+import { elapsedAt, type Scene } from '../../output/picture/scene.js';
 import type { ScenePartition, SceneRecord } from '../../output/picture/scene-partition.js';
 import { useOpenPopup } from '../popup/popup.js';
 import { Term } from '../popup/terms.js';
@@ -125,7 +126,7 @@ export function Cell({ view, log, offset, lastOffset, order, summarizeValue }: C
   );
 }
 
-function describeEmptyCell({ view: { words }, log }: LogProps, offset: number): ComponentChildren {
+function describeEmptyCell({ view: { words, picture, lang }, log }: LogProps, offset: number): ComponentChildren {
   const marker = log.markers.get(offset);
   const compacted = log.compacted.get(offset);
   const lost = log.lost.get(offset);
@@ -140,8 +141,10 @@ function describeEmptyCell({ view: { words }, log }: LogProps, offset: number): 
     if (offset < log.start) return <span>{words.deletedRecord}</span>;
     return <span>{offset < log.end ? words.gap : words.endOfLog}</span>;
   }
-  const record = lost ?? deleted ?? compacted?.record;
-  const removal = deleted ? words.deletedRecord : <Term term="compaction">{words.compacted}</Term>;
+  const record = lost ?? (deleted ?? compacted)?.record;
+  const age = deleted ? elapsedAt(picture, deleted.at) - elapsedAt(picture, deleted.record.at) : 0;
+  const deletion = age > 0 ? words.deletedAfter(durationText(age, lang)) : words.deletedRecord;
+  const removal = deleted ? deletion : <Term term="compaction">{words.compacted}</Term>;
   return (
     <>
       <span>

@@ -110,6 +110,9 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
   const error = result && action?.message?.client === 'error' && action.message;
   // The bound values usually explain an error. A line without a number already has them.
   const values = error && number && action === latest ? shortenIds(error.request) : '';
+  // So do the values of a query whose result reveals a violation.
+  const query = result && number && isCurrent && action?.breaches && action.message?.request;
+  const showsQuery = query && !error && /^select\b/i.test(query) && /:\w/.test(text);
   const Tag = openFaultMenu ? 'button' : 'div';
   return (
     <li
@@ -130,6 +133,7 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
         <CodeLine spans={spans} />
         <small title={action?.message?.clientKnows[view.lang]}>{isSkipped ? view.words.skipped : note}</small>
       </Tag>
+      {showsQuery && <p class="code-error">{shortenIds(query)}</p>}
       {error && <p class="code-error">{`${values} → ${error.clientKnows[view.lang]}`}</p>}
     </li>
   );

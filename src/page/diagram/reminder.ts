@@ -2,6 +2,7 @@
 
 import { durationText } from '../../common/text/duration.js';
 import type { Moment } from '../../output/picture/picture.js';
+import { elapsedAt } from '../../output/picture/scene.js';
 import { silenceLabel } from './legs.js';
 import { shortenIds } from './short-id.js';
 import { nameOf, type View } from './view.js';
@@ -36,18 +37,13 @@ function recallFailure(view: View, { previous, lines, latest }: ProgramState): R
 }
 
 function recallPause({ picture, words, lang }: View, { unit, lines }: ProgramState): Reminder | undefined {
-  const elapsedAt = (at: number) =>
-    picture.moments
-      .slice(0, at)
-      .flatMap(({ changes }) => changes)
-      .findLast((change) => change.kind === 'clock')?.elapsed ?? 0;
   const requests = unit.filter(({ message }) => message);
   for (const [position, action] of [...requests.entries()].reverse()) {
     const before = requests[position - 1];
     const index = lines.findIndex((line) => line.action === action);
     // The time that a request waits for its reply is not a pause of the program.
     if (!before || index < 0 || action.message?.late) continue;
-    const pause = elapsedAt(action.at - 1) - elapsedAt(before.at);
+    const pause = elapsedAt(picture, action.at - 1) - elapsedAt(picture, before.at);
     if (pause >= minPause) return { index, text: words.pausedFor(durationText(pause, lang)) };
   }
   return undefined;

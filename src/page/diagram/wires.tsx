@@ -8,12 +8,12 @@ import type { View } from './view.js';
 export function Wires({ view, hiddenIds }: { view: View; hiddenIds: readonly string[] }) {
   const { picture, flow, moment, lang } = view;
   const ref = useRef<SVGSVGElement>(null);
-  const [boxes, setBoxes] = useState(new Map<string | null, Box>());
+  const [boxes, setBoxes] = useState(new Map<string, Box>());
   useLayoutEffect(() => {
     const stage = ref.current?.parentElement;
     if (!stage) return;
     const cards = Array.from(stage.querySelectorAll<HTMLElement>('[data-member]'));
-    const measure = () => setBoxes(new Map(cards.map((card) => [card.getAttribute('data-member'), measureBox(card)])));
+    const measure = () => setBoxes(new Map(cards.flatMap(measureCard)));
     const observer = new ResizeObserver(measure);
     for (const element of [stage, ...cards]) observer.observe(element);
     measure();
@@ -24,8 +24,8 @@ export function Wires({ view, hiddenIds }: { view: View; hiddenIds: readonly str
   return (
     <svg class="place-wires" ref={ref} aria-hidden="true">
       {flow.links.map(({ from, to }) => {
-        const start = boxes.get(from);
-        const end = boxes.get(to);
+        const start = findEndpoint(boxes, from, to);
+        const end = findEndpoint(boxes, to, from);
         if (!start || !end || hiddenIds.includes(from) || hiddenIds.includes(to)) return null;
         const route = computeRoute(start, end, [...boxes.values()]);
         const isCurrent = activeIds.includes(from) && activeIds.includes(to);
@@ -43,6 +43,23 @@ export function Wires({ view, hiddenIds }: { view: View; hiddenIds: readonly str
       })}
     </svg>
   );
+}
+
+const panelKey = (id: string) => `${id} panel`;
+
+/** A program has two boxes: its title, and the code panel below it. */
+function measureCard(card: HTMLElement): [string, Box][] {
+  const id = card.dataset.member ?? '';
+  const panel = card.closest('.program')?.querySelector<HTMLElement>('.program-body');
+  const own: [string, Box] = [id, measureBox(card)];
+  return panel ? [own, [panelKey(id), measureBox(panel)]] : [own];
+}
+
+/** An arrow to a card below a program's title leaves from its panel, so that it does not cross the code. */
+function findEndpoint(boxes: ReadonlyMap<string, Box>, id: string, otherId: string): Box | undefined {
+  const box = boxes.get(id);
+  const isOtherBelow = box && (boxes.get(otherId)?.top ?? 0) >= box.bottom;
+  return (isOtherBelow && boxes.get(panelKey(id))) || box;
 }
 
 function measureBox({ offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight }: HTMLElement): Box {

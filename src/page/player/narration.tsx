@@ -2,6 +2,7 @@ import './narration.css';
 import { useContext } from 'preact/hooks';
 import { durationText } from '../../common/text/duration.js';
 import type { Moment, PictureRoutine, PictureViolation } from '../../output/picture/picture.js';
+import { elapsedAt } from '../../output/picture/scene.js';
 import { FaultInjection } from '../diagram/fault-menu.js';
 import { Prose } from '../popup/terms.js';
 import { End } from './end.js';
@@ -39,10 +40,7 @@ function Content({ playback, run, side, moment }: Props) {
   if (!moment || !screen.isActing[side])
     return <p class="narration-note">{at === moments.length ? words.finished : words.waiting}</p>;
   const violations = moment.breaches?.map((violation) => <Violation playback={playback} violation={violation} />);
-  const clock = moments
-    .slice(0, at)
-    .flatMap(({ changes }) => changes)
-    .findLast((change) => change.kind === 'clock');
+  const elapsed = elapsedAt(run.picture, at);
   const stepMoments = moments.filter(({ step }) => step === moment.step);
   return (
     <>
@@ -51,7 +49,7 @@ function Content({ playback, run, side, moment }: Props) {
           {words.step(moment.step, steps.at(-1)?.index ?? moment.step)}
           {stepMoments.length > 1 &&
             words.part(at - moments.findIndex(({ step }) => step === moment.step), stepMoments.length)}
-          {clock && clock.elapsed > 0 && ` · ${words.elapsed(durationText(clock.elapsed, lang))}`}
+          {elapsed > 0 && ` · ${words.elapsed(durationText(elapsed, lang))}`}
         </p>
         <h2>
           <Prose text={moment.text} />

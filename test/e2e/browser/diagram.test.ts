@@ -108,3 +108,13 @@ it('ends a panel without code below its last request', async () => {
   );
   expect(emptyHeights.map((height) => height < 16)).toEqual([true, true]);
 });
+
+it('says how old a deleted record was', async () => {
+  const page = await open(`${await writePage(['retention-before-restart'])}#run=inbox.earliest&at=8`);
+  expect(await texts(page, '[data-deleted=true]')).toEqual(['0✗event-ticket-900deleted after 2 d 5 min']);
+});
+
+it('shows the values of a query that reveals a violation', async () => {
+  const page = await open(`${await writePage(['sequence-gap'])}#at=10`);
+  expect(await texts(page, '.code-error')).toEqual([expect.stringMatching(/^SELECT .* WHERE seq > '2' ORDER BY seq$/)]);
+});
