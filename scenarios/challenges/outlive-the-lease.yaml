@@ -16,19 +16,20 @@ challenge:
       Two workers ship orders, and either can stall at any line for longer than its lease. Give every order exactly one
       label and one row in shipments. Keep the lease: "effect label" may be repeated only after a fault or 30 seconds
       later. If a worker is stuck in that call, the other must then ship the order within two minutes. Orders can pile
-      up, and a shipment can fail 20 times in a row.
+      up, and a shipment can fail 20 times in a row. jobs has an unused integer column, token.
     ru: >-
       Заказы отгружают два воркера, и любой может зависнуть на любой строке дольше, чем длится его lease. На каждый заказ
       нужна ровно одна этикетка (label) и одна строка в shipments. Сохраните lease: повторять «effect label» можно
       только после сбоя или через 30 секунд. Если воркер так и висит на этом вызове, у другого есть ещё две минуты,
-      чтобы отгрузить заказ. Заказы могут копиться, а отгрузка может не пройти 20 раз подряд.
+      чтобы отгрузить заказ. Заказы могут копиться, а отгрузка может не пройти 20 раз подряд. В jobs есть свободный
+      целочисленный столбец token.
   outage: warehouse.shipments
   backlog: { event_id: "order-${n}" }
   searches:
     main: { instances: { worker: 2 }, max-faults: 0 }
     two-workers: { instances: { worker: 2 }, runs-last: [worker], max-faults: 0 }
     one-worker: { instances: { worker: 1 }, runs-last: [worker] }
-  scripted: [takeover, other-orders, two-customers]
+  scripted: [takeover, short-stall, other-orders, two-customers]
   losses:
     every-order-ships-once:
       duplicated:
@@ -49,8 +50,8 @@ challenge:
         ru: Заказ ${event_id} (${customer}) остался без этикетки.
     one-worker-at-a-time:
       duplicated:
-        en: The label for ${customer}'s ${event_id} was requested ${times}, although no lease had expired.
-        ru: Этикетку для заказа ${event_id} (${customer}) запросили ${times}, хотя ни один lease не истёк.
+        en: The label for ${customer}'s ${event_id} was requested ${times} in less than 30 seconds, without a fault.
+        ru: Этикетку для ${event_id} (${customer}) запросили ${times} меньше чем за 30 секунд, хотя сбоев не было.
   hints:
     - en: The SELECT finds a lease that has not expired. Whose lease is it? And is it still valid one line later?
       ru: SELECT находит lease, который ещё не истёк. Но чей он? И будет ли он действовать строкой ниже?
@@ -163,11 +164,6 @@ branches:
   takeover:
     title: { en: A worker is stuck for an hour, ru: Воркер завис на час }
     invariants:
-      - name: lease-is-respected
-        sql: SELECT event_id FROM shipments JOIN jobs USING (event_id) WHERE shipped_at < created_at + interval '30s'
-        message:
-          en: worker-2 shipped an order that worker-1 had taken less than 30 seconds earlier.
-          ru: worker-2 отгрузил заказ, который worker-1 взял меньше 30 секунд назад.
       - name: expired-lease-is-taken-over
         sql: SELECT event_id FROM shipments JOIN jobs USING (event_id) WHERE shipped_at > created_at + interval '3 minutes'
         message:
@@ -177,20 +173,28 @@ branches:
       - shop: { produce: order-2 }
       - run: intake
       - run: { process: worker-1, until: effect }
-      - advance: 29s
-      - run: worker-2
-      - advance: 2s
+      - advance: 31s
       - run: worker-2
       - advance: 119s
       - run: worker-2
       - run: worker-2
       - advance: 1h
       - run: worker-1
+  short-stall:
+    title: { en: A worker is stuck for 29 seconds, ru: Воркер завис на 29 секунд }
+    invariants: &no-repeat
+      - once-per-fact: { name: one-worker-at-a-time, effect: label, fact: event_id, count-repeats: true }
+    steps:
+      - shop: { produce: order-2 }
+      - run: intake
+      - run: { process: worker-1, until: effect }
+      - advance: 29s
+      - run: worker-2
+      - run: worker-2
+      - run: worker-1
   two-workers:
     title: { en: Two workers poll at once, ru: Два воркера ищут задачу одновременно }
-    # No time passes here, so only a worker that ignores the lease repeats the call.
-    invariants:
-      - once-per-fact: { name: one-worker-at-a-time, effect: label, fact: event_id, count-repeats: true }
+    invariants: *no-repeat
     steps:
       - shop: { produce: order-2 }
       - run: intake

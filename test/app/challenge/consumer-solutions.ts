@@ -107,10 +107,20 @@ const forEachJob = (...work: string[]) => ['for each row', ...work, 'end'];
 
 const outliveTheLease = {
   right: {
-    'the first worker to finish': worker(lease('30s'), ...forEachJob(label, ...shipIf('NOT done'))),
-    'the end of the lease as the token': worker(
-      lease('1 minute'),
-      ...forEachJob(label, ...shipIf('lease_until = :lease_until')),
+    'the first worker to finish': worker(lease('1 minute'), ...forEachJob(label, ...shipIf('NOT done'))),
+    'the shipment first, and the job done after the label': worker(
+      lease('30s'),
+      ...forEachJob(
+        'BEGIN',
+        'SELECT 1 FROM jobs WHERE event_id = :event_id FOR UPDATE',
+        'SELECT 1 FROM shipments WHERE event_id = :event_id',
+        'if no row',
+        ship,
+        'end',
+        'COMMIT',
+        label,
+        finish,
+      ),
     ),
     'one job at a time, finished by one statement': worker(
       lease('30s', `event_id = (SELECT event_id FROM jobs WHERE ${isFree} LIMIT 1 FOR UPDATE SKIP LOCKED)`),
@@ -125,8 +135,9 @@ const outliveTheLease = {
     "anyone's lease": worker(lease('30s'), ...forEachJob(label, ...shipIf('lease_until > now()'))),
     'a lease that is taken without a second check': worker(
       `SELECT event_id FROM jobs WHERE ${isFree}`,
-      ...forEachJob(lease('30s', 'event_id = :event_id'), label, ...fenced),
+      ...forEachJob(lease('30s', 'event_id = :event_id'), label, ...shipIf('token = :token AND NOT done')),
     ),
+    'a shorter lease': worker(lease('10s'), ...forEachJob(label, ...fenced)),
     'a longer lease': worker(lease('10 minutes'), ...forEachJob(label, ...fenced)),
     'no lease': worker('SELECT * FROM jobs WHERE NOT done', ...forEachJob(label, ...shipIf('NOT done'))),
     'a row lock in place of the lease': worker(
