@@ -49,10 +49,13 @@ export function buildGradebook(
   const assignments = listAssignments(course, reports);
   const courseIds = courseEntries(course).flatMap((entry) => (isChallenge(entry) ? entry.id : []));
   const owners = new FileOwners(students, [course.id, ...courseIds, ...assignments.map(({ id }) => id)]);
-  const graded = assignments.flatMap((assignment) => {
+  const allGrades = assignments.flatMap((assignment) => {
     const ownReports = reports.filter((report) => assignmentKey(report.assignment) === assignmentKey(assignment));
     return identifyOwners(assignment.id, ownReports, owners);
   });
+  // A handwritten solution names no challenge. If it runs in one, it is no attempt at those in which it cannot run.
+  const runnableFiles = new Set(allGrades.filter(({ result }) => result !== 'error').map(({ file }) => file));
+  const graded = allGrades.filter(({ file, result }) => result !== 'error' || !runnableFiles.has(file));
   const unmatched = graded.flatMap(({ owner, ...grade }) => (owner.kind === 'student' ? [] : { ...grade, owner }));
 
   const countedLessons = courseLessons(course).filter((_, index) => students[0]?.lessons[index]?.isCounted);

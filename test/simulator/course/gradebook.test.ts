@@ -146,6 +146,17 @@ describe('the gradebook', () => {
     );
   });
 
+  test('does not count a handwritten solution of one challenge as an error in another', () => {
+    const reports = [
+      classReport('save-boris', { 'in/ap/a.yaml': 'error', 'in/bi/a.yaml': 'error' }),
+      classReport('lose-an-order', { 'in/ap/a.yaml': 'won' }),
+    ];
+    expect(gradesOf(reports)).toEqual({
+      'Anna Petrova': [{ ...grade, assignment: 'lose-an-order', file: 'in/ap/a.yaml', result: 'won', score: 1 }],
+      'Boris Ivanov': [{ ...grade, file: 'in/bi/a.yaml', result: 'error', score: 0 }],
+    });
+  });
+
   test('keeps checks of different lessons apart, and needs no results files', () => {
     const gradebook = buildGradebook(
       course,

@@ -68,6 +68,8 @@ export function readClassFile(file: string): FileContent {
   try {
     const systemPath = toSystemPath(file);
     const stats = statSync(systemPath);
+    if (stats.size === 0 && hasJsonName(file))
+      return { kind: 'unusable', reason: courseMessages().results.problems.empty };
     const maxBytes = hasJsonName(file) ? courseLimits.reportBytes : courseLimits.resultsBytes;
     const text = stats.isFile() && stats.size <= maxBytes ? decode(readFileSync(systemPath)) : '';
     return parseClassFile(text.replace(/^\ufeff/, ''), file);

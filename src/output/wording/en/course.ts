@@ -118,6 +118,7 @@ export const en = {
       newer: 'it was saved by a newer inbox-sim; upgrade to read it',
       'no-name': 'it has no student name',
       archive: 'it is an archive; unpack it',
+      empty: 'it is empty; if it should be a report, grade the work again',
       'damaged-report': 'it is a damaged or incomplete report; grade the work again',
       'not-check': 'it is a report of "test" or "verify", not of "check"',
       'csv-report': 'a CSV report does not name its challenge; grade again with --out FILE.json',

@@ -248,6 +248,7 @@ test('the reports of a challenge and of check join the results files in one tabl
     'in/bi/save-boris-solution.yaml': '# inbox-sim challenge: save-boris\n',
     'in/=Вера/mine.yaml': `${moves}[]`,
     'in/make-boris-pay-twice-solution.yaml': `${moves}[]`,
+    'out/killed.json': '',
     'out/old.csv': '\ufeff"файл";"результат";"балл";"сообщение";"подробности"\r\n',
   };
   return withFiles(files, async (run, cwd) => {
@@ -278,7 +279,8 @@ test('the reports of a challenge and of check join the results files in one tabl
       "
     `);
     expect(toForwardSlashes(err)).toMatchInlineSnapshot(`
-      "warning: skipped out/old.csv: a CSV report does not name its challenge; grade again with --out FILE.json
+      "warning: skipped out/killed.json: it is empty; if it should be a report, grade the work again
+      warning: skipped out/old.csv: a CSV report does not name its challenge; grade again with --out FILE.json
       warning: the solutions of save-boris have no report. To grade them: inbox-sim run save-boris --solution FOLDER --out save-boris.json
       warning: "=Вера" matches no results file, and has a separate row: in/=Вера/mine.yaml. If this student has another row, use that name for the file or folder.
       warning: not counted: in/make-boris-pay-twice-solution.yaml (make-boris-pay-twice) has no student's name in its path. Rename it, and grade it again.
