@@ -154,9 +154,9 @@ test('two orders of one customer reach two instances, unless they have the same 
     grades[send] = await grade('build-it-all', readThenWrite(send), ['two-partitions'], onlySearches);
   expect(grades).toMatchInlineSnapshot(`
     {
-      "send": "lost: Both instances ran line 2 before either reached line 7, so neither saw the other's change. These lines are in the billing code.",
+      "send": "lost: In billing, line 2 returned (balance=1000). That result became stale: in another instance, billing-2, line 5 changed (balance=1000) to (balance=700) in accounts. billing continued with the stale result, and line 5 changed (balance=700) to (balance=800) in accounts. These lines are in the billing code.",
       "send key :customer": "won",
-      "send key :event_id": "lost: Both instances ran line 2 before either reached line 7, so neither saw the other's change. These lines are in the billing code.",
+      "send key :event_id": "lost: In billing, line 2 returned (balance=1000). That result became stale: in another instance, billing-2, line 5 changed (balance=1000) to (balance=700) in accounts. billing continued with the stale result, and line 5 changed (balance=700) to (balance=800) in accounts. These lines are in the billing code.",
     }
   `);
 });

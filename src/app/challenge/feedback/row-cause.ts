@@ -4,7 +4,7 @@ import type { Row } from '../../../common/model/sql.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, type Pass, rowCount } from './passes.js';
 import { findStaleRead, listRelatedWrites, type StaleRead } from './related-writes.js';
-import { eventOf, findCheck, ignoresTables, isQuery, listWrites, sqlWords, type Write, writesTo } from './writes.js';
+import { eventOf, findCheck, isQuery, listWrites, sqlWords, type Write, writesTo } from './writes.js';
 
 /** Returns a clause that says whether a statement found or changed a row. */
 export function describeResult(narrator: Narrator, line: ExecutedLine): string {
@@ -86,7 +86,7 @@ function describeLaterCheck(narrator: Narrator, { pass, line }: Write, { read, c
   );
   if (ignoredResult) return [stale.untested(describeResult(narrator, ignoredResult))];
   const check = findCheck(pass, line.instruction);
-  const isLaterCheck = check && !ignoresTables(check) && check.sentAt > read.sentAt;
+  const isLaterCheck = check && check.sentAt > read.sentAt && sqlWords(check.instruction).includes(change.change.table);
   return isLaterCheck ? [stale.unnoticed(describeResult(narrator, check))] : [];
 }
 
