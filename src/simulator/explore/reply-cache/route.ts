@@ -60,6 +60,11 @@ export function compareByRoute(one: QueryInState, other: QueryInState): number {
   }
 }
 
-function baselineKey({ versions }: SavedState): string {
-  return JSON.stringify(versions);
+const baselineKeys = new WeakMap<SavedState, string>();
+
+/** Not the versions: they depend on what the server ran earlier, and the order of queries must not. */
+function baselineKey(saved: SavedState): string {
+  const key = baselineKeys.get(saved) ?? JSON.stringify([saved.tables, saved.sequences, saved.nextTransactionId]);
+  baselineKeys.set(saved, key);
+  return key;
 }
