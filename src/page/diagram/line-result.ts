@@ -1,6 +1,6 @@
 import { messageLegs, silenceLabel } from './legs.js';
 import type { View } from './view.js';
-import type { Action } from './work-units.js';
+import { type Action, isEmptyPoll } from './work-units.js';
 
 interface LineResult {
   /** `harm` marks a successful operation that violates an invariant. */
@@ -17,6 +17,7 @@ export function describeResult(view: View, { message, code, at }: Action): LineR
   if (message.client === 'ok') {
     if (message.differs) return { tone: 'unknown', text: `? ${result ?? words.oneWay}` };
     if (reservedSpace.violatingMoments.has(moment)) return { tone: 'harm', text: result ?? words.executed };
+    if (isEmptyPoll(moment)) return { tone: 'done', text: words.emptyPoll };
     // A single record is named in the line itself.
     const isPoll = message.operation === 'fetch' || message.operation === 'read-changes';
     if (isPoll && !message.record) return { tone: 'done', text: message.clientKnows[lang] };

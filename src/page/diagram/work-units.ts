@@ -90,7 +90,7 @@ export function listEarlierStatements({ listing, role }: Participant, previous: 
   return lines.map((line) => ({ ...line, isEarlier: true }));
 }
 
-function isEmptyPoll({ message, changes }: Moment): boolean {
+export function isEmptyPoll({ message, changes }: Moment): boolean {
   const hasMoved = changes.some((change) => change.kind === 'position' && change.offset !== null);
   return message?.operation === 'fetch' && !message.record && !hasMoved;
 }
