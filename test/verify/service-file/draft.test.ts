@@ -211,6 +211,7 @@ test('drafts several services with their databases, and marks what it cannot kno
   shop:
     build: .
     depends_on: [billing, broker]
+    volumes: ['./app.yaml:/etc/app.yaml', './log.yaml:/etc/log.yaml']
     environment: {DB_HOST: one, DB_PORT: 5432, DB_NAME: shop, BILLING: 'http://billing:81/pay', MODE: $MODE}
   billing: {build: ., environment: {DB_HOST: two, DB_PORT: 5432, DB_NAME: billing, PORT: 81}}
   one: {image: postgres, environment: {POSTGRES_DB: shop}, volumes: ['./init:/docker-entrypoint-initdb.d:ro']}
@@ -220,12 +221,20 @@ test('drafts several services with their databases, and marks what it cannot kno
   mongo: {image: mongo}
   ui: {image: provectuslabs/kafka-ui}
 `;
-  const files = { 'init/2.sql': '', 'init/1.sql': '', 'init/3.sh': '', 'sql/1_a.up.sql': '' };
+  const files = {
+    'init/2.sql': '',
+    'init/1.sql': '',
+    'init/3.sh': '',
+    'app.yaml': 'kafka: broker:9092',
+    'log.yaml': 'level: info',
+    'sql/1_a.up.sql': '',
+  };
   const address = { DB_HOST: '${postgres.host}', DB_PORT: '${postgres.port}' };
   expect(await draft(compose, files)).toEqual({
     todo: [
       'Check the values that use unset variables (MODE). They were read as empty.',
       'Build billing in the folder ".".',
+      'If shop reads server addresses from ./app.yaml, override them in "env" or "files".',
       'Build shop in the folder ".".',
       'No variable gives shop the host and port of Kafka. Find where it reads them, and pass them in "env" or "files".',
       'The init script ./init/3.sh is not plain SQL. If it creates tables, add them to "setup".',

@@ -26,6 +26,7 @@ const wrapper =
 const waitLoop = /\b(?:until|while +!)\s.*?\bsleep\b.*?\bdone\b\s*(?:;|&&)?\s*/gs;
 /** These describe the image, and would break the host's toolchain. */
 const imageVariable = /^(?:PATH|HOME|VIRTUAL_ENV|JAVA_HOME|DEBIAN_FRONTEND|(?:PIP|POETRY|UV|CGO)_\w+|GO[A-Z\d]+)$/;
+const configFile = /^(?!.*(?:\*|lock|pyproject)).*\.(?:ya?ml|toml|properties|conf|ini|env)$/;
 const systemProgram = /^\/(?:usr\/(?:local\/)?)?bin\/(?=(?:(?:ba)?sh|env|node|java|python[\d.]*)$)/;
 
 function toScript(words: readonly string[]): string {
@@ -81,6 +82,11 @@ export function draftCommand(container: Container, network: Network, host: Draft
   );
   const leftHost = run.match(/(?<=(?:-[hHz]|--host)[ =])[\w.-]+/g)?.find((word) => hosts.includes(word));
   if (leftHost) host.mark(draftTexts.containerPath(name, leftHost));
+  for (const { source } of mounts.filter((mount) => configFile.test(mount.source))) {
+    const words = readText(source, host)?.match(/[\w.-]+/g);
+    if (!words || words.some((word) => hosts.includes(word)))
+      host.mark(draftTexts.config(name, host.relativePath(source)));
+  }
   // The image may find its programs in the project, as with a Python virtual environment.
   const programFolders = (container.env.get('PATH') ?? '')
     .split(':')

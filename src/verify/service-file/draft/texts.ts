@@ -50,6 +50,10 @@ export const draftTexts = {
     en: `Check that ${path}, which ${name} runs, uses no container paths or host names.`,
     ru: `Проверьте, что в скрипте ${path}, который запускает ${name}, нет путей и хостов контейнера.`,
   }),
+  config: (name: string, path: string) => ({
+    en: `If ${name} reads server addresses from ${path}, override them in "env" or "files".`,
+    ru: `Если ${name} берёт адреса серверов из ${path}, переопределите их в "env" или "files".`,
+  }),
   secrets: (name: string, variables: string) => ({
     en: `Possible secrets of ${name} were not copied (${variables}). If the placeholder does not work, write a test value or \${env.NAME}.`,
     ru: `Возможные секреты ${name} не скопированы (${variables}). Если плейсхолдер не подходит, укажите тестовое значение или \${env.NAME}.`,
@@ -68,7 +72,7 @@ export const draftTexts = {
   }),
   ports: (name: string, ports: string) => ({
     en: `Check whether ${name} listens on ${ports}. Parallel schedules and other processes would share that port, so use \${port} or turn it off.`,
-    ru: `Проверьте, слушает ли ${name} порт ${ports}. Он окажется общим для параллельных расписаний и других процессов, поэтому используйте \${port} или отключите его.`,
+    ru: `Проверьте, слушает ли ${name} порт ${ports}. Он окажется общим для параллельных прогонов и других процессов, поэтому используйте \${port} или отключите его.`,
   }),
   variableName: (name: string, variable: string) => ({
     en: `Pass ${variable} to ${name} in another way. A shell does not accept that variable name.`,
