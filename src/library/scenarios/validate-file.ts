@@ -20,7 +20,14 @@ export function validateFile(
   try {
     const { path, name, text } = read(target);
     const kind = detectFileKind(text);
-    if (kind === 'compose') throw composeFileError({ name, path });
+    if (kind === 'compose')
+      return {
+        file: name,
+        text: '',
+        diagnostics: [],
+        problem: composeFileError({ name, path }).message,
+        isOtherKind: true,
+      };
     // A typo in "chapters" must not cause a course to be treated as a scenario.
     const looksLikeCourse = courseFileName.test(path) && !scenarioKey.test(text);
     const isCourse = kind === 'course' || looksLikeCourse;
