@@ -85,6 +85,18 @@ challenge:
           end
           COMMIT
           commit offset
+    error-is-ignored:
+      code:
+        billing: |
+          BEGIN
+          INSERT INTO inbox VALUES (:order_id) ON CONFLICT DO NOTHING
+          if row
+            effect charge key :order_id
+            INSERT INTO payments VALUES (:order_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
+          on any error
 
 databases:
   billing:
@@ -177,4 +189,7 @@ branches:
       - { run: billing, fault: { effect: lost-request } }
       - { run: billing, fault: { effect: lost-request } }
       - { run: billing, fault: { effect: lost-request } }
+      # If the code has skipped the failed order, this one commits an offset past it.
+      - shop: { produce: event-5 }
+      - run: billing
       - run: billing

@@ -12,6 +12,7 @@
       two-billings,
       get-past-the-bad-order,
       build-it-all,
+      charge-the-card-once,
     ]
   mutants:
     code:billing:
@@ -27,6 +28,7 @@
       two-billings,
       get-past-the-bad-order,
       build-it-all,
+      charge-the-card-once,
     ]
   mutants:
     code:billing:
@@ -36,7 +38,16 @@
 - reason: >-
     The section never runs, because every order is valid, and no transient error counts as bad data. Invalid orders are
     the subject of get-past-the-bad-order.
-  challenges: [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, build-it-all]
+  challenges:
+    [
+      save-boris,
+      move-the-commit,
+      work-and-bookmark,
+      the-order-sent-twice,
+      two-billings,
+      build-it-all,
+      charge-the-card-once,
+    ]
   mutants:
     code:billing:
       - add an empty [on bad data]
@@ -145,3 +156,38 @@
   mutants:
     code:shop:
       - add an empty [on any error]
+
+- reason: >-
+    The call has the order as its key, so the provider ignores a repeat. It precedes the offset commit on every
+    delivery, so it is retried until it succeeds.
+  challenges: [charge-the-card-once]
+  mutants:
+    code:billing:
+      - move [if row] below [effect charge key]
+      - move [effect charge key] above [BEGIN]
+      - move [effect charge key] above [INSERT INTO inbox]
+      - move [effect charge key] below [end]
+      - move [effect charge key] below [COMMIT]
+
+- reason: The call still precedes the COMMIT, so a failed call rolls back both rows, and the retry has the same key.
+  challenges: [charge-the-card-once]
+  mutants:
+    code:billing:
+      - move [effect charge key] below [INSERT INTO payments]
+
+- reason: Every event has a version, so the column never gets a NULL.
+  challenges: [keep-the-newest-price]
+  mutants:
+    schema:catalog:
+      - drop NOT NULL from [CREATE TABLE prices]
+
+- reason: >-
+    The section never runs, because ON CONFLICT covers the only unique key, and every event is valid: the column accepts
+    the NULL price of a deletion.
+  challenges: [keep-the-newest-price]
+  mutants:
+    code:catalog:
+      - add an empty [on duplicate]
+      - add [on duplicate] with [commit offset]
+      - add an empty [on bad data]
+      - add [on bad data] with [commit offset]
