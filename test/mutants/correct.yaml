@@ -111,7 +111,7 @@
       - drop ORDER BY event_id from [SELECT event_id, customer,]
 
 - reason: The row stays pending after an error, so the next poll sends it, whether or not the error was caught.
-  challenges: [mend-the-relay, build-it-all]
+  challenges: [mend-the-relay, build-it-all, wake-the-relay]
   mutants:
     code:relay:
       - add an empty [on duplicate]
@@ -119,7 +119,7 @@
       - add an empty [on any error]
 
 - reason: The section never runs, because no statement can violate a key or write an invalid value.
-  challenges: [mend-the-relay]
+  challenges: [mend-the-relay, wake-the-relay]
   mutants:
     code:relay:
       - add [on duplicate] with [UPDATE outbox SET]
@@ -191,3 +191,27 @@
       - add [on duplicate] with [commit offset]
       - add an empty [on bad data]
       - add [on bad data] with [commit offset]
+
+- reason: >-
+    Each poll marks only one row, after it has sent it. The relay sleeps only if no row is pending, so the next polls
+    handle the rest, and billing ignores a repeat.
+  challenges: [wake-the-relay]
+  mutants:
+    code:relay:
+      - delete [for each row] and [end]
+      - move [for each row] below [UPDATE outbox SET]
+      - move [for each row] below [end]
+      - move [UPDATE outbox SET] below [end]
+      - move [end] above [send]
+
+- reason: The loop also runs after the wait, but the SELECT has then returned no row.
+  challenges: [wake-the-relay]
+  mutants:
+    code:relay:
+      - move [end] above [for each row]
+
+- reason: The goal does not limit the size of a batch, and each row is marked as soon as it is sent.
+  challenges: [wake-the-relay]
+  mutants:
+    code:relay:
+      - drop LIMIT 10 from [SELECT event_id, customer,]
