@@ -215,3 +215,18 @@
   mutants:
     code:relay:
       - drop LIMIT 10 from [SELECT event_id, customer,]
+
+- reason: The code only updates the two rows of stock, and never inserts one.
+  challenges: [release-the-reservation]
+  mutants:
+    schema:warehouse:
+      - drop PRIMARY KEY from [CREATE TABLE stock]
+
+- reason: The section never runs, because ON CONFLICT covers the only key that the code can violate, and every event is valid.
+  challenges: [release-the-reservation]
+  mutants:
+    code:warehouse:
+      - add an empty [on duplicate]
+      - add [on duplicate] with [commit offset]
+      - add an empty [on bad data]
+      - add [on bad data] with [commit offset]
