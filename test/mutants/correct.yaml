@@ -230,3 +230,16 @@
       - add [on duplicate] with [commit offset]
       - add an empty [on bad data]
       - add [on bad data] with [commit offset]
+
+- reason: The transaction has locked nothing at the time of the call, so another worker can still take the job over.
+  challenges: [outlive-the-lease]
+  mutants:
+    code:worker:
+      - move [effect label key] below [BEGIN]
+
+- reason: The section never runs, because shipments has no unique key, and the code does not change the key of jobs.
+  challenges: [outlive-the-lease]
+  mutants:
+    code:worker:
+      - add an empty [on duplicate]
+      - add [on duplicate] with [INSERT INTO shipments]
