@@ -82,7 +82,11 @@ invariants:
   - name: anna-sees-her-order
     when: always
     sql: SELECT customer, orders FROM shown WHERE orders NOT LIKE '%order-42%'
-    message: { en: Anna does not see the order that she has just placed., ru: "Анна не видит заказ, который только что оформила." }
+    message:
+      {
+        en: Anna does not see the order that she has just placed.,
+        ru: "Анна не видит заказ, который только что оформила.",
+      }
 
 steps:
   - shop: { produce: order-42 }

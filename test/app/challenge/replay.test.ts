@@ -249,7 +249,11 @@ steps: [{ admin: { produce: { topic: t, value: { id: 1 } } } }, { run: h }]
   test.each([
     ['replay: { id: 2 }', 'replay: { id: 1 }', 'the new input of a replay must differ'],
     ['replay: { id: 2 }', 'replay: { di: 2 }', 'unknown key "di"'],
-    ['goal: Once.', 'goal: Once., break: once', 'cannot have "scripted", "sleeps", "losses", "outage", "backlog" or "replay"'],
+    [
+      'goal: Once.',
+      'goal: Once., break: once',
+      'cannot have "scripted", "sleeps", "losses", "outage", "backlog" or "replay"',
+    ],
     [
       'handler, database: d, group: g.1, code: commit offset',
       'poller, database: d, code: SELECT 1',

@@ -21,7 +21,8 @@ processes:
         ON CONFLICT (sku) DO UPDATE SET price = excluded.price, version = excluded.version
       commit offset
 invariants:
-  - copy-matches-source: { name: fresh, copy: catalog.cache, topic: prices, key: sku, columns: [price], version: version }
+  - copy-matches-source:
+      { name: fresh, copy: catalog.cache, topic: prices, key: sku, columns: [price], version: version }
   - drained
 branches:
   main:

@@ -56,7 +56,9 @@ test('the bundled path takes 115 minutes, as the course says, and the course has
   const bundled = bundledCourse();
   expect(totalMinutes(pathStops(bundled))).toBe(115);
   for (const text of Object.values(bundled.about ?? { en: '' })) expect(text).toContain(' 115 ');
-  expect(idsOf([...courseChallenges(bundled), ...chapterChallenges(bundled)]).toSorted()).toEqual(bundledChallengeIds());
+  expect(idsOf([...courseChallenges(bundled), ...chapterChallenges(bundled)]).toSorted()).toEqual(
+    bundledChallengeIds(),
+  );
   expect(bundled.chapters.filter(({ audience }) => !audience)).toEqual([]);
 });
 

@@ -77,7 +77,10 @@ const search = mapping({
 });
 
 export const challenge = mapping({
-  goal: requiredKey('What the student must achieve, in a sentence or two. Lines that start with `- ` form a list.', localText),
+  goal: requiredKey(
+    'What the student must achieve, in a sentence or two. Lines that start with `- ` form a list.',
+    localText,
+  ),
   break: optionalKey(
     'The invariant that the student must violate. Without it, the student fixes the code until all invariants hold.',
     text,
