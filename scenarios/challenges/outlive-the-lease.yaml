@@ -95,6 +95,21 @@ challenge:
               COMMIT
             end
           end
+    row-locked-during-the-call:
+      code:
+        worker: |
+          UPDATE jobs SET token = token + 1, lease_until = now() + interval '30s'
+            WHERE NOT done AND (lease_until IS NULL OR lease_until < now())
+            RETURNING event_id, customer, token
+          for each row
+            BEGIN
+            UPDATE jobs SET done = true WHERE event_id = :event_id AND token = :token
+            if row
+              INSERT INTO shipments VALUES (:event_id, :customer)
+              effect label key :event_id
+            end
+            COMMIT
+          end
 
 databases:
   warehouse:
@@ -165,7 +180,11 @@ branches:
     title: { en: A worker is stuck for an hour, ru: Воркер завис на час }
     invariants:
       - name: expired-lease-is-taken-over
-        sql: SELECT event_id FROM shipments JOIN jobs USING (event_id) WHERE shipped_at > created_at + interval '3 minutes'
+        # Checked during the stall, because a worker can insert its shipment in time and commit it an hour later.
+        when: always
+        sql: |
+          SELECT event_id FROM jobs LEFT JOIN shipments USING (event_id)
+          WHERE event_id = 'order-2' AND coalesce(shipped_at, now()) > created_at + interval '3 minutes'
         message:
           en: worker-1 was stuck for an hour, and worker-2 did not take its order over in time.
           ru: worker-1 завис на час, а worker-2 не забрал его заказ вовремя.
@@ -179,6 +198,9 @@ branches:
       - run: worker-2
       - run: worker-2
       - advance: 1h
+      # The commit of a new job makes the invariant check the old one.
+      - shop: { produce: order-7 }
+      - run: intake
       - run: worker-1
   short-stall:
     title: { en: A worker is stuck for 29 seconds, ru: Воркер завис на 29 секунд }
