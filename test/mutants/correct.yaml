@@ -243,3 +243,9 @@
     code:worker:
       - add an empty [on duplicate]
       - add [on duplicate] with [INSERT INTO shipments]
+
+- reason: Each poll leases all free jobs and finishes the first. The others wait until their leases expire, so it is only slow.
+  challenges: [outlive-the-lease]
+  mutants:
+    code:worker:
+      - delete [for each row] and [end (2)]

@@ -107,6 +107,7 @@ const forEachJob = (...work: string[]) => ['for each row', ...work, 'end'];
 
 const outliveTheLease = {
   right: {
+    'all jobs leased, and one of them done': worker(lease('30s'), label, ...fenced),
     'the first worker to finish': worker(lease('1 minute'), ...forEachJob(label, ...shipIf('NOT done'))),
     'the shipment first, and the job done after the label': worker(
       lease('30s'),

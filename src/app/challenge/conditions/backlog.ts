@@ -13,6 +13,7 @@ import type { Run } from '../../../simulator/engine/run.js';
 import { StepRunner } from '../../../simulator/engine/step-runner.js';
 import { runUnits } from '../../../simulator/engine/steps/run-process.js';
 import { World } from '../../../simulator/engine/world/world.js';
+import { listProcessInstructions } from '../../../simulator/programs/written/programs.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import { type FirstInput, findFirstInput } from '../../../simulator/scenario/first-input.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
@@ -135,12 +136,14 @@ export class Backlog {
   }
 }
 
-/** A poller may read only the rows that have reached some age. */
+/** An external call stands for the send of a poller that has none. It may read only the rows that have reached some age. */
 async function pollUntilSend(poller: Process, world: World): Promise<void> {
   const { firstStepMilliseconds, milliseconds } = limits.recovery;
+  const sends = listProcessInstructions(poller.spec).some(({ kind }) => kind === 'send');
+  const operation = sends || poller.spec.module ? 'produce' : 'effect';
   for (let step: number = firstStepMilliseconds; step < milliseconds && poller.state === 'ready'; step *= 2) {
     poller.keepPolling();
-    if ((await poller.runUnit(new FaultPlan([]), { operation: 'produce', occurrence: 1 })) === 'paused') return;
+    if ((await poller.runUnit(new FaultPlan([]), { operation, occurrence: 1 })) === 'paused') return;
     await world.advance(step);
   }
 }
