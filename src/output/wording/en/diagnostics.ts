@@ -113,7 +113,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'wrong-code': ({ line, why }) => `in line ${line} of the code: ${why.en}`,
   'wrong-challenge': ({ why }) => why.en,
   'wrong-template': ({ found, why }) => `cannot fill in ${found}: ${why.en}`,
-  todo: ({ text }) => text,
+  todo: ({ text }) => `unresolved item: ${text}`,
   'unusable-file': ({ file, why }) =>
     `cannot use ${file}: ${typeof why === 'string' ? parts.fileProblem[why] : why.en}`,
   ...warnings,

@@ -153,7 +153,7 @@ export const ru = {
     'keyless-outbox': ({ process, database }) =>
       `${process} отправляет записи без ключа: в ${database}.outbox нет колонки aggregate_id или ticket_id; добавьте одну из них`,
     'wrong-template': ({ found, why }) => `не удаётся подставить ${found}: ${why.ru}`,
-    todo: ({ text }) => text,
+    todo: ({ text }) => `невыполненный пункт: ${text}`,
     'unusable-file': ({ file, why }) =>
       `нельзя использовать ${file}: ${typeof why === 'string' ? parts.fileProblem[why] : why.ru}`,
     'array-as-record': ({ file }) =>
