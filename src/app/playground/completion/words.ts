@@ -82,11 +82,14 @@ const transactionalIds: FindWords = ({ root }) =>
     declaredIn: 'actors',
   }));
 
-const customInvariants: FindWords = ({ root }) =>
-  [...nodesAt(root, 'invariants', '*', 'name'), ...nodesAt(root, 'invariants', '*', '*', 'name')].map(({ value }) => ({
+const customInvariants: FindWords = ({ root }) => {
+  const invariants = [...nodesAt(root, 'invariants', '*'), ...nodesAt(root, 'branches', '*', 'invariants', '*')];
+  const names = invariants.flatMap((node) => [...nodesAt(node, 'name'), ...nodesAt(node, '*', 'name')]);
+  return names.map(({ value }) => ({
     label: value,
     declaredIn: 'invariants',
   }));
+};
 
 const tables: FindWords = ({ root }) =>
   nodesAt(root, 'databases', '*')
