@@ -127,7 +127,8 @@ it('shows a loss as soon as it is confirmed, and then replaces it with the short
   await student.waitForPostgres();
   const firstText = firstLoss.textContent({ timeout: 120_000 });
   expect(await student.attack()).toBe('lost');
-  expect([await firstText, await firstLoss.count()]).toEqual([expect.stringMatching(/Boris.*shortest run/), 0]);
+  expect(await firstText).toMatch(/^Anna paid twice.*shortest run/);
+  expect(await firstLoss.count()).toBe(0);
 });
 
 it.each(['en', 'ru'])("lists the final challenge's goal, and shows its button on a laptop, in %s", async (lang) => {
