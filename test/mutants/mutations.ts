@@ -1,7 +1,7 @@
 // Derives likely bugs from a correct text. A mutation's name is stable, because `correct.yaml` refers to it.
 
 import { splitStatements } from '../../src/servers/postgres/sql/split.js';
-import { splitInstructions } from '../../src/simulator/programs/written/lines.js';
+import { splitInstructions } from '../../src/simulator/programs/inline/split.js';
 
 export interface Mutation {
   readonly name: string;

@@ -14,9 +14,9 @@ import {
   findStatement,
   leavesTransactionOpen,
   parseCode,
-} from '../../simulator/programs/written/code.js';
-import { codeTexts } from '../../simulator/programs/written/code-texts.js';
-import { findErrorSection } from '../../simulator/programs/written/pass.js';
+} from '../../simulator/programs/inline/code.js';
+import { codeTexts } from '../../simulator/programs/inline/code-texts.js';
+import { findErrorSection } from '../../simulator/programs/inline/execution.js';
 import { invalidStatementCodes } from '../../simulator/scenario/declared-errors.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import type { OperationDone } from '../../simulator/trace/event.js';

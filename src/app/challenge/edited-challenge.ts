@@ -6,7 +6,7 @@ import { findDeclared } from '../../common/model/instance-name.js';
 import { findSourceRange, withBlocks } from '../../common/yaml/rewrite.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
 import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.js';
-import { CodeProblem, type CodeRole, parseCode } from '../../simulator/programs/written/code.js';
+import { CodeProblem, type CodeRole, parseCode } from '../../simulator/programs/inline/code.js';
 import type { ChallengePart } from '../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { type LoadedScenario, parseFile } from '../load.js';

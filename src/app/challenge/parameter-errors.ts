@@ -2,7 +2,7 @@
 
 import type { LocalText } from '../../common/model/text.js';
 import { tokenize } from '../../servers/postgres/sql/lexer.js';
-import { placeholderPattern } from '../../simulator/programs/written/code.js';
+import { placeholderPattern } from '../../simulator/programs/inline/code.js';
 import { challengeTexts } from './texts.js';
 
 const messages = {

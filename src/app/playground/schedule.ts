@@ -1,8 +1,8 @@
 import { present } from '../../common/base/assert.js';
 import type { Picture } from '../../output/picture/picture.js';
 import { buildBoard, type ScheduleBoard } from '../../output/picture/schedule-board.js';
-import { operationOf } from '../../simulator/programs/written/code.js';
-import { listProcessInstructions } from '../../simulator/programs/written/programs.js';
+import { operationOf } from '../../simulator/programs/inline/code.js';
+import { listProcessInstructions } from '../../simulator/programs/inline/programs.js';
 import type { ScheduleChallenge } from '../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { gradeSchedule, type ScheduleGrade } from '../challenge/schedule.js';

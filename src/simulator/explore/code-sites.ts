@@ -1,6 +1,6 @@
 import { labelSite } from '../../common/model/program-module.js';
-import type { Instruction } from '../programs/written/code.js';
-import { listProcessInstructions } from '../programs/written/programs.js';
+import type { Instruction } from '../programs/inline/code.js';
+import { listProcessInstructions } from '../programs/inline/programs.js';
 import { groupInstances } from '../scenario/generate/instances.js';
 import { type Scenario, withBranchCode } from '../scenario/scenario.js';
 import { summarizeSql } from '../scenario/sql-summary.js';

@@ -2,7 +2,7 @@
 
 import { labelSite } from '../../common/model/program-module.js';
 import { isOperator, isWord } from '../../servers/postgres/sql/split.js';
-import type { SqlInstruction } from '../programs/written/code.js';
+import type { SqlInstruction } from '../programs/inline/code.js';
 import { groupInstances } from '../scenario/generate/instances.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { summarizeSql, withoutComments } from '../scenario/sql-summary.js';

@@ -1,7 +1,7 @@
 // What an external handler can do in a fix challenge, in which it replaces the consumer's starter code.
 
 import { declaredName } from '../../common/model/instance-name.js';
-import { listProcessInstructions } from '../programs/written/programs.js';
+import { listProcessInstructions } from '../programs/inline/programs.js';
 import type { ChallengePart } from './challenge.js';
 import { groupInstances } from './generate/instances.js';
 import type { Scenario } from './scenario.js';

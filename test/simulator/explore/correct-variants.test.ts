@@ -3,8 +3,8 @@ import { FAULT_KINDS } from '../../../src/common/model/fault.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { FaultBound } from '../../../src/simulator/explore/search/bound.js';
 import type { ScheduleCount } from '../../../src/simulator/explore/search/state-graph.js';
+import { inlinePrograms } from '../../../src/simulator/programs/inline/programs.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
-import { writtenPrograms } from '../../../src/simulator/programs/written/programs.js';
 import { explored } from '../../support/explore.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
@@ -146,7 +146,7 @@ const correct: readonly Correct[] = [
 
 describe('a correct variant holds in every schedule with one fault of any kind', () => {
   test('the list has every correct variant', () => {
-    const builtIn = programs.filter((program) => !writtenPrograms.includes(program));
+    const builtIn = programs.filter((program) => !inlinePrograms.includes(program));
     const all = builtIn.flatMap(({ variants }) => variants.filter(({ correct }) => correct).map(({ name }) => name));
     expect(correct.map(({ variant }) => variant)).toEqual(all);
   });

@@ -13,7 +13,7 @@ import type { Run } from '../../../simulator/engine/run.js';
 import { StepRunner } from '../../../simulator/engine/step-runner.js';
 import { runUnits } from '../../../simulator/engine/steps/run-process.js';
 import { World } from '../../../simulator/engine/world/world.js';
-import { listProcessInstructions } from '../../../simulator/programs/written/programs.js';
+import { listProcessInstructions } from '../../../simulator/programs/inline/programs.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import { type FirstInput, findFirstInput } from '../../../simulator/scenario/first-input.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';

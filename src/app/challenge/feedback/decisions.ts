@@ -1,7 +1,7 @@
 // A trace has the lines that sent operations, but no `if` and no loop. The results of those lines determine the rest.
 
 import { parseRowCount } from '../../../common/model/sql.js';
-import { type Code, type Instruction, listInstructions, setsRows } from '../../../simulator/programs/written/code.js';
+import { type Code, type Instruction, listInstructions, setsRows } from '../../../simulator/programs/inline/code.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 
 interface SentLine {

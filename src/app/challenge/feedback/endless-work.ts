@@ -2,7 +2,7 @@
 
 import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import type { Instruction } from '../../../simulator/programs/written/code.js';
+import type { Instruction } from '../../../simulator/programs/inline/code.js';
 import type { Narrator } from './narrator.js';
 import { type CodeProcess, type ExecutedLine, isApplied, type Pass } from './passes.js';
 import { findFailure, flatten, isQuery, sqlWords } from './writes.js';

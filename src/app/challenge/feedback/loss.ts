@@ -7,7 +7,7 @@ import type { Formatter } from '../../../output/report/formatter.js';
 import { localText, sentence } from '../../../output/report/picture/local-text.js';
 import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import type { Instruction } from '../../../simulator/programs/written/code.js';
+import type { Instruction } from '../../../simulator/programs/inline/code.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';

@@ -1,7 +1,7 @@
 // Explains why an event was never written to a table, or never sent.
 
 import type { RowChange } from '../../../common/model/sql.js';
-import type { Instruction } from '../../../simulator/programs/written/code.js';
+import type { Instruction } from '../../../simulator/programs/inline/code.js';
 import { receivedResponse } from '../../../simulator/trace/step-facts.js';
 import { explainIgnoredCall } from './call-cause.js';
 import type { Narrator } from './narrator.js';

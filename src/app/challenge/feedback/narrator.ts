@@ -3,7 +3,7 @@ import type { Language } from '../../../common/model/text.js';
 import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
 import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import type { Instruction } from '../../../simulator/programs/written/code.js';
+import type { Instruction } from '../../../simulator/programs/inline/code.js';
 import { type Harm, isAffectedRow } from './harm.js';
 import type { CodeProcess, ExecutedLine, Pass } from './passes.js';
 import { listWrites, type Write } from './writes.js';

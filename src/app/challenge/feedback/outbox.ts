@@ -1,5 +1,5 @@
 import type { Run } from '../../../simulator/engine/run.js';
-import { type CodeRole, listInstructions } from '../../../simulator/programs/written/code.js';
+import { type CodeRole, listInstructions } from '../../../simulator/programs/inline/code.js';
 import type { Pass } from './passes.js';
 import { listWrites, sqlWords, targetsTable, writesTo } from './writes.js';
 

@@ -9,7 +9,7 @@ import {
   type Instruction,
   listInstructions,
   parseCode,
-} from '../../../simulator/programs/written/code.js';
+} from '../../../simulator/programs/inline/code.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';

@@ -1,7 +1,7 @@
 // Finds the lines that write a table, and the checks that decide whether they run.
 
 import type { RowChange } from '../../../common/model/sql.js';
-import type { Instruction } from '../../../simulator/programs/written/code.js';
+import type { Instruction } from '../../../simulator/programs/inline/code.js';
 import { type ExecutedLine, isApplied, type Pass, rowCount } from './passes.js';
 
 /** A committed row change. In autocommit mode, `line` and `commit` are the same. */

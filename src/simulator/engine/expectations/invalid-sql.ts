@@ -3,8 +3,8 @@
 import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { textOffset } from '../../../common/model/sql.js';
+import { type CodeRole, findStatement, parseCode, toCodeOffset } from '../../programs/inline/code.js';
 import { requestTexts } from '../../programs/request.js';
-import { type CodeRole, findStatement, parseCode, toCodeOffset } from '../../programs/written/code.js';
 import { invalidStatementCodes, listDeclaredErrors } from '../../scenario/declared-errors.js';
 import type { Scenario, Step } from '../../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';

@@ -3,11 +3,11 @@
 import { parseJson } from '../../../common/model/json.js';
 import type { Operation } from '../../../common/model/names.js';
 import { type NewRecord, recordName } from '../../../common/model/record.js';
+import { type Code, type Instruction, parseBeginModes } from '../../programs/inline/code.js';
+import { CodeExecution, type CodePorts } from '../../programs/inline/execution.js';
+import { recordFields } from '../../programs/inline/programs.js';
+import { fromJson } from '../../programs/inline/values.js';
 import { type ConsumedRecord, SqlError } from '../../programs/ports.js';
-import { type Code, type Instruction, parseBeginModes } from '../../programs/written/code.js';
-import { CodeExecution, type CodePorts } from '../../programs/written/pass.js';
-import { recordFields } from '../../programs/written/programs.js';
-import { fromJson } from '../../programs/written/values.js';
 import type { OperationDone } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { StatementMatcher } from './same-statement.js';

@@ -1,4 +1,4 @@
-import { type Code, CodeProblem, parseCode } from '../../programs/written/code.js';
+import { type Code, CodeProblem, parseCode } from '../../programs/inline/code.js';
 import type { Listing } from './find-listings.js';
 
 /** The position of a comment that follows a blank line. */

@@ -3,7 +3,7 @@
 import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
-import { type Code, type Instruction, lastLineOf, listInstructions } from '../../programs/written/code.js';
+import { type Code, type Instruction, lastLineOf, listInstructions } from '../../programs/inline/code.js';
 import type { CodePosition } from '../../trace/code-position.js';
 import type { OperationDone, ProcessChanged, RecordRef, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';

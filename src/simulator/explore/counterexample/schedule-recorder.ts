@@ -5,9 +5,9 @@ import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js'
 import { countAtSite, type OperationSite } from '../../../common/model/operation-site.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { isProgress } from '../../engine/recovery.js';
+import { listProcessInstructions } from '../../programs/inline/programs.js';
 import { allOperations } from '../../programs/operations.js';
 import type { Request } from '../../programs/ports.js';
-import { listProcessInstructions } from '../../programs/written/programs.js';
 import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { FreeRun } from '../free-run/free-run.js';

@@ -1,8 +1,8 @@
 import type { World } from '../../engine/world/world.js';
+import { parseCode } from '../../programs/inline/code.js';
+import { findErrorSection } from '../../programs/inline/execution.js';
 import type { Request } from '../../programs/ports.js';
 import { requestTexts } from '../../programs/request.js';
-import { parseCode } from '../../programs/written/code.js';
-import { findErrorSection } from '../../programs/written/pass.js';
 import type { OperationDone } from '../../trace/event.js';
 import { deadlockDetected } from './failures.js';
 

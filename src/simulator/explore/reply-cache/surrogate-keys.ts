@@ -5,7 +5,7 @@ import type { Row } from '../../../common/model/sql.js';
 import { blockTokens, codeTokens } from '../../../servers/postgres/sql/code.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
-import { listProcessInstructions } from '../../programs/written/programs.js';
+import { listProcessInstructions } from '../../programs/inline/programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 export interface SurrogateKey {

@@ -2,8 +2,8 @@ import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js'
 import type { OperationSite } from '../../../common/model/operation-site.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { lastLineOf, operationOf } from '../../programs/written/code.js';
-import { listProcessInstructions } from '../../programs/written/programs.js';
+import { lastLineOf, operationOf } from '../../programs/inline/code.js';
+import { listProcessInstructions } from '../../programs/inline/programs.js';
 import type { ProcessSpec } from '../setup.js';
 
 const texts = {

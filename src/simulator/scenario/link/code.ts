@@ -10,8 +10,8 @@ import {
   findUnknownLines,
   listInstructions,
   parseCode,
-} from '../../programs/written/code.js';
-import { codeTexts } from '../../programs/written/code-texts.js';
+} from '../../programs/inline/code.js';
+import { codeTexts } from '../../programs/inline/code-texts.js';
 import type { ParsedProcess } from '../grammar/process.js';
 import type { ProcessSpec } from '../setup.js';
 import type { SymbolTable } from './symbol-table.js';

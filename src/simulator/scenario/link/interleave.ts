@@ -2,7 +2,7 @@ import type { Span } from '../../../common/model/diagnostic.js';
 import { declaredName } from '../../../common/model/instance-name.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { listProcessInstructions } from '../../programs/written/programs.js';
+import { listProcessInstructions } from '../../programs/inline/programs.js';
 import { firstCharacterOf } from '../first-character.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
 import type { Scenario } from '../scenario.js';

@@ -15,12 +15,12 @@ import {
 } from '../../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../../common/yaml/reader.js';
 import { described, integer, type Read, type Rule, text } from '../../../../common/yaml/rules.js';
+import { listProcessInstructions } from '../../../programs/inline/programs.js';
 import { describeOperation, programOperations } from '../../../programs/operations.js';
 import type { Request } from '../../../programs/ports.js';
 import type { Program } from '../../../programs/program.js';
 import { programOf } from '../../../programs/registry.js';
 import { type RequestValue, requestTexts } from '../../../programs/request.js';
-import { listProcessInstructions } from '../../../programs/written/programs.js';
 import type { OperationDone } from '../../../trace/event.js';
 import { fetchedRecords } from '../../../trace/fetched-records.js';
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../../trace/steps.js';

@@ -9,7 +9,7 @@ import { isWord } from '../../../servers/postgres/sql/split.js';
 import { describeStatement } from '../../../servers/postgres/sql/statement.js';
 import { codeTexts } from './code-texts.js';
 import { effectPattern, failPattern, waitPattern } from './commands.js';
-import { type Line, splitInstructions } from './lines.js';
+import { type Line, splitInstructions } from './split.js';
 import { findUnknownLine, type UnknownLine } from './unknown-lines.js';
 
 /** What triggers the code: a record, a request or a timer. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { CodeProblem, type CodeRole, parseCode } from '../../../../src/simulator/programs/written/code.js';
-import { splitInstructions } from '../../../../src/simulator/programs/written/lines.js';
+import { CodeProblem, type CodeRole, parseCode } from '../../../../src/simulator/programs/inline/code.js';
+import { splitInstructions } from '../../../../src/simulator/programs/inline/split.js';
 
 test.each([
   ['BEGIN\nSELECT 1\ncommit\nCommit Offset', 4],

@@ -5,7 +5,7 @@ import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
 import { allowedForms, codeTexts } from './code-texts.js';
-import { type Line, scanNesting } from './lines.js';
+import { type Line, scanNesting } from './split.js';
 import { continuesSql, expectsMore, sqlVerbs } from './sql-words.js';
 
 export interface UnknownLine {

@@ -9,7 +9,7 @@ import type { ConsumedRecord, Ports } from '../ports.js';
 import { asVariant, type Program, type WorkResult } from '../program.js';
 import { requestTexts } from '../request.js';
 import { type Code, CodeProblem, type CodeRole, type Instruction, listInstructions, parseCode } from './code.js';
-import { CodeExecution } from './pass.js';
+import { CodeExecution } from './execution.js';
 import { findRowId, fromJson, fromRequest, type Values } from './values.js';
 
 interface Memory {
@@ -149,7 +149,7 @@ const codeOption: Program['programOptions'][number] = {
   range: { kind: 'code' },
 };
 
-function defineWrittenProgram(
+function defineInlineProgram(
   role: CodeRole,
   summary: LocalText,
   declaration: Pick<Program, 'ports' | 'sends' | 'request'>,
@@ -176,20 +176,20 @@ function defineWrittenProgram(
   };
 }
 
-export const writtenPrograms: readonly Program[] = [
-  defineWrittenProgram(
+export const inlinePrograms: readonly Program[] = [
+  defineInlineProgram(
     'handler',
     { en: 'runs its code for each record', ru: 'выполняет свой код для каждой записи' },
     { ports: ['database', 'consumer', 'producerTo'], sends: { fetch: 1, 'commit-offset': null, produce: null } },
     handleRecord,
   ),
-  defineWrittenProgram(
+  defineInlineProgram(
     'endpoint',
     { en: 'runs its code for each request', ru: 'выполняет свой код для каждого запроса' },
     { ports: ['database', 'producerTo', 'requests'], sends: { produce: null, respond: 1 }, request: [] },
     handleRequest,
   ),
-  defineWrittenProgram(
+  defineInlineProgram(
     'poller',
     { en: 'runs its code in a loop', ru: 'выполняет свой код в цикле' },
     { ports: ['database', 'producerTo'], sends: { produce: null, wait: null } },
