@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readlinkSync, readSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** The environment variable that every process in a tree inherits. Its value is unique to the tree. */
@@ -103,6 +103,12 @@ export class ProcessTree {
     return this.#search().reduce((sum, { pid }) => sum + 1024 * readKibibytes(pid), 0);
   }
 
+  /** Whether one of the processes has a TCP socket with this local port. Always false without `/proc`. */
+  ownsPort(port: number): boolean {
+    const sockets = ['tcp', 'tcp6'].flatMap((file) => socketsAt(port, readProc(process.pid, `net/${file}`)));
+    return this.#search().some(({ pid }) => openFiles(pid).some((file) => sockets.includes(file)));
+  }
+
   /** Whether a signal has stopped one of the processes. Cheap enough to poll, and always false without `/proc`. */
   hasStoppedProcess(): boolean {
     const pids = new Set([this.root.pid, ...this.#members.map(({ pid }) => pid)]);
@@ -188,6 +194,29 @@ function sendSignal(pid: number, signal: NodeJS.Signals | 0): boolean {
   } catch {
     return false;
   }
+}
+
+/** Returns the sockets with this local port in a table of proc_net(5), named as the links in `/proc/PID/fd` are. */
+function socketsAt(port: number, table: string): string[] {
+  const addressEnd = `:${port.toString(16).toUpperCase().padStart(4, '0')}`;
+  return table.split('\n').flatMap((line) => {
+    if (!line.includes(addressEnd)) return [];
+    const [, localAddress, , , , , , , , inode] = line.trim().split(/\s+/);
+    return localAddress?.endsWith(addressEnd) ? `socket:[${inode}]` : [];
+  });
+}
+
+/** Leaves out a file that is closed meanwhile, and returns nothing for a process that is gone. */
+function openFiles(pid: number): string[] {
+  const orNothing = (read: () => string[]) => {
+    try {
+      return read();
+    } catch {
+      return [];
+    }
+  };
+  const folder = `/proc/${pid}/fd`;
+  return orNothing(() => readdirSync(folder)).flatMap((name) => orNothing(() => [readlinkSync(`${folder}/${name}`)]));
 }
 
 /** Shared, because a search reads hundreds of files, and `readFileSync` would allocate buffers for each. */

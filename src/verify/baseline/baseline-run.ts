@@ -72,6 +72,14 @@ async function guessMissingTopics(harness: Harness, [first]: readonly Checkpoint
   return guesses.filter((name) => !input.some((item) => item.kind === 'send' && item.topic === name));
 }
 
+function identifyProcesses({ journal, first }: Harness): void {
+  const processByPort = new Map<number, string | undefined>();
+  journal.findProcess = (clientPort) => {
+    if (!processByPort.has(clientPort)) processByPort.set(clientPort, first.instance.processAt(clientPort));
+    return processByPort.get(clientPort);
+  };
+}
+
 async function runInputs(
   harness: Harness,
   options: BaselineRunOptions,
@@ -81,6 +89,7 @@ async function runInputs(
   const { journal, resources } = harness;
   const startMilliseconds = await startWithRelay(harness);
   await harness.watchTables();
+  if (resources.service.processes.length > 1) identifyProcesses(harness);
   journal.markActive();
   const quietTime = await watchIdle(harness, options, checkpoints);
   const shift = options.isShifted ? await applyShift(harness) : null;

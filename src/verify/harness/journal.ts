@@ -30,6 +30,8 @@ interface StatementTimes {
 
 export interface RecordedSideEffect {
   readonly effect: SideEffect;
+  /** The process that sent the request, if the journal was asked to find it and could. */
+  readonly process?: string | undefined;
   /** Whether the service fetched a record before this side effect. */
   readonly followsFetch: boolean;
   /** The changed rows, if the side effect is a commit. */
@@ -68,6 +70,8 @@ export class Journal {
   #fetchedOffsets: ReadonlyMap<string, number> = new Map();
   readonly exits: Exit[] = [];
   statementTimes = new Map<string, StatementTimes>();
+  /** Looks up the process behind a connection. This is slow, so only the baseline sets it. */
+  findProcess: (clientPort: number) => string | undefined = () => undefined;
   /** Incremented whenever the state may have changed. */
   version = 0;
   /** The number of database logins since the service last started. */
@@ -113,11 +117,17 @@ export class Journal {
     this.timeline.push({ ...timelineEvent, at: Math.round(this.clock.now() - this.#firstInputAt) });
   }
 
-  recordSideEffect(effect: SideEffect, rows: readonly RowChange[] = []): void {
+  recordSideEffect(effect: SideEffect, rows: readonly RowChange[] = [], clientPort?: number): void {
     this.version++;
     this.period.to = Date.now();
     if (this.#sideEffects.length < journalLimits.timeline)
-      this.#sideEffects.push({ effect, followsFetch: this.#hasFetched, rows, fetchedOffsets: this.#fetchedOffsets });
+      this.#sideEffects.push({
+        effect,
+        process: clientPort === undefined ? undefined : this.findProcess(clientPort),
+        followsFetch: this.#hasFetched,
+        rows,
+        fetchedOffsets: this.#fetchedOffsets,
+      });
     if (this.#firstInputAt === null) return;
     for (const { table, kind, before } of rows)
       if (kind === 'delete' && before && this.deleted.length < journalLimits.timeline)

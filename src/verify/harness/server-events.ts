@@ -50,7 +50,7 @@ export class ServerEvents {
     }
     const rows = event.kind === 'committed' && journal.periodicRows.filterCommit(event.rows);
     if (rows) {
-      journal.recordSideEffect(toCommitEffect(rows), rows);
+      journal.recordSideEffect(toCommitEffect(rows), rows, event.clientPort);
       journal.add({ kind: 'commit', rows });
     }
     if (event.kind === 'tables-changed') {
@@ -74,9 +74,9 @@ export class ServerEvents {
     else this.owner.onRejected(refused);
   }
 
-  onStubCall(call: Call): void {
+  onStubCall(call: Call, clientPort?: number): void {
     this.journal.calls.push(call);
-    this.journal.recordSideEffect({ kind: 'call', stub: call.stub, method: call.method });
+    this.journal.recordSideEffect({ kind: 'call', stub: call.stub, method: call.method }, [], clientPort);
     this.journal.add({ kind: 'call', call });
   }
 }

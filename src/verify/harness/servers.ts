@@ -116,7 +116,7 @@ export class Servers {
     for (const stub of service.stubs) {
       const owner: StubOwner = {
         faults: this.callFaults,
-        onExecuted: (call) => this.#events.onStubCall(call),
+        onExecuted: (call, clientPort) => this.#events.onStubCall(call, clientPort),
         onFired: (rule) => this.onFired.get(rule)?.(),
         onUnrouted: (request) =>
           this.#events.onRejected({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }),
@@ -239,7 +239,7 @@ export class Servers {
       onRequest: () => journal.kafkaRequests++,
       // Ignore errors here: the broker itself rejects an invalid topic name.
       onSubscribe: (topics) => this.#createTopics(topics).catch(() => {}),
-      onSideEffect: (effect) => journal.recordSideEffect(effect),
+      onSideEffect: (effect, clientPort) => journal.recordSideEffect(effect, [], clientPort),
       onFetched(partitions) {
         for (const { topic, partition, offset } of partitions)
           journal.add({ kind: 'fetched', topic, partition, offset: offset ?? 0 });

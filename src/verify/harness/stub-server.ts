@@ -22,7 +22,7 @@ export interface CallRule extends WireRule<Call> {
 
 export interface StubOwner {
   readonly faults: ArmedFaults<CallRule, Call>;
-  onExecuted(call: Call): void;
+  onExecuted(call: Call, clientPort?: number): void;
   /** Called when a fault fires. If the fault affects only the reply, `onExecuted` is called first. */
   onFired(rule: CallRule): void;
   /** Called with the method and path of a call that matches no route and gets 404. */
@@ -42,9 +42,10 @@ export interface StubServer {
  */
 export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer> {
   const server = createServer(async (request, response) => {
+    const clientPort = request.socket.remotePort;
     const call = await readCall(stub.name, request).catch(() => null);
     if (!call) return;
-    const outcome = await execute(call, owner);
+    const outcome = await execute(call, { ...owner, onExecuted: () => owner.onExecuted(call, clientPort) });
     const route = routeFor(stub.routes, call);
     if (!route) owner.onUnrouted(`${call.method} ${pathPattern(call.path)}`);
     if (outcome === 'broken') request.socket.destroy();

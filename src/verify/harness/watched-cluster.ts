@@ -23,7 +23,7 @@ export interface ClusterWatcher {
   /** Called before a consumer joins its group. Some clients never retry a topic that is missing at that point. */
   onSubscribe(topics: readonly string[]): Promise<void>;
   onFetched(partitions: RequestSummary['partitions']): void;
-  onSideEffect(effect: SideEffect): void;
+  onSideEffect(effect: SideEffect, clientPort?: number): void;
 }
 
 /** Returns the side effects that a Kafka request has if it succeeds. */
@@ -64,7 +64,7 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     return reply;
   }
 
-  async function send(connection: ClusterConnection, request: WireRequest): Promise<AnyReply> {
+  async function send(connection: ClusterConnection, request: WireRequest, clientPort?: number): Promise<AnyReply> {
     if (request.clientId === internalClientId) return connection.send(request);
     watcher.onRequest();
     if (request.api === 'Fetch') return fetch(connection, request);
@@ -86,7 +86,7 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
       for (const { topic } of summary?.partitions ?? []) watcher.view.topicsWithoutAcks.add(topic);
     const reply = await connection.send(request);
     if (sideEffects.length > 0 && findFirstError(reply) === null)
-      for (const effect of sideEffects) watcher.onSideEffect(effect);
+      for (const effect of sideEffects) watcher.onSideEffect(effect, clientPort);
     return reply;
   }
 
@@ -101,9 +101,9 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     members: () => cluster.members(),
     expire: (member) => cluster.expire(member),
     close: () => cluster.close(),
-    connect(nodeId, hangUp) {
+    connect(nodeId, hangUp, clientPort) {
       const connection = cluster.connect(nodeId, hangUp);
-      return { send: (request) => send(connection, request), close: () => connection.close() };
+      return { send: (request) => send(connection, request, clientPort), close: () => connection.close() };
     },
   };
 }

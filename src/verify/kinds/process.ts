@@ -11,7 +11,7 @@ import { requireFaults } from './requirements.js';
 export const processKind: KindDefinition<SideEffectFault> = {
   plan(planning) {
     const { processes } = planning.service;
-    // We cannot tell which process causes a side effect, so each process gets a schedule.
+    // Each process gets a schedule, because the one that causes the side effect is not known on every system.
     const planKills = (site: FaultPoint) =>
       processes.map(({ name }) => serialDraft({ kind: 'kill-process', site, process: name }));
     return assignIds('process', processes.length > 1 ? selectWorkFaultPoints(planning).flatMap(planKills) : []);

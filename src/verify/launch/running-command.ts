@@ -72,6 +72,10 @@ export class RunningCommand {
     return !this.#isFrozen && (this.#tree?.hasStoppedProcess() ?? false);
   }
 
+  ownsPort(port: number): boolean {
+    return this.#tree?.ownsPort(port) ?? false;
+  }
+
   residentBytes(): number {
     return this.#tree?.residentBytes() ?? 0;
   }

@@ -171,6 +171,14 @@ export class ServiceInstance {
     return this.#namespace ? this.#namespace.connect(port).catch(throwAsSetupError) : connectToLoopback(port);
   }
 
+  /**
+   * Returns the process that has a connection from this port. It is unknown without `/proc`, and with isolation, where
+   * a bridge makes the connection.
+   */
+  processAt(clientPort: number): string | undefined {
+    return [...this.#runningCommands].find(([, running]) => running.ownsPort(clientPort))?.[0];
+  }
+
   /** Returns the CPU time used by the running processes, in milliseconds. */
   processorTime(): number {
     return [...this.#runningCommands.values()].reduce((sum, running) => sum + running.processorTime(), 0);

@@ -35,6 +35,8 @@ export interface FaultPoint {
   readonly occurrence: number;
   /** The input's next side effect, or null if this is its last. */
   readonly next: SideEffect | null;
+  /** The process that causes the side effect, if the service has several and we can tell them apart. */
+  readonly process?: string;
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import type { Baseline } from '../baseline/baseline.js';
 import type { Checkpoint } from '../model/checkpoint.js';
+import { databaseCount, splitTable } from '../model/database-names.js';
 import { inputKindKey } from '../model/inputs.js';
 import type { FaultPoint, SideEffect } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
@@ -27,7 +28,9 @@ export interface FaultPoints {
 
 export function findFaultPoints(service: Service, baseline: Baseline): FaultPoints {
   const byInput = service.input.map((_, input) => {
-    const [one, other] = baseline.runs.map(({ checkpoints }) => faultPointsIn(checkpoints[input + 1], input, baseline));
+    const [one, other] = baseline.runs.map(({ checkpoints }) =>
+      faultPointsIn(checkpoints[input + 1], input, baseline, service),
+    );
     const otherRunKeys = new Set(other?.map(({ site }) => faultPointKey(site)));
     return (one ?? []).filter(({ site }) => otherRunKeys.has(faultPointKey(site)));
   });
@@ -72,12 +75,26 @@ function faultPointKey({ change, occurrence }: FaultPoint): string {
   return `${sideEffectKey(change)} ${occurrence}`;
 }
 
-function faultPointsIn(checkpoint: Checkpoint | undefined, input: number, baseline: Baseline): ObservedFaultPoint[] {
+function faultPointsIn(
+  checkpoint: Checkpoint | undefined,
+  input: number,
+  baseline: Baseline,
+  service: Service,
+): ObservedFaultPoint[] {
   const sideEffects = checkpoint?.sideEffects.filter(({ effect }) => !isBackground(effect, baseline)) ?? [];
   const occurrenceCounts = new Map<string, number>();
-  return sideEffects.map(({ effect, followsFetch }, index) => {
+  return sideEffects.map(({ effect, followsFetch, process = onlyWriter(effect, service) }, index) => {
     const occurrence = (occurrenceCounts.get(sideEffectKey(effect)) ?? 0) + 1;
     occurrenceCounts.set(sideEffectKey(effect), occurrence);
-    return { site: { change: effect, input, occurrence, next: sideEffects[index + 1]?.effect ?? null }, followsFetch };
+    const next = sideEffects[index + 1]?.effect ?? null;
+    return { site: { change: effect, input, occurrence, next, ...(process && { process }) }, followsFetch };
   });
+}
+
+/** Returns the process behind a commit, if the service file gives its database to no other. */
+function onlyWriter(effect: SideEffect, service: Service): string | undefined {
+  const table = effect.kind === 'commit' ? effect.writes[0]?.table : undefined;
+  if (table === undefined || service.processes.length === 1 || databaseCount(service) < 2) return undefined;
+  const writers = service.processes.filter(({ database }) => database === splitTable(table).database);
+  return writers.length === 1 ? writers[0]?.name : undefined;
 }

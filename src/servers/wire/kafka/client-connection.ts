@@ -48,7 +48,7 @@ export class ClientConnection {
       onRefused: (refusal) => this.#report(refusal),
       onClosed: () => this.#startLinger(),
     });
-    this.#upstream = host.cluster.connect(nodeId, () => this.abort());
+    this.#upstream = host.cluster.connect(nodeId, () => this.abort(), socket.remotePort);
   }
 
   /** Resolves when the connection closes. */

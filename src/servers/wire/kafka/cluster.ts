@@ -75,7 +75,7 @@ export interface Cluster {
    * Opens a connection. The cluster calls `disconnect` to close the client side if its own side closes between
    * requests.
    */
-  connect(nodeId: number | null, disconnect: () => void): ClusterConnection;
+  connect(nodeId: number | null, disconnect: () => void, clientPort?: number): ClusterConnection;
   /** Resolves a topic id that appeared in an earlier reply. Returns null for any other id. */
   topicName(topicId: string): string | null;
   members(): readonly GroupMember[];

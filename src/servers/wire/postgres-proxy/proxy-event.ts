@@ -47,8 +47,11 @@ export type ProxyEvent =
   | { readonly kind: 'statement'; readonly text: string; readonly database?: string }
   /** A real server error, not an injected one. */
   | { readonly kind: 'error'; readonly code: string; readonly message: string }
-  /** A commit that wrote rows. It is reported before the reply is forwarded, and before any fault on that reply. */
-  | ({ readonly kind: 'committed' } & Commit)
+  /**
+   * A commit that wrote rows. It is reported before the reply is forwarded, and before any fault on that reply. A
+   * prepared transaction has no `clientPort`.
+   */
+  | ({ readonly kind: 'committed'; readonly clientPort?: number | undefined } & Commit)
   /** For an injected error, `code` is the SQLSTATE that the client receives. */
   | ({ readonly kind: 'fault'; readonly code?: string } & FaultContext)
   /** A held commit finished, or a held reply was released. The client may have disconnected in the meantime. */

@@ -105,7 +105,10 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     parameters.set(requestedDatabaseSetting, parameters.get('database') || user);
     const server = await logIn({ ...host.upstream, address: target.address }, parameters, limits.messageBytes);
     if (client.destroyed) return void server.socket.destroy();
-    const session = new Session(client, reader, server, host, startup);
+    const clientPort = client.remotePort;
+    const reportWithPort = (event: ProxyEvent) =>
+      host.report(event.kind === 'committed' ? { ...event, clientPort } : event);
+    const session = new Session(client, reader, server, { ...host, report: reportWithPort }, startup);
     sessions.add(session);
     const ended = session.run().finally(() => sessions.delete(session));
     host.report({ kind: 'login' });
