@@ -64,6 +64,7 @@ export class BaselineRecorder {
     polled: [],
     shifted: null,
   };
+  #longestPause = 0;
   #idleWrites: readonly string[] = [];
   #heartbeats: readonly string[] = [];
   #leaderTables: readonly string[] = [];
@@ -232,6 +233,7 @@ export class BaselineRecorder {
       polled: union(previous.polled, first.polled),
       shifted: second.shift ? { run, shift: second.shift } : previous.shifted,
     };
+    this.#longestPause = Math.max(this.#longestPause, first.longestPause);
     const one = first.subscriptions;
     const other = second.subscriptions;
     const withMoreSlots = other.slots.length > one.slots.length ? other : one;
@@ -315,8 +317,8 @@ export class BaselineRecorder {
     );
     return {
       resources,
-      // A repeated attempt may skip the observation after the last input, and then sees no polls.
-      runs: [{ ...runs[0], polled: this.#observations.polled }, runs[1]],
+      // A repeated attempt may skip the observation after the last input, and then sees no polls or pauses.
+      runs: [{ ...runs[0], polled: this.#observations.polled, longestPause: this.#longestPause }, runs[1]],
       checker,
       subscriptions: { ...this.#subscriptions, pausedTopics: findPausedTopics(runs) },
       quietTime: this.#quietTimes[0] ?? 0,

@@ -4,8 +4,12 @@ import type { SharedResources } from '../../../src/verify/harness/servers.js';
 import type { BaselineRun } from '../../../src/verify/model/checkpoint.js';
 import { toCommitEffect } from '../../../src/verify/model/side-effect.js';
 import { findDeferredWork } from '../../../src/verify/plan/deferred-work.js';
+import { fitToSpeed } from '../../../src/verify/stress/choices.js';
+import type { StressPlan } from '../../../src/verify/stress/plan.js';
+import { listInputs } from '../../../src/verify/stress/plan-parts.js';
 import { commit, state, table } from '../compare/states.js';
 import { record, shop } from '../shop.js';
+import { job } from '../stress/fixtures.js';
 
 const jobs = (...rows: string[][]) => table('jobs: id key, status', ...rows);
 const enqueue = commit([jobs()], [jobs(['e1', 'new'])]);
@@ -19,10 +23,11 @@ function createRun(observed: Pick<BaselineRun, 'polled' | 'longestPause'>): Base
     ...observed,
     checkpoints: [
       { state: state(jobs()), sideEffects: [], lagging: [] },
-      { state: end, sideEffects, lagging: [] },
+      { state: end, sideEffects, lagging: [], milliseconds: 10 },
     ],
     end,
     quietTime: 500,
+    startMilliseconds: 100,
     subscriptions: { readers: [], topics: [], slots: [] },
     commits: [enqueue, finish],
     idleCommits: [],
@@ -34,14 +39,14 @@ function createRun(observed: Pick<BaselineRun, 'polled' | 'longestPause'>): Base
   } as unknown as BaselineRun;
 }
 
-function findWork(...attempts: BaselineRun[]) {
+function evaluate(...attempts: BaselineRun[]) {
   const resources = { service: shop('right', { input: [record('e1', 100)] }) } as SharedResources;
   const recorder = new BaselineRecorder(resources, true, () => {});
-  return attempts.map((run) => {
-    const baseline = recorder.evaluate([run, run], false);
-    return baseline && findDeferredWork(baseline);
-  });
+  return attempts.map((run) => recorder.evaluate([run, run], false));
 }
+
+const findWork = (...attempts: BaselineRun[]) =>
+  evaluate(...attempts).map((baseline) => baseline && findDeferredWork(baseline));
 
 test('the plan does not depend on whether the baseline had to be repeated', () => {
   const [work] = findWork(createRun({ polled: ['jobs'], longestPause: 100 }));
@@ -49,4 +54,25 @@ test('the plan does not depend on whether the baseline had to be repeated', () =
   const withoutTail = createRun({ polled: [], longestPause: 0 });
   expect(work?.sideEffects.size).toBe(1);
   expect(findWork(tooHasty, withoutTail)).toEqual([null, work]);
+});
+
+test('the stress plan of a slow poller is cut even if the baseline had to be repeated', () => {
+  const plan: StressPlan = {
+    instances: 1,
+    maxFetchBytes: null,
+    steps: Array.from({ length: 36 }, (_, round) => ({
+      fault: null,
+      inputs: [job(0, round)],
+      sending: 'single',
+      pause: 0,
+    })),
+  };
+  const countInputs = (...attempts: BaselineRun[]) =>
+    evaluate(...attempts).map((baseline) => baseline && listInputs(fitToSpeed(plan, baseline)).length);
+  const tooHasty = createRun({ polled: ['jobs'], longestPause: 2500 });
+  const withoutTail = createRun({ polled: [], longestPause: 0 });
+  expect({
+    once: countInputs({ ...tooHasty, quietTime: 10_000 }),
+    repeated: countInputs(tooHasty, withoutTail),
+  }).toEqual({ once: [10], repeated: [null, 10] });
 });
