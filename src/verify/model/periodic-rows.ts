@@ -6,6 +6,8 @@ export interface PeriodicRule {
   readonly table: string;
   /** The values that such a row has, such as its task name. */
   readonly labels: readonly { readonly column: number; readonly value: string }[];
+  /** Whether a row holds input data, and so is compared even if it has the labels. */
+  readonly hasInputText?: (row: Row) => boolean;
   /** Set if `column` must hold the `key` of a labelled row in another table. */
   readonly parent?: { readonly column: number; readonly table: string; readonly key: number };
 }
@@ -47,7 +49,7 @@ export class PeriodicRows {
 
   #has(table: string, row: Row): boolean {
     return this.rules.some((rule) => {
-      if (rule.table !== table || !hasLabels(row, rule)) return false;
+      if (rule.table !== table || !hasLabels(row, rule) || rule.hasInputText?.(row)) return false;
       return !rule.parent || this.#parentKeys.get(rule)?.has(row[rule.parent.column]);
     });
   }

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { countEffects, findInputChanges } from '../../../src/verify/baseline/input-changes.js';
+import { rowEntry } from '../../../src/verify/compare/entries.js';
 import { leftoverQuestions } from '../../../src/verify/compare/roles/leftovers.js';
 import type { State } from '../../../src/verify/model/state.js';
-import { commit, event, type Options, state, table, trainChecker, uuid } from './states.js';
+import { commit, event, type Options, stamp, state, table, trainChecker, uuid } from './states.js';
 
 const order = { customer: 'anna', amount: 30 };
 const given = [JSON.stringify(order)];
@@ -55,6 +56,30 @@ describe('a row that is written when a job is claimed', () => {
       ['? totals'],
       ['totals extra'],
     ]);
+  });
+
+  test.each([
+    ['the generated id of an order', 'refunds: task, job uuid', uuid(1)],
+    ['a text that names a customer', 'refunds: task, job', 'fee for anna'],
+    ['a numeric id that is not its own', 'refunds: task, id int8', 7],
+  ])('is not summed up by a row with its task name and %s', (_, declaration, value) => {
+    const { lines, end } = train('job uuid', uuid(2));
+    expect(lines(state(...end(1).tables, table(declaration, ['charge', value])))).toEqual(['refunds extra']);
+  });
+
+  test('is summed up by a row that shares a name with it, but not by one that shares a number', () => {
+    const isSummary = (column: string, value: string) => {
+      const { attemptLogs } = train(column, value).checker.roles.evidence;
+      const totals = table(`totals: id serial key, ${column}, n int8`, [1, value, 2]);
+      return attemptLogs.hasLateRow(rowEntry(totals, totals.rows[0]!));
+    };
+    expect({
+      name: isSummary('queue', 'slow'),
+      nameWithDigit: isSummary('queue', 'slow_v2'),
+      number: isSummary('priority int4', '5'),
+      flag: isSummary('urgent bool', 'f'),
+      time: isSummary('created timestamptz', stamp(0)),
+    }).toEqual({ name: true, nameWithDigit: true, number: false, flag: false, time: false });
   });
 
   test('is listed after the business tables', () => {

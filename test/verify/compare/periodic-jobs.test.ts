@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { learnPeriodicRules } from '../../../src/verify/compare/roles/periodic-jobs.js';
 import { PeriodicRows } from '../../../src/verify/model/periodic-rows.js';
-import { commit, createChecker, state, table } from './states.js';
+import { commit, createChecker, state, table, uuid } from './states.js';
 
 const { knownValues } = createChecker({ given: ['{"customer":"anna","amount":30}'] }).roles.evidence.observed;
 const jobs = 'jobs: id serial key, task, args jsonb, status';
@@ -32,4 +32,48 @@ test('a business row that the service creates at startup is still compared', () 
     return learnPeriodicRules(idle, [run, run], knownValues);
   };
   expect([learn([seed], []), learn([seed, add(7)], [add(30)])]).toEqual([[], []]);
+});
+
+describe('a periodic job with digits in its rows', () => {
+  const queue = 'jobs: id serial key, queue, task, subject, status';
+
+  function runTask(id: number, ...values: (string | null)[]) {
+    const queued = [table(queue, [id, ...values, 'new'])];
+    return [commit([], queued), commit(queued, [table(queue, [id, ...values, 'done'])])];
+  }
+
+  /** `tick(run)` returns the periodic commits of one run. Run 0 is the idle one. */
+  function learn(tick: (run: number) => ReturnType<typeof runTask>) {
+    const real = runTask(9, 'orders', 'charge', 'anna');
+    const runs = [1, 2].map((run) => ({ commits: [...tick(run), ...real], end: state(table(queue)) }));
+    const rows = new PeriodicRows(learnPeriodicRules(tick(0), runs, knownValues));
+    return (...values: (string | null)[]) =>
+      runTask(10, ...values).map((changes) => (rows.filterCommit(changes) ? 'compared' : 'ignored'));
+  }
+  const ignored = ['ignored', 'ignored'];
+  const compared = ['compared', 'compared'];
+
+  test('is recognized with a new id, but does not hide a job for a customer', () => {
+    const classify = learn((run) => [1, 2].flatMap((id) => runTask(id, 'slow', 'remind', uuid(10 * run + id))));
+    expect({
+      newId: classify('slow', 'remind', uuid(99)),
+      counterEqualToAmount: classify('slow', 'remind', '30'),
+      customer: classify('slow', 'remind', 'anna'),
+    }).toEqual({ newId: ignored, counterEqualToAmount: ignored, customer: compared });
+  });
+
+  test('does not hide another task in its queue', () => {
+    const tasks = ['sweep_v2', 'backup_s3', 'sweep_v2', 'backup_s3'];
+    const classify = learn(() => tasks.flatMap((task, index) => runTask(index + 1, 'slow', task, null)));
+    expect(['sweep_v2', 'backup_s3', 'refund'].map((task) => classify('slow', task, null))).toEqual([
+      ignored,
+      ignored,
+      compared,
+    ]);
+  });
+
+  test('is recognized with a counter that every run repeats', () => {
+    const classify = learn(() => [1, 2].flatMap((id) => runTask(id, 'slow', 'sweep', `tick-${id}`)));
+    expect(classify('slow', 'sweep', 'tick-3')).toEqual(ignored);
+  });
 });

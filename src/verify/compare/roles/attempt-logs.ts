@@ -3,6 +3,7 @@
 import type { Table } from '../../model/state.js';
 import type { Place } from '../difference.js';
 import { type Entry, isWholeColumn, type Leaf } from '../entries.js';
+import { isTrivialValue } from '../known-values.js';
 import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
 import { isInputData } from './input-data.js';
 import type { MessageTables } from './message-tables.js';
@@ -39,12 +40,23 @@ export class AttemptLogs {
         : isInputData(observed.knownValues, leaf);
     if (!row.table || observed.writtenPlaces.has(`table ${row.place.name}`) || row.leaves.some(isInput)) return false;
     if (targets.length > 0) return targets.every((name) => this.jobTables.includes(name));
+    return this.isLogSummary(row);
+  }
+
+  /** Whether the row has only counts, times and the log's own values, like the number of attempts for each task name. */
+  private isLogSummary({ leaves }: Entry): boolean {
     const logLeaves = this.tables.flatMap((name) => this.rowsOf(name)).flatMap(({ first }) => first.leaves);
     const isInLog = ({ name, text }: Leaf) => logLeaves.some((leaf) => leaf.name === name && leaf.text === text);
-    const hasOnlyLogColumns = row.leaves.every(
-      (leaf) => (leaf.type === 'number' && !isIdName(leaf.name)) || logLeaves.some(({ name }) => name === leaf.name),
-    );
-    return hasOnlyLogColumns && row.leaves.some((leaf) => /^\D{2,}$/.test(leaf.text ?? '') && isInLog(leaf));
+    const isTime = ({ type, column }: Leaf) => type === 'time' || /^(?:timestamp|date$)/.test(column?.type ?? '');
+    const fitsSummary = (leaf: Leaf) => {
+      if (leaf.type === 'number') return !isIdName(leaf.name) || Boolean(leaf.column?.sequence);
+      // A text that the log does not have may refer to a business row, even in a column that is named as in the log.
+      const mayBeNew = leaf.text === null || leaf.type === 'word' || isTime(leaf);
+      return mayBeNew ? logLeaves.some(({ name }) => name === leaf.name) : isInLog(leaf);
+    };
+    // Unrelated rows often share a number, a flag or a time, so only a name ties the row to the log.
+    const isName = (leaf: Leaf) => leaf.type !== 'number' && !isTime(leaf) && !isTrivialValue(leaf.text);
+    return leaves.every(fitsSummary) && leaves.some((leaf) => isName(leaf) && isInLog(leaf));
   }
 
   private rowsOf(table: string): readonly NewRow[] {

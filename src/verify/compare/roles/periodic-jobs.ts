@@ -5,11 +5,21 @@ import { type Commit, findInputCommits } from '../../baseline/input-commits.js';
 import { type BaselineRun, extractCommits } from '../../model/checkpoint.js';
 import { hasLabels, PeriodicRows, type PeriodicRule, rowVersions } from '../../model/periodic-rows.js';
 import type { Table } from '../../model/state.js';
-import type { KnownValues } from '../known-values.js';
+import { type Leaf, rowEntry } from '../entries.js';
+import { isTrivialValue, type KnownValues } from '../known-values.js';
 import { changedColumns } from './background.js';
 import { isIdName } from './names.js';
 
 type ObservedRun = Pick<BaselineRun, 'checkpoints' | 'commits' | 'end'>;
+
+interface LabelEvidence {
+  readonly idleCommits: readonly Commit[];
+  /** For each baseline run, the commits that can be traced to an input. */
+  readonly inputRuns: readonly (readonly Commit[])[];
+  /** All commits of the baseline runs, including those of periodic jobs. */
+  readonly baselineCommits: readonly Commit[];
+  readonly knownValues: KnownValues;
+}
 
 const changesIn = (commits: readonly Commit[], table: string) =>
   commits.flat().filter((change) => change.table === table);
@@ -40,7 +50,8 @@ export function learnPeriodicRules(
   const tables = runs[0]?.end.tables ?? [];
   const inputRuns = runs.map(({ commits }) => findInputCommits(commits, tables, knownValues, idleCommits));
   const sharedTables = tables.filter(({ name }) => insertedRows(inputRuns.flat(), name).length > 0);
-  const candidates = sharedTables.flatMap((table) => findLabelRules(table, idleCommits, inputRuns));
+  const evidence = { idleCommits, inputRuns, baselineCommits: runs.flatMap(({ commits }) => commits), knownValues };
+  const candidates = sharedTables.flatMap((table) => findLabelRules(table, evidence));
   const isChild = ({ name, columns }: Table) =>
     columns.some(({ references }) => candidates.some(({ table }) => table === references?.table && table !== name));
   const labelledTables = tables.filter(
@@ -66,25 +77,23 @@ export function learnPeriodicRules(
 }
 
 /** A label is a text that never changes, and that no row of an input has in that column. */
-function findLabelRules(
-  { name, columns }: Table,
-  idleCommits: readonly Commit[],
-  inputRuns: readonly (readonly Commit[])[],
-): PeriodicRule[] {
+function findLabelRules(table: Table, evidence: LabelEvidence): PeriodicRule[] {
+  const { name, columns } = table;
+  const { idleCommits, inputRuns } = evidence;
   const idleRows = insertedRows(idleCommits, name);
   const inputRows = inputRuns.map((commits) => insertedRows(commits, name));
   const mutableColumns = new Set(changesIn([...idleCommits, ...inputRuns.flat()], name).flatMap(changedColumns));
   const isLabel = (value: string, column: number) => {
     const hasValue = (row: Row) => row[column] === value;
     const isText = /^(?:text|varchar|bpchar|enum)$/.test(columns[column]?.type ?? '');
-    // A value with digits may be a generated id.
-    const isConstant =
-      !/\d/.test(value) || (idleRows.every(hasValue) && idleRows.length > 1 && !isIdName(columns[column]?.name ?? ''));
-    return isText && isConstant && !mutableColumns.has(column) && !inputRows.every((rows) => rows.some(hasValue));
+    const isFixed = isText && !mutableColumns.has(column) && isConstant(value, column, table, evidence);
+    return isFixed && !inputRows.every((rows) => rows.some(hasValue));
   };
+  const hasInputText = createInputTextTest(table, mutableColumns, evidence);
   const rules = idleRows.map((row) => ({
     table: name,
     labels: row.flatMap((value, column) => (value !== null && isLabel(value, column) ? { column, value } : [])),
+    hasInputText,
   }));
   return [...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values()].filter((rule) => {
     const writesRow = (commit: Commit) =>
@@ -96,6 +105,38 @@ function findLabelRules(
       idleCommits.filter(writesRow).length < 2 || inputRuns.every((commits) => commits.some(writesRow));
     return rule.labels.length > 0 && !isBusinessRow;
   });
+}
+
+/**
+ * Whether later jobs will have the value too. A generated id, a counter or a time would not match them, and nearly
+ * always has a digit. A name such as `sweep_v2` has one too, so a value with a digit counts if it is seen to repeat.
+ */
+function isConstant(value: string, column: number, { name, columns }: Table, evidence: LabelEvidence): boolean {
+  if (!/\d/.test(value)) return true;
+  const hasValue = (row: Row) => row[column] === value;
+  const insertsValue = (commit: Commit) => insertedRows([commit], name).some(hasValue);
+  // The id of a process repeats too, but only within one run.
+  if (evidence.idleCommits.filter(insertsValue).length > 1 && evidence.baselineCommits.some(insertsValue)) return true;
+  // The baseline may end before a slow timer fires.
+  const idleRows = insertedRows(evidence.idleCommits, name);
+  return idleRows.length > 1 && idleRows.every(hasValue) && !isIdName(columns[column]?.name ?? '');
+}
+
+/**
+ * Labels do not cover every column, so a real job may have them all. Its input data gives it away. A number does not
+ * count, because a counter may equal an input by chance. Nor does a later update, in which a job may list what it swept.
+ */
+function createInputTextTest(table: Table, mutableColumns: ReadonlySet<number>, evidence: LabelEvidence) {
+  const leavesOf = (row: Row) => rowEntry(table, row).leaves;
+  const valueKey = ({ field, text }: Leaf) => `${field}=${text}`;
+  const idleValues = new Set(insertedRows(evidence.idleCommits, table.name).flatMap(leavesOf).map(valueKey));
+  const fixedColumns = table.columns.filter((_, index) => !mutableColumns.has(index));
+  const isInputText = (leaf: Leaf) => {
+    const isText = leaf.type === 'text' && Number.isNaN(Number(leaf.text)) && !isTrivialValue(leaf.text);
+    const isFixed = fixedColumns.some((column) => column === leaf.column);
+    return isText && isFixed && evidence.knownValues.isFromInput(leaf) && !idleValues.has(valueKey(leaf));
+  };
+  return (row: Row) => leavesOf(row).some(isInputText);
 }
 
 /** Finds the columns that hold a job's key, according to the schema or in every row that the idle service inserts. */
