@@ -17,7 +17,10 @@ const examples = [
   ...listPages('docs/reference/scenarios')
     .filter((page) => page !== index && page !== invariants)
     .flatMap((page) => examplesIn(page).map((part, at) => [`example ${at + 1} of ${page}`, part] as const)),
-  ['the custom invariant', examplesIn(invariants).at(-1) ?? ''] as const,
+  // The list of data invariants has no steps, and names tables that the setup lacks.
+  ...examplesIn(invariants)
+    .filter((part) => part.includes('steps:'))
+    .map((part, at) => [`example ${at + 1} of ${invariants}`, part] as const),
 ];
 
 const server = openServer();
@@ -55,7 +58,7 @@ test.each(examples)('%s runs as expected', async (_, part) => {
 });
 
 test('the reference has examples', () => {
-  expect(examples).toHaveLength(37);
+  expect(examples).toHaveLength(39);
 });
 
 test('the example of the guide runs as written, without a warning', async () => {
