@@ -58,7 +58,7 @@ test.each(examples)('%s runs as expected', async (_, part) => {
 });
 
 test('the reference has examples', () => {
-  expect(examples).toHaveLength(39);
+  expect(examples).toHaveLength(40);
 });
 
 test('the example of the guide runs as written, without a warning', async () => {
