@@ -57,8 +57,19 @@ test.each(examples)('%s runs as expected', async (_, part) => {
   }
 });
 
+test.each(examplesIn('docs/reference/scenarios/challenges.md').map((part, at) => [at + 1, part] as const))(
+  'in example challenge %i, only the solution wins',
+  { tags: 'slow' },
+  (_, part) =>
+    inFolder(async (cwd) => {
+      writeFileSync(join(cwd, 'example.yaml'), withPart(setup, part));
+      const { code, out } = await cli(['test', 'example.yaml', '--no-snapshots'], { cwd });
+      expect(code, out).toBe(0);
+    }),
+);
+
 test('the reference has examples', () => {
-  expect(examples).toHaveLength(40);
+  expect(examples).toHaveLength(41);
 });
 
 test('the example of the guide runs as written, without a warning', async () => {

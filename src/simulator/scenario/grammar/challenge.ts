@@ -71,7 +71,7 @@ const search = mapping({
   'max-faults': optionalKey('The maximum number of faults in one test run of this branch.', faultCount),
   'runs-last': optionalKey('The processes that run last in this branch.', oneOrMore(text)),
   partitions: optionalKey(
-    'The number of partitions in each topic. The records go to them in turn unless they share a key, and each instance of a consumer reads its own.',
+    'The number of partitions in each topic. Records go to the partitions in turn unless they share a key, and each instance of a consumer reads its own partitions.',
     instanceCount,
   ),
 });
@@ -102,11 +102,11 @@ export const challenge = mapping({
     ),
   ),
   searches: optionalKey(
-    'Other limits for some branches, by name. Use them to test each race separately, which keeps the searches small.',
+    'Search settings for individual branches, by branch name. Use them to test each race separately, which keeps the searches small.',
     entries(text, search),
   ),
   'runs-last': optionalKey(
-    'Processes that the search runs only while all others are idle. This shortens it, and loses nothing for a consumer that shares only a topic with the others.',
+    'Processes that the search runs only while all others are idle. This shortens the search, and hides no bug if the process is a consumer that shares only a topic with the others.',
     oneOrMore(text),
   ),
   scripted: optionalKey(
@@ -118,25 +118,25 @@ export const challenge = mapping({
     oneOrMore(text),
   ),
   outage: optionalKey(
-    'Topics and tables (database.table) that reject every write, each in its own run, until an event was tried 20 times or an hour has passed.',
+    'Topics and tables (database.table) to test with an outage. Each gets its own run, in which it rejects every write for an hour, or for 20 attempts at an event.',
     oneOrMore(text),
   ),
   backlog: optionalKey(
-    `Adds a run in which copies of the first input pile up. List the fields that differ; \${n} is the number of the copy.`,
+    `Adds a run in which copies of the first request or record pile up. List the fields that differ between the copies; \${n} is the number of the copy.`,
     withSpan(entries(text, text)),
   ),
   replay: optionalKey(
-    'Adds runs in which each group gets all its records again: at once, and 25 hours later, after one new input. List the fields in which that input differs from the first one.',
+    'Adds runs in which each consumer group gets all its records again: once immediately, and once 25 hours later. One new request or record arrives in between; list the fields in which it differs from the first one.',
     withSpan(entries(text, text)),
   ),
   losses: optionalKey(
-    'The first sentence of a loss, by invariant and by what went wrong.',
+    'Your own first sentence for the feedback on a losing solution, by invariant and by what went wrong.',
     entries(text, lossMessages),
   ),
   hints: optionalKey('Hints, shown one at a time before the solution.', list(localText)),
   solution: requiredKey('The reference solution.', solution),
   withheld: optionalKey(
-    'Marks a copy whose "solution" is empty, so that no solution is offered. "site --no-solutions" writes such copies.',
+    'Marks a copy of a challenge whose "solution" is empty, so that no solution is offered. "site --no-solutions" writes such copies.',
     trueOrFalse,
   ),
   'must-win': optionalKey(
