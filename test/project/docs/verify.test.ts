@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { outageAttempts, timing } from '../../../src/verify/model/timing.js';
-import { readText } from './pages.js';
+import { codeBlocks, readText } from './pages.js';
 
 function stated(path: string, phrases: readonly string[]): number[] {
   const text = readText(path).replace(/\s+/g, ' ');
@@ -27,4 +27,12 @@ test('the schedule reference documents the timings in the code', () => {
     gate / 1000,
     serverDowntime / 1000,
   ]);
+});
+
+// test/e2e/verify/guide.test.ts runs the guide's command, and compares its report.
+test.each(['docs', 'docs/ru'])('the example in %s/reference/verify is taken from the guide', (folder) => {
+  const reference = readText(`${folder}/reference/verify/README.md`);
+  const guide = readText(`${folder}/guide/05-verify.md`);
+  expect(codeBlocks(reference, '')).toEqual(codeBlocks(guide, '').slice(0, 1));
+  expect(codeBlocks(guide, 'console')[0]).toContain(codeBlocks(reference, 'console')[0]);
 });
