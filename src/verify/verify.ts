@@ -37,6 +37,8 @@ interface VerificationState {
   schedules: readonly Schedule[];
   readonly results: Map<string, ScheduleResult>;
   instancePool: InstancePool | null;
+  /** When the time budget runs out, on the scale of `performance.now()`. */
+  readonly budgetEnd: number;
 }
 
 /**
@@ -51,8 +53,15 @@ export async function verify(
   const endController = new AbortController();
   const signal = AbortSignal.any([options.signal, endController.signal]);
   const budgetTimer = setTimeout(() => endController.abort(outOfTimeReason), Math.min(options.budget, maxTimerDelay));
+  const budgetEnd = performance.now() + options.budget;
   const launcher = await openLauncher();
-  const run: VerificationState = { baselineSummary: null, schedules: [], results: new Map(), instancePool: null };
+  const run: VerificationState = {
+    baselineSummary: null,
+    schedules: [],
+    results: new Map(),
+    instancePool: null,
+    budgetEnd,
+  };
   const rejectedRequests = new Map<string, RejectedRequest>();
   const onRejected = (request: RejectedRequest) => {
     // The details of a malformed request may vary between retries.
@@ -192,7 +201,7 @@ async function runPlan(
     onResult: (result) => onResult(result, { shouldReport: true }),
   });
   const timers = [
-    reportProgress(runner, run, () => stress.endsAt, options.onProgress),
+    reportProgress(runner, run, { stress, recoveries }, options.onProgress),
     ...(options.workers ? [] : [adaptToLoad(queue)]),
   ];
   await Promise.all([finished, stress.run(stressSchedules).catch(end)]);

@@ -140,7 +140,7 @@ export type Progress =
   | { readonly phase: 'clean-run'; readonly input: number; readonly inputs: number }
   /**
    * `waiting` counts the schedules that are waiting for recovery, and `longestWait` is the longest remaining wait.
-   * `left` is the estimated total time remaining. Times are in milliseconds.
+   * `left` is the estimated total time remaining, or null if there is no reliable estimate. Times are in milliseconds.
    */
   | {
       readonly phase: 'schedules';
@@ -152,7 +152,7 @@ export type Progress =
       /** The ids of the unfinished schedules. */
       readonly unfinished: readonly string[];
       readonly longestWait: number;
-      readonly left: number;
+      readonly left: number | null;
     };
 
 export interface PipelineOptions {

@@ -1,16 +1,25 @@
+import { kindDefinitions } from '../kinds/kinds.js';
 import type { PipelineOptions } from '../model/result.js';
 import type { Schedule } from '../model/schedule.js';
 import { timing } from '../model/timing.js';
 import { estimateDuration } from './durations.js';
 import { RemainingTime } from './remaining-time.js';
-import type { RunExecutor } from './run-executor.js';
-import { needsSerialRun, type ScheduleRunner } from './schedule-runner.js';
+import type { RunExecutor, UnfinishedRun } from './run-executor.js';
+import { needsSerialRun, type RecoveryPlan, type ScheduleRunner } from './schedule-runner.js';
 
 const sampleMilliseconds = 250;
 
 interface Results {
   readonly schedules: readonly Schedule[];
   readonly results: ReadonlyMap<string, unknown>;
+  readonly budgetEnd: number;
+}
+
+/** The sources of schedules that are added during the verification. */
+interface FollowUps {
+  /** New stress seeds are started until `endsAt`. */
+  readonly stress: { readonly endsAt: number };
+  readonly recoveries: Pick<RecoveryPlan, 'predict'>;
 }
 
 /**
@@ -34,45 +43,58 @@ export function findComingRuns(
 export function reportProgress(
   { executor, unconfirmed }: ScheduleRunner,
   state: Results,
-  /** Returns the time until which new stress seeds are started. */
-  getStressEnd: () => number,
+  followUps: FollowUps,
   onProgress: PipelineOptions['onProgress'],
 ): NodeJS.Timeout {
   const { baseline, queue, runs, startedIds } = executor;
   const { clock } = baseline.resources;
   const remainingTime = new RemainingTime(Math.min(queue.limits.live, queue.limits.working));
   const predict = (schedule: Schedule) => estimateDuration(schedule, baseline);
+  const { recoveryTimeout } = baseline.resources.service;
+  const possibleDelay = (schedule: Schedule) => {
+    // A difference needs a control run and a confirmation run, and each may wait for the recovery timeout.
+    if (unconfirmed.has(schedule.id)) return predict(schedule) + recoveryTimeout;
+    return kindDefinitions[schedule.kind].mayBlock ? recoveryTimeout : 0;
+  };
   let sampledAt = clock.now();
+  let recoveries = { resultCount: 0, schedules: [] as readonly Schedule[] };
   return setInterval(() => {
     const now = clock.now();
     const unfinished = state.schedules.filter(({ id }) => !state.results.has(id));
-    const running = [...runs].flatMap(({ schedule, isAlone, startedAt, faultEnd = 0, waitEnd, timeLeft }) =>
-      startedAt === null
-        ? []
-        : {
-            predicted: timeLeft
-              ? now - startedAt + timeLeft()
-              : Math.max(predict(schedule), faultEnd + timing.watch - startedAt),
-            isAlone,
-            isSuspected: unconfirmed.has(schedule.id),
-            elapsed: now - startedAt,
-            waitLeft: (waitEnd?.() ?? now) - now,
-          },
+    if (state.results.size !== recoveries.resultCount)
+      recoveries = { resultCount: state.results.size, schedules: followUps.recoveries.predict() };
+    const comingRecoveries = recoveries.schedules.filter(({ id }) => !state.schedules.some((other) => other.id === id));
+    const activeRuns = [...runs].filter(({ startedAt }) => startedAt !== null);
+    const waitLeft = ({ waitEnd }: UnfinishedRun) => (waitEnd?.() ?? now) - now;
+    const running = activeRuns.map((run) => ({
+      predicted: predict(run.schedule),
+      elapsed: now - (run.startedAt ?? now),
+      knownLeft: run.timeLeft?.() ?? waitLeft(run),
+      faultLeft: (run.faultEnd ?? 0) + timing.watch - now,
+      isAlone: run.isAlone,
+      isSuspected: unconfirmed.has(run.schedule.id),
+    }));
+    const { parallel, exclusive } = findComingRuns(
+      [...unfinished, ...comingRecoveries.filter(({ id }) => !startedIds.has(id))],
+      executor,
     );
-    const { parallel, exclusive } = findComingRuns(unfinished, executor);
     const workload = {
-      started: state.schedules.filter(({ id }) => startedIds.has(id)).map(predict),
+      finished: state.schedules.filter(({ id }) => state.results.has(id) && startedIds.has(id)).map(predict),
+      started: [...state.schedules, ...comingRecoveries].filter(({ id }) => startedIds.has(id)).map(predict),
       unstarted: parallel.map(predict),
       exclusive: exclusive.map(predict),
+      possibleDelays: unfinished.map(possibleDelay),
+      stressLeft: followUps.stress.endsAt - now,
       running,
     };
-    const waits = running.map(({ waitLeft }) => waitLeft).filter((wait) => wait > 0);
+    const left = remainingTime.update(workload, now - sampledAt);
+    const waits = activeRuns.map(waitLeft).filter((wait) => wait > 0);
     onProgress({
       phase: 'schedules',
       done: state.schedules.length - unfinished.length,
       total: state.schedules.length,
       unfinished: unfinished.map(({ id }) => id),
-      left: Math.max(remainingTime.update(workload, now - sampledAt), getStressEnd() - now),
+      left: left === null ? null : Math.min(left, state.budgetEnd - performance.now()),
       longestWait: Math.max(0, ...waits),
       differing: unconfirmed.size,
       waiting: waits.length,

@@ -66,8 +66,11 @@ function progressText(progress: Progress, view: ReportView): string {
       : words.lateSideEffects;
   if (progress.phase !== 'schedules') return words[progress.phase];
   const { done, total, differing, waiting, left: remainingMilliseconds, unfinished } = progress;
-  const stepsLeft = Math.max(1, Math.ceil(remainingMilliseconds / (estimateStepSeconds * 1000)));
-  const summary = [words.schedules(done, total), words.timeLeft(stepsLeft * estimateStepSeconds)];
+  const summary = [words.schedules(done, total)];
+  if (remainingMilliseconds !== null) {
+    const stepsLeft = Math.max(1, Math.ceil(remainingMilliseconds / (estimateStepSeconds * 1000)));
+    summary.push(words.timeLeft(stepsLeft * estimateStepSeconds));
+  }
   if (unfinished.length > 0 && unfinished.length <= maxNamedSchedules) {
     const ids = unfinished.join(', ');
     return [...summary, waiting > 0 ? words.recovering(ids) : words.running(ids)].join('; ');

@@ -150,6 +150,18 @@ test.each([
   expect([text.match(/--recovery-timeout\s10s/g)?.length, text.slice(-line.length)]).toEqual([1, line]);
 });
 
+test('progress shows no remaining time without a reliable estimate', () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  const stderr = replaceStream('stderr', false);
+  const progress = new VerifyProgress(view);
+  const counts = { done: 1, total: 4, differing: 1, waiting: 0, longestWait: 0, left: null };
+  progress.update({ phase: 'schedules', ...counts, unfinished: [...'abc'] });
+  vi.advanceTimersByTime(30_000);
+  const text: string = stderr.read();
+  progress.end();
+  expect(text).toBe('[30 s] Schedules: 1 of 4 done; 1 to confirm\n');
+});
+
 test('progress names the last schedule, and does not suggest a recovery timeout that is already set', () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   const stderr = replaceStream('stderr', false);
