@@ -50,19 +50,42 @@ const shiftedOffset = 37;
 export function runBaseline(resources: SharedResources, options: BaselineRunOptions): Promise<BaselineRun> {
   const firstOffset = options.isShifted ? shiftedOffset : 0;
   const checkpoints: Checkpoint[] = [];
-  return Harness.with({ ...resources, firstOffset }, options.checker, options.subscriptions, (harness) =>
-    runInputs(harness, options, checkpoints).finally(async () => {
-      const { kafka } = harness.journal;
-      if (resources.signal.aborted) return;
-      // A missing topic may be the real cause of any setup error, or of a run in which the relay published nothing.
-      const missingTopics = kafka
-        .missingTopics()
-        .filter((topic) => !resources.service.topics.some(({ name }) => name === topic));
-      if (missingTopics.length > 0) throw new MissingTopics(missingTopics);
-      if (kafka.records.length === 0 && mentionsUnknownTopic(harness.log()) && kafka.listsTopics)
-        throw new UnnamedTopic(await guessMissingTopics(harness, checkpoints), harness.log());
-    }),
-  );
+  return Harness.with({ ...resources, firstOffset }, options.checker, options.subscriptions, async (harness) => {
+    const run = await runInputs(harness, options, checkpoints).catch(async (error: unknown) => {
+      await requireTopics(harness, checkpoints, { hasFailed: error instanceof CannotVerify });
+      throw error;
+    });
+    await requireTopics(harness, checkpoints, { hasFailed: false });
+    return run;
+  });
+}
+
+/**
+ * A missing topic may be the real cause of any setup error, or of a run that lacks some of the service's work.
+ * @throws MissingTopics, UnnamedTopic
+ */
+async function requireTopics(
+  harness: Harness,
+  checkpoints: readonly Checkpoint[],
+  outcome: { readonly hasFailed: boolean },
+): Promise<void> {
+  const { kafka } = harness.journal;
+  if (harness.resources.signal.aborted) return;
+  const missingTopics = kafka.topicRequests
+    .findMissing(outcome)
+    .filter((topic) => !harness.service.topics.some(({ name }) => name === topic))
+    .map((name) => ({ name, partitions: Math.max(1, kafka.partitionCount(name)) }));
+  if (missingTopics.length > 0) throw new MissingTopics(missingTopics);
+  if (kafka.records.length === 0 && mentionsUnknownTopic(harness.log()) && kafka.listsTopics)
+    throw new UnnamedTopic(await guessMissingTopics(harness, checkpoints), harness.log());
+}
+
+/** Call it when the service is idle, because the next input's metadata request would look like a retry. */
+async function awaitTopicRetries(harness: Harness): Promise<void> {
+  const { topicRequests } = harness.journal.kafka;
+  if (topicRequests.awaitingRetry.size === 0) return;
+  await harness.waitWhile(() => topicRequests.awaitingRetry.size > 0, timing.stall);
+  topicRequests.stopWaiting();
 }
 
 async function guessMissingTopics(harness: Harness, [first]: readonly Checkpoint[]): Promise<string[]> {
@@ -92,6 +115,7 @@ async function runInputs(
   if (resources.service.processes.length > 1) identifyProcesses(harness);
   journal.markActive();
   const quietTime = await watchIdle(harness, options, checkpoints);
+  if (isSecondRun) await awaitTopicRetries(harness);
   const shift = options.isShifted ? await applyShift(harness) : null;
   const initialSubscriptions = currentSubscriptions(harness);
   const exitsAtStart = journal.exits.length;
@@ -106,6 +130,7 @@ async function runInputs(
     const inputQuietTime = isFirstWork ? Math.max(quietTime, coldQuietTime) : quietTime;
     const checkpoint = await waitForCheckpoint(harness, index, inputQuietTime, checkpoints.at(-1)?.lagging ?? []);
     await requireLazyLogin(harness);
+    if (isSecondRun) await awaitTopicRetries(harness);
     checkpoints.push({ ...checkpoint, ...response, milliseconds: latency + checkpoint.milliseconds });
   }
   onInput(resources.service.input.length);

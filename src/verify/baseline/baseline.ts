@@ -8,6 +8,7 @@ import { multiDatabaseNames } from '../model/database-names.js';
 import type { Progress } from '../model/result.js';
 import { CannotVerify } from '../model/setup-error.js';
 import { timing, watchTimes } from '../model/timing.js';
+import type { Service } from '../service-file/service.js';
 import { baselineMismatchError, requireExpectations } from './baseline-checks.js';
 import { type BaselineRunOptions, jitterFactor, quietTimeFor, runBaseline } from './baseline-run.js';
 import { findHeartbeatTables } from './heartbeats.js';
@@ -43,6 +44,8 @@ export interface Baseline {
 
 /** How much longer the second run's quiet time is in a repeated attempt, in milliseconds. */
 const secondRunMargin = 600;
+/** A service that stops at its first missing topic reveals only one in each attempt. */
+const maxTopicAttempts = 8;
 
 const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(lists.flat())];
 
@@ -69,6 +72,8 @@ export class BaselineRecorder {
   #heartbeats: readonly string[] = [];
   #leaderTables: readonly string[] = [];
   #guessedTopics: readonly string[] | null = null;
+  /** The missing topics that each attempt revealed. */
+  readonly #missingTopics: Service['topics'][] = [];
 
   constructor(
     private resources: SharedResources,
@@ -128,7 +133,7 @@ export class BaselineRecorder {
           background: union(background, error.tables),
           idleCommits: [...idleCommits, ...error.commits],
         };
-      } else if (error instanceof MissingTopics) this.#addTopics(error.topics);
+      } else if (error instanceof MissingTopics) this.#addMissingTopics(error.topics);
       else if (error instanceof UnnamedTopic) {
         if (!this.#addGuessedTopics(error.guesses)) throw new CannotVerify({ kind: 'unknown-topic' }, error.log);
       } else throw error;
@@ -288,13 +293,26 @@ export class BaselineRecorder {
       [...service.topics.map(({ name }) => name), ...this.#subscriptions.topics].map(normalizeName),
     );
     this.#guessedTopics = names.filter((name) => !existingNames.has(normalizeName(name)));
-    this.#addTopics(this.#guessedTopics);
+    this.#addTopics(this.#guessedTopics.map((name) => ({ name, partitions: 1 })));
     return this.#guessedTopics.length > 0;
   }
 
-  #addTopics(names: readonly string[]): void {
+  /** @throws CannotVerify if each attempt reveals yet another topic. */
+  #addMissingTopics(topics: Service['topics']): void {
+    this.#missingTopics.push(topics);
+    if (this.#missingTopics.length > maxTopicAttempts)
+      throw new CannotVerify({ kind: 'missing-topics', topics: this.#missingTopics.flat() });
+    this.#addTopics(topics);
+  }
+
+  /** How many attempts were repeated because of a missing topic. */
+  get topicAttempts(): number {
+    return this.#missingTopics.length;
+  }
+
+  #addTopics(added: Service['topics']): void {
     const { service } = this.resources;
-    const topics = [...service.topics, ...names.map((name) => ({ name, partitions: 1 }))];
+    const topics = [...service.topics, ...added];
     this.resources = { ...this.resources, service: { ...service, topics } };
     this.#tailTimes = { first: this.#fullTailTime, second: 0 };
   }

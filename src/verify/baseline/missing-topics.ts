@@ -1,9 +1,9 @@
 import type { State } from '../model/state.js';
 import type { Service } from '../service-file/service.js';
 
-/** Thrown when the service needs these topics, and its Kafka client does not create them automatically. */
+/** Thrown when the service needs these topics to exist before it starts. */
 export class MissingTopics extends Error {
-  constructor(readonly topics: readonly string[]) {
+  constructor(readonly topics: Service['topics']) {
     super('missing topics');
   }
 }

@@ -27,12 +27,12 @@ export async function recordBaseline(
 }
 
 async function makeAttempts(recorder: BaselineRecorder): Promise<Baseline> {
-  for (let attempt = 1; attempt <= maxAttempts; attempt++) {
+  for (let attempt = 1; attempt <= maxAttempts + recorder.topicAttempts; attempt++) {
     const runs = await recorder.run();
     if (!runs) continue;
     const nextRecorder = await recorder.excludePeriodicJobs(runs);
     if (nextRecorder) return makeAttempts(nextRecorder);
-    const baseline = recorder.evaluate(runs, attempt === maxAttempts);
+    const baseline = recorder.evaluate(runs, attempt === maxAttempts + recorder.topicAttempts);
     if (baseline) return baseline;
   }
   throw new CannotVerify({ kind: 'never-quiet', input: beforeFirstInput, differences: [] });

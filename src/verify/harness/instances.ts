@@ -134,6 +134,7 @@ export class Instances {
       (exit) => {
         this.host.journal.exits.push({ ...exit, at: this.host.now });
         this.host.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
+        this.host.journal.kafka.topicRequests.onExit();
         this.#listeningProcesses.delete(exit.process);
         // We cannot tell which group members belonged to this process, so expire them all. Live members will rejoin.
         this.host.servers.expireMembers().catch((error: unknown) => this.host.fail(error));

@@ -4,6 +4,7 @@ import { consumerProtocolType, decodeAssignment } from '../../servers/kafka/prot
 import { lastOffsetOf } from '../../servers/kafka/protocol/record-batch.js';
 import { toLogRecord } from '../../servers/kafka/protocol/record-text.js';
 import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
+import { TopicRequests } from './topic-requests.js';
 
 /** A consumer group and a topic that it reads. */
 export interface GroupSubscription {
@@ -56,10 +57,10 @@ export class KafkaView {
   readonly topicsWithoutAcks = new Set<string>();
   /** The session timeout of each group, except for static members, which get their partitions back on a restart. */
   readonly sessionTimeouts = new Map<string, number>();
+  readonly topicRequests = new TopicRequests((topic) => this.#topics.has(topic));
   readonly #topics = new Map<string, PartitionState[]>();
   readonly #readers = new Map<string, GroupSubscription>();
   readonly #stableGroups = new Set<string>();
-  readonly #requestedTopics = new Set<string>();
   /** The batches of each open transaction. */
   readonly #openTransactions = new Map<number, BatchAppended[]>();
   #hasSkipped = false;
@@ -143,17 +144,6 @@ export class KafkaView {
   /** Whether a transaction has records that may still commit. */
   get hasOpenTransaction(): boolean {
     return this.#openTransactions.size > 0;
-  }
-
-  recordTopicRequest(topic: string): void {
-    const isValidName = /^[\w.-]{1,249}$/.test(topic) && !/^\.+$/.test(topic);
-    const isInternal = topic.startsWith('__');
-    if (isValidName && !isInternal) this.#requestedTopics.add(topic);
-  }
-
-  /** Returns the topics that the service requested by name but that do not exist. */
-  missingTopics(): string[] {
-    return [...this.#requestedTopics].filter((topic) => !this.#topics.has(topic));
   }
 
   /** Clears the consumer positions. */

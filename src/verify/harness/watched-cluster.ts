@@ -69,7 +69,9 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     watcher.onRequest();
     if (request.api === 'Fetch') return fetch(connection, request);
     if (request.api === 'Metadata')
-      for (const { name } of request.body.topics ?? []) watcher.view.recordTopicRequest(name ?? '');
+      for (const { name } of request.body.topics ?? []) watcher.view.topicRequests.onMetadata(name ?? '');
+    if (request.api === 'CreateTopics')
+      for (const { name } of request.body.topics) watcher.view.topicRequests.onCreate(name);
     if (request.api === 'Metadata' && request.body.topics === null) watcher.view.listsTopics = true;
     if (request.api === 'ListOffsets')
       for (const { name } of request.body.topics) watcher.view.inspectedTopics.add(name);

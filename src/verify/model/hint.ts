@@ -5,8 +5,8 @@ export type Hint =
   | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }
   /** No partition has more than one record, so a skipped record cannot be detected. */
   | { readonly kind: 'no-second-record'; readonly topic: string }
-  /** The service needs the topic and does not create it, so we do. */
-  | { readonly kind: 'topic-created'; readonly topic: string }
+  /** The topic did not exist when the service needed it, so we create it in advance. */
+  | { readonly kind: 'topic-created'; readonly topic: string; readonly partitions?: number }
   /** The service produces with acks=0, so it never learns of a lost record. */
   | { readonly kind: 'no-acks'; readonly topic: string }
   /** A replication slot allows only one reader, so no schedule starts a second instance. */

@@ -2,6 +2,7 @@ import type { Refusal } from '../../servers/wire/kafka/port-event.js';
 import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Difference } from '../compare/difference.js';
 import type { Reply } from '../harness/reply.js';
+import type { Service } from '../service-file/service.js';
 import type { UnmetExpectation } from './expectations.js';
 import type { InputEffects } from './input-effects.js';
 
@@ -61,6 +62,8 @@ export type SetupError =
     }
   /** The service logs an unknown topic error, but never sent the topic name to the broker. */
   | { readonly kind: 'unknown-topic' }
+  /** Each attempt created the topics that were missing so far, and the service then requested another one. */
+  | { readonly kind: 'missing-topics'; readonly topics: Service['topics'] }
   /** The service requested a feature that our servers do not support. */
   | ({ readonly kind: 'refused' } & RejectedRequest)
   | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };

@@ -89,7 +89,10 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
       ...baseline.runs[0].topicsWithoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
       ...opaqueTopicHints(baseline),
       ...inputHints(service, baseline),
-      ...createdTopics.map(({ name }) => ({ kind: 'topic-created', topic: name }) as const),
+      ...createdTopics.map(
+        ({ name, partitions }) =>
+          ({ kind: 'topic-created', topic: name, ...(partitions > 1 && { partitions }) }) as const,
+      ),
       ...unfaultedCommitHints(sites, baseline),
       ...(service.allowsMultipleInstances && baseline.subscriptions.slots.length > 0
         ? [{ kind: 'one-copy' } as const]

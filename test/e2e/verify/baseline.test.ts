@@ -59,8 +59,20 @@ describe('a service', { tags: 'slow' }, () => {
       }),
     );
 
+    for (const name of ['crashes-without-topic', 'gives-up-on-topic'])
+      test(`has a topic created in advance if it does not retry an unknown topic: ${name}`, {
+        tags: 'slow',
+      }, async () => {
+        const { hints, sites = [] } = await baseline(name);
+        const producingInputs = sites.flatMap(({ change, input }) => (change.kind === 'produce' ? input : []));
+        expect({ hints, producingInputs }).toEqual({
+          hints: [{ kind: 'topic-created', topic: 'out' }],
+          producingInputs: [0, 1],
+        });
+      });
+
     test('needs no input for a topic that it reads only at startup', { tags: 'slow' }, async () =>
-      expect((await baseline('reads-at-start')).hints).toEqual([]),
+      expect((await baseline('reads-at-start', { topics: [{ name: 'snapshots', partitions: 1 }] })).hints).toEqual([]),
     );
 
     test('gets a note that it produces with acks=0', { tags: 'slow' }, async () =>

@@ -1,5 +1,6 @@
 // Formats suggested configuration changes, as service file lines or as an equivalent command line.
 
+import type { Service } from '../../../verify/service-file/service.js';
 import type { Invocation, ReportView } from './view.js';
 
 export interface ConfigSuggestion {
@@ -37,6 +38,16 @@ export function listLine(list: 'ignore' | 'compare', entries: readonly string[],
 
 export function suggestIgnore(entries: readonly string[], view: ReportView): ConfigSuggestion {
   return { lines: [listLine('ignore', entries, view)] };
+}
+
+/** Suggests the complete `topics` section, including the topics that the service file already has. */
+export function suggestTopics(added: Service['topics'], { service }: ReportView): ConfigSuggestion {
+  const topicLine = ({ name, partitions }: Service['topics'][number]) => {
+    const isOrdered = service.ordered.includes(name);
+    const orderField = isOrdered || service.unordered?.includes(name) ? `, ordered: ${isOrdered}` : '';
+    return `  ${yamlText(name)}: { partitions: ${partitions}${orderField} }`;
+  };
+  return { lines: ['topics:', ...[...service.topics, ...added].map(topicLine)] };
 }
 
 const nameOrPath = /^(?:\.{0,2}\/)?[\p{L}_][\p{L}\w./-]*$/u;

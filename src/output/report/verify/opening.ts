@@ -4,7 +4,7 @@ import { groupBy } from '../../../verify/compare/groups.js';
 import type { Hint } from '../../../verify/model/hint.js';
 import type { BaselineSummary } from '../../../verify/model/result.js';
 import { type Schedule, scheduleKinds } from '../../../verify/model/schedule.js';
-import { splitSend, suggestionLines, yamlText } from './config-suggestion.js';
+import { splitSend, suggestionLines, suggestTopics, yamlText } from './config-suggestion.js';
 import { byBaselineOrder } from './fault-point-order.js';
 import { inputSummaryLines } from './input-summary.js';
 import { faultPointText, inputContent, inputText, scheduleText } from './phrases.js';
@@ -69,9 +69,11 @@ function remarkLines({ effects = [], warnings, hints }: BaselineSummary, view: R
   if (expectationCount)
     lines.push(...view.item(`✓ ${words.expectations.allMet(expectationCount)}`, 0).map(view.paint.good));
   for (const warning of warnings) lines.push('', ...warningLines(formatBaselineWarning(warning, view), view));
-  for (const hint of hints.slice(0, displayLimits.hints))
+  lines.push(...createdTopicLines(hints, view));
+  const otherHints = hints.filter(({ kind }) => kind !== 'topic-created');
+  for (const hint of otherHints.slice(0, displayLimits.hints))
     lines.push('', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintFixLines(hint, view));
-  const hiddenHintCount = hints.length - displayLimits.hints;
+  const hiddenHintCount = otherHints.length - displayLimits.hints;
   if (hiddenHintCount > 0) lines.push(...view.prose(`… ${words.more(hiddenHintCount)}`));
   return lines;
 }
@@ -123,7 +125,7 @@ export function hintText(hint: Hint, view: ReportView): string {
     case 'no-second-record':
       return advice.noSecondRecord(hint.topic);
     case 'topic-created':
-      return advice.topicCreated(hint.topic);
+      return advice.topicsCreated([hint.topic]);
     case 'opaque-records':
       return advice.opaqueRecords(hint.topic, hint.varies);
     case 'no-acks':
@@ -135,6 +137,22 @@ export function hintText(hint: Hint, view: ReportView): string {
     case 'commit-without-fault':
       return advice.commitWithoutFault(hint.table);
   }
+}
+
+/** Returns one note for all topics that verify created, with the lines that declare them. */
+function createdTopicLines(hints: readonly Hint[], view: ReportView): string[] {
+  const { note, advice } = view.words;
+  const topics = hints.flatMap((hint) =>
+    hint.kind === 'topic-created' ? { name: hint.topic, partitions: hint.partitions ?? 1 } : [],
+  );
+  if (topics.length === 0) return [];
+  const text = advice.topicsCreated(topics.map(({ name }) => name));
+  return [
+    '',
+    ...view.item(`${note} ${text}`, 0),
+    ...view.prose(advice.declareCreatedTopics),
+    ...suggestionLines(suggestTopics(topics, view), view),
+  ];
 }
 
 function hintFixLines(hint: Hint, view: ReportView): string[] {

@@ -12,6 +12,7 @@ import {
   splitSend,
   suggestIgnore,
   suggestionLines,
+  suggestTopics,
   suggestVariable,
   yamlText,
 } from './config-suggestion.js';
@@ -267,7 +268,13 @@ function explainRunError(
     case 'unknown-topic':
       return {
         summary: words.unknownTopic,
-        advice: [{ text: words.declareTopic, suggestion: { lines: ['topics: { order-events: { partitions: 1 } }'] } }],
+        advice: [{ text: words.declareTopic, suggestion: suggestTopics([{ name: 'TOPIC', partitions: 1 }], view) }],
+      };
+    case 'missing-topics':
+      return {
+        summary: words.missingTopics,
+        advice: [{ text: words.declareMissingTopics, suggestion: suggestTopics(setupError.topics, view) }],
+        hasNoLog: true,
       };
     case 'refused': {
       const [firstSentence = '', ...otherSentences] = rejectedRequestText(setupError, view).split(sentenceBoundary);

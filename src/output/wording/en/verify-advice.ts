@@ -89,6 +89,9 @@ export const advice = {
   poison: (lesson: string) =>
     `Likely cause: a poison record is retried forever. Send it to a dead-letter topic or table and commit its offset. Also commit the offsets of records that you skip. Lesson: ${lesson}`,
   unknownTopic: 'the service is waiting for a topic that does not exist',
+  missingTopics: 'the service keeps requesting topics that do not exist',
+  declareMissingTopics:
+    'The broker answered UNKNOWN_TOPIC_OR_PARTITION. After each topic that verify created, the service requested another one. Declare these topics, and any others that it uses.',
   declareTopic:
     'Its Kafka client requests metadata for all topics, so verify cannot tell which one is missing. Declare the topics that the service produces to.',
   refused: (server: 'kafka' | 'postgres', reason: string) =>
@@ -120,8 +123,11 @@ export const advice = {
     'A replication slot allows only one reader, so no schedule starts a second instance. To test two instances of a consumer, verify it without the relay.',
   offsetsElsewhere: 'If the consumer stores its offsets outside Kafka, for example in a table, add this setting.',
 
-  topicCreated: (topic: string) =>
-    `The service needs the topic ${topic} but does not create it, so verify created it. Make sure that it exists in production.`,
+  topicsCreated: (topics: readonly string[]) =>
+    topics.length === 1
+      ? `The topic ${topics[0]} did not exist when the service needed it, so verify created it. Make sure that it exists in production.`
+      : `The topics ${topics.join(', ')} did not exist when the service needed them, so verify created them. Make sure that they exist in production.`,
+  declareCreatedTopics: 'Declare all topics, so that verify need not repeat the baseline.',
   topicWithoutInput: (topic: string) =>
     `The service consumes ${topic}, but that topic receives no records, so its consumer is not tested.`,
   changedNothing: (input: string, status: number | null) =>

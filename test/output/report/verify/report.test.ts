@@ -75,7 +75,8 @@ const hints: BaselineSummary['hints'] = [
   { kind: 'topic-without-input', topic: 'refunds' },
   { kind: 'no-second-record', topic: 'orders' },
   { kind: 'no-second-record', topic: 'order-events' },
-  { kind: 'topic-created', topic: 'order-events' },
+  { kind: 'topic-created', topic: 'refunds' },
+  { kind: 'topic-created', topic: 'payments', partitions: 3 },
   { kind: 'commit-without-fault', table: 'jobs' },
 ];
 const aside = (why: IgnoredItem['why'], name: string, field: string | null): IgnoredItem => ({
@@ -185,6 +186,15 @@ const obstacles: readonly (readonly [SetupError, string[]?])[] = [
     ['invalid byte sequence for encoding "UTF8": 0x00'],
   ],
   [{ kind: 'unknown-topic' }, ['[3] Unknown Topic Or Partition']],
+  [
+    {
+      kind: 'missing-topics',
+      topics: [
+        { name: 'payments', partitions: 3 },
+        { name: '2024.audit', partitions: 1 },
+      ],
+    },
+  ],
   [{ kind: 'refused', server: 'kafka', refusal: { reason: 'share-groups' } }],
   [{ kind: 'refused', server: 'postgres', refusal: { reason: 'replication' } }],
   [{ kind: 'slot-not-read', source: 'events' }],

@@ -19,6 +19,17 @@ function listing(topic) {
   };
 }
 
+/** The broker creates the topic, but reports it as unknown in its first reply. This producer does not ask again. */
+function withoutRetries(onError) {
+  return async ({ id, user }) => {
+    const { kafka } = await import('../kafka.mjs');
+    const producer = kafka.producer({ retry: { retries: 0 } });
+    await producer.connect();
+    await producer.send({ topic: 'out', messages: [{ key: user, value: JSON.stringify({ id }) }] }).catch(onError);
+    await producer.disconnect();
+  };
+}
+
 function burn(milliseconds) {
   for (const end = performance.now() + milliseconds; performance.now() < end; );
 }
@@ -33,6 +44,8 @@ const others = {
   },
   'topic-in-env': { ...withOutbox, relay: listing(() => process.env.EVENTS) },
   'topic-in-code': { ...withOutbox, relay: listing(() => 'order-events') },
+  'crashes-without-topic': { ...withOrders, before: withoutRetries(() => process.exit(1)) },
+  'gives-up-on-topic': { ...withOrders, before: withoutRetries(() => {}) },
   replication: {
     ...withOutbox,
     relay: () => new pg.Client({ replication: 'true' }).on('error', () => {}).connect(),
