@@ -8,14 +8,9 @@ import { wordings } from '../../output/wording/wordings.js';
 import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
-import {
-  type Code,
-  type CodeRole,
-  findStatement,
-  leavesTransactionOpen,
-  parseCode,
-} from '../../simulator/programs/inline/code.js';
+import { type Code, findStatement, leavesTransactionOpen, parseCode } from '../../simulator/programs/inline/code.js';
 import { codeTexts } from '../../simulator/programs/inline/code-texts.js';
+import type { CodeRole } from '../../simulator/programs/inline/commands.js';
 import { findErrorSection } from '../../simulator/programs/inline/execution.js';
 import { invalidStatementCodes } from '../../simulator/scenario/declared-errors.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';

@@ -1,5 +1,12 @@
 import { declaredName, findDeclared } from '../../common/model/instance-name.js';
-import type { CodeCommand, CodeVocabulary } from '../../output/report/challenge/keywords.js';
+import type { CodeVocabulary } from '../../output/report/challenge/keywords.js';
+import {
+  type Command,
+  commands,
+  firstWordOf,
+  labelOf,
+  listCommands,
+} from '../../simulator/programs/inline/commands.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 
 /** Returns the field names that a process's code can read from its records or requests. */
@@ -18,17 +25,18 @@ export function availableFields(process: string, { branches, processes, events }
   }
 }
 
-/** The help mentions `send` and `respond` only if the challenge has a use for them. */
+/** The help mentions a command such as `send` only if the challenge has a use for it. */
 export function describeVocabulary(process: string, scenario: Scenario): CodeVocabulary {
   const spec = findDeclared(process, scenario.processes);
   const part = scenario.challenge?.parts.find(({ id }) => id === `code:${process}`);
   const authorsCode = `${part?.start}\n${part?.solution}`;
   // Without the solution, the help lists every command that the process can use.
   const isWithheld = scenario.challenge?.isWithheld;
-  const commands: CodeCommand[] = [];
-  if (spec?.consumer) commands.push('commit offset');
-  if (spec?.topic || (isWithheld && scenario.topics.length > 0) || /^\s*send\b/im.test(authorsCode))
-    commands.push('send');
-  if ((isWithheld && spec?.program === 'endpoint') || /^\s*respond\b/im.test(authorsCode)) commands.push('respond 201');
-  return { fields: availableFields(process, scenario), commands };
+  const isUseful = (command: Command) => {
+    if (command === commands['commit-offset'] || (command === commands.send && spec?.topic)) return true;
+    if (isWithheld) return command !== commands.send || scenario.topics.length > 0;
+    return new RegExp(`^\\s*${firstWordOf(command)}\\b`, 'im').test(authorsCode);
+  };
+  const useful = listCommands(spec?.program).filter((command) => command.help === 'if-used' && isUseful(command));
+  return { fields: availableFields(process, scenario), commands: useful.map(labelOf) };
 }

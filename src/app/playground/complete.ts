@@ -1,10 +1,10 @@
 import { describeWord } from './completion/descriptions.js';
-import { type Cursor, ITEM, Outline, pathOf } from './completion/outline.js';
+import { type Cursor, ITEM, MERGE, Outline, pathOf } from './completion/outline.js';
 import { allowedTypes, childSchema, type SchemaNode, schemaNodeAt } from './completion/schema-place.js';
-import { type CompletionContext, keysAt, valuesAt, type Word } from './completion/words.js';
+import { type CompletionContext, commandsAt, keysAt, valuesAt, type Word } from './completion/words.js';
 import type { PlaygroundContext } from './context.js';
 
-export interface Suggestion extends Word {
+export interface Suggestion extends Omit<Word, 'meaning'> {
   readonly kind: 'key' | 'value';
   readonly description: string;
   /** The text to insert before the cursor, and after it. */
@@ -18,8 +18,16 @@ export interface Completion {
   readonly suggestions: readonly Suggestion[];
 }
 
-type Candidate = Omit<Suggestion, 'description'>;
-type Style = Pick<Cursor, 'slot' | 'isInFlow' | 'hasColon'> & { readonly column: number };
+type Candidate = Word & Pick<Suggestion, 'kind' | 'insert'>;
+type Style = Cursor & { readonly column: number };
+
+const mergeKey: Word = {
+  label: MERGE,
+  meaning: {
+    en: 'Copies the keys of an anchored mapping, as in <<: *name.',
+    ru: 'Копирует ключи словаря с якорем, например <<: *name.',
+  },
+};
 
 /** Returns the completions at `offset`. The text need not be valid YAML, but must have LF line endings. */
 export async function complete(
@@ -32,26 +40,35 @@ export async function complete(
   const column = from - text.slice(0, from).lastIndexOf('\n') - 1;
   const place = schemaNodeAt(pathOf(cursor.node));
   const suggestions = new Map<string, Suggestion>();
-  for (const candidate of listCandidates({ root, node: cursor.node, place }, { ...cursor, column })) {
+  for (const { meaning, ...candidate } of listCandidates({ root, node: cursor.node, place }, { ...cursor, column })) {
     if (suggestions.has(candidate.label)) continue;
-    const description = candidate.declaredIn ? '' : describeWord(candidate.label, place.keys, lang);
+    const description = candidate.declaredIn
+      ? ''
+      : (meaning?.[lang] ?? describeWord(candidate.label, place.keys, lang));
     suggestions.set(candidate.label, { ...candidate, description });
   }
   return { from, to: offset + cursor.after.length, suggestions: [...suggestions.values()] };
 }
 
 function listCandidates(context: CompletionContext, style: Style): Candidate[] {
+  if (style.slot === 'line') return commandsAt(context, style.before).map(valueCandidate);
   const types = allowedTypes(context.place);
   const existingKeys = new Set(context.node.children.map(({ key }) => key));
   const isList = existingKeys.has(ITEM);
   const isMapping = style.slot === 'key' || (existingKeys.size > 0 && !isList);
   const values = types.has('scalar') && !isList && !isMapping ? valuesAt(context) : [];
   const keys = types.has('object') && !isList ? keysAt(context).filter(({ label }) => !existingKeys.has(label)) : [];
+  const canMerge = keys.length > 0 && style.hasAnchor && !existingKeys.has(MERGE);
   return [
-    ...values.map((word): Candidate => ({ ...word, kind: 'value', insert: [word.label, ''] })),
+    ...values.map(valueCandidate),
     ...keys.map((word) => keyCandidate(word, childSchema(context.place, word.label), style)),
+    ...(canMerge ? [keyCandidate(mergeKey, { ...context.place, forms: [] }, style)] : []),
     ...(types.has('array') && !isMapping ? itemCandidates(context, style) : []),
   ];
+}
+
+function valueCandidate(word: Word): Candidate {
+  return { ...word, kind: 'value', insert: [word.label, ''] };
 }
 
 /** Builds the completion for a key, including the start of the mapping or list that must follow it. */

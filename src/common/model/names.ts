@@ -53,10 +53,17 @@ export const SLOT_OPERATIONS = ['read-changes', 'confirm'] as const;
 export type SlotOperation = (typeof SLOT_OPERATIONS)[number];
 
 /**
- * `effect` is a call to an external system, such as a payment provider. `respond` is an endpoint's response, and
- * `wait` starts a poller's wait for a notification.
+ * The operations that exist for a command of inline code. `effect` is a call to an external system, such as a payment
+ * provider. `respond` is an endpoint's response, and `wait` starts a poller's wait for a notification.
  */
-const NON_SQL_OPERATIONS = [...KAFKA_CLIENT_CALLS, ...SLOT_OPERATIONS, 'effect', 'respond', 'wait'] as const;
+const COMMAND_OPERATIONS = ['effect', 'respond', 'wait'] as const;
+export type CommandOperation = (typeof COMMAND_OPERATIONS)[number];
+
+export function isCommandOperation(operation: Operation): operation is CommandOperation {
+  return (COMMAND_OPERATIONS as readonly string[]).includes(operation);
+}
+
+const NON_SQL_OPERATIONS = [...KAFKA_CLIENT_CALLS, ...SLOT_OPERATIONS, ...COMMAND_OPERATIONS] as const;
 
 export const BUILT_IN_OPERATIONS = [...SQL_OPERATIONS, ...NON_SQL_OPERATIONS] as const;
 export type BuiltInOperation = (typeof BUILT_IN_OPERATIONS)[number];

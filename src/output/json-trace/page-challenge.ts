@@ -17,7 +17,7 @@ export interface PagePart {
   readonly program: string | null;
   /** The record or request fields that the code can use. */
   readonly fields: readonly string[];
-  readonly commands: readonly ('commit offset' | 'send' | 'respond 201')[];
+  readonly commands: readonly string[];
 }
 
 export interface OperationLocator {

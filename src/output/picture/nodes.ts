@@ -1,4 +1,9 @@
-import { isKafkaOperation, type Operation } from '../../common/model/names.js';
+import {
+  type CommandOperation,
+  isCommandOperation,
+  isKafkaOperation,
+  type Operation,
+} from '../../common/model/names.js';
 import type { Message, Moment, Picture, PictureNode } from './picture.js';
 
 export const brokerId = ':kafka';
@@ -10,9 +15,15 @@ export function databaseId(name: string): string {
   return `db:${name}`;
 }
 
+/** The node that each operation goes to; null for the database of the process. */
+const commandServers: Record<CommandOperation, string | null> = {
+  effect: externalSystemId,
+  respond: clientId,
+  wait: null,
+};
+
 export function serverOf(operation: Operation, database: string): string {
-  if (operation === 'effect') return externalSystemId;
-  if (operation === 'respond') return clientId;
+  if (isCommandOperation(operation)) return commandServers[operation] ?? databaseId(database);
   return isKafkaOperation(operation) ? brokerId : databaseId(database);
 }
 

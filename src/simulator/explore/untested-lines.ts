@@ -2,7 +2,7 @@
 
 import { labelSite } from '../../common/model/program-module.js';
 import { isOperator, isWord } from '../../servers/postgres/sql/split.js';
-import type { SqlInstruction } from '../programs/inline/code.js';
+import { hasTrait, type SqlInstruction } from '../programs/inline/code.js';
 import { groupInstances } from '../scenario/generate/instances.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { summarizeSql, withoutComments } from '../scenario/sql-summary.js';
@@ -62,8 +62,7 @@ function findReason(site: CodeSite, { inSchedules, inRecovery }: WorkLog): Untes
 }
 
 function isWrite(site: CodeSite): boolean {
-  const { kind } = site.instruction;
-  return kind === 'send' || kind === 'effect' || listPossibleChanges(site).length > 0;
+  return hasTrait(site.instruction, 'external-write') || listPossibleChanges(site).length > 0;
 }
 
 /** Lists the work that shows that a statement changed a row. Empty if the instruction is not such a statement. */

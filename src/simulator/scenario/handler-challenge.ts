@@ -1,6 +1,7 @@
 // What an external handler can do in a fix challenge, in which it replaces the consumer's starter code.
 
 import { declaredName } from '../../common/model/instance-name.js';
+import { hasTrait } from '../programs/inline/code.js';
 import { listProcessInstructions } from '../programs/inline/programs.js';
 import type { ChallengePart } from './challenge.js';
 import { groupInstances } from './generate/instances.js';
@@ -34,7 +35,7 @@ export function whyUnsolvable(scenario: Scenario): Unsolvable | null {
     const code = fixedParts.find((part) => part.of === declaredName(spec))?.solution;
     return listProcessInstructions(code ? { ...spec, programOptions: { code } } : spec);
   });
-  const needsMoreThanSql = instructions.some(({ kind }) => kind === 'send' || kind === 'effect');
+  const needsMoreThanSql = instructions.some((instruction) => hasTrait(instruction, 'external-write'));
   return needsMoreThanSql ? { reason: 'not-only-sql', processes: names } : null;
 }
 

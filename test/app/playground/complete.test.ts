@@ -24,6 +24,10 @@ async function at(marked: string, lang: Language = 'en') {
   return complete({ text: marked.replace('^', '') + setup, offset: marked.indexOf('^') }, { lang });
 }
 
+function inlineCode(program: string, line: string): string {
+  return `processes:\n  p:\n    program: ${program}\n    code: |\n      BEGIN\n      ${line}`;
+}
+
 describe('completion', () => {
   it.each([
     ['steps:\n  - crash: ^', ['история', 'A']],
@@ -50,6 +54,26 @@ describe('completion', () => {
     ['steps:\n  - crash: "^"', []],
     ['events:\n  e2: { value: { topic: ^ } }', []],
     ['constructor: { __proto__: { ^', []],
+    ['steps:\n  - run: история\n    until: { ^ }', ['operation', 'line', 'occurrence']],
+    ['steps:\n  - until:\n      ^: 1\n    run: история', ['operation', 'line', 'occurrence']],
+    ['groups:\n  f: &f { topic: t }\n  g: { topic: t, <^ }', ['topics', 'reset', 'committed', 'dead-letter', '<<']],
+    ['groups:\n  f: &f {}\n  g: { topic: t, <<: *f, ^ }', ['topics', 'reset', 'committed', 'dead-letter']],
+    ['groups:\n  g: { topic: t, ^ }\n  f: &f {}', ['topics', 'reset', 'committed', 'dead-letter']],
+    [inlineCode('handler', 'c^'), ['commit offset']],
+    [inlineCode('poller', 'c^'), []],
+    [inlineCode('poller', 'wait for n^'), ['wait for notification', 'wait for notification or 5s']],
+    [inlineCode('handler', 'commit^'), []],
+    [inlineCode('handler', 'SE^'), []],
+    [inlineCode('handler', 'SELECT s^'), []],
+    [
+      `${inlineCode('endpoint', '')}\nbranches:\n  b:\n    processes:\n      p:\n        code: |\n          r^`,
+      ['respond', 'respond 201'],
+    ],
+    [
+      `${inlineCode('endpoint', '')}\nchallenge:\n  solution:\n    code:\n      p: |\n        r^`,
+      ['respond', 'respond 201'],
+    ],
+    ['databases:\n  d:\n    schema: |\n      i^', []],
   ])('offers exactly the valid completions for %j', async (marked, labels) => {
     expect((await at(marked)).suggestions.map(({ label }) => label)).toEqual(labels);
   });
@@ -61,6 +85,8 @@ describe('completion', () => {
     ['steps:\n  - r^um: история', 'run', 'steps:\n  - run^: история'],
     ['steps:\n  - { ex^ }', 'expect', 'steps:\n  - { expect: { ^ } }'],
     ['steps:\n  - fault: co^', 'commit', 'steps:\n  - fault: { commit: ^ }'],
+    ['groups:\n  f: &f {}\n  g:\n    <^', '<<', 'groups:\n  f: &f {}\n  g:\n    <<: ^'],
+    [inlineCode('handler', 'if n^'), 'if no row', inlineCode('handler', 'if no row^')],
     ['invariants: dr^', 'drained', 'invariants: [drained^]'],
   ])('completes %j with %s', async (marked, label, expected) => {
     const { from, to, suggestions } = await at(marked);
@@ -70,6 +96,8 @@ describe('completion', () => {
 
   it.each([
     ['steps:\n  - fault: { ^ }\n    run: история', 'tryInbox', 'saveOrder'],
+    [`${inlineCode('handler', '')}\nsteps:\n  - run: p\n    until: ^`, 'next-line', 'tryInbox'],
+    ['steps:\n  - run: история\n    until: ^', 'tryInbox', 'next-line'],
     ['processes:\n  p: { program: relay, ^ }', 'strategy', 'on-unknown'],
     ['processes:\n  p: { program: relay, variant: ^ }', 'cdc', 'inbox'],
   ])('offers only keywords that the program supports in %j', async (marked, own, foreign) => {
@@ -79,6 +107,7 @@ describe('completion', () => {
 
   it.each([
     ['^', 'broker', 'Настройки брокера. Называются так же, как в Kafka.'],
+    [inlineCode('poller', 'f^'), 'fail', 'бросает ошибку'],
     ['topics:\n  t: { ^', 'partitions', 'Сколько партиций у топика в начале.'],
     ['databases: { d: { roles: { ^', 'effect', 'Таблица, в которую консьюмер пишет результат обработки события.'],
     ['define: { d: { produce: { ^', 'topic', 'Топик записи.'],

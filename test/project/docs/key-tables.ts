@@ -5,6 +5,7 @@
 //   <!-- keys of service.input -->        the same in a service file
 //   <!-- options of relay -->             the options of these programs
 //   <!-- settings of consumer -->         the simulated Kafka settings of a topic, broker, consumer or producer
+//   <!-- commands of inline code -->      the commands of inline code
 
 import { posix } from 'node:path';
 import { present } from '../../../src/common/base/assert.js';
@@ -19,6 +20,7 @@ import type { Settings } from '../../../src/servers/kafka/config/settings.js';
 import { formatOptionValue } from '../../../src/simulator/programs/option.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { serviceFileGrammar } from '../../../src/verify/service-file/grammar.js';
+import { commandRows } from './command-table.js';
 import { code, markdownTable, type Row } from './markdown.js';
 import { anchorOf, headingsOf, manual, readText } from './pages.js';
 
@@ -32,7 +34,7 @@ interface Table {
   readonly names: readonly string[] | null;
 }
 
-const commentAndTable = /^(<!-- (keys|options|settings) of (.+?)(?:: (.+))? -->)\n\n(?:\|.*\n)*/gm;
+const commentAndTable = /^(<!-- (keys|options|settings|commands) of (.+?)(?:: (.+))? -->)\n\n(?:\|.*\n)*/gm;
 const topLevel = 'the file';
 const words = {
   en: {
@@ -160,6 +162,7 @@ function entriesOf(table: Table): Entry[] {
 }
 
 function rowsOf(table: Table): Row[] {
+  if (table.kind === 'commands') return commandRows(languageOf(table));
   if (table.kind === 'options') return programOptionRows(table);
   return table.kind === 'settings' ? settingRows(table) : keyRows(table);
 }

@@ -1,7 +1,13 @@
 // A trace has the lines that sent operations, but no `if` and no loop. The results of those lines determine the rest.
 
 import { parseRowCount } from '../../../common/model/sql.js';
-import { type Code, type Instruction, listInstructions, setsRows } from '../../../simulator/programs/inline/code.js';
+import {
+  type Code,
+  hasTrait,
+  type Instruction,
+  listInstructions,
+  setsRows,
+} from '../../../simulator/programs/inline/code.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 
 interface SentLine {
@@ -15,10 +21,10 @@ export interface Decision<Line> {
   readonly tested: Line;
 }
 
-/** These send nothing if they have no effect, such as a COMMIT outside a transaction. */
-const optionalKinds: readonly Instruction['kind'][] = ['begin', 'commit', 'rollback', 'respond'];
-/** The code continues after these fail. */
-const uncheckedKinds: readonly Instruction['kind'][] = ['commit-offset', 'respond'];
+/** A transaction command sends nothing if it has no effect, such as a COMMIT outside a transaction. */
+function maySendNothing(instruction: Instruction): boolean {
+  return ['begin', 'commit', 'rollback'].includes(instruction.kind) || hasTrait(instruction, 'may-send-nothing');
+}
 
 export function findDecisions<Line extends SentLine>(code: Code, lines: readonly Line[]): Decision<Line>[] {
   const decisions: Decision<Line>[] = [];
@@ -28,10 +34,10 @@ export function findDecisions<Line extends SentLine>(code: Code, lines: readonly
   /** Like the two functions below, it returns false if the code went no further. */
   function followLine(instruction: Instruction): boolean {
     const line = lines[position];
-    if (line?.instruction !== instruction) return line !== undefined && optionalKinds.includes(instruction.kind);
+    if (line?.instruction !== instruction) return line !== undefined && maySendNothing(instruction);
     position++;
     const { client } = line.operation;
-    if (client !== 'ok') return client !== 'crashed' && uncheckedKinds.includes(instruction.kind);
+    if (client !== 'ok') return client !== 'crashed' && hasTrait(instruction, 'ignores-failure');
     if (setsRows(instruction)) tested = line;
     // The modes of a BEGIN are set by a second statement.
     const hasModes = instruction.kind === 'begin' && lines[position]?.instruction === instruction;
@@ -48,7 +54,7 @@ export function findDecisions<Line extends SentLine>(code: Code, lines: readonly
   }
 
   function followBlock(body: readonly Instruction[]): boolean {
-    return body.every(follow) && body.every(({ kind }) => kind !== 'respond');
+    return body.every(follow) && !body.some((instruction) => hasTrait(instruction, 'ends-code'));
   }
 
   followBlock(code.main);

@@ -2,7 +2,7 @@
 
 import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import type { Instruction } from '../../../simulator/programs/inline/code.js';
+import { hasTrait, type Instruction } from '../../../simulator/programs/inline/code.js';
 import type { Narrator } from './narrator.js';
 import { type CodeProcess, type ExecutedLine, isApplied, type Pass } from './passes.js';
 import { findFailure, flatten, isQuery, sqlWords } from './writes.js';
@@ -51,7 +51,7 @@ function explainLeak(narrator: Narrator, pass: Pass): string[] {
 
 function explainMissedUnlock(narrator: Narrator, pass: Pass): string {
   const { texts } = narrator;
-  const failedLine = pass.lines.find((line) => line.operation.error && line.instruction.kind !== 'commit-offset');
+  const failedLine = pass.lines.find((line) => line.operation.error && !hasTrait(line.instruction, 'ignores-failure'));
   const instruction = flatten(pass.process.code.main).findLast(unlocksSession);
   if (!failedLine || !instruction || instruction.line < failedLine.instruction.line) return texts.lock.neverReleased;
   const clause = narrator.describeFailure(failedLine);

@@ -1,7 +1,7 @@
 // Explains why an event was never written to a table, or never sent.
 
 import type { RowChange } from '../../../common/model/sql.js';
-import type { Instruction } from '../../../simulator/programs/inline/code.js';
+import { hasTrait, type Instruction } from '../../../simulator/programs/inline/code.js';
 import { receivedResponse } from '../../../simulator/trace/step-facts.js';
 import { explainIgnoredCall } from './call-cause.js';
 import type { Narrator } from './narrator.js';
@@ -132,8 +132,7 @@ function addConsequence(
   const sections = [process.code.main, ...process.code.errorSections.map(({ body }) => body)].map(flatten);
   const section = sections.find((section) => section.includes(failure.instruction)) ?? [];
   const instruction = section.slice(section.indexOf(failure.instruction)).find((candidate) => isWork(candidate, work));
-  // The code continues after a failed offset commit.
-  const hasStopped = failure.instruction.kind !== 'commit-offset' || failure.operation.client === 'crashed';
+  const hasStopped = !hasTrait(failure.instruction, 'ignores-failure') || failure.operation.client === 'crashed';
   return instruction && hasStopped ? texts.soNeverRan(clause, narrator.mention({ instruction })) : clause;
 }
 
@@ -146,6 +145,8 @@ function describeEffect(narrator: Narrator, pass: Pass, line: ExecutedLine): str
   if (response) return effect.response(narrator.mention(line), response.status);
   if (kind === 'commit-offset') return effect.offset(narrator.mention(line));
   if (kind === 'send') return narrator.carriesEvent(line) ? effect.send(narrator.mention(line), narrator.event) : null;
+  // A new command needs a clause above, or a place in this list of commands that have none.
+  kind satisfies 'sql' | 'begin' | 'commit' | 'rollback' | 'if' | 'each' | 'respond' | 'effect' | 'fail' | 'wait';
   const writes = listWrites([pass]).filter(
     (write) => write.commit === line && (pass.record || narrator.isAffected(write)),
   );

@@ -1,5 +1,6 @@
 import type { Run } from '../../../simulator/engine/run.js';
-import { type CodeRole, listInstructions } from '../../../simulator/programs/inline/code.js';
+import { listInstructions } from '../../../simulator/programs/inline/code.js';
+import type { CodeRole } from '../../../simulator/programs/inline/commands.js';
 import type { Pass } from './passes.js';
 import { listWrites, sqlWords, targetsTable, writesTo } from './writes.js';
 

@@ -3,13 +3,8 @@
 import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { parseRowCount, type RowChange } from '../../../common/model/sql.js';
-import {
-  type Code,
-  type CodeRole,
-  type Instruction,
-  listInstructions,
-  parseCode,
-} from '../../../simulator/programs/inline/code.js';
+import { type Code, type Instruction, listInstructions, parseCode } from '../../../simulator/programs/inline/code.js';
+import type { CodeRole } from '../../../simulator/programs/inline/commands.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';

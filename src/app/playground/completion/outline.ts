@@ -1,8 +1,10 @@
 // Reads the nesting of half-typed YAML. A YAML parser lets an open quote or bracket swallow the lines below it; here a
 // value always ends where its indentation ends.
 
+import { runKeys } from '../../../simulator/scenario/grammar/step.js';
+
 export const ITEM = '-';
-const MERGE = '<<';
+export const MERGE = '<<';
 const CURSOR = '\0';
 
 export interface OutlineNode {
@@ -18,8 +20,10 @@ export interface OutlineNode {
 export interface Cursor {
   /** The node whose value, or one of whose keys, is being typed. */
   readonly node: OutlineNode;
-  /** `open` is a word that may still become a key or a value. */
-  readonly slot: 'key' | 'value' | 'open';
+  /** `open` is a word that may still become a key or a value. `line` is a line of a block scalar. */
+  readonly slot: 'key' | 'value' | 'open' | 'line';
+  /** Whether an anchor precedes the cursor. */
+  readonly hasAnchor: boolean;
   readonly isInFlow: boolean;
   readonly hasColon: boolean;
   /** The parts of the word on both sides of the cursor. */
@@ -32,7 +36,8 @@ const blockKey = /^("[^"]*"|'[^']*'|[^\s"'[{#][^:#]*):(?: +|$)/;
 /** A comment, a quoted string, a punctuation mark or an unquoted scalar, inside brackets or braces. */
 const flowToken = /#.*|"(?:[^"\\]|\\.)*"|'[^']*'|[[\]{},:]|[^\s[\]{},:](?:[^\n[\]{},:#]|:(?![\s[\]{},]))*/g;
 const leadingAnchor = /^&([^\s[\]{},]+)\s*/;
-const wordAtCursor = new RegExp(`^([\\p{L}\\p{N}_.-]*)${CURSOR}([\\p{L}\\p{N}_.-]*)\\s*(?:#.*)?$`, 'u');
+const wordAtCursor = new RegExp(`^([\\p{L}\\p{N}_.<-]*)${CURSOR}([\\p{L}\\p{N}_.<-]*)\\s*(?:#.*)?$`, 'u');
+const lineAtCursor = new RegExp(`^ *(.*)${CURSOR}(\\w*) *$`, 'm');
 
 export class Outline {
   readonly root: OutlineNode = { key: '', parent: null, children: [], value: '' };
@@ -79,7 +84,10 @@ export class Outline {
     if (/^[[{]/.test(rest)) this.#readFlow(`${rest}\n${this.#takeIndentedLines()}`);
     else {
       this.#readScalar(rest, this.#current, key ? 'value' : 'open', false);
-      if (key || /^[|>"']/.test(rest)) this.#current.value += this.#takeIndentedLines().trimEnd();
+      const moreLines = key || /^[|>"']/.test(rest) ? this.#takeIndentedLines().trimEnd() : '';
+      this.#current.value += moreLines;
+      if (rest.startsWith('|'))
+        this.#findCursor(moreLines, { node: this.#current, slot: 'line', isInFlow: false, hasColon: false });
     }
   }
 
@@ -133,9 +141,9 @@ export class Outline {
     if (target) Object.assign(node, { target, value: target.value });
   }
 
-  #findCursor(text: string, place: Omit<Cursor, 'before' | 'after'>): void {
-    const [match, before = '', after = ''] = wordAtCursor.exec(text) ?? [];
-    if (match) this.cursor = { ...place, before, after };
+  #findCursor(text: string, place: Omit<Cursor, 'before' | 'after' | 'hasAnchor'>): void {
+    const [match, before = '', after = ''] = (place.slot === 'line' ? lineAtCursor : wordAtCursor).exec(text) ?? [];
+    if (match) this.cursor = { ...place, before, after, hasAnchor: this.#anchors.size > 0 };
   }
 }
 
@@ -152,7 +160,11 @@ function unquote(text: string): string {
 
 export function pathOf(node: OutlineNode): string[] {
   const path: string[] = [];
-  for (let ancestor = node; ancestor.parent; ancestor = ancestor.parent) path.push(ancestor.key);
+  for (let ancestor = node; ancestor.parent; ancestor = ancestor.parent) {
+    path.push(ancestor.key);
+    // A key of `run` may also stand beside it.
+    if (runKeys.includes(ancestor.key) && nodesAt(ancestor.parent, 'run').length > 0) path.push('run');
+  }
   // Merged entries belong to the mapping that has the merge key.
   return path.filter((key, index) => key !== MERGE && !(key === ITEM && path[index + 1] === MERGE)).reverse();
 }

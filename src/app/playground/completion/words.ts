@@ -3,10 +3,14 @@
 import { limits } from '../../../common/base/limits.js';
 import { DELAY_KINDS } from '../../../common/model/fault.js';
 import { nameInstances } from '../../../common/model/instance-name.js';
-import { INVARIANTS, RESET_POLICIES } from '../../../common/model/names.js';
+import { INVARIANTS, NEXT_LINE, RESET_POLICIES } from '../../../common/model/names.js';
+import type { LocalText } from '../../../common/model/text.js';
 import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { consumerSettings, producerSettings } from '../../../servers/kafka/config/client-config.js';
 import type { Settings } from '../../../servers/kafka/config/settings.js';
+import { listCommands } from '../../../simulator/programs/inline/commands.js';
+import { inlinePrograms } from '../../../simulator/programs/inline/programs.js';
+import { sqlVerbs } from '../../../simulator/programs/inline/sql-words.js';
 import { allOperations, programOperations } from '../../../simulator/programs/operations.js';
 import { programs } from '../../../simulator/programs/registry.js';
 import { builtInSchemas } from '../../../simulator/programs/schemas.js';
@@ -18,6 +22,8 @@ export interface Word {
   readonly label: string;
   /** The key under which the scenario declares this name. Absent for a keyword. */
   readonly declaredIn?: string;
+  /** Present for a word that `explain` does not describe. */
+  readonly meaning?: LocalText;
 }
 
 export interface CompletionContext {
@@ -137,6 +143,14 @@ function operations(context: CompletionContext): readonly string[] {
   return program ? programOperations(program) : allOperations;
 }
 
+const nextLine: FindWords = (context) => {
+  const meaning = {
+    en: 'Pauses before the next line that sends an operation.',
+    ru: 'Пауза перед следующей строкой, в которой есть операция.',
+  };
+  return inlinePrograms.some((program) => program === enclosingProgram(context)) ? [{ label: NEXT_LINE, meaning }] : [];
+};
+
 const settings: readonly (readonly [string, Settings])[] = [
   ['/config', topicSettings],
   ['^/broker', brokerSettings],
@@ -198,13 +212,23 @@ const valueRules: readonly WordRule[] = [
   [/\/schema$/, () => Object.keys(builtInSchemas)],
   [/\/reset$/, () => RESET_POLICIES],
   [/\/before$/, () => ['end']],
-  [/\/run\/until$/, () => ['idle'], operations],
+  [/\/run\/until$/, () => ['idle'], nextLine, operations],
   [/\/operation$/, operations],
   ...settings.map(([shape, settingTable]): WordRule => [new RegExp(`${shape}/\\*$`), settingValues(settingTable)]),
 ];
 
 export function keysAt(context: CompletionContext): Word[] {
   return wordsAt(context, keyRules, schemaKeysAt(context));
+}
+
+/** The commands that start with `typed`, in inline code. Enter accepts a suggestion, so a line of SQL must get none. */
+export function commandsAt({ root, node, place }: CompletionContext, typed: string): Word[] {
+  if (!/\/processes\/\*\/code$|^\/challenge\/.*\/code\/\*$/.test(place.shape) || sqlVerbs.has(typed)) return [];
+  const process = place.keys[0] === 'challenge' ? node.key : node.parent?.key;
+  const [program] = nodesAt(root, 'processes', process ?? '', 'program');
+  return listCommands(program?.value)
+    .flatMap(({ forms, meaning }) => forms.map((label) => ({ label, meaning })))
+    .filter(({ label }) => label.startsWith(typed));
 }
 
 export function valuesAt(context: CompletionContext): Word[] {

@@ -6,7 +6,7 @@ const blockEndPattern = /^(?:else|end)\b/;
 
 /** Indents code by its blocks, so that a line that is inserted or moved shows where it now belongs. */
 export function reindent(lines: readonly string[]): string[] {
-  const instructionsByLine = new Map(splitInstructions(lines.join('\n')).map(({ number, words }) => [number, words]));
+  const instructionsByLine = new Map(splitInstructions(lines.join('\n')).map(({ line, words }) => [line, words]));
   let depth = 0;
   return lines.map((line, index) => {
     const instruction = instructionsByLine.get(index + 1);

@@ -1,6 +1,7 @@
 // Syntax highlighting for a challenge's code and schemas, shared by the terminal and the page.
 
 import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
+import { hasCommandForm } from '../../../simulator/programs/inline/commands.js';
 
 type SyntaxKind = 'plain' | 'keyword' | 'parameter' | 'literal' | 'comment';
 
@@ -50,6 +51,11 @@ function classify(
   if (startsParameter) return { kind: 'parameter', text: text + next.text };
   if (kind === 'comment') return { kind, text };
   if (kind === 'string' || kind === 'dollar-string') return { kind: 'literal', text };
-  if (kind !== 'word' || !keywords.has(value)) return null;
+  if (kind !== 'word' || !(keywords.has(value) || startsCommand(source, start))) return null;
   return { kind: 'keyword', text: errorSection.exec(source.slice(start))?.[0] ?? text };
+}
+
+function startsCommand(source: string, offset: number): boolean {
+  const [line = ''] = source.slice(source.lastIndexOf('\n', offset) + 1).split('\n', 1);
+  return source.startsWith(line.trim(), offset) && hasCommandForm(line.replace(/--.*/, '').trim());
 }

@@ -1,22 +1,14 @@
-// Help on the keywords and values that a student can use in challenge code.
+// Help on the commands and values that a student can use in inline code.
 
+import { describeCommands } from '../../../simulator/programs/inline/commands.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
 
-/** What a process's code can use, besides SQL and the keywords that all code has. */
+/** What a process's code can use, besides SQL and the commands that every help lists. */
 export interface CodeVocabulary {
   readonly fields: readonly string[];
-  readonly commands: readonly CodeCommand[];
-}
-
-export type CodeCommand = 'commit offset' | 'send' | 'respond 201';
-
-function listKeywords({ commands }: CodeVocabulary, { language }: Formatter): [word: string, meaning: string][] {
-  const { editor } = challengeWordings[language];
-  return [
-    ...commands.map((command): [string, string] => [command, editor.commands[command]]),
-    ...Object.entries(editor.words),
-  ];
+  /** The labels of the commands. */
+  readonly commands: readonly string[];
 }
 
 function valueLines(fields: readonly string[], format: Formatter): string[] {
@@ -25,7 +17,7 @@ function valueLines(fields: readonly string[], format: Formatter): string[] {
 }
 
 export function reminderLines(vocabulary: CodeVocabulary, format: Formatter): string[] {
-  const words = listKeywords(vocabulary, format).map(([word]) => word);
+  const words = describeCommands(vocabulary.commands, format.language).map(([word]) => word);
   const { besidesSql } = challengeWordings[format.language].editor;
   return [...valueLines(vocabulary.fields, format), ...format.item(besidesSql(words.join(', ')), 0)];
 }
@@ -35,7 +27,9 @@ export function meaningLines(vocabulary: CodeVocabulary, format: Formatter): str
   return [
     ...valueLines(vocabulary.fields, format),
     ...(vocabulary.fields.length > 0 ? format.prose(columns, 0) : []),
-    ...listKeywords(vocabulary, format).flatMap(([word, meaning]) => format.item(`${word}: ${meaning}`, 2)),
+    ...describeCommands(vocabulary.commands, format.language).flatMap(([word, meaning]) =>
+      format.item(`${word}: ${meaning}`, 2),
+    ),
     ...format.prose(errors, 0),
   ];
 }

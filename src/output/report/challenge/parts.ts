@@ -3,7 +3,7 @@
 import { findDeclared } from '../../../common/model/instance-name.js';
 import { wrapValue } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import type { CodeRole } from '../../../simulator/programs/inline/code.js';
+import type { CodeRole } from '../../../simulator/programs/inline/commands.js';
 import type { Challenge, ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';

@@ -1,6 +1,13 @@
 import { effectOnRequest, isDelay } from '../../../common/model/fault.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { IMPLICIT_COMMIT, isLocalCall, isSqlOperation, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import {
+  type CommandOperation,
+  IMPLICIT_COMMIT,
+  isCommandOperation,
+  isLocalCall,
+  isSqlOperation,
+  TRANSACTION_OPERATIONS,
+} from '../../../common/model/names.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
@@ -25,6 +32,12 @@ import {
 import { describeBothViews, isOneWay } from './sides.js';
 import { sqlText, sqlValue } from './sql.js';
 
+const commandSentences: Record<CommandOperation, (request: Request, format: Formatter) => string> = {
+  effect: requestSentence,
+  respond: responseSentence,
+  wait: ({ session, operation }, format) => `${session} ${describeWait(operation, format)}`,
+};
+
 /** Creates the moment for an operation. `causedMoments` holds the broker events that a transactional call triggered. */
 export function operationMoment(request: Request, context: StepContext, causedMoments: readonly Moment[]): Moment {
   const { began, sentOperations, operationsInUnit, abortedBefore } = context;
@@ -37,10 +50,9 @@ export function operationMoment(request: Request, context: StepContext, causedMo
     request,
     label: () => shortLabel(operation),
     sentences: (format) => {
-      if (name === 'respond') return [responseSentence(request, format)];
-      if (name === 'wait') return [`${session} ${describeWait(operation, format)}`];
+      if (isCommandOperation(name)) return [commandSentences[name](request, format)];
       if (isOneWay(operation)) return [format.wording.moments.actions.produceOneWay(session, subject ?? '')];
-      return [isImmediateSuccess(operation) ? successSentence(request, format) : failureSentence(request, format)];
+      return [requestSentence(request, format)];
     },
     brief: (format) => {
       // With `each`, the statement is printed once under the heading, and each operation is identified by its values.
@@ -163,6 +175,10 @@ function abortsInlineProgram({ operation: { actor, name, client }, world }: Requ
 function fullName({ operation, world }: Request): string {
   const { actor, sql } = operation;
   return sql && runsInlineProgram(actor, world) ? sqlText(sql) : operationName(operation);
+}
+
+function requestSentence(request: Request, format: Formatter): string {
+  return isImmediateSuccess(request.operation) ? successSentence(request, format) : failureSentence(request, format);
 }
 
 function responseSentence({ operation: { client, subject }, session }: Request, { wording }: Formatter): string {

@@ -133,19 +133,6 @@ export const challenge = {
     values: (names: string) => `Values: ${names}`,
     columns: 'A column returned by an earlier statement is also available, as :name.',
     besidesSql: (words: string) => `Besides SQL: ${words}`,
-    commands: {
-      'commit offset': 'tells Kafka that this record is processed',
-      send: 'sends the request, or the current loop row, to Kafka',
-      'respond 201': 'answers the client with this status and the last row; the code ends with that block',
-    },
-    words: {
-      'if row … else … end':
-        'checks whether the last statement returned or changed a row; "if no row" checks the opposite',
-      'for each row … end': 'repeats the enclosed lines for each row that the last statement returned',
-      'on duplicate': 'the lines below it run after a unique key violation',
-      'on bad data': 'the lines below it run if PostgreSQL rejects a value',
-      'on any error': 'the lines below it run after any error',
-    },
     errors: 'An error stops the code and rolls back its transaction.',
     fileNote: 'Change the lines below, save the file and close the editor. Keep the lines with "==".',
     failed: (editor: string) => `${editor} exited with an error, so the code is unchanged.`,

@@ -1,5 +1,7 @@
+import type { CommandOperation } from '../../../common/model/names.js';
+
 /** What each operation does, including the named statements of programs. */
-export const operations: Readonly<Record<string, string>> = {
+export const operations: Readonly<Record<string, string> & Record<CommandOperation, string>> = {
   begin: 'Opens a transaction in PostgreSQL.',
   commit: 'Commits the transaction. Without a reply, the client cannot tell whether the data is stored.',
   rollback: 'Rolls the transaction back.',

@@ -1,4 +1,6 @@
-export const operations: Readonly<Record<string, string>> = {
+import type { CommandOperation } from '../../../common/model/names.js';
+
+export const operations: Readonly<Record<string, string> & Record<CommandOperation, string>> = {
   begin: 'Открывает транзакцию в PostgreSQL.',
   commit: 'Коммитит транзакцию. Без ответа клиент не знает, сохранились ли данные.',
   rollback: 'Откатывает транзакцию.',

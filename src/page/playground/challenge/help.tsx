@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { highlight } from '../../../output/report/challenge/highlight.js';
+import { describeCommands } from '../../../simulator/programs/inline/commands.js';
 import { pathLinks } from '../../course/lesson-page.js';
 import { CodeLine } from '../../diagram/code-line.js';
 import { Prose } from '../../popup/terms.js';
@@ -94,18 +95,16 @@ export function Listing({ text }: { text: string }) {
 }
 
 /** A syntax reference for the code that the student can edit. */
-export function SyntaxReference({ game: { words }, parts }: { game: Game; parts: readonly PagePart[] }) {
+export function SyntaxReference({ game: { words, lang }, parts }: { game: Game; parts: readonly PagePart[] }) {
   const programs = [...new Set(parts.flatMap(({ program }) => program ?? []))];
   const fields = [...new Set(parts.flatMap((part) => part.fields))];
   if (programs.length === 0) return null;
-  const { sql, offset, send, respond, ifRow, loop, on, onBadData } = words.lines;
-  const commandLines = { 'commit offset': offset, send, 'respond 201': respond };
-  const usedCommands = [...new Set(parts.flatMap(({ commands }) => commands))].map((command) => commandLines[command]);
+  const labels = parts.flatMap(({ commands }) => commands);
   return (
     <details class="challenge-reminder" data-part="reminder">
       <summary>{words.reminder}</summary>
       <ul>
-        {[sql, ...usedCommands, ifRow, loop, on, onBadData].map(([line, meaning]) => (
+        {[['SQL', words.sql], ...describeCommands(labels, lang)].map(([line, meaning]) => (
           <li>
             <code>{line}</code> — {meaning}
           </li>

@@ -10,7 +10,7 @@ import type { Completion, Suggestion } from '../../../app/playground/complete.js
 export type CompletionProvider = (text: string, offset: number) => Promise<Completion>;
 
 /** Suggestions open by themselves inside a word, after punctuation and a space, and after an opening bracket. */
-const completionTrigger = /[\p{L}\p{N}_.]-?$|[-:{,] $|[[{]$/u;
+const completionTrigger = /[\p{L}\p{N}_.<]-?$|[-:{,] $|[[{]$/u;
 
 /** The autocomplete extension. Calls `onNoSuggestions` if the user requests suggestions and there are none. */
 export function suggestions(complete: CompletionProvider, onNoSuggestions: () => void): Extension {

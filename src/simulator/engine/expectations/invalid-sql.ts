@@ -3,7 +3,8 @@
 import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { textOffset } from '../../../common/model/sql.js';
-import { type CodeRole, findStatement, parseCode, toCodeOffset } from '../../programs/inline/code.js';
+import { findStatement, parseCode, toCodeOffset } from '../../programs/inline/code.js';
+import type { CodeRole } from '../../programs/inline/commands.js';
 import { requestTexts } from '../../programs/request.js';
 import { invalidStatementCodes, listDeclaredErrors } from '../../scenario/declared-errors.js';
 import type { Scenario, Step } from '../../scenario/scenario.js';

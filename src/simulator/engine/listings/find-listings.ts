@@ -1,4 +1,4 @@
-import type { CodeRole } from '../../programs/inline/code.js';
+import type { CodeRole } from '../../programs/inline/commands.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
 import { processVariant } from '../participants/variant.js';

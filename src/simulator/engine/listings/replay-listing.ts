@@ -3,7 +3,7 @@
 import { parseJson } from '../../../common/model/json.js';
 import type { Operation } from '../../../common/model/names.js';
 import { type NewRecord, recordName } from '../../../common/model/record.js';
-import { type Code, type Instruction, parseBeginModes } from '../../programs/inline/code.js';
+import { type Code, hasTrait, type Instruction, parseBeginModes } from '../../programs/inline/code.js';
 import { CodeExecution, type CodePorts } from '../../programs/inline/execution.js';
 import { recordFields } from '../../programs/inline/programs.js';
 import { fromJson } from '../../programs/inline/values.js';
@@ -139,7 +139,7 @@ class ListingReplay implements ReplayedPass {
     if (this.hasDeparted) throw new Departure();
     this.instructions.push(this.#current);
     if (sent.client === 'crashed' || sent.client === 'waiting') throw new EndOfRecording();
-    if (sent.client === 'ok' || sent.name === 'commit-offset' || sent.name === 'respond') return sent;
+    if (sent.client === 'ok' || (this.#current && hasTrait(this.#current, 'ignores-failure'))) return sent;
     this.#hasFailed = true;
     // After a failed COMMIT, the interpreter sends no rollback, but other programs do.
     if (sent.name === 'commit') this.#skipRollback();

@@ -1,7 +1,9 @@
 // Records which work the schedules do, and which only the recovery after them does. A piece of work is a string, so that
 // it is the same in every run and for every instance of a program.
 
+import type { Operation } from '../../../common/model/names.js';
 import { parseRowCount, type RowChange } from '../../../common/model/sql.js';
+import { commandList, isAction } from '../../programs/inline/commands.js';
 import { groupInstances } from '../../scenario/generate/instances.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { OperationDone } from '../../trace/event.js';
@@ -100,10 +102,14 @@ export class WorkLog {
   }
 }
 
+const externalWrites: readonly (Operation | null)[] = commandList
+  .filter(isAction)
+  .filter(({ traits }) => traits.includes('external-write'))
+  .map(({ operation }) => operation);
 const writeTagPattern = /^(?:INSERT|UPDATE|DELETE|MERGE) /;
 
 function hasWritten({ name, server, result }: OperationDone): boolean {
   if (server !== 'done') return false;
-  if (name === 'produce' || name === 'effect') return true;
+  if (externalWrites.includes(name)) return true;
   return result?.kind === 'sql' && writeTagPattern.test(result.tag) && parseRowCount(result.tag) !== 0;
 }

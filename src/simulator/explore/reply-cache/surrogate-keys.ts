@@ -5,6 +5,7 @@ import type { Row } from '../../../common/model/sql.js';
 import { blockTokens, codeTokens } from '../../../servers/postgres/sql/code.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
+import { hasTrait } from '../../programs/inline/code.js';
 import { listProcessInstructions } from '../../programs/inline/programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
@@ -37,11 +38,9 @@ export function findUnusedSurrogateKeys({ databases, processes, branches }: Scen
   // Keys are matched by the bare name of their table.
   if (/create\s+schema/i.test(database.schema.sql)) return [];
   const { keys, rest } = splitSchema(database.schema.sql);
-  // A `send` in a loop passes on every column of the row.
-  if (processes.some(({ sendsTo }) => sendsTo.length > 0)) return [];
   const instructions = processes.flatMap(listProcessInstructions);
-  // An external call may be identified by a column.
-  if (instructions.some(({ kind }) => kind === 'effect')) return [];
+  // A `send` in a loop passes on every column of the row, and an external call may be identified by a column.
+  if (instructions.some((instruction) => hasTrait(instruction, 'reads-values'))) return [];
   const statements = instructions.filter((instruction) => instruction.kind === 'sql');
   // A handler can use a column of its query's result only by name.
   const code = statements.map(({ text }) => text.replace(leadingSelectStar, 'SELECT'));

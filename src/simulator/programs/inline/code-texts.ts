@@ -1,18 +1,13 @@
 import type { LocalText } from '../../../common/model/text.js';
+import { commandList, firstWordOf } from './commands.js';
 
-export const allowedForms: Readonly<Record<string, string>> = {
-  if: '"if row", "if no row"',
-  for: '"for each row"',
-  on: '"on duplicate", "on bad data", "on error 40001", "on any error"',
-  commit: '"COMMIT", "commit offset"',
-  send: '"send", "send to TOPIC", "send to TOPIC key :name"',
-  respond: '"respond", "respond 201" (200-599)',
-  effect: '"effect NAME", "effect NAME key :name"',
-  fail: '"fail"',
-  wait: '"wait for notification", "wait for notification or 5s"',
-  else: '"else"',
-  end: '"end"',
-};
+/** Lists the forms of the commands that start with `word`. Empty if there is none. */
+export function listForms(word: string): string {
+  return commandList
+    .filter((command) => firstWordOf(command) === word)
+    .flatMap(({ forms, formsInErrors }) => formsInErrors ?? forms.map((form) => `"${form}"`))
+    .join(', ');
+}
 
 /** Error messages for invalid program code. */
 export const codeTexts = {
@@ -24,15 +19,6 @@ export const codeTexts = {
     en: 'No transaction is open here. After an error, it stays open only if the "on" section starts with ROLLBACK TO.',
     ru: 'Здесь нет открытой транзакции. После ошибки она остаётся открытой, только если блок «on» начинается с ROLLBACK TO.',
   },
-  noOffset: {
-    en: 'this program reads no records, so it has no offset to commit',
-    ru: 'эта программа не читает записи, поэтому коммитить offset ей незачем',
-  },
-  noClient: {
-    en: 'only an endpoint has a client to respond to',
-    ru: 'отвечать клиенту может только endpoint',
-  },
-  noPoller: { en: 'only a poller can wait for a notification', ru: 'ждать уведомления может только poller' },
   misspelled: (word: string, forms: string) => ({
     en: `the line with "${word}" is neither a command nor an SQL statement; did you mean ${forms}?`,
     ru: `строка со словом "${word}" — не команда и не SQL-запрос; может быть, ${forms}?`,
@@ -55,13 +41,13 @@ export const codeTexts = {
     ru: `топика "${topic}" нет; есть топики: ${topicNames}`,
   }),
   wrongForm: (word: string) => ({
-    en: `write only this on the line: ${allowedForms[word]}`,
-    ru: `в строке должно быть только одно из этого: ${allowedForms[word]}`,
+    en: `write only this on the line: ${listForms(word)}`,
+    ru: `в строке должно быть только одно из этого: ${listForms(word)}`,
   }),
   unclosed: { en: 'a quote or a comment is not closed', ru: 'не закрыта кавычка или комментарий' },
   refused: (words: string) => ({ en: `the simulator does not run ${words}`, ru: `симулятор не выполняет ${words}` }),
   tooLong: (max: number) => ({
-    en: `the code may have at most ${max} lines`,
-    ru: `в коде может быть не больше ${max} строк`,
+    en: `the code may have at most ${max} statements and commands`,
+    ru: `в коде может быть не больше ${max} запросов и команд`,
   }),
 } satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;

@@ -1,19 +1,25 @@
 // Parses the short scripts that a scenario or a student writes for a program. See
 // docs/reference/scenarios/inline-code.md for the language.
 
-import { parseDuration } from '../../../common/base/time.js';
 import type { Operation } from '../../../common/model/names.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isWord } from '../../../servers/postgres/sql/split.js';
 import { describeStatement } from '../../../servers/postgres/sql/statement.js';
 import { codeTexts } from './code-texts.js';
-import { effectPattern, failPattern, waitPattern } from './commands.js';
-import { type Line, splitInstructions } from './split.js';
+import {
+  type Action,
+  type ActionTrait,
+  type CodeRole,
+  type Command,
+  commandList,
+  commands,
+  firstWordOf,
+  isAction,
+  reservedWords,
+} from './commands.js';
+import { type InstructionSource, splitInstructions } from './split.js';
 import { findUnknownLine, type UnknownLine } from './unknown-lines.js';
-
-/** What triggers the code: a record, a request or a timer. */
-export type CodeRole = 'handler' | 'endpoint' | 'poller';
 
 type SavepointCommand = 'savepoint' | 'release' | 'rollback-to';
 
@@ -25,15 +31,8 @@ export type Instruction = { readonly line: number } & (
       readonly savepoint?: SavepointCommand;
     }
   | { readonly kind: 'begin'; readonly modes: string | null }
-  | { readonly kind: 'commit' | 'rollback' | 'commit-offset' }
-  | { readonly kind: 'fail' }
-  /** `key` names the value that becomes the idempotency key. */
-  | { readonly kind: 'effect'; readonly name: string; readonly key: string | null }
-  /** `milliseconds` is null if the wait has no timeout. */
-  | { readonly kind: 'wait'; readonly milliseconds: number | null }
-  /** `topic` is null for the process's own topic. `key` names the value that becomes the record's key. */
-  | { readonly kind: 'send'; readonly topic: string | null; readonly key: string | null }
-  | { readonly kind: 'respond'; readonly status: number }
+  | { readonly kind: 'commit' | 'rollback' }
+  | Action
   | { readonly kind: 'if'; readonly ifRowBody: Instruction[]; readonly ifNoRowBody: Instruction[] }
   | { readonly kind: 'each'; readonly body: Instruction[] }
 );
@@ -61,25 +60,17 @@ export class CodeProblem extends Error {
   }
 }
 
-const maxLines = 60;
-/** The start of a line that is not SQL. */
-const commandWords = /^(?:if|for|on|send|respond|else|end)\b|^commit (?!work$|transaction$|and |prepared)/;
-const errorSectionPattern = /^on (duplicate|bad data|any error)$/;
-const sqlStateSectionPattern = /^on\s+error\s+(.*?)(?:\s*:|\s+then)?$/i;
+const maxInstructions = 60;
+/** `commit` is a reserved word, but these forms are SQL. */
+const sqlCommitPattern = /^commit(?! )|^commit (?:work$|transaction$|and |prepared)/;
 const sqlStatePattern = /^(?=.*\d)[0-9A-Z]{5}$/;
-const blockStartPattern = /^(?:if (?:no )?rows?|for each row)$/;
-const blockEndPattern = /^end(?: if| for)?$/;
-/** Also matches `commit-offset`, which the tokenizer splits into three words. */
-const commitOffsetPattern = /^commit (?:- )?offset$/;
-const sendPattern = /^send(?:\s+to\s+(?<topic>[\w.-]+))?(?:\s+key\s+:(?<key>\w+))?$/i;
-const respondPattern = /^respond(?: (?<status>[2-5]\d\d))?$/;
 /** The words before the transaction modes, such as `BEGIN WORK` or `START TRANSACTION`. */
 const beginKeywordsPattern = /^\w+(?:\s+(?:work|transaction))?\s*/i;
 /** Matches a parameter as the code has it, or as it is sent. */
 export const placeholderPattern = /\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi;
 
 interface OpenBlock {
-  readonly line: Line;
+  readonly start: InstructionSource;
   readonly outerBody: Instruction[];
   /** The body of the `else` branch; null for a loop, or once `else` has been read. */
   elseBody: Instruction[] | null;
@@ -87,7 +78,6 @@ interface OpenBlock {
 
 /** @throws CodeProblem */
 export function parseCode(text: string, role: CodeRole): Code {
-  const lines = splitInstructions(text);
   const main: Instruction[] = [];
   const errorSections: Code['errorSections'][number][] = [];
   const openBlocks: OpenBlock[] = [];
@@ -95,40 +85,43 @@ export function parseCode(text: string, role: CodeRole): Code {
   let hasBegun = false;
   const requireEnd = () => {
     const [first] = openBlocks;
-    if (first) throw new CodeProblem(first.line.number, codeTexts.noEnd(first.line.words));
+    if (first) throw new CodeProblem(first.start.line, codeTexts.noEnd(first.start.words));
   };
-  for (const [index, line] of lines.entries()) {
-    const { number, words } = line;
-    const problem = (why: LocalText) => new CodeProblem(number, why);
-    if (index >= maxLines) throw problem(codeTexts.tooLong(maxLines));
-    const errorKind = (errorSectionPattern.exec(words)?.[1] as ErrorKind | undefined) ?? parseSqlStates(line.text);
+  for (const [index, source] of splitInstructions(text).entries()) {
+    const { line } = source;
+    const problem = (why: LocalText) => new CodeProblem(line, why);
+    if (index >= maxInstructions) throw problem(codeTexts.tooLong(maxInstructions));
+    const { command, groups } = matchCommand(source);
+    const errorKind = (groups.error as ErrorKind | undefined) ?? parseSqlStates(groups.sqlStates);
     const block = openBlocks.at(-1);
     if (errorKind) {
       requireEnd();
       body = [];
       errorSections.push({ error: errorKind, body });
-    } else if (blockStartPattern.test(words)) {
+    } else if (command === commands.if || command === commands.each) {
       const innerBody: Instruction[] = [];
       const elseBody: Instruction[] = [];
-      const isNegated = words.includes('no');
-      const ifRowBody = isNegated ? elseBody : innerBody;
-      const ifNoRowBody = isNegated ? innerBody : elseBody;
-      const isLoop = words.startsWith('for');
-      body.push(
-        isLoop ? { line: number, kind: 'each', body: innerBody } : { line: number, kind: 'if', ifRowBody, ifNoRowBody },
-      );
-      openBlocks.push({ line, outerBody: body, elseBody: isLoop ? null : elseBody });
+      const ifRowBody = groups.negation ? elseBody : innerBody;
+      const ifNoRowBody = groups.negation ? innerBody : elseBody;
+      const isLoop = command === commands.each;
+      body.push(isLoop ? { line, kind: 'each', body: innerBody } : { line, kind: 'if', ifRowBody, ifNoRowBody });
+      openBlocks.push({ start: source, outerBody: body, elseBody: isLoop ? null : elseBody });
       body = innerBody;
-    } else if (words === 'else') {
+    } else if (command === commands.else) {
       if (!block?.elseBody) throw problem(codeTexts.strayElse);
       body = block.elseBody;
       block.elseBody = null;
-    } else if (blockEndPattern.test(words)) {
+    } else if (command === commands.end) {
       // `end` is optional after an `on` section.
       if (!block && errorSections.length === 0) throw problem(codeTexts.strayEnd);
       body = openBlocks.pop()?.outerBody ?? body;
+    } else if (isAction(command)) {
+      if (command.only && command.only.role !== role) throw problem(command.only.why);
+      const action = command.parse(groups);
+      if (!action) throw problem(codeTexts.wrongForm(firstWordOf(command)));
+      body.push({ line, ...action });
     } else {
-      const instruction = parseInstruction(line, role);
+      const instruction = parseStatement(source);
       hasBegun ||= instruction.kind === 'begin';
       if (!hasBegun && (instruction.kind === 'commit' || instruction.kind === 'rollback'))
         throw problem(codeTexts.noBegin(instruction.kind.toUpperCase()));
@@ -139,40 +132,27 @@ export function parseCode(text: string, role: CodeRole): Code {
   return { main, errorSections };
 }
 
-/** Reads `on error 40001, 40P01`. */
-function parseSqlStates(text: string): string[] | undefined {
-  const codes = sqlStateSectionPattern
-    .exec(text)?.[1]
-    ?.toUpperCase()
-    .split(/\s+OR\s+|[\s,]+/);
+function matchCommand({ words, text }: InstructionSource): {
+  command?: Command;
+  groups: Partial<Record<string, string>>;
+} {
+  for (const command of commandList) {
+    const match = command.pattern.exec(command.matchesWords ? words : text);
+    if (match) return { command, groups: match.groups ?? {} };
+  }
+  return { groups: {} };
+}
+
+/** Reads the list in `on error 40001, 40P01`. */
+function parseSqlStates(list: string | undefined): string[] | undefined {
+  const codes = list?.toUpperCase().split(/\s+OR\s+|[\s,]+/);
   return codes?.every((code) => sqlStatePattern.test(code)) ? codes : undefined;
 }
 
-function parseInstruction({ number: line, words, text, tokens }: Line, role: CodeRole): Instruction {
+function parseStatement({ line, words, text, tokens }: InstructionSource): Instruction {
   const problem = (why: LocalText) => new CodeProblem(line, why);
-  if (commitOffsetPattern.test(words)) {
-    if (role !== 'handler') throw problem(codeTexts.noOffset);
-    return { line, kind: 'commit-offset' };
-  }
-  const send = sendPattern.exec(text)?.groups;
-  if (send) return { line, kind: 'send', topic: send.topic ?? null, key: send.key?.toLowerCase() ?? null };
-  const respond = respondPattern.exec(words)?.groups;
-  if (respond) {
-    if (role !== 'endpoint') throw problem(codeTexts.noClient);
-    return { line, kind: 'respond', status: Number(respond.status ?? 200) };
-  }
-  const effect = effectPattern.exec(text)?.groups;
-  if (effect?.name) return { line, kind: 'effect', name: effect.name, key: effect.key?.toLowerCase() ?? null };
-  if (failPattern.test(text)) return { line, kind: 'fail' };
-  const wait = waitPattern.exec(text)?.groups;
-  if (wait) {
-    if (role !== 'poller') throw problem(codeTexts.noPoller);
-    const milliseconds = wait.timeout ? parseDuration(wait.timeout.toLowerCase()) : null;
-    if (wait.timeout && !milliseconds) throw problem(codeTexts.wrongForm('wait'));
-    return { line, kind: 'wait', milliseconds };
-  }
-  const word = commandWords.exec(words)?.[0].trim();
-  if (word !== undefined) throw problem(codeTexts.wrongForm(word));
+  const [firstWord = ''] = /^\w+/.exec(words) ?? [];
+  if (reservedWords.includes(firstWord) && !sqlCommitPattern.test(words)) throw problem(codeTexts.wrongForm(firstWord));
   if (tokens.some(({ closed }) => !closed)) throw problem(codeTexts.unclosed);
   const { kind, chain, refusal } = describeStatement(text);
   // A misspelled INSERT INTO looks like the INTO of the SELECT above it.
@@ -219,8 +199,16 @@ export function lastLineOf(instruction: Instruction): number {
 
 /** The first operation that the instruction sends; null if it sends none. */
 export function operationOf({ kind }: Instruction): Operation | null {
-  if (kind === 'if' || kind === 'each' || kind === 'fail') return null;
-  return kind === 'send' ? 'produce' : kind;
+  if (kind === 'if' || kind === 'each') return null;
+  return isActionKind(kind) ? commands[kind].operation : kind;
+}
+
+export function hasTrait({ kind }: Instruction, trait: ActionTrait): boolean {
+  return isActionKind(kind) && commands[kind].traits.includes(trait);
+}
+
+function isActionKind(kind: Instruction['kind']): kind is Action['kind'] {
+  return kind in commands && kind !== 'if' && kind !== 'each';
 }
 
 /** Finds the statement that was sent to PostgreSQL as `sentText`. */

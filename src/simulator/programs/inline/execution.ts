@@ -1,5 +1,6 @@
 // Runs code once, for a record, a request or a poll.
 
+import { unreachable } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import { withEventId } from '../../../common/model/event-id.js';
 import { toIntegerText } from '../../../common/model/number.js';
@@ -12,6 +13,7 @@ import { findCasts } from './cast-search.js';
 import {
   type Code,
   type ErrorKind,
+  hasTrait,
   type Instruction,
   listInstructions,
   type SqlInstruction,
@@ -149,7 +151,7 @@ export class CodeExecution {
     );
   }
 
-  /** Returns true if the code ends with this block, because the block has responded. */
+  /** Returns true if the code ends with this block, as it does after `respond`. */
   async #runBlock(body: readonly Instruction[], row: Values | null, lastInstruction?: Instruction): Promise<boolean> {
     if (row) this.#executedLoopLines += Math.max(1, body.length);
     if (this.#executedLoopLines > limits.loopLines) throw new LimitExceeded('loop-lines', limits.loopLines, 'lines');
@@ -160,17 +162,26 @@ export class CodeExecution {
         if (await this.#runBlock(this.#selectBranch(instruction), row)) return true;
       } else if (instruction.kind === 'each') {
         if (await this.#runLoop(instruction.body)) return true;
-      } else if (instruction.kind === 'sql') await this.#query(instruction, row);
-      else if (instruction.kind === 'begin') await this.#begin(instruction.modes);
-      else if (instruction.kind === 'send') await this.#send(instruction, row);
-      else if (instruction.kind === 'effect') await this.#callService(instruction, row);
-      else if (instruction.kind === 'wait') await this.#wait(instruction.milliseconds);
-      else if (instruction.kind === 'fail') this.#fail(null);
-      else if (instruction.kind === 'respond') await this.#respond(instruction.status);
-      else if (instruction.kind === 'commit-offset') await this.trigger.commitOffset?.(instruction === lastInstruction);
-      else await this.#endTransaction(instruction.kind);
+      } else await this.#execute(instruction, row, instruction === lastInstruction);
     }
-    return body.some(({ kind }) => kind === 'respond');
+    return body.some((instruction) => hasTrait(instruction, 'ends-code'));
+  }
+
+  #execute(
+    instruction: Exclude<Instruction, { kind: 'if' | 'each' }>,
+    row: Values | null,
+    isLast: boolean,
+  ): Promise<void> | undefined {
+    if (instruction.kind === 'sql') return this.#query(instruction, row);
+    if (instruction.kind === 'begin') return this.#begin(instruction.modes);
+    if (instruction.kind === 'commit' || instruction.kind === 'rollback') return this.#endTransaction(instruction.kind);
+    if (instruction.kind === 'send') return this.#send(instruction, row);
+    if (instruction.kind === 'effect') return this.#callService(instruction, row);
+    if (instruction.kind === 'wait') return this.#wait(instruction.milliseconds);
+    if (instruction.kind === 'fail') return this.#fail(null);
+    if (instruction.kind === 'respond') return this.#respond(instruction.status);
+    if (instruction.kind === 'commit-offset') return this.trigger.commitOffset?.(isLast);
+    return unreachable(instruction.kind);
   }
 
   async #runLoop(body: readonly Instruction[]): Promise<boolean> {

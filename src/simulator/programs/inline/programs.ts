@@ -1,4 +1,4 @@
-// Programs whose code is written in the scenario. They react to replies just as the built-in programs do.
+// The programs that run inline code. They react to replies just as the built-in programs do.
 
 import { present } from '../../../common/base/assert.js';
 import { parseJson } from '../../../common/model/json.js';
@@ -8,7 +8,8 @@ import type { OptionValues } from '../option.js';
 import type { ConsumedRecord, Ports } from '../ports.js';
 import { asVariant, type Program, type WorkResult } from '../program.js';
 import { requestTexts } from '../request.js';
-import { type Code, CodeProblem, type CodeRole, type Instruction, listInstructions, parseCode } from './code.js';
+import { type Code, CodeProblem, type Instruction, listInstructions, parseCode } from './code.js';
+import { type CodeRole, isAction, listCommands } from './commands.js';
 import { CodeExecution } from './execution.js';
 import { findRowId, fromJson, fromRequest, type Values } from './values.js';
 
@@ -164,6 +165,10 @@ function defineInlineProgram(
     ...(role === 'poller' && { keepPolling }),
     unit: (ports, memory, { code = '' }) => unit(ports, parseCached(code, role), memory),
   });
+  const operations = listCommands(role)
+    .filter(isAction)
+    .flatMap(({ operation }) => operation ?? []);
+  const commandSends = Object.fromEntries(operations.map((operation) => [operation, null]));
   return {
     name: role,
     summary,
@@ -172,7 +177,7 @@ function defineInlineProgram(
     defaultVariant: variant.name,
     variants: [variant],
     programOptions: [codeOption],
-    sends: { begin: null, sql: null, commit: null, rollback: null, effect: null, ...declaration.sends },
+    sends: { begin: null, sql: null, commit: null, rollback: null, ...commandSends, ...declaration.sends },
   };
 }
 
@@ -180,19 +185,19 @@ export const inlinePrograms: readonly Program[] = [
   defineInlineProgram(
     'handler',
     { en: 'runs its code for each record', ru: 'выполняет свой код для каждой записи' },
-    { ports: ['database', 'consumer', 'producerTo'], sends: { fetch: 1, 'commit-offset': null, produce: null } },
+    { ports: ['database', 'consumer', 'producerTo'], sends: { fetch: 1 } },
     handleRecord,
   ),
   defineInlineProgram(
     'endpoint',
     { en: 'runs its code for each request', ru: 'выполняет свой код для каждого запроса' },
-    { ports: ['database', 'producerTo', 'requests'], sends: { produce: null, respond: 1 }, request: [] },
+    { ports: ['database', 'producerTo', 'requests'], sends: { respond: 1 }, request: [] },
     handleRequest,
   ),
   defineInlineProgram(
     'poller',
     { en: 'runs its code in a loop', ru: 'выполняет свой код в цикле' },
-    { ports: ['database', 'producerTo'], sends: { produce: null, wait: null } },
+    { ports: ['database', 'producerTo'], sends: {} },
     poll,
   ),
 ];

@@ -3,12 +3,13 @@
 import { present } from '../../../common/base/assert.js';
 import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
-import { hasCommandForm } from './commands.js';
+import { hasCommandForm, reservedWords } from './commands.js';
 import { continuesSql, expectsMore, isNamePrefix } from './sql-words.js';
 
-export interface Line {
+/** The source of one statement or command, which may span several lines. */
+export interface InstructionSource {
   /** The 1-based line on which the instruction starts. */
-  readonly number: number;
+  readonly line: number;
   readonly text: string;
   /** The tokens of `text`, without comments. */
   readonly tokens: readonly Token[];
@@ -16,20 +17,20 @@ export interface Line {
   readonly words: string;
 }
 
-const keywords = ['if', 'else', 'end', 'for', 'on', 'send', 'respond', 'commit', 'begin', 'rollback'];
+const keywords = [...reservedWords, 'begin', 'rollback'];
 const queries = ['select', 'insert', 'update', 'delete', 'merge'];
 const otherVerbs = ['with', 'lock', 'savepoint', 'release', 'start', 'call', 'create', 'alter', 'drop', 'truncate'];
 /** A query verb after one of these continues the statement, as in DO UPDATE, FOR UPDATE or UNION SELECT. */
 const wordsBeforeNestedQuery = ['do', 'then', 'for', 'union', 'all', 'except', 'intersect'];
 
 /** Of all words that start an instruction, only these cannot also be a name. */
-const reservedWords = ['else', 'end', 'for', 'on', 'select', 'with', 'create', 'do'];
+const sqlReservedWords = ['else', 'end', 'for', 'on', 'select', 'with', 'create', 'do'];
 /** These can follow a name, but not the first word of an instruction. */
 const wordsAfterName = /^(?:[^\w;:("'$-].*|::|->>?|as|is|in|and|or|between|like|from|where|then|asc|desc)$/;
 
 const trailingColonOrThen = / (?::|then)$/;
 
-export function splitInstructions(text: string): Line[] {
+export function splitInstructions(text: string): InstructionSource[] {
   const tokens = tokenize(text).filter(({ kind }) => kind !== 'comment');
   const groups: Token[][] = [];
   let current: Token[] = [];
@@ -54,7 +55,7 @@ export function splitInstructions(text: string): Line[] {
     const instructionText = text.slice(first.start, last.end);
     const words = group.map(({ value }) => value).join(' ');
     return {
-      number: text.slice(0, first.start).split('\n').length,
+      line: text.slice(0, first.start).split('\n').length,
       text: instructionText,
       tokens: tokenize(instructionText).filter(({ kind }) => kind !== 'comment'),
       words: words.replace(trailingColonOrThen, ''),
@@ -108,7 +109,7 @@ function awaitsJoinCondition(words: readonly string[]): boolean {
 
 /** Whether a word such as `send` or `release` is a column, a table or an alias that the statement above needs. */
 function isName(statement: readonly Token[], word: string, next: Token | undefined): boolean {
-  if (reservedWords.includes(word)) return false;
+  if (sqlReservedWords.includes(word)) return false;
   if (isOperator(next, '.')) return true;
   if (!expectsMore(statement)) return false;
   // A stray comma must not swallow the next command, or the error would point at a correct line.

@@ -4,8 +4,9 @@ import type { LocalText } from '../../../common/model/text.js';
 import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
-import { allowedForms, codeTexts } from './code-texts.js';
-import { type Line, scanNesting } from './split.js';
+import { codeTexts, listForms } from './code-texts.js';
+import { commandList, firstWordOf } from './commands.js';
+import { type InstructionSource, scanNesting } from './split.js';
 import { continuesSql, expectsMore, sqlVerbs } from './sql-words.js';
 
 export interface UnknownLine {
@@ -14,23 +15,21 @@ export interface UnknownLine {
 }
 
 const commonVerbs = ['select', 'insert', 'update', 'delete', 'begin', 'rollback', 'listen', 'unlisten', 'notify'];
-const commandWords = Object.keys(allowedForms);
+const commandWords = [...new Set(commandList.map(firstWordOf))];
 
-export function findUnknownLine(
-  statement: Pick<Line, 'text' | 'tokens'> & { readonly line: number },
-): UnknownLine | null {
+export function findUnknownLine(statement: Omit<InstructionSource, 'words'>): UnknownLine | null {
   const word = findUnknownWord(statement);
   if (!word) return null;
   const linesBefore = statement.text.slice(0, word.start).split('\n').length - 1;
   const [nearest] = findSimilarNames(word.value, [...commandWords, ...commonVerbs]);
   const why = nearest
-    ? codeTexts.misspelled(word.text, allowedForms[nearest] ?? nearest.toUpperCase())
+    ? codeTexts.misspelled(word.text, listForms(nearest) || nearest.toUpperCase())
     : codeTexts.unknownWord(word.text, commandWords.join(', '));
   return { line: statement.line + linesBefore, why };
 }
 
 /** A statement needs no semicolon, so an unknown line after one has become a part of it. */
-function findUnknownWord({ tokens, text }: Pick<Line, 'text' | 'tokens'>): Token | undefined {
+function findUnknownWord({ tokens, text }: Pick<InstructionSource, 'text' | 'tokens'>): Token | undefined {
   const [first] = tokens;
   if (first && !isOperator(first, '(') && !sqlVerbs.has(first.value)) return first;
   return tokens.find((token, index) => {

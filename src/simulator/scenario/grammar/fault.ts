@@ -14,7 +14,13 @@ import {
   isLoss,
   takesValue,
 } from '../../../common/model/fault.js';
-import { isKafkaOperation, type Operation, SLOT_OPERATIONS } from '../../../common/model/names.js';
+import {
+  type CommandOperation,
+  isCommandOperation,
+  isKafkaOperation,
+  type Operation,
+  SLOT_OPERATIONS,
+} from '../../../common/model/names.js';
 import type { OperationSite } from '../../../common/model/operation-site.js';
 import { closesSession } from '../../../common/model/sql.js';
 import { type Field, mapping, optional } from '../../../common/yaml/collections.js';
@@ -277,17 +283,7 @@ interface Impossibility {
 /** Explains why the fault cannot apply to the operation, or returns null if it can. */
 export function whyImpossible(operation: Operation, fault: Fault): Impossibility | null {
   if (operation === 'begin-transaction') return isCrash(fault.kind) ? null : { why: 'no-request', detail: '' };
-  if (operation === 'respond' || operation === 'wait') {
-    const isPlainLoss = fault.kind === 'lost-reply' && !fault.noticed && !fault.connection;
-    const why = operation === 'wait' ? 'wait' : 'response';
-    return isPlainLoss || fault.kind === 'crash-before' ? null : { why, detail: '' };
-  }
-  if (operation === 'effect') {
-    if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };
-    return fault.kind === 'error' && !effectErrorPattern.test(fault.code)
-      ? { why: 'effect-error', detail: fault.code }
-      : null;
-  }
+  if (isCommandOperation(operation)) return whyImpossibleInCommand(operation, fault);
   switch (fault.kind) {
     case 'crash-before':
     case 'crash-after':
@@ -306,6 +302,17 @@ export function whyImpossible(operation: Operation, fault: Fault): Impossibility
     default:
       return unreachable(fault);
   }
+}
+
+function whyImpossibleInCommand(operation: CommandOperation, fault: Fault): Impossibility | null {
+  if (operation === 'effect') {
+    if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };
+    const isWrongCode = fault.kind === 'error' && !effectErrorPattern.test(fault.code);
+    return isWrongCode ? { why: 'effect-error', detail: fault.code } : null;
+  }
+  const isPlainLoss = fault.kind === 'lost-reply' && !fault.noticed && !fault.connection;
+  const why = ({ wait: 'wait', respond: 'response' } as const)[operation];
+  return isPlainLoss || fault.kind === 'crash-before' ? null : { why, detail: '' };
 }
 
 function whyImpossibleError(operation: Operation, code: string): Impossibility | null {

@@ -79,7 +79,7 @@ export interface ParsedStep {
 }
 
 /** The keys of `run` that may also stand beside it. They are not reserved, so an actor may have such a name. */
-const runKeys = ['request', 'until'];
+export const runKeys = ['request', 'until'];
 
 /** The words that can follow an actor's name. SQL is written as plain text instead. */
 export const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');

@@ -3,15 +3,9 @@
 import type { Span } from '../../../common/model/diagnostic.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
-import {
-  type Code,
-  CodeProblem,
-  type CodeRole,
-  findUnknownLines,
-  listInstructions,
-  parseCode,
-} from '../../programs/inline/code.js';
+import { type Code, CodeProblem, findUnknownLines, listInstructions, parseCode } from '../../programs/inline/code.js';
 import { codeTexts } from '../../programs/inline/code-texts.js';
+import type { CodeRole } from '../../programs/inline/commands.js';
 import type { ParsedProcess } from '../grammar/process.js';
 import type { ProcessSpec } from '../setup.js';
 import type { SymbolTable } from './symbol-table.js';

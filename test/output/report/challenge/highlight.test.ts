@@ -5,7 +5,7 @@ import { numberedLines } from '../../../../src/output/report/challenge/parts.js'
 import { Formatter } from '../../../../src/output/report/formatter.js';
 
 test('highlights keywords, parameters, strings and comments, also across lines', () => {
-  const lines = highlight("select :offset::text, data, 'end\n:a' -- if\n\non bad data");
+  const lines = highlight("select :offset::text, data, 'end\n:a' -- if\n\non bad data\n  fail -- x\nselect fail");
   expect(
     lines.map((spans) => spans.map(({ kind, text }) => (kind === 'plain' ? text : `${kind}<${text}>`)).join('')),
   ).toEqual([
@@ -13,6 +13,8 @@ test('highlights keywords, parameters, strings and comments, also across lines',
     "literal<:a'> comment<-- if>",
     '',
     'keyword<on bad data>',
+    '  keyword<fail> comment<-- x>',
+    'keyword<select> fail',
   ]);
 });
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { CodeProblem, type CodeRole, parseCode } from '../../../../src/simulator/programs/inline/code.js';
+import { CodeProblem, parseCode } from '../../../../src/simulator/programs/inline/code.js';
+import type { CodeRole } from '../../../../src/simulator/programs/inline/commands.js';
 import { splitInstructions } from '../../../../src/simulator/programs/inline/split.js';
 
 test.each([
@@ -37,7 +38,9 @@ test.each<[string, CodeRole, string]>([
   ['respond', 'handler', '1: only an endpoint has a client to respond to'],
   ['commit offset', 'endpoint', '1: this program reads no records, so it has no offset to commit'],
   ["SELECT 'a\ncommit offset", 'handler', '1: a quote or a comment is not closed'],
-  ['SELECT 1\n'.repeat(61), 'handler', '61: the code may have at most 60 lines'],
+  ['SELECT 1\n'.repeat(61), 'handler', '61: the code may have at most 60 statements and commands'],
+  ['SELECT 1;'.repeat(61), 'handler', '1: the code may have at most 60 statements and commands'],
+  ['if row\nelse\nend\n'.repeat(21), 'handler', '61: the code may have at most 60 statements and commands'],
 ])('%j is not valid code for a %s', (text, role, problem) => {
   const told = () => {
     try {
@@ -47,4 +50,8 @@ test.each<[string, CodeRole, string]>([
     }
   };
   expect(told()).toBe(problem);
+});
+
+test('a statement of several lines counts once towards the limit, and comments and blank lines do not count', () => {
+  expect(parseCode('-- next\n\nSELECT 1\nFROM t\n'.repeat(60), 'handler').main).toHaveLength(60);
 });
