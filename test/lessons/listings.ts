@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { present } from '../../src/common/base/assert.js';
 import { currentCourse } from '../../src/simulator/course/current-course.js';
-import { findPlace } from '../../src/simulator/engine/listings/trace-code.js';
+import { findCodePosition } from '../../src/simulator/engine/listings/trace-code.js';
 import { historyListings } from '../../src/simulator/programs/history/listings.js';
 import { inventoryListings } from '../../src/simulator/programs/inventory/listings.js';
 import { eventsOf } from '../../src/simulator/trace/steps.js';
@@ -24,7 +24,7 @@ async function countOperations(id: string, variant: string | null) {
   const counts = { listed: 0, departures: [] as string[] };
   for (const { trace, code, branch } of await runCached(bundledScenario(id), variant, server, { withPicture: true }))
     for (const operation of eventsOf(trace, 'operation').filter(({ actor }) => code?.listings.has(actor))) {
-      if (findPlace(code, operation)?.isListed) counts.listed++;
+      if (findCodePosition(code, operation)?.isListed) counts.listed++;
       else counts.departures.push(`${branch.name} ${operation.actor} ${operation.id} ${operation.name}`);
     }
   return counts;
@@ -59,7 +59,7 @@ async function findUnlistedWork(id: string) {
     for (const operation of eventsOf(trace, 'operation')) {
       const { actor, name } = operation;
       if (code?.listings.has(actor) || !plainOperations.includes(name))
-        work.push({ actor, branch: branch.name, isListed: findPlace(code, operation)?.isListed === true });
+        work.push({ actor, branch: branch.name, isListed: findCodePosition(code, operation)?.isListed === true });
     }
   const unlisted = work.filter(({ isListed }) => !isListed);
   const describeActor = (name: string) => {

@@ -1,7 +1,7 @@
 // Restarts a participant in `run --step`. An actor is a script, so its restart must also rewind the script.
 
 import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { findPlace } from '../engine/listings/trace-code.js';
+import { findCodePosition } from '../engine/listings/trace-code.js';
 import type { Run } from '../engine/run.js';
 import { isActorStep } from '../engine/steps/actor-steps.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
@@ -63,7 +63,7 @@ function findInterruptedSteps(run: Run, name: string, index: number): number[] {
     const isFinished = last.name === 'commit-offset' && last.server === 'done' && nextAction === 'fetch';
     return isFinished ? [] : done.slice(lastFetch).map(indexOf);
   }
-  const place = findPlace(run.code, last);
+  const place = findCodePosition(run.code, last);
   if (!place?.isListed || last.client !== 'crashed') return [];
   const unitSteps = dropUntil(done, (step) => listPlaces(run, step).some(({ unit }) => unit === place.unit));
   // Unlike a record, a request whose transaction has committed does not arrive again.
@@ -102,7 +102,7 @@ function isActorWork({ branch }: Run, step: StepEvents): boolean {
 function listPlaces({ code }: Run, { began, events }: StepEvents) {
   return eventsOf(events, 'operation')
     .filter(({ actor }) => actor === began.actor)
-    .flatMap((operation) => findPlace(code, operation) ?? []);
+    .flatMap((operation) => findCodePosition(code, operation) ?? []);
 }
 
 function isSkipped({ events }: StepEvents, reason: StepSkipped['why']): boolean {

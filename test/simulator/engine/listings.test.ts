@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { findListings } from '../../../src/simulator/engine/listings/find-listings.js';
-import { findPlace } from '../../../src/simulator/engine/listings/trace-code.js';
+import { findCodePosition } from '../../../src/simulator/engine/listings/trace-code.js';
 import { bundledText } from '../../support/bundled.js';
 import { loadValidScenario, play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
@@ -18,7 +18,7 @@ actors: { A: { database: d, ${steps.includes('fetch') ? 'group: g,' : ''} listin
 steps: [${steps}]`;
   const { trace, code } = await play(server, source, { forReport: true });
   return trace
-    .flatMap((event) => findPlace(code, event) ?? [])
+    .flatMap((event) => findCodePosition(code, event) ?? [])
     .map(({ isListed, line = '-', crashedBefore }) =>
       isListed ? `${line}${crashedBefore ? `|${crashedBefore}` : ''}` : '?',
     )

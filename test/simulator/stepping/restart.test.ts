@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { present } from '../../../src/common/base/assert.js';
-import { findPlace } from '../../../src/simulator/engine/listings/trace-code.js';
+import { findCodePosition } from '../../../src/simulator/engine/listings/trace-code.js';
 import { createFault } from '../../../src/simulator/explore/free-run/move.js';
 import type { ScheduledStep } from '../../../src/simulator/scenario/generate/schedule.js';
 import { originalSchedule, runManually, withFault } from '../../../src/simulator/stepping/manual-run.js';
@@ -60,7 +60,7 @@ async function crashAndRestart(script: readonly string[], crashed: number, kind:
   const later = trace.slice(trace.findIndex((event) => event.kind === 'step-began' && event.action === 'restart'));
   const lines = eventsOf(later, 'operation')
     .filter(({ arrived }) => !arrived)
-    .map((operation) => operation.actor + (findPlace(code, operation)?.line ?? ` ${operation.name}`));
+    .map((operation) => operation.actor + (findCodePosition(code, operation)?.line ?? ` ${operation.name}`));
   return { lines: lines.join(', '), isCutShort: restart.isCutShort, skipped: eventsOf(trace, 'step-skipped') };
 }
 

@@ -3,7 +3,7 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import { stepText } from '../../../output/report/listing/step-text.js';
 import { operationName } from '../../../output/report/narration/reply.js';
 import { sqlText } from '../../../output/report/narration/sql.js';
-import { findPlace } from '../../../simulator/engine/listings/trace-code.js';
+import { findCodePosition } from '../../../simulator/engine/listings/trace-code.js';
 import { isActorStep } from '../../../simulator/engine/steps/actor-steps.js';
 import type { Step } from '../../../simulator/scenario/scenario.js';
 import type { ManualRun } from '../../../simulator/stepping/manual-run.js';
@@ -35,7 +35,7 @@ function describeWork(
   const operation =
     next && eventsOf(trace.slice(at), 'operation').find((event) => event.actor === actor && !event.arrived);
   if (!operation) return began?.kind === 'step-began' && began.subject.skippedBy ? skippedLine : step.action;
-  const line = findPlace(code, operation)?.line;
+  const line = findCodePosition(code, operation)?.line;
   if (!line) return operation.sql ? sqlText(operation.sql) : operationName(operation);
   const text = code?.listings.get(operation.actor)?.text.split('\n')[line - 1]?.trim();
   return quotesCode ? `${codeLine(line)}: ${text}` : codeLine(line);

@@ -10,7 +10,7 @@ import { brokerId, databaseId } from '../../picture/nodes.js';
 import { differenceLines } from '../../stored/problems/difference.js';
 import { stopText } from '../../stored/problems/stop.js';
 import { backgroundMoment, labelWriter, standaloneMoment } from './background.js';
-import { withCrashLine } from './code-place.js';
+import { withCrashLine } from './code-position.js';
 import { assignmentMoment, groupMoment, positionMoment } from './group-events.js';
 import { codeMoment } from './inline-code.js';
 import {

@@ -1,5 +1,5 @@
 import { scenarioStart } from '../../../common/base/time.js';
-import { type CodeTrace, findPlace } from '../../../simulator/engine/listings/trace-code.js';
+import { type CodeTrace, findCodePosition } from '../../../simulator/engine/listings/trace-code.js';
 import { isScenarioVariant, overriddenProcesses } from '../../../simulator/engine/participants/running-variants.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -96,7 +96,7 @@ export class Narrator {
       if (event.kind !== 'operation') return transientStates.has(event) ? [] : (eventMoment(event, context) ?? []);
       if (endsIdle && isUneventfulPoll(event)) return [];
       const session = this.sessions?.targets.get(event.id)?.session ?? event.actor;
-      const line = findPlace(this.#code, event)?.line;
+      const line = findCodePosition(this.#code, event)?.line;
       const request = {
         operation: event,
         world,

@@ -1,5 +1,5 @@
 import type { LocalText } from '../../../common/model/text.js';
-import { findPlace } from '../../../simulator/engine/listings/trace-code.js';
+import { findCodePosition } from '../../../simulator/engine/listings/trace-code.js';
 import { runningVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { scenarioVariants } from '../../../simulator/scenario/variants.js';
@@ -9,7 +9,7 @@ import type { SessionHistory } from '../../../simulator/trace/session-history.js
 import { groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Moment, Picture } from '../../picture/picture.js';
-import { describeLineResult } from '../narration/code-place.js';
+import { describeLineResult } from '../narration/code-position.js';
 import { stepHeading } from '../narration/heading.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { isIdleDrain, Narrator } from '../narration/narrator.js';
@@ -82,10 +82,10 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
 }
 
 function withCodePosition(moment: Moment, event: TraceEvent, { code }: Run): Moment {
-  const place = findPlace(code, event);
-  if (!place) return moment;
+  const position = findCodePosition(code, event);
+  if (!position) return moment;
   const result = event.kind === 'operation' ? localText((format) => describeLineResult(event, format)) : null;
-  return { ...moment, code: { ...place, ...(result?.en && { result }) } };
+  return { ...moment, code: { ...position, ...(result?.en && { result }) } };
 }
 
 /** Collapses a drain that found no work into a single moment. */

@@ -1,4 +1,4 @@
-import { type CodeTrace, findPlace } from '../../../simulator/engine/listings/trace-code.js';
+import { type CodeTrace, findCodePosition } from '../../../simulator/engine/listings/trace-code.js';
 import { isEmptyPoll } from '../../../simulator/trace/step-facts.js';
 import { eventsOf, type StepEvents } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
@@ -11,7 +11,7 @@ export class NewListings {
   linesBefore({ events }: StepEvents, code: CodeTrace | undefined, format: Formatter): string[][] {
     if (!code) return [];
     const activeNames = eventsOf(events, 'operation')
-      .filter((operation) => findPlace(code, operation)?.isListed && !isEmptyPoll(operation))
+      .filter((operation) => findCodePosition(code, operation)?.isListed && !isEmptyPoll(operation))
       .map(({ actor }) => actor);
     const groups = groupListings(code.listings);
     return activeNames.flatMap((name) => {

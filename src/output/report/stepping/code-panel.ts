@@ -2,7 +2,7 @@ import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { widthOf } from '../../../common/text/layout.js';
 import { withoutColors } from '../../../common/text/paint.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { findPlace } from '../../../simulator/engine/listings/trace-code.js';
+import { findCodePosition } from '../../../simulator/engine/listings/trace-code.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Stop } from '../../../simulator/stepping/stops.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
@@ -10,7 +10,7 @@ import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import { eventsOf, isRequest } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
 import { codeLine, listingTexts, splitListing } from '../listing/code-lines.js';
-import { describeLineResult } from '../narration/code-place.js';
+import { describeLineResult } from '../narration/code-position.js';
 import { operationName } from '../narration/reply.js';
 import { sqlText } from '../narration/sql.js';
 
@@ -39,18 +39,18 @@ export function codePanelLines({ trace, code }: Run, stop: Stop, maxRows: number
     ? ownOperations(trace.slice(stop.at)).find((operation) => !operation.arrived && isRequest(operation))
     : undefined;
   const current = next ?? earlier.at(-1);
-  const place = current && findPlace(code, current);
+  const position = current && findCodePosition(code, current);
   const sentInUnit = earlier.filter(
-    (operation) => findPlace(code, operation)?.unit === place?.unit && operation.name !== IMPLICIT_COMMIT,
+    (operation) => findCodePosition(code, operation)?.unit === position?.unit && operation.name !== IMPLICIT_COMMIT,
   );
   const lines: PanelLine[] =
-    place?.isListed === false
+    position?.isListed === false
       ? listStatements(sentInUnit, next)
       : splitListing(listing).map((text, index) => ({
           gutter: String(index + 1),
           text,
-          sent: sentInUnit.findLast((operation) => findPlace(code, operation)?.line === index + 1),
-          isNext: next !== undefined && place?.line === index + 1,
+          sent: sentInUnit.findLast((operation) => findCodePosition(code, operation)?.line === index + 1),
+          isNext: next !== undefined && position?.line === index + 1,
         }));
   const records = sentInUnit.flatMap((operation) => (operation.client === 'ok' ? fetchedRecords(operation) : []));
   const title = [

@@ -15,12 +15,12 @@ import { listCountedOperations, listReceivedRecords, type Segment, splitIntoSegm
 export interface CodeTrace {
   readonly listings: ReadonlyMap<string, Listing>;
   /** By the id of an operation, or by the event of a crash between operations. */
-  readonly places: ReadonlyMap<number | ProcessChanged, CodePosition>;
+  readonly positions: ReadonlyMap<number | ProcessChanged, CodePosition>;
 }
 
-export function findPlace(code: CodeTrace | undefined, event: TraceEvent): CodePosition | undefined {
-  if (event.kind === 'operation') return code?.places.get(event.id);
-  return event.kind === 'process' ? code?.places.get(event) : undefined;
+export function findCodePosition(code: CodeTrace | undefined, event: TraceEvent): CodePosition | undefined {
+  if (event.kind === 'operation') return code?.positions.get(event.id);
+  return event.kind === 'process' ? code?.positions.get(event) : undefined;
 }
 
 export async function traceCode(
@@ -28,14 +28,14 @@ export async function traceCode(
   trace: readonly TraceEvent[],
   world: WorldState,
 ): Promise<CodeTrace> {
-  const places = new Map<number | ProcessChanged, CodePosition>();
+  const positions = new Map<number | ProcessChanged, CodePosition>();
   const tracers = new Map<string, ParticipantTracer>();
   for (const segment of splitIntoSegments(trace)) {
-    const tracer = tracers.get(segment.actor) ?? new ParticipantTracer(listings.get(segment.actor), places, world);
+    const tracer = tracers.get(segment.actor) ?? new ParticipantTracer(listings.get(segment.actor), positions, world);
     tracers.set(segment.actor, tracer);
     await tracer.add(segment);
   }
-  return { listings, places };
+  return { listings, positions };
 }
 
 class ParticipantTracer {
@@ -46,7 +46,7 @@ class ParticipantTracer {
 
   constructor(
     readonly listing: Listing | undefined,
-    readonly places: Map<number | ProcessChanged, CodePosition>,
+    readonly positions: Map<number | ProcessChanged, CodePosition>,
     readonly world: WorldState,
   ) {
     this.#routines = listing ? parseRoutines(listing) : [];
@@ -61,20 +61,20 @@ class ParticipantTracer {
     );
     const lineByOperation = new Map(counted.map((operation, index) => [operation, lines[index]]));
     const isListed = passes !== null;
-    let place: CodePosition = { unit: firstUnit, isListed };
+    let position: CodePosition = { unit: firstUnit, isListed };
     for (const operation of segment.operations) {
-      const { instruction = null, unit = place.unit } = lineByOperation.get(operation) ?? {};
+      const { instruction = null, unit = position.unit } = lineByOperation.get(operation) ?? {};
       if (operation.name !== IMPLICIT_COMMIT)
-        place = { unit, isListed, ...(instruction && locate(instruction, operation)) };
-      this.places.set(operation.id, place);
+        position = { unit, isListed, ...(instruction && locate(instruction, operation)) };
+      this.positions.set(operation.id, position);
     }
-    this.#lastUnit = place.unit;
+    this.#lastUnit = position.unit;
     if (segment.end) this.#postponedPasses.clear();
     if (segment.end?.state !== 'crashed' || isCrash(segment.operations.at(-1)?.fault?.kind)) return;
     // A crash after an error belongs to the line that failed, not to its error handler.
     const next = counted.at(-1)?.error ? null : passes?.at(-1)?.next;
-    const crashedBefore = next?.line ?? (place.lastLine && place.lastLine + 1);
-    this.places.set(segment.end, { unit: place.unit, isListed, ...(crashedBefore && { crashedBefore }) });
+    const crashedBefore = next?.line ?? (position.lastLine && position.lastLine + 1);
+    this.positions.set(segment.end, { unit: position.unit, isListed, ...(crashedBefore && { crashedBefore }) });
   }
 
   /** Null if the segment departs from the listing, or if there is none. */

@@ -1,7 +1,7 @@
 // Says where in the code a moment is.
 
 import { parseRowCount } from '../../../common/model/sql.js';
-import { type CodeTrace, findPlace } from '../../../simulator/engine/listings/trace-code.js';
+import { type CodeTrace, findCodePosition } from '../../../simulator/engine/listings/trace-code.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import type { Formatter } from '../formatter.js';
 import { listingTexts, splitListing } from '../listing/code-lines.js';
@@ -27,7 +27,7 @@ export function describeLineResult(operation: OperationDone, format: Formatter):
 
 /** Adds the line before which a participant crashed to the brief form of its crash. */
 export function withCrashLine(moment: Moment, code: CodeTrace | undefined): Moment {
-  const line = findPlace(code, moment.event)?.crashedBefore;
+  const line = findCodePosition(code, moment.event)?.crashedBefore;
   const listing = code?.listings.get(moment.actor ?? '');
   if (!line || !listing) return moment;
   return {
