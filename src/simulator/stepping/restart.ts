@@ -63,9 +63,9 @@ function findInterruptedSteps(run: Run, name: string, index: number): number[] {
     const isFinished = last.name === 'commit-offset' && last.server === 'done' && nextAction === 'fetch';
     return isFinished ? [] : done.slice(lastFetch).map(indexOf);
   }
-  const place = findCodePosition(run.code, last);
-  if (!place?.isListed || last.client !== 'crashed') return [];
-  const unitSteps = dropUntil(done, (step) => listPlaces(run, step).some(({ unit }) => unit === place.unit));
+  const position = findCodePosition(run.code, last);
+  if (!position?.isListed || last.client !== 'crashed') return [];
+  const unitSteps = dropUntil(done, (step) => listPositions(run, step).some(({ unit }) => unit === position.unit));
   // Unlike a record, a request whose transaction has committed does not arrive again.
   const hasCommitted = unitSteps.some(({ events }) =>
     eventsOf(events, 'operation').some(
@@ -84,7 +84,7 @@ function findUnfitSteps(run: Run, name: string, from: number): StepEvents[] {
   return listOwnSteps(run, name, from).filter((step) => {
     if (step.began.action === 'restart') isUnfit = false;
     if (!isActorWork(run, step)) return false;
-    const departs = run.code?.listings.has(name) === true && listPlaces(run, step).some(({ isListed }) => !isListed);
+    const departs = run.code?.listings.has(name) === true && listPositions(run, step).some(({ isListed }) => !isListed);
     isUnfit ||= isSkipped(step, 'no-value') || (departs && step.began.action !== 'fetch');
     return isUnfit;
   });
@@ -99,7 +99,7 @@ function isActorWork({ branch }: Run, step: StepEvents): boolean {
   return spec !== undefined && isActorStep(spec);
 }
 
-function listPlaces({ code }: Run, { began, events }: StepEvents) {
+function listPositions({ code }: Run, { began, events }: StepEvents) {
   return eventsOf(events, 'operation')
     .filter(({ actor }) => actor === began.actor)
     .flatMap((operation) => findCodePosition(code, operation) ?? []);
