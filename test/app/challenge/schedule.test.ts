@@ -5,7 +5,7 @@ import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { describeNextTurn, scheduleWordings } from '../../../src/output/wording/schedule-wordings.js';
 import type { ScheduleChallenge } from '../../../src/simulator/scenario/challenge.js';
-import { turns } from '../../support/schedule.js';
+import { bothCommit, bothUpdate, oneAfterTheOther, turns } from '../../support/schedule.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();
@@ -19,9 +19,9 @@ function load(changes: readonly Change[]) {
 }
 
 /** Returns the result, each process's next turn, and each table's committed rows. */
-async function play(digits: string, changes: readonly Change[] = []): Promise<string> {
+async function play(schedule: string, changes: readonly Change[] = []): Promise<string> {
   const loaded = load(changes);
-  const grade = await gradeSchedule(loaded, loaded.scenario.challenge as ScheduleChallenge, turns(digits), server);
+  const grade = await gradeSchedule(loaded, loaded.scenario.challenge as ScheduleChallenge, turns(schedule), server);
   if ('why' in grade) return `${grade.kind} | ${grade.why.en}`;
   const positions = grade.board.processes.map((process) => describeNextTurn(process, scheduleWordings.en));
   return [
@@ -39,16 +39,23 @@ const twice = 'Boris,400 order-2,300 order-2,300';
 
 test.each([
   ['', 'open | run line 1 | run line 1 | Boris,1000'],
-  ['11112222', 'open | run line 8 | waits for billing-1 | Boris,1000'],
-  ['111122221', `open | run line 9 | run line 8 | ${once}`],
-  ['1111222212', `won | run line 9 | run line 9 | ${twice}`],
-  ['111122221212', `won | finished | finished | ${twice}`],
-  ['1111112222', `lost | finished | finished | ${once}`],
-  ['11112222212', 'mistake | turn 9 is impossible: billing-2 waits for a lock that billing-1 holds.'],
-  ['1111111', 'mistake | turn 7 is impossible: billing-1 has already finished.'],
-])('the schedule "%s" gives: %s', async (digits, expected) => {
-  expect(await play(digits)).toBe(expected);
+  [bothUpdate, 'open | run line 8 | waits for billing-1 | Boris,1000'],
+  [`${bothUpdate}, billing-1`, `open | run line 9 | run line 8 | ${once}`],
+  [bothCommit, `won | run line 9 | run line 9 | ${twice}`],
+  [`${bothCommit}, billing-1, billing-2`, `won | finished | finished | ${twice}`],
+  [oneAfterTheOther, `lost | finished | finished | ${once}`],
+  [
+    `${bothUpdate}, billing-2, billing-1, billing-2`,
+    'mistake | turn 9 is impossible: billing-2 waits for a lock that billing-1 holds.',
+  ],
+  ['billing-1 x7', 'mistake | turn 7 is impossible: billing-1 has already finished.'],
+])('the schedule "%s" gives: %s', async (schedule, expected) => {
+  expect(await play(schedule)).toBe(expected);
 });
+
+const bothCheck = 'billing-1 x2, billing-2 x2';
+const bothPay = `${bothCheck}, billing-1 x3, billing-2 x3`;
+const bothFinish = `${bothPay}, billing-1, billing-2`;
 
 const drained: Change = ['invariants:\n', '$&  - drained\n'];
 const checkedAtEnd: Change = ['    when: always\n', ''];
@@ -70,50 +77,55 @@ const endpoints: Change[] = [
 ];
 
 test.each<[string, Change[], string, string]>([
-  ['the drain does not play for the student', [drained], '1122', 'open | run line 4 | run line 4 | Boris,1000'],
-  ['a final invariant waits for the end', [checkedAtEnd], '1122111222', `open | run line 9 | run line 9 | ${twice}`],
-  ['a final invariant wins at the end', [checkedAtEnd], '112211122212', `won | finished | finished | ${twice}`],
+  ['the drain does not play for the student', [drained], bothCheck, 'open | run line 4 | run line 4 | Boris,1000'],
+  ['a final invariant waits for the end', [checkedAtEnd], bothPay, `open | run line 9 | run line 9 | ${twice}`],
+  ['a final invariant wins at the end', [checkedAtEnd], bothFinish, `won | finished | finished | ${twice}`],
   [
     'a rollback takes no turn',
     [['event_id text', '$& PRIMARY KEY']],
-    '111222111',
+    'billing-1 x3, billing-2 x3, billing-1 x3',
     `lost | finished | finished | ${once}`,
   ],
   [
     'an isolation level takes no turn',
     [['BEGIN', '$& ISOLATION LEVEL REPEATABLE READ']],
-    '1111222211',
+    `${bothUpdate}, billing-1 x2`,
     `lost | finished | finished | ${once}`,
   ],
   [
     'a loop takes a turn per row',
     [withCode('SELECT generate_series(1, 2)', 'for each row', 'SELECT 1', 'end')],
-    '11122',
+    'billing-1 x3, billing-2 x2',
     'open | finished | run line 3 | Boris,1000',
   ],
   [
     'a leaked lock ends the game',
     [withCode('SELECT pg_advisory_lock(1)')],
-    '12',
+    'billing-1, billing-2',
     'lost | finished | waits for billing-1 | Boris,1000',
   ],
   [
     'a process handles one record',
     [[/ {2}- shop.*\n/, '$&$&']],
-    '11111111',
+    'billing-1 x8',
     'mistake | turn 7 is impossible: billing-1 has already finished.',
   ],
-  ['a deadlock ends one process', [oppositeLocks], '112212', 'open | run line 4 | finished | Boris,1000'],
-  ['a built-in invariant can be the goal', builtInGoal, '112211122212', `won | finished | finished | ${twice}`],
+  [
+    'a deadlock ends one process',
+    [oppositeLocks],
+    'billing-1 x2, billing-2 x2, billing-1, billing-2',
+    'open | run line 4 | finished | Boris,1000',
+  ],
+  ['a built-in invariant can be the goal', builtInGoal, bothFinish, `won | finished | finished | ${twice}`],
   [
     'a stopped run has no verdict',
     [withCode('SELECT generate_series(1, 200000)')],
-    '12',
+    'billing-1, billing-2',
     'undecided | The check ended early: a statement returned more than 10000 rows (--max-rows raises the limit). It stopped at line 1 of the billing code.',
   ],
-  ['endpoints get their requests', endpoints, '1122111222', `won | finished | finished | ${twice}`],
-])('%s', async (_, changes, digits, expected) => {
-  expect(await play(digits, changes)).toBe(expected);
+  ['endpoints get their requests', endpoints, bothPay, `won | finished | finished | ${twice}`],
+])('%s', async (_, changes, schedule, expected) => {
+  expect(await play(schedule, changes)).toBe(expected);
 });
 
 test.each<[...Change, string]>([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { turns } from '../../support/schedule.js';
+import { bothUpdate, oneAfterTheOther, turns } from '../../support/schedule.js';
 import { axeFindings, sidewaysScroll, useBrowser } from './browser.js';
 import { readers, Student } from './challenge.js';
 import { servePlayground } from './files.js';
@@ -12,7 +12,7 @@ it('shows a lock wait, undoes a turn, continues from a file and stores the win',
   const student = new Student(page, 'laptop');
   const readBoard = () => page.locator('[data-turn], [data-table] tbody tr').allInnerTexts();
   // The first clicks arrive before PostgreSQL is ready.
-  await student.runLines(turns('11112222'));
+  await student.runLines(turns(bothUpdate));
   const blocked = await readBoard();
   expect(blocked).toMatchInlineSnapshot(`
     [
@@ -28,7 +28,7 @@ it('shows a lock wait, undoes a turn, continues from a file and stores the win',
     ]
   `);
   expect(await axeFindings(page)).toEqual([]);
-  await student.runLines(turns('1'));
+  await student.runLines(turns('billing-1'));
   await student.press(student.action('undo'));
   await student.waitForTurns(8);
   expect(await readBoard()).toEqual(blocked);
@@ -40,7 +40,7 @@ it('shows a lock wait, undoes a turn, continues from a file and stores the win',
   await page.locator('[type=file]').setInputFiles(await (await download).path());
   await student.waitForTurns(8);
   expect([await readBoard(), await student.storedWins()]).toEqual([blocked, []]);
-  await student.runLines(turns('12'));
+  await student.runLines(turns('billing-1, billing-2'));
   expect([await student.end(), await student.storedWins()]).toEqual(['won', [id]]);
   expect(await student.action('onward').getAttribute('href')).toMatch(/^two-billings\.html/);
 });
@@ -48,7 +48,7 @@ it('shows a lock wait, undoes a turn, continues from a file and stores the win',
 it('stores neither a loss nor the opened solution, on a phone in ru', async () => {
   const page = await open(`${await servePlayground(id)}#lang=ru`, readers.phone);
   const student = new Student(page, 'phone');
-  await student.runLines(turns('1111112222'));
+  await student.runLines(turns(oneAfterTheOther));
   expect(await student.end()).toBe('missed');
   for (const action of ['hint', 'hint', 'solution', 'use-solution']) await student.action(action).click();
   await page.locator('[data-result=won]').waitFor();

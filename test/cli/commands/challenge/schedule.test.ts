@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { formatScheduleSolution } from '../../../../src/app/challenge/solution-format.js';
 import { challengeWordings } from '../../../../src/output/wording/challenge-wordings.js';
 import { cli, inFolder } from '../../../support/cli.js';
-import { turns } from '../../../support/schedule.js';
+import { bothCommit, bothUpdate, oneAfterTheOther, turns } from '../../../support/schedule.js';
 import { Student, winsIn } from './student.js';
 
 const id = 'be-the-scheduler';
@@ -13,7 +13,7 @@ it.each(['en', 'ru'] as const)('shows a lock wait, undoes a turn and saves the w
   inFolder(async (folder) => {
     const student = new Student([id, '--lang', lang], folder);
     await student.read();
-    for (const process of turns('111122221')) await student.pick(process);
+    for (const process of turns(`${bothUpdate}, billing-1`)) await student.pick(process);
     await expect(await student.pick(challengeWordings[lang].moves.undo)).toMatchFileSnapshot(
       `./schedule-wait.${lang}.txt`,
     );
@@ -34,8 +34,8 @@ it('continues from a saved file, with piped answers', () =>
 
 it('grades a class, and saves a winning run as a scenario', () =>
   inFolder(async (cwd) => {
-    for (const [name, digits] of Object.entries({ a: '1111222212', b: '1111112222', c: '', d: '1111111' }))
-      writeFileSync(join(cwd, `${name}.yaml`), formatScheduleSolution(id, turns(digits)));
+    for (const [name, schedule] of Object.entries({ a: bothCommit, b: oneAfterTheOther, c: '', d: 'billing-1 x7' }))
+      writeFileSync(join(cwd, `${name}.yaml`), formatScheduleSolution(id, turns(schedule)));
     const { out } = await cli(['run', id, '--solution', '.', '--format', 'json'], { cwd });
     expect(JSON.parse(out).solutions).toEqual([
       { solution: 'a.yaml', result: 'won', message: 'Goal reached without a single fault.', moves: 10 },
