@@ -266,7 +266,7 @@ describe('list and show', () => {
   test('show describes a scenario without running it', async () => {
     const { code, out } = await cli(['show', 'history-first-refused']);
     expect(code).toBe(0);
-    expect(out.split('\n').slice(0, 12)).toEqual([
+    expect(out.split('\n').slice(0, 9)).toEqual([
       'history-first-refused · The history row goes before the marker',
       'After losing an event, the history team swaps the order of its two transactions.',
       'Now an agent resolves ticket-42, and her manager expects to see that in the',
@@ -276,10 +276,13 @@ describe('list and show', () => {
       'committed offset never moves. A transactional inbox needs both writes in one',
       'transaction.',
       '',
-      '   inbox                   saves the event id with the row to deduplicate, then',
-      '                           commits the offset',
-      '   split-inbox-first       commits the inbox row first, then the history row in',
     ]);
+    expect(out).toContain(`
+variants (choose with --variant; * marks the default)
+   inbox                   saves the event id with the row to deduplicate, then
+                           commits the offset
+   split-inbox-first       commits the inbox row first, then the history row in
+`);
     expect(out).toContain('   invariants: no-lost-event, drained (expected to be violated)\n');
   });
 });

@@ -74,6 +74,12 @@ test("includes all of the scenario's content", () => {
   expect(parts.filter((part) => !shown.includes(part))).toEqual([]);
 });
 
+test('the setup and the steps come before the variants and options', () => {
+  const lines = renderScript(loadValidScenario(bundledText('duplicate-900')), 'en', 80).split('\n');
+  const headings = lines.flatMap((line) => /^(databases|steps|variants|options)(?: \(.*\))?$/.exec(line)?.[1] ?? []);
+  expect([...new Set(headings)]).toEqual(['databases', 'steps', 'variants', 'options']);
+});
+
 test('a long variant name does not run into its summary', () => {
   expect(renderScript(loadValidScenario(bundledText('reserved-twice')), 'en', 80)).toMatch(
     / select-then-insert-no-key\n {27}runs /,

@@ -14,21 +14,12 @@ import { expectationTexts, stateTexts } from './expectation-text.js';
 import { branchOverrideLines, setupLines } from './script-setup.js';
 import { stepText } from './step-text.js';
 
-/** The output of `show`: a scenario's setup and steps, without running it. */
+/** The output of `show`: a scenario's setup, steps and variants, without running it. */
 export function renderScript(scenario: Scenario, language: Language, columns: number): string {
   const wording = wordings[language];
-  const scenarioVariantLines = scenarioVariants(scenario).flatMap(({ name, summary }, index) =>
-    labeledLines(`${index === 0 ? ' * ' : '   '}${name}`, summary[language], columns),
-  );
-  const variants = [
-    ...scenarioVariantLines,
-    ...variantLines(scenario, language, columns),
-    ...optionLines(scenario, language, columns),
-  ];
   const lines = [
     ...wrapParagraph(scenarioHeading(scenario, language), 0, columns),
     ...[scenario.intro, scenario.teaches].flatMap((text) => (text ? wrapParagraph(text[language], 0, columns) : [])),
-    ...(variants.length > 0 ? ['', ...variants] : []),
   ];
   lines.push(...setupLines(scenario, wording, language, columns));
   for (const [index, branch] of scenario.branches.entries()) {
@@ -39,7 +30,21 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
     }
     lines.push(...branchLines(scenario, branch, language, columns));
   }
+  lines.push(...choiceLines(scenario, language, columns));
   return `${lines.join('\n')}\n`;
+}
+
+/** The variants and the options, each under its heading. */
+function choiceLines(scenario: Scenario, language: Language, columns: number): string[] {
+  const scenarioVariantLines = scenarioVariants(scenario).flatMap(({ name, summary }, index) =>
+    labeledLines(`${index === 0 ? ' * ' : '   '}${name}`, summary[language], columns),
+  );
+  const { script } = wordings[language];
+  const section = (heading: string, lines: string[]) => (lines.length > 0 ? ['', heading, ...lines] : []);
+  return [
+    ...section(script.variants, [...scenarioVariantLines, ...variantLines(scenario, language, columns)]),
+    ...section(script.programOptions, optionLines(scenario, language, columns)),
+  ];
 }
 
 /**
@@ -68,7 +73,7 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
 /** Lists the options of each program in the scenario, with their possible values. */
 function optionLines({ processes }: Scenario, language: Language, columns: number): string[] {
   const usedPrograms = programsWithChoices(processes);
-  const lines = usedPrograms.flatMap(({ name, programOptions }) =>
+  return usedPrograms.flatMap(({ name, programOptions }) =>
     programOptions.flatMap((option) => {
       const { range, summary } = option;
       const defaultNote =
@@ -85,7 +90,6 @@ function optionLines({ processes }: Scenario, language: Language, columns: numbe
       ];
     }),
   );
-  return lines.length === 0 ? [] : [wordings[language].script.programOptions, ...lines];
 }
 
 /** Renders a label and its text in two columns. A label that is too long goes on a separate line. */

@@ -143,6 +143,7 @@ export const en = {
     tombstone: 'no value (a tombstone)',
     groups: 'groups',
     processes: 'processes',
+    variants: 'variants (choose with --variant; * marks the default)',
     programOptions: 'options (set on the process; * marks the default)',
     actors: 'actors',
     record: 'record',

@@ -123,6 +123,7 @@ export const ru = {
     tombstone: 'без значения (tombstone)',
     groups: 'группы',
     processes: 'процессы',
+    variants: 'варианты (выбираются через --variant; * — по умолчанию)',
     programOptions: 'параметры программ (ключи процесса; * — по умолчанию)',
     actors: 'акторы',
     record: 'запись',
