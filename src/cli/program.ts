@@ -48,7 +48,7 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
       () => `\n${help.program.startHere}\n  ${launchCommand()} list\n  ${launchCommand()} run duplicate-900`,
     )
     .addHelpText('after', () => `\n${withLauncher(help.program.otherLanguage)}`)
-    .addHelpText('after', exitCodesHelp('run'));
+    .addHelpText('after', exitCodesHelp('program'));
   // Only commands created after this call inherit these settings.
   program.exitOverride().configureOutput({ writeErr: writeStderr });
   program.commandsGroup(help.program.groups.learn);
@@ -220,7 +220,7 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
       .addOption(forceOption()),
   )
     .addOption(languageOption())
-    .addHelpText('after', exitCodesHelp('run'))
+    .addHelpText('after', exitCodesHelp('test'))
     .action(async (paths: string[], flags: TestFlags) => {
       const start = async () => (await import('./commands/test/test.js')).test({ ...flags, paths });
       setExitCode(await withModuleFlag(flags, { target: null, showsConsole: false }, start));

@@ -75,6 +75,17 @@ test.each([
   expect([code, out, err]).toEqual([2, '', `ошибка: ${message}\n`]);
 });
 
+test('the top-level help explains the exit codes in terms that fit every command', async () => {
+  expect((await cli(['--help'])).out.split('\n\n').at(-1)).toBe(`Exit codes:
+  0    success: the command finished, and every result was as expected
+  1    failure: a check found a problem, or a result was not as expected
+  2    usage error, invalid input, or a setup problem
+  3    inconclusive: nothing failed, but not everything could be checked
+  70   a bug in inbox-sim
+  130  interrupted
+`);
+});
+
 test('the help lists every command in one of three groups', async () => {
   const groups = (await cli(['--help'])).out.split('\n\n').slice(3, 6);
   expect(groups.map((group) => group.match(/^\S.*|(?<=^ {2})\w+/gm)?.join(' '))).toEqual([

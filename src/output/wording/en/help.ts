@@ -174,6 +174,19 @@ export const help = {
   },
   exitCodesHeading: 'Exit codes:',
   exitCodes: {
+    program: {
+      ...commonExitCodes,
+      0: 'success: the command finished, and every result was as expected',
+      1: 'failure: a check found a problem, or a result was not as expected',
+      2: 'usage error, invalid input, or a setup problem',
+      3: 'inconclusive: nothing failed, but not everything could be checked',
+    },
+    test: {
+      ...commonExitCodes,
+      0: 'every case passed',
+      1: 'a case failed',
+      3: 'no case failed, but one was inconclusive',
+    },
     run: {
       ...commonExitCodes,
       0: "the run matched the scenario's expectations, or the solution won",
