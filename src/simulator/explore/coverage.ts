@@ -1,8 +1,7 @@
 // What a search tested, so that a pass does not promise more.
 import { present } from '../../common/base/assert.js';
-import type { InvariantName } from '../../common/model/names.js';
 import type { CheckTime } from '../invariants/custom-invariant.js';
-import { InvariantMonitor } from '../invariants/registry.js';
+import { InvariantMonitor, invariantTraits } from '../invariants/registry.js';
 import { programOf } from '../programs/registry.js';
 import { groupInstances, isScalable } from '../scenario/generate/instances.js';
 import { listInvariants } from '../scenario/scenario.js';
@@ -39,9 +38,6 @@ export interface SearchCoverage {
   readonly ranNoWrite: boolean;
 }
 
-/** These check each event as it happens. */
-const orderInvariants: readonly InvariantName[] = ['key-order', 'read-your-writes', 'monotonic-reads'];
-
 export function measureCoverage(
   { base, scenario, branch, script }: RunSetup,
   states: readonly State[],
@@ -64,7 +60,7 @@ export function measureCoverage(
     }),
     invariants: listInvariants(branch).map((name) => ({
       name,
-      when: orderInvariants.some((invariant) => invariant === name) ? 'always' : monitor.checkTimeOf(name),
+      when: invariantTraits(name)?.isCheckedThroughout ? 'always' : monitor.checkTimeOf(name),
       isDeclared: declared.includes(name),
       isExercised: exercised.has(name),
     })),

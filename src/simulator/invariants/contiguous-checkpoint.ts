@@ -50,7 +50,18 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   name: 'contiguous-checkpoint',
   texts,
   needs: ['positions', 'outcomes'],
+  requiresClaim: false,
   isViolationFinal: true,
+  waitsForWork: false,
+  traits: {
+    needsEventIds: false,
+    dependsOnLogOrder: false,
+    isCheckedThroughout: true,
+    isCheckedAfterDrain: false,
+    impact: 'early-warning',
+    excusedBy: 'nothing',
+    reportsLostEvents: false,
+  },
   initial: () => ({
     findings: newFindings(),
     progressByPartition: newDictionary(),

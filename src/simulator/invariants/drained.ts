@@ -78,7 +78,18 @@ export const drained: BuiltInInvariant<State, Code> = {
   texts,
   // Outcomes only make the evidence more precise.
   needs: [],
+  requiresClaim: false,
+  isViolationFinal: false,
   waitsForWork: true,
+  traits: {
+    needsEventIds: false,
+    dependsOnLogOrder: false,
+    isCheckedThroughout: false,
+    isCheckedAfterDrain: true,
+    impact: 'stuck-work',
+    excusedBy: 'skipped-records-or-expired-offsets',
+    reportsLostEvents: false,
+  },
   initial: () => ({
     isDrained: false,
     resolved: newDictionary(),

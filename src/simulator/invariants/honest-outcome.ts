@@ -28,7 +28,18 @@ export const honestOutcome: BuiltInInvariant<Findings<Code>, Code> = {
   name: 'honest-outcome',
   texts,
   needs: ['outcomes'],
+  requiresClaim: false,
   isViolationFinal: true,
+  waitsForWork: false,
+  traits: {
+    needsEventIds: true,
+    dependsOnLogOrder: false,
+    isCheckedThroughout: true,
+    isCheckedAfterDrain: false,
+    impact: 'early-warning',
+    excusedBy: 'nothing',
+    reportsLostEvents: false,
+  },
   initial: newFindings,
   step: (findings, event, world) => {
     if (event.kind !== 'concluded' || !isApplied(event.outcome) || event.record.event === null) return;

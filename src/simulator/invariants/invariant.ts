@@ -1,4 +1,4 @@
-import type { InvariantVerdict } from '../../common/model/names.js';
+import type { InvariantName, InvariantVerdict } from '../../common/model/names.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { Observation } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
@@ -49,11 +49,11 @@ export interface Invariant<State, Code extends string> {
    */
   readonly needs?: readonly Observation[];
   /** The invariant applies only to program variants that list it in `claims`. */
-  readonly requiresClaim?: true;
+  readonly requiresClaim?: boolean;
   /** No later event can undo a violation, so a run that stops early still reports it. */
-  readonly isViolationFinal?: true;
+  readonly isViolationFinal?: boolean;
   /** More work can repair a violation, unless it is a duplicate. */
-  readonly waitsForWork?: true;
+  readonly waitsForWork?: boolean;
   initial(): State;
   step(state: State, event: CheckedEvent, world: WorldState): void;
   verdict(state: State, world: WorldState): Verdict<Code>;
@@ -70,8 +70,43 @@ export interface Invariant<State, Code extends string> {
   interest?(event: CheckedEvent, state: State): Interest;
 }
 
+/** What the loader, the explorers and the reports must know about a built-in invariant. No trait has a default. */
+export interface InvariantTraits {
+  /** It tells records apart by their event ids, so a topic without ids gets a warning. */
+  readonly needsEventIds: boolean;
+  /**
+   * Its verdict depends on whether a database commit or a handler's outcome precedes the append of a record. If false,
+   * the search of an external handler may try only one of the two orders.
+   */
+  readonly dependsOnLogOrder: boolean;
+  /** A violation at any moment counts, even if the final state is correct. `explore` says so in its coverage. */
+  readonly isCheckedThroughout: boolean;
+  /** It checks only what is left after the drain, so reports do not look for a step that violates it. */
+  readonly isCheckedAfterDrain: boolean;
+  /**
+   * Of several violations, reports show incorrect data first, then stuck work. An early warning detects a bug before it
+   * loses or duplicates any data.
+   */
+  readonly impact: 'incorrect-data' | 'stuck-work' | 'early-warning';
+  /**
+   * What Kafka itself may do to violate it, which no program can prevent and `explore` therefore excuses: make a group
+   * skip records, through retention or an offset reset, or also just expire its offsets.
+   */
+  readonly excusedBy: 'nothing' | 'skipped-records' | 'skipped-records-or-expired-offsets';
+  /**
+   * A violation means that the event in `args.event` is lost. Reports then use that sentence, list the dead letters,
+   * and wait for the last quiz question, because a loss reveals that no later step recovers the event.
+   */
+  readonly reportsLostEvents: boolean;
+}
+
 export interface BuiltInInvariant<State, Code extends string> extends Invariant<State, Code> {
+  readonly name: InvariantName;
   readonly needs: readonly Observation[];
+  readonly requiresClaim: boolean;
+  readonly isViolationFinal: boolean;
+  readonly waitsForWork: boolean;
+  readonly traits: InvariantTraits;
   readonly texts: InvariantTexts<Code>;
 }
 

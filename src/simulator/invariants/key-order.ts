@@ -58,6 +58,18 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
   name: 'key-order',
   texts,
   needs: ['outcomes'],
+  requiresClaim: false,
+  isViolationFinal: false,
+  waitsForWork: false,
+  traits: {
+    needsEventIds: true,
+    dependsOnLogOrder: true,
+    isCheckedThroughout: true,
+    isCheckedAfterDrain: false,
+    impact: 'incorrect-data',
+    excusedBy: 'nothing',
+    reportsLostEvents: false,
+  },
   initial: () => ({
     findings: newFindings(),
     ranks: newDictionary(),

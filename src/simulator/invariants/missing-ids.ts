@@ -7,15 +7,7 @@ import type { NewRecord } from '../../common/model/record.js';
 import type { GroupInfo } from '../trace/event.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { DataInvariantSpec } from './data/spec.js';
-
-/** The invariants that tell records apart by their event ids. */
-const idBasedInvariants: readonly InvariantName[] = [
-  'no-lost-event',
-  'no-phantom-event',
-  'effect-once',
-  'key-order',
-  'honest-outcome',
-];
+import { invariantTraits } from './registry.js';
 
 export interface TopicContents {
   readonly name: string;
@@ -48,7 +40,7 @@ export function findMissingIds(
   const hasAnyIds = topics.some(({ hasIds }) => hasIds);
   return topics.flatMap(({ name, eventId, hasIds, records }) => {
     const counter = dataInvariants.find((spec) => spec.kind === 'counter-matches-events' && spec.topic === name);
-    const invariant = invariants.find((candidate) => idBasedInvariants.includes(candidate)) ?? counter?.name;
+    const invariant = invariants.find((candidate) => invariantTraits(candidate)?.needsEventIds) ?? counter?.name;
     const sample = records.find(({ value }) => value !== null);
     if (hasIds || invariant === undefined || !sample) return [];
     // A dead-letter topic may contain nothing but unreadable records.

@@ -46,6 +46,18 @@ export const monotonicReads: BuiltInInvariant<State, Code> = {
   name: 'monotonic-reads',
   texts,
   needs: ['operations'],
+  requiresClaim: false,
+  isViolationFinal: false,
+  waitsForWork: false,
+  traits: {
+    needsEventIds: false,
+    dependsOnLogOrder: false,
+    isCheckedThroughout: true,
+    isCheckedAfterDrain: false,
+    impact: 'incorrect-data',
+    excusedBy: 'nothing',
+    reportsLostEvents: false,
+  },
   initial: () => ({ findings: newFindings(), versions: newItemVersions(), latestReads: newDictionary() }),
   step: ({ findings, versions, latestReads }, event, world) => {
     if (event.kind === 'process' && event.state !== 'started') delete latestReads[event.name];

@@ -60,7 +60,18 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
   name: 'no-lost-event',
   texts,
   needs: [],
+  requiresClaim: false,
+  isViolationFinal: false,
   waitsForWork: true,
+  traits: {
+    needsEventIds: true,
+    dependsOnLogOrder: false,
+    isCheckedThroughout: false,
+    isCheckedAfterDrain: false,
+    impact: 'incorrect-data',
+    excusedBy: 'skipped-records',
+    reportsLostEvents: true,
+  },
   initial: () => ({
     readOffsets: newReadOffsets(),
     lastRecords: newDictionary(),

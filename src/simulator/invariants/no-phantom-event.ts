@@ -61,6 +61,18 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
   name: 'no-phantom-event',
   texts,
   needs: [],
+  requiresClaim: false,
+  isViolationFinal: false,
+  waitsForWork: false,
+  traits: {
+    needsEventIds: true,
+    dependsOnLogOrder: false,
+    isCheckedThroughout: false,
+    isCheckedAfterDrain: false,
+    impact: 'incorrect-data',
+    excusedBy: 'nothing',
+    reportsLostEvents: false,
+  },
   initial: () => ({ sourceEvents: newDictionary(), initialEvents: newDictionary(), dirtyReads: newDirtyReads() }),
   step: (state, event, world) => {
     trackDirtyReads(state.dirtyReads, event, world);

@@ -47,6 +47,18 @@ export const readYourWrites: BuiltInInvariant<State, Code> = {
   name: 'read-your-writes',
   texts,
   needs: ['operations'],
+  requiresClaim: false,
+  isViolationFinal: false,
+  waitsForWork: false,
+  traits: {
+    needsEventIds: false,
+    dependsOnLogOrder: false,
+    isCheckedThroughout: true,
+    isCheckedAfterDrain: false,
+    impact: 'incorrect-data',
+    excusedBy: 'nothing',
+    reportsLostEvents: false,
+  },
   initial: () => ({ findings: newFindings(), versions: newItemVersions(), acknowledged: newDictionary() }),
   step: ({ findings, versions, acknowledged }, event, world) => {
     if (event.kind === 'process' && event.state !== 'started') delete acknowledged[event.name];

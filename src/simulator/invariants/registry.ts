@@ -10,9 +10,18 @@ import { createDataInvariant, type DataEvidenceCode, dataEvidence } from './data
 import type { DataInvariantSpec } from './data/spec.js';
 import { drained } from './drained.js';
 import { effectOnce } from './effect-once.js';
+import { type EvidenceTrait, evidenceTraits } from './evidence-traits.js';
 import { newFindings, toVerdict } from './findings.js';
 import { honestOutcome } from './honest-outcome.js';
-import type { EvidenceArgs, EvidenceTexts, Interest, Invariant, InvariantTexts, Verdict } from './invariant.js';
+import type {
+  EvidenceArgs,
+  EvidenceTexts,
+  Interest,
+  Invariant,
+  InvariantTexts,
+  InvariantTraits,
+  Verdict,
+} from './invariant.js';
 import { keyOrder } from './key-order.js';
 import { markerWithRow } from './marker-with-row.js';
 import { type MatchEvidenceCode, matchEvidence } from './matches-built-in.js';
@@ -37,7 +46,7 @@ const builtInInvariants = {
   'honest-outcome': honestOutcome,
   'repository-contract': repositoryContract,
   drained,
-} satisfies Record<InvariantName, unknown>;
+} satisfies Record<InvariantName, { readonly traits: InvariantTraits }>;
 
 export type EvidenceCode =
   | { [Name in InvariantName]: keyof (typeof builtInInvariants)[Name]['texts']['evidence'] }[InvariantName]
@@ -51,6 +60,18 @@ export type EvidenceSentences = Readonly<
 
 export function invariantTexts(name: InvariantName): InvariantTexts {
   return builtInInvariants[name].texts;
+}
+
+/** Undefined unless the name is that of a built-in invariant. */
+export function invariantTraits(name: string): InvariantTraits | undefined {
+  const builtIn = INVARIANTS.find((candidate) => candidate === name);
+  return builtIn && builtInInvariants[builtIn].traits;
+}
+
+export function hasEvidenceTrait(code: EvidenceCode, trait: EvidenceTrait): boolean {
+  // A type error here means that a code lacks its row in evidence-traits.ts.
+  const traitsByCode: Readonly<Record<EvidenceCode, readonly EvidenceTrait[]>> = evidenceTraits;
+  return traitsByCode[code].includes(trait);
 }
 
 export function evidenceSentences(language: Language): EvidenceSentences {
@@ -73,15 +94,6 @@ export function notExercisedSentences(language: Language): Readonly<Record<Invar
   const sentences = INVARIANTS.map((name) => [name, invariantTexts(name).notExercised[language]]);
   return Object.fromEntries(sentences);
 }
-
-/** Evidence of duplicates, which missing work cannot cause. In these stored codes, a "fact" is an event. */
-export const duplicateCodes: readonly EvidenceCode[] = [
-  'rows-of-one-fact',
-  'calls-for-one-fact',
-  'records-of-one-fact',
-  'fact-of-aborted',
-  'copy-repeats-row',
-];
 
 export interface NamedVerdict extends Verdict<EvidenceCode> {
   readonly name: string;
@@ -152,7 +164,9 @@ export class InvariantMonitor {
   /** Whether the invariant fails, or has no verdict yet, only because work is missing. */
   lacksWork({ name, verdict, evidence, reason }: NamedVerdict): boolean {
     if (verdict !== 'violated') return reason !== undefined && reason.code in inTransitTexts;
-    return this.checkTimeOf(name) === 'eventually' && !evidence.some(({ code }) => duplicateCodes.includes(code));
+    return (
+      this.checkTimeOf(name) === 'eventually' && !evidence.some(({ code }) => hasEvidenceTrait(code, 'irreparable'))
+    );
   }
 
   /** Keeps this verdict, whatever happens later. */

@@ -91,8 +91,18 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
   name: 'repository-contract',
   texts,
   needs: ['operations', 'outcomes'],
-  isViolationFinal: true,
   requiresClaim: true,
+  isViolationFinal: true,
+  waitsForWork: false,
+  traits: {
+    needsEventIds: false,
+    dependsOnLogOrder: false,
+    isCheckedThroughout: true,
+    isCheckedAfterDrain: false,
+    impact: 'early-warning',
+    excusedBy: 'nothing',
+    reportsLostEvents: false,
+  },
   initial: () => ({ findings: newFindings(), units: newDictionary() }),
   step: (state, event, world) => {
     if (event.kind === 'transaction-left-open') {

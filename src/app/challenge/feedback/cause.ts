@@ -1,5 +1,6 @@
 // Chooses the explanation for a harm. Each sentence states only what the trace shows.
 
+import { invariantTraits } from '../../../simulator/invariants/registry.js';
 import { explainRepeatedCall } from './call-cause.js';
 import { explainOutdatedCopy } from './copy-cause.js';
 import { explainDuplicate, explainRedelivery } from './duplicate-cause.js';
@@ -36,7 +37,7 @@ export function explainCause(narrator: Narrator): string[] {
     case 'missing': {
       if (process.role === 'handler')
         return explainMissing(narrator, { tables: tables.length > 0 ? tables : effectTables, maySend: false });
-      if (tables.length > 0 && harm.invariant !== 'no-lost-event')
+      if (tables.length > 0 && !invariantTraits(harm.invariant)?.reportsLostEvents)
         return explainMissing(narrator, { tables, maySend: false });
       const outboxes = process.role === 'poller' ? [] : listOutboxTables(process.database, run, narrator.allPasses);
       return explainMissing(narrator, { tables: outboxes, maySend: true });

@@ -4,9 +4,9 @@ import type { Row } from '../../../common/model/sql.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { type FieldReader, parseFields, valuesText } from '../../../simulator/invariants/data/fields.js';
 import type { Evidence } from '../../../simulator/invariants/invariant.js';
-import type { EvidenceCode } from '../../../simulator/invariants/registry.js';
+import { type EvidenceCode, hasEvidenceTrait, invariantTraits } from '../../../simulator/invariants/registry.js';
 import { requestTexts } from '../../../simulator/programs/request.js';
-import type { LossKind, LossMessage } from '../../../simulator/scenario/challenge.js';
+import { LOSS_KINDS, type LossKind, type LossMessage } from '../../../simulator/scenario/challenge.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 
 export interface Harm {
@@ -36,25 +36,6 @@ interface Input {
   readonly fields: FieldReader;
 }
 
-const lossKindByEvidence: Partial<Record<EvidenceCode, LossKind>> = {
-  'rows-of-one-fact': 'duplicated',
-  'rows-of-one-event': 'duplicated',
-  'copy-repeats-row': 'duplicated',
-  'effect-again': 'duplicated',
-  'calls-for-one-fact': 'duplicated',
-  'fact-without-call': 'missing',
-  'fact-without-row': 'missing',
-  'response-without-row': 'missing',
-  'copy-lacks-row': 'missing',
-  'lost-behind-offset': 'missing',
-  'lost-before-publish': 'missing',
-  'never-published': 'missing',
-  'copy-differs': 'wrong',
-  'copy-has-extra-row': 'unexpected',
-  'record-unresolved': 'stuck',
-  'row-pending': 'stuck',
-};
-
 /** Prefers wrong data to unfinished work, and then a violation for which the author has a sentence. */
 export function findHarm(run: Run, losses: readonly LossMessage[]): Harm {
   const harms = run.invariants.flatMap(({ name, verdict, evidence: [first] }) =>
@@ -82,7 +63,7 @@ export function isLossFor({ invariant, kind, evidence }: Harm, loss: LossMessage
 
 function rankHarm(harm: Harm, losses: readonly LossMessage[]): number {
   const { invariant, kind, evidence } = harm;
-  if (invariant === 'drained') return losses.length + defaultRanks.unfinishedWork;
+  if (invariantTraits(invariant)?.impact === 'stuck-work') return losses.length + defaultRanks.unfinishedWork;
   const authorsRank = losses.findIndex((loss) => isLossFor(harm, loss));
   if (authorsRank >= 0) return authorsRank;
   if (evidence?.code === 'query-found-rows') return losses.length + defaultRanks.customInvariant;
@@ -133,10 +114,11 @@ function readEvidence(invariant: string, evidence: Evidence<EvidenceCode>, run: 
   const counterTable = args.counter?.replace(/\.[^.]+$/, '');
   const queriedTables = listQueriedTables(invariant, run);
   const onlyQueriedTable = queriedTables.length === 1 ? queriedTables[0] : undefined;
+  const lossKind = LOSS_KINDS.find((kind) => hasEvidenceTrait(evidence.code, kind));
   const harm: Harm = {
     invariant,
     evidence,
-    kind: laggingEvent?.outcome === 'unknown' ? 'stuck' : lossKindByEvidence[evidence.code],
+    kind: laggingEvent?.outcome === 'unknown' ? 'stuck' : lossKind,
     table: args.table ?? args.copy ?? counterTable ?? onlyQueriedTable ?? '',
     queriedTables,
     effect: args.effect,

@@ -7,6 +7,7 @@ import type { Formatter } from '../../../output/report/formatter.js';
 import { localText, sentence } from '../../../output/report/picture/local-text.js';
 import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
 import type { Run } from '../../../simulator/engine/run.js';
+import { invariantTraits } from '../../../simulator/invariants/registry.js';
 import type { Instruction } from '../../../simulator/programs/inline/code.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -173,7 +174,7 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   const event = events.length === 1 ? events[0] : key;
   if (event && code === 'row-pending') return texts.pending(event, table);
   if (event && code === 'offset-behind' && !kind) return texts.offsetBehind(event);
-  if (event && kind === 'missing' && invariant === 'no-lost-event') return texts.lost(event);
+  if (event && kind === 'missing' && invariantTraits(invariant)?.reportsLostEvents) return texts.lost(event);
   if (event && kind && !harm.effect)
     return texts[kind]({ event, table, times: texts.times(count), source: args.source ?? '' });
   return format.wording.evidence[code](args, shownArgs);

@@ -4,6 +4,7 @@ import { present } from '../../../common/base/assert.js';
 import { formatLocation } from '../../../common/model/place-text.js';
 import type { CodeTrace } from '../../../simulator/engine/listings/trace-code.js';
 import type { Run } from '../../../simulator/engine/run.js';
+import { invariantTraits } from '../../../simulator/invariants/registry.js';
 import { type LocatedViolation, locateViolations } from '../../../simulator/invariants/violations/locate-violations.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
@@ -38,9 +39,8 @@ export interface Lookahead {
 }
 
 export function buildLookahead(run: Run): Lookahead {
-  // `drained` checks only the final state, so no single step violates it.
   const checkedInvariants = new Set(
-    run.invariants.flatMap(({ name, applies }) => (applies && name !== 'drained' ? name : [])),
+    run.invariants.flatMap(({ name, applies }) => (applies && !invariantTraits(name)?.isCheckedAfterDrain ? name : [])),
   );
   const violations = locateViolations(run).filter(
     ({ invariant, step }) => step > 0 && checkedInvariants.has(invariant),
@@ -54,12 +54,6 @@ export function buildLookahead(run: Run): Lookahead {
     unusedTopics: findUnusedTopics(run),
   };
 }
-
-/**
- * Violations of this invariant are reported late. Calling an event lost reveals that no later step recovers it, which
- * could spoil a quiz question.
- */
-const deferredInvariant = 'no-lost-event';
 
 /**
  * Queues violations so that each is reported once: at the step that caused it, or with the last question that it could
@@ -80,7 +74,7 @@ export class ViolationQueue {
     if (currentStep < this.#firstShownStep) return [];
     const mayRevealAnswers = !showsQuestions || currentStep >= this.#lastQuestion;
     const isDue = ({ invariant, step }: LocatedViolation) =>
-      step <= currentStep && (mayRevealAnswers || invariant !== deferredInvariant);
+      step <= currentStep && (mayRevealAnswers || !invariantTraits(invariant)?.reportsLostEvents);
     const groups = new Map<string, LocatedViolation[]>();
     for (const violation of this.#waiting.filter(isDue)) {
       const key = `${violation.step} ${violation.invariant}`;
@@ -113,7 +107,7 @@ export function describeViolation(
   { words, wording, language }: Formatter,
 ): string {
   const { code, args, shownArgs } = evidence;
-  if (invariant === deferredInvariant && code !== 'lost-tombstone' && code !== 'lost-part') {
+  if (invariantTraits(invariant)?.reportsLostEvents && code !== 'lost-tombstone' && code !== 'lost-part') {
     const { event = '-', record = '' } = args;
     return words.isLost(event === '-' ? formatLocation(record, language, 'inside') : event);
   }

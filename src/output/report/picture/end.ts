@@ -2,6 +2,7 @@ import { limits } from '../../../common/base/limits.js';
 import { quoteForPosix } from '../../../common/text/visible.js';
 import { runsDefaultVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
+import { invariantTraits } from '../../../simulator/invariants/registry.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { PictureEnd } from '../../picture/picture.js';
@@ -56,7 +57,7 @@ function buildVerdict(
     verdict === 'not-exercised' && explainNotExercised(invariant, format.wording),
     hasExternalHandler && expectsViolation && format.wording.programReport.unavoidable(name),
     skippedColumns && format.words.skippedColumns(skippedColumns),
-    ...(name === 'no-lost-event' ? deadLetterTexts(run.world, format) : []),
+    ...(invariantTraits(name)?.reportsLostEvents ? deadLetterTexts(run.world, format) : []),
   ]);
   return { name, verdict, expected: (verdict === 'violated') === expectsViolation, text, evidence };
 }

@@ -4,6 +4,7 @@ import { wrapDiffLine } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { matchesBuiltIn } from '../../../simulator/invariants/matches-built-in.js';
+import { invariantTraits } from '../../../simulator/invariants/registry.js';
 import { locateViolations } from '../../../simulator/invariants/violations/locate-violations.js';
 import { isOptionalOperation } from '../../../simulator/trace/external-handler.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
@@ -103,7 +104,7 @@ export function evidenceTexts(
 
 /** Returns the step that the report identified as violating the invariant, or 0 if there is none. */
 export function findViolatingStep(name: string, evidenceItem: CheckedInvariant['evidence'][number], run: Run): number {
-  return name === 'drained'
+  return invariantTraits(name)?.isCheckedAfterDrain
     ? evidenceItem.step
     : (locateViolations(run).find(({ evidence }) => evidence === evidenceItem)?.step ?? evidenceItem.step);
 }

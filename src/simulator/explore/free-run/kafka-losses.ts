@@ -1,23 +1,12 @@
-import { INVARIANTS } from '../../../common/model/names.js';
 import { partitionKey } from '../../../common/model/record.js';
 import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
 import { groupLogs } from '../../invariants/read-offsets.js';
-import { duplicateCodes, type EvidenceCode, type NamedVerdict } from '../../invariants/registry.js';
+import { hasEvidenceTrait, invariantTraits, type NamedVerdict } from '../../invariants/registry.js';
 import type { GroupInfo, TraceEvent } from '../../trace/event.js';
 import { restartPosition } from '../../trace/restart-position.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { hasTrait } from './event-traits.js';
 
-/** Evidence that has nothing to do with the records that a group reads. */
-const nonKafkaCodes: readonly EvidenceCode[] = [
-  'lost-before-publish',
-  'never-published',
-  'lost-tombstone',
-  'lost-part',
-  'lost-in-transaction',
-  'row-pending',
-  'unfinished',
-];
 /**
  * Tracks what a group loses over time: records deleted by retention, and expired offsets. A consumer can be down for
  * any length of time, so no program can prevent the resulting loss or lag. It can prevent the duplicates.
@@ -68,14 +57,15 @@ export class KafkaLosses {
 
   /** Whether retention or offset expiration caused this violation at the end of a run. */
   explains({ name, evidence }: Pick<NamedVerdict, 'name' | 'evidence'>, world: WorldState): boolean {
-    if (evidence.some(({ code }) => nonKafkaCodes.includes(code) || duplicateCodes.includes(code))) return false;
+    if (evidence.some(({ code }) => hasEvidenceTrait(code, 'unrelated-to-reads'))) return false;
+    if (evidence.some(({ code }) => hasEvidenceTrait(code, 'irreparable'))) return false;
+    // Custom and data invariants may depend on any record.
+    const excusedBy = invariantTraits(name)?.excusedBy ?? 'skipped-records';
+    if (excusedBy === 'nothing' || name === matchesBuiltIn) return false;
     const hasLoss =
       this.#hasSkipped ||
       listGroupPartitions(world).some((groupPartition) => this.#skipsAfterRestart(groupPartition, world));
-    if (name === 'drained') return hasLoss || this.#expired.size > 0;
-    // Custom invariants may depend on any record.
-    const isCustom = ![...INVARIANTS, matchesBuiltIn].some((invariant) => invariant === name);
-    return hasLoss && (name === 'no-lost-event' || isCustom);
+    return hasLoss || (excusedBy === 'skipped-records-or-expired-offsets' && this.#expired.size > 0);
   }
 
   /**

@@ -3,6 +3,7 @@
 
 import { SHUTDOWN } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
+import { invariantTraits } from '../../invariants/registry.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { hasTrait } from '../free-run/event-traits.js';
 import type { FreeRun } from '../free-run/free-run.js';
@@ -122,7 +123,9 @@ function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
     [...world.participant(name).databases.values()].map((database) => `database ${database.name}`);
   const { invariants, dataInvariants } = world.options.branch;
   // These invariants compare the order of commits and outcomes with the order of records.
-  const orderResources = invariants.includes('key-order') || dataInvariants.length > 0 ? ['log'] : [];
+  const dependsOnLogOrder =
+    dataInvariants.length > 0 || invariants.some((name) => invariantTraits(name)?.dependsOnLogOrder);
+  const orderResources = dependsOnLogOrder ? ['log'] : [];
   switch (event.kind) {
     case 'operation': {
       const { name, actor, client } = event;

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../trace/event.js';
 import type { Evidence } from '../invariant.js';
-import { type EvidenceCode, InvariantMonitor } from '../registry.js';
+import { type EvidenceCode, InvariantMonitor, invariantTraits } from '../registry.js';
 import type { CheckedRun } from './checked-run.js';
 
 type EvidenceItem = Evidence<EvidenceCode>;
@@ -25,7 +25,7 @@ interface Interval {
  */
 export function locateByReplay({ trace, branch }: CheckedRun, name: string, pieces: readonly EvidenceItem[]): number[] {
   // Remaining work is a violation only after the drain.
-  if (name === 'drained') return pieces.map(() => trace.length - 1);
+  if (invariantTraits(name)?.isCheckedAfterDrain) return pieces.map(() => trace.length - 1);
   const builtIn = branch.invariants.filter((invariant) => invariant === name);
   const data = branch.dataInvariants.filter((invariant) => invariant.name === name);
   if (builtIn.length + data.length === 0) return pieces.map((piece) => findCauseInStep(piece, trace));

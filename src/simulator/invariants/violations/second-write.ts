@@ -1,26 +1,6 @@
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import type { Evidence } from '../invariant.js';
-import type { EvidenceCode } from '../registry.js';
-
-/**
- * Evidence that the first of two writes happened but the second did not. A fault-free run also passes through this
- * state.
- */
-const partialWriteCodes: readonly EvidenceCode[] = [
-  'marker-without-row',
-  'row-without-marker',
-  'lost-behind-offset',
-  'lost-behind-reset',
-  'lost-unparked',
-  'lost-before-publish',
-  'never-published',
-  'event-without-fact',
-  'fact-without-row',
-  'fact-without-call',
-  'fact-without-record',
-  'copy-lacks-row',
-  'copy-has-extra-row',
-];
+import { type EvidenceCode, hasEvidenceTrait } from '../registry.js';
 
 /**
  * Finds where a dual write fails, given its first write at `index`. Returns the index of the failure event, or `index`
@@ -31,7 +11,7 @@ export function findSecondWriteFailure(
   index: number,
   trace: readonly TraceEvent[],
 ): number {
-  if (!partialWriteCodes.includes(code)) return index;
+  if (!hasEvidenceTrait(code, 'partial-write')) return index;
   const writeIndex = trace.findIndex(
     ({ kind }, eventIndex) => eventIndex >= index && (kind === 'operation' || kind === 'step-began'),
   );
