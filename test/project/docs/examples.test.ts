@@ -6,6 +6,7 @@ import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { smallWorld } from '../../support/play.js';
 import { withSlowRows } from '../../support/slow.js';
+import { writeFiles } from '../../support/write-files.js';
 import { codeBlocks, commandsOf, readText, root, translations } from './pages.js';
 
 async function expectToRun(command: string, cwd: string): Promise<void> {
@@ -31,6 +32,12 @@ function writeSuite(folder: string): void {
   writeFileSync(join(folder, 'small.yaml'), scenario.replace('id: small', 'id: outbox'));
 }
 
+function writeReadmeFiles(folder: string): void {
+  const readme = readText('README.md');
+  writeFileSync(join(folder, 'paid-twice.yaml'), codeBlocks(readme, 'yaml').join(''));
+  writeFileSync(join(folder, 'billing.mjs'), codeBlocks(readme, 'js').join(''));
+}
+
 const pagesWithCommands = translations.map(({ en }) => en).filter((path) => commandsOf(readText(path)).length > 0);
 
 // A page has up to a dozen commands, which take long on a slow machine.
@@ -40,12 +47,33 @@ withSlowRows(test, { except: ['README.md'] }).each(pagesWithCommands)(
   async (path) => {
     await inFolder(async (folder) => {
       writeSuite(join(folder, 'lessons'));
-      if (path === 'README.md')
-        writeFileSync(join(folder, 'paid-twice.yaml'), codeBlocks(readText(path), 'yaml').join(''));
+      if (path === 'README.md') writeReadmeFiles(folder);
       for (const command of commandsOf(readText(path))) await expectToRun(command, folder);
     });
   },
 );
+
+test("the README's module stores the payment twice, and is the same in Russian", async () => {
+  expect(codeBlocks(readText('README.ru.md'), 'js')).toEqual(codeBlocks(readText('README.md'), 'js'));
+  await inFolder(async (cwd) => {
+    writeReadmeFiles(cwd);
+    const { out } = await cli(['explore', 'paid-twice.yaml', '--module', 'billing.mjs', '--format', 'json'], { cwd });
+    expect(JSON.parse(out).counterexample.violated).toEqual(['once-per-fact']);
+    expect(out).toContain('billing.mjs');
+  });
+});
+
+test('the scenario on the PostgreSQL page loads the migrations of its project', async () => {
+  const [scenario = ''] = codeBlocks(readText('docs/reference/simulation/postgresql.md'), 'yaml');
+  await inFolder(async (cwd) => {
+    writeFiles(cwd, {
+      'package.json': '{}',
+      'db/migrations/1.sql': 'CREATE TABLE orders (id text PRIMARY KEY);',
+      'scenarios/orders.yaml': scenario,
+    });
+    expect(await cli(['run', 'scenarios/orders.yaml'], { cwd })).toMatchObject({ code: 0, err: '' });
+  });
+});
 
 test('the command in the GitHub workflow runs', async () => {
   const [yaml = ''] = codeBlocks(readText('docs/guide/07-ci.md'), 'yaml');
@@ -70,7 +98,7 @@ const excerpts = translations
   });
 
 test('the pages have excerpts', () => {
-  expect(excerpts).toHaveLength(6);
+  expect(excerpts).toHaveLength(8);
 });
 
 test.each(excerpts)('$path shows the output of $command', async ({ command, output }) => {
