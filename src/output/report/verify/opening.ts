@@ -147,9 +147,11 @@ function createdTopicLines(hints: readonly Hint[], view: ReportView): string[] {
   );
   if (topics.length === 0) return [];
   const text = advice.topicsCreated(topics.map(({ name }) => name));
+  const noteLines = ['', ...view.item(`${note} ${text}`, 0)];
+  // Declaring the topics is optional, and not worth a service file.
+  if (view.subject.service.file === null) return noteLines;
   return [
-    '',
-    ...view.item(`${note} ${text}`, 0),
+    ...noteLines,
     ...view.prose(advice.declareCreatedTopics),
     ...suggestionLines(suggestTopics(topics, view), view),
   ];
