@@ -238,7 +238,7 @@ test('drafts several services with their databases, and marks what it cannot kno
       'Build shop in the folder ".".',
       'No variable gives shop the host and port of Kafka. Find where it reads them, and pass them in "env" or "files".',
       'The init script ./init/3.sh is not plain SQL. If it creates tables, add them to "setup".',
-      'verify does not provide mongo (mongo). If it is needed, add it as a process, a helper or a stub.',
+      'verify does not provide mongo. If it is needed, add it as a process, a helper or a stub.',
       inputMark,
     ],
     databases: { billing: { setup: ['./sql'] }, shop: { setup: ['./init/1.sql', './init/2.sql'] } },
@@ -273,13 +273,21 @@ test('the commands lead from a compose file to a valid service file', () =>
     const drafting = 'new --template service --from compose.yaml';
     writeFiles(cwd, { 'compose.yaml': `${servers}  api: {build: ., command: ./api}\n`, 'bad.yaml': 'a: [' });
     for (const command of ['verify', 'validate'])
-      expect(await run(`${command} compose.yaml`)).toEqual([2, expect.stringContaining(drafting)]);
+      expect(await run(`${command} compose.yaml`)).toEqual([
+        2,
+        expect.stringContaining(`:\n  inbox-sim ${drafting}\n`),
+      ]);
     expect(await run('new --template service --from bad.yaml')).toEqual([2, expect.stringContaining('not valid YAML')]);
+    expect(await run('new --template service --from .')).toEqual([
+      2,
+      'inbox-sim: . is a folder; --from needs the name of a file\n',
+    ]);
     expect(await run('new --template go --from compose.yaml')).toEqual([2, expect.stringContaining('works only')]);
     expect(await run(drafting)).toEqual([0, expect.stringContaining('validate service.yaml')]);
     expect(await run(drafting)).toEqual([2, expect.stringContaining('already exists')]);
     expect(await run('validate service.yaml')).toEqual([2, expect.stringContaining(inputMark)]);
     expect(await run('verify service.yaml')).toEqual([2, expect.stringContaining('is still a draft')]);
+    expect(await run('verify service.yaml')).toEqual([2, expect.not.stringContaining('^')]);
     const text = readFileSync(join(cwd, 'service.yaml'), 'utf8');
     writeFiles(cwd, {
       'service.yaml': text.replace(/^ {2}- .*\n/gm, '').replace('input: []', 'input: [{http: {get: /}}]'),

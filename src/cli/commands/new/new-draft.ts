@@ -1,3 +1,4 @@
+import { existsSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
@@ -12,6 +13,8 @@ import { createFiles, pathExists } from './new-files.js';
 /** Drafts the service file `ID.yaml` from a compose file. Returns the text to print: the file and the next commands. */
 export function newDraft(id: string, composeFile: string, { dir, lang }: ExampleFlags): string {
   const path = join(dir, `${id}.yaml`);
+  if (existsSync(composeFile) && statSync(composeFile).isDirectory())
+    throw new UsageError(cliMessages().outIsFolder(escapeControlChars(composeFile), '--from'));
   // This reports a missing or unreadable file.
   readText(composeFile, composeFile);
   if (pathExists(path)) throw new UsageError(cliMessages().fileExists(escapeControlChars(path)));

@@ -58,7 +58,8 @@ export function diagnosticBlocks(
     const sentence = `${escapeControlChars(path)}:${line}:${column} ${kind} ${code}: ${diagnosticSentence(diagnostic, language)}`;
     return [
       ...(layout.wraps ? wrapHanging(sentence, 0, layout.columns) : [sentence]),
-      ...spanFrame(lines, span, layout.columns),
+      // The message of a `todo` item already quotes its whole line.
+      ...(code === 'todo' ? [] : spanFrame(lines, span, layout.columns)),
     ].join('\n');
   });
   const omitted = diagnostics.length - blocks.length;

@@ -79,7 +79,7 @@ export const en = {
   notUtf8: (name: string) => `${name} is not UTF-8 text; save it as UTF-8`,
   nothingMatches: (pattern: string) => `no file matches ${pattern}`,
   isComposeFile: (file: string, argument: string) =>
-    `${file} is a compose file; draft a service file from it: inbox-sim new --template service --from ${argument}`,
+    `${file} is a compose file; draft a service file from it:\n  inbox-sim new --template service --from ${argument}`,
   isServiceFile: (path: string) => `${path} is a service file, not a scenario; run it with "inbox-sim verify ${path}"`,
   onlyDefinitions: (path: string) => `there are only definitions in ${path}; pass a scenario that includes them`,
   noScenarioIn: (folder: string) => `${folder} contains no scenarios (.yaml or .yml files)`,

@@ -1,7 +1,7 @@
 /** Errors in the input to `verify`. Callers must escape the names that they pass. */
 export const en = {
   invalidFile: (file: string, errors: string) => `${file} is not a valid service file (${errors}):`,
-  isDraft: (file: string) => `${file} is still a draft; resolve and delete each item of "todo":`,
+  isDraft: (file: string) => `${file} is still a draft; resolve and delete each "todo" item:`,
   invalidCommand: (errors: string) => `the command line does not describe a valid service (${errors}):`,
   /** Replaces the file name in a diagnostic. */
   commandLine: 'command line',

@@ -54,7 +54,7 @@ export const ru = {
   notUtf8: (name) => `${name} — не текст в UTF-8; сохраните его в UTF-8`,
   nothingMatches: (pattern) => `под ${pattern} не подходит ни один файл`,
   isComposeFile: (file, argument) =>
-    `${file} — compose-файл; создайте по нему черновик файла сервиса: inbox-sim new --template service --from ${argument}`,
+    `${file} — compose-файл; создайте черновик файла сервиса:\n  inbox-sim new --template service --from ${argument}`,
   isServiceFile: (path) => `${path} — файл сервиса, а не сценарий; запустите его так: "inbox-sim verify ${path}"`,
   onlyDefinitions: (path) => `в ${path} только определения; укажите сценарий, который их подключает`,
   noScenarioIn: (folder) => `в папке ${folder} нет сценариев: ни одного файла .yaml или .yml`,

@@ -83,8 +83,8 @@ export const draftTexts = {
     ru: `Compose запускает ${name} только с профилем. Удалите процесс, если он не относится к сервису.`,
   }),
   unsupported: (name: string, image: string) => ({
-    en: `verify does not provide ${name} (${image}). If it is needed, add it as a process, a helper or a stub.`,
-    ru: `verify не запускает ${name} (${image}). Если он нужен, добавьте его как процесс, вспомогательный процесс или заглушку.`,
+    en: `verify does not provide ${name}${name === image ? '' : ` (${image})`}. If it is needed, add it as a process, a helper or a stub.`,
+    ru: `verify не запускает ${name}${name === image ? '' : ` (${image})`}. Если он нужен, добавьте его как процесс, вспомогательный процесс или заглушку.`,
   }),
   stubs: (names: string) => ({
     en: `Check the responses of the stubs (${names}). By default, a stub returns 200 and {}.`,
