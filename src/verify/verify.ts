@@ -8,9 +8,16 @@ import { realClock } from './model/clock.js';
 import type { BaselineSummary, PipelineOptions, ScheduleResult, Verification } from './model/result.js';
 import type { Schedule } from './model/schedule.js';
 import type { RejectedRequest } from './model/setup-error.js';
+import { findEssentialKills } from './plan/essential-kills.js';
 import { planSchedules } from './plan/plan.js';
 import { planRecoveries } from './plan/recoveries.js';
-import { isRequested, prioritizeSchedules, selectRecoveries, selectSchedules } from './plan/selection.js';
+import {
+  isRequested,
+  prioritizeSchedules,
+  selectQuickSchedules,
+  selectRecoveries,
+  selectSchedules,
+} from './plan/selection.js';
 import { collapseBackgroundCommits } from './run/background-commits.js';
 import { adaptToLoad, computeConcurrencyLimits } from './run/concurrency.js';
 import { InstancePool, mayReuse } from './run/instance-pool.js';
@@ -124,7 +131,8 @@ async function runPlan(
   const prioritized = prioritizeSchedules(plan.schedules, plan.baselineSummary, service);
   const stressSchedules = selectStressSchedules(options);
   const selection = { ...options, replay: options.replay?.filter((name) => !isStressName(name)) ?? null };
-  const selected = selectSchedules(plan.schedules, prioritized, selection);
+  const quickSchedules = selectQuickSchedules(prioritized, findEssentialKills(plan.planning));
+  const selected = selectSchedules(plan.schedules, quickSchedules, selection);
   const requested = [...selected.filter((schedule) => isRequested(schedule, options)), ...stressSchedules];
   run.baselineSummary = plan.baselineSummary;
   run.schedules = options.isListOnly ? [] : requested;

@@ -106,6 +106,9 @@ export class Journal {
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'stopped') this.faultLog.end();
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'killed') this.faultLog.onRestart();
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'terminated') this.faultLog.onRestart();
+    if (timelineEvent.kind === 'exited' || (timelineEvent.kind === 'service' && timelineEvent.what === 'restarted'))
+      this.kafka.positions.onStop();
+    if (timelineEvent.kind === 'commit' || timelineEvent.kind === 'call') this.kafka.positions.onWork();
     if (timelineEvent.kind === 'fetched') {
       this.#hasFetched = true;
       this.#fetchedOffsets = new Map(this.#fetchedOffsets).set(

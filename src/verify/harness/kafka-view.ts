@@ -4,6 +4,7 @@ import { consumerProtocolType, decodeAssignment } from '../../servers/kafka/prot
 import { lastOffsetOf } from '../../servers/kafka/protocol/record-batch.js';
 import { toLogRecord } from '../../servers/kafka/protocol/record-text.js';
 import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
+import { ReadPositions } from './read-positions.js';
 import { TopicRequests } from './topic-requests.js';
 
 /** A consumer group and a topic that it reads. */
@@ -58,6 +59,7 @@ export class KafkaView {
   /** The session timeout of each group, except for static members, which get their partitions back on a restart. */
   readonly sessionTimeouts = new Map<string, number>();
   readonly topicRequests = new TopicRequests((topic) => this.#topics.has(topic));
+  readonly positions = new ReadPositions();
   readonly #topics = new Map<string, PartitionState[]>();
   readonly #readers = new Map<string, GroupSubscription>();
   readonly #stableGroups = new Set<string>();
@@ -67,6 +69,7 @@ export class KafkaView {
 
   /** Applies a broker event. Returns true if a committed offset advanced, which counts as progress. */
   apply(event: BrokerEvent): boolean {
+    this.positions.apply(event);
     switch (event.kind) {
       case 'topic-created':
         this.#ensurePartition(event.topic, event.partitions - 1);
@@ -162,6 +165,7 @@ export class KafkaView {
   /** Mirrors a broker reset: drops all records, and the committed offsets for which `shouldKeepOffsets` returns false. */
   reset(shouldKeepOffsets: (group: string, topic: string) => boolean): void {
     this.records.length = 0;
+    this.positions.reset(shouldKeepOffsets);
     this.#hasSkipped = false;
     for (const [topic, partitionStates] of this.#topics)
       for (const partitionState of partitionStates) {

@@ -48,9 +48,17 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
   const topicName = (id: string) => cluster.topicName(id);
 
   async function fetch(connection: ClusterConnection, request: WireRequest<'Fetch'>): Promise<AnyReply> {
-    for (const { topic, topicId, partitions } of request.body.topics)
-      for (const { partition, fetchOffset } of partitions)
-        watcher.view.recordFetchOffset(topic || (topicName(topicId) ?? ''), partition, fetchOffset);
+    const positions = request.body.topics.flatMap(({ topic, topicId, partitions }) =>
+      partitions.map(({ partition, fetchOffset: offset }) => ({
+        topic: topic || (topicName(topicId) ?? ''),
+        partition,
+        offset,
+      })),
+    );
+    for (const position of positions) {
+      watcher.view.recordFetchOffset(position.topic, position.partition, position.offset);
+      watcher.view.positions.onFetch(connection, request.clientId ?? '', position);
+    }
     await watcher.waitUntilAllowed('Fetch');
     for (const { topic, topicId } of request.body.topics)
       await watcher.beforeFetch(topic || (topicName(topicId) ?? ''));
@@ -59,6 +67,8 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs, maxBytes } });
     const summary = summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
     if (summary) watcher.onFetched(summary.partitions);
+    for (const { topic, partition, offset } of summary?.partitions ?? [])
+      watcher.view.positions.onDelivery(connection, { topic, partition, offset: offset ?? 0 });
     if (request.body.isolationLevel === readUncommitted)
       for (const partition of summary?.partitions ?? []) watcher.view.recordDirtyRead(partition);
     return reply;
@@ -105,7 +115,11 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     close: () => cluster.close(),
     connect(nodeId, hangUp, clientPort) {
       const connection = cluster.connect(nodeId, hangUp);
-      return { send: (request) => send(connection, request, clientPort), close: () => connection.close() };
+      const close = () => {
+        watcher.view.positions.onClose(connection);
+        return connection.close();
+      };
+      return { send: (request) => send(connection, request, clientPort), close };
     },
   };
 }

@@ -1,18 +1,38 @@
-// Behavior under a fault that loses no data and may be intended. It is a warning unless the service file declares it.
+// Behavior under a fault that leaves a correct final state and may be intended. It is a warning unless the service file declares it.
 
+import { hasNoExternalState } from '../service-file/external-state.js';
 import { policies, type Service } from '../service-file/service.js';
+import type { OffsetJump } from './resumption.js';
 
 export type PolicyWarning =
   /** Unrelated work waited for one write or call, which stalled for `milliseconds`. */
   | { readonly name: 'head-of-line'; readonly milliseconds: number }
   /** A killed member of the group would keep its partitions for its session timeout, in `milliseconds`. */
   | { readonly name: 'long-session'; readonly group: string; readonly milliseconds: number }
+  /** A record was never processed, although no table, topic or stub shows it. */
+  | { readonly name: 'skips-records'; readonly jump: OffsetJump }
   /** `process` is the one that exited, or null if the service keeps running without consuming. `log` says why. */
   | { readonly name: 'stops-on-fetch-error'; readonly process: string | null; readonly log?: readonly string[] }
   | { readonly name: 'stops-after-retention'; readonly process: string | null; readonly log?: readonly string[] };
 
 export function isIntended({ intended = [] }: Service, name: PolicyWarning['name']): boolean {
   return intended.includes(name);
+}
+
+/** Returns a jump past a record that was certainly not processed, unless the service file accepts that. */
+export function findSkippedRecord(jumps: readonly OffsetJump[], service: Service): OffsetJump | undefined {
+  if (isIntended(service, 'skips-records')) return undefined;
+  const mayHideWork = service.elsewhere.offsets || !hasNoExternalState(service);
+  return jumps.find(({ isDelivered, mayBeProcessed }) => !isDelivered || !(mayBeProcessed || mayHideWork));
+}
+
+/** For a run with a correct final state. A group that never commits has no position to keep, and may fill a cache. */
+export function warnOfSkippedRecord(jumps: readonly OffsetJump[], service: Service): PolicyWarning | null {
+  const jump = findSkippedRecord(
+    jumps.filter(({ commitsOffsets }) => commitsOffsets),
+    service,
+  );
+  return jump ? { name: 'skips-records', jump } : null;
 }
 
 /** Returns the service file line that declares the behavior as intended. */

@@ -4,6 +4,7 @@ import type { Bound, UntestedOutcome } from './evidence.js';
 import type { Hint } from './hint.js';
 import type { InputEffects } from './input-effects.js';
 import type { PolicyWarning } from './policy.js';
+import type { OffsetJump } from './resumption.js';
 import type { FaultPoint, Schedule } from './schedule.js';
 import type { RejectedRequest } from './setup-error.js';
 import type { State } from './state.js';
@@ -40,6 +41,10 @@ export interface Finding {
   readonly unreclaimed?: readonly string[];
   /** Whether the consumer had no committed offset, and started at the end of the log after its restart. */
   readonly startsAtLatest: boolean;
+  /** Set if a consumer resumed past a record that it never processed. */
+  readonly skipped?: OffsetJump;
+  /** What earlier releases called the result of such a jump. A `known` entry with one of these names accepts it. */
+  readonly formerNames?: readonly string[];
   /** Whether a consumer received a record from an aborted Kafka transaction. */
   readonly hasReadAborted: boolean;
   /** The `ignore` entries that would hide the differences, if they affect only fields that no input sets. */
@@ -160,7 +165,7 @@ export interface PipelineOptions {
   readonly replay: readonly string[] | null;
   /** Whether to stop after the baseline and the plan. */
   readonly isListOnly?: boolean;
-  /** Whether to run only one schedule of each kind. */
+  /** Whether to run only one schedule of each kind, and the essential kills. */
   readonly isQuick?: boolean;
   /** Selects the schedules to run. By default, all of them run. */
   readonly scheduleFilter?: (schedule: Schedule) => boolean;

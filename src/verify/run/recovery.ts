@@ -7,6 +7,7 @@ import { hasNoExternalState } from '../service-file/external-state.js';
 import { workQueues } from './aging/waiting-times.js';
 import type { InputOrder } from './control-run.js';
 import type { Goal, GoalResult } from './goal.js';
+import { reviewJumps } from './offset-jumps.js';
 
 /** A persistent difference. It becomes a finding when a confirmation run reproduces it. */
 export interface UnconfirmedFinding {
@@ -190,9 +191,11 @@ function hasNoPendingWork({ harness, baseline, after }: Goal, before: State, sta
 export function buildFinding(goal: Goal, before: State, found: State, { isDown = false } = {}): Finding {
   const { harness, baseline, input } = goal;
   const { expected, differences } = goal.compare(found);
-  const stateDiagnosis = differences.length > 0 ? baseline.checker.diagnose({ before, expected, found }) : null;
+  const diagnosed = differences.length > 0 ? baseline.checker.diagnose({ before, expected, found }) : null;
+  const review = reviewJumps(goal, diagnosed, differences);
+  const stateDiagnosis = review.diagnosis;
   const exit = harness.detectCrashLoop();
-  const [lag] = goal.lags();
+  const [lag] = review.lags;
   let stuckDiagnosis: StuckDiagnosis | null = null;
   if (exit) stuckDiagnosis = { name: 'stuck', how: 'crash-loop', process: exit.process };
   else if (isDown) stuckDiagnosis = { name: 'stuck', how: 'no-start' };
@@ -218,6 +221,7 @@ export function buildFinding(goal: Goal, before: State, found: State, { isDown =
     input,
     differences,
     startsAtLatest,
+    ...review.evidence,
     hasReadAborted,
     mayIgnore,
     log: harness.log(),

@@ -4,6 +4,7 @@ import type { SharedResources } from '../harness/servers.js';
 import { kindDefinitions } from '../kinds/kinds.js';
 import { beforeFirstInput } from '../model/checkpoint.js';
 import { type Evidence, NotTested, notTested } from '../model/evidence.js';
+import { warnOfSkippedRecord } from '../model/policy.js';
 import type { Finding, PoisonHandling } from '../model/result.js';
 import { isOverlapFeed, isPoison, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
@@ -100,6 +101,13 @@ function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['e
   const record = { schedule, firedFaults: firedCount, timeline, observations, isExtended: context.isExtended };
   // A run that differed before its fault did not finish its inputs, even if a control run explains the difference.
   const isCutShort = end !== 'same' && !hasFired;
-  const evidence = isCutShort ? notTested({ name: 'not-fired' }) : kindDefinitions[schedule.kind].checkEvidence(record);
+  const kindEvidence = isCutShort
+    ? notTested({ name: 'not-fired' })
+    : kindDefinitions[schedule.kind].checkEvidence(record);
+  // Skipping a poison record has its own outcome.
+  const warning = poisonHandling
+    ? null
+    : warnOfSkippedRecord(harness.journal.kafka.positions.findJumps(), harness.service);
+  const evidence = warning && kindEvidence.kind === 'tested' ? { ...kindEvidence, warning } : kindEvidence;
   return { end, evidence, hasFired, firedCount, fixedByRestart, poisonHandling, questions, start, timeline };
 }

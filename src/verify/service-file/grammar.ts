@@ -185,6 +185,10 @@ export const serviceFileGrammar = mapping({
     'Set to "stops" if the service is meant to exit when retention has deleted records that it did not consume.',
     oneOf(enumValueCode, [policies['stops-after-retention'].value]),
   ),
+  'on-restart': key(
+    'Set to "skips" if a restarted consumer is meant to skip the records that it has not processed, as a live feed does.',
+    oneOf(enumValueCode, [policies['skips-records'].value]),
+  ),
   known: key(
     'Known bugs that should not fail verification. Copy each entry from the "Mark as known" line of the report.',
     list(knownBug),

@@ -79,6 +79,7 @@ export interface Service {
 export const policies = {
   'head-of-line': { key: 'on-slow-dependency', value: 'blocks' },
   'long-session': { key: 'on-consumer-crash', value: 'waits' },
+  'skips-records': { key: 'on-restart', value: 'skips' },
   'stops-on-fetch-error': { key: 'on-fetch-error', value: 'stops' },
   'stops-after-retention': { key: 'on-retention', value: 'stops' },
 } as const;

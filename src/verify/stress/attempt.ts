@@ -1,6 +1,7 @@
 // Runs a stress plan once, and decides what the run shows.
 
 import type { Harness } from '../harness/harness.js';
+import { type PolicyWarning, warnOfSkippedRecord } from '../model/policy.js';
 import type { Finding } from '../model/result.js';
 import type { Fault, Schedule } from '../model/schedule.js';
 import { CannotVerify } from '../model/setup-error.js';
@@ -34,6 +35,8 @@ export interface Attempt {
   readonly hadSecondInstance: boolean;
   readonly start: State | null;
   readonly timeline: readonly TimelineEvent[];
+  /** Counts only if the verdict is `same`. */
+  readonly warning?: PolicyWarning | null;
 }
 
 export interface AttemptOptions {
@@ -145,7 +148,8 @@ export class AttemptRunner {
           });
           return driver.run(plan).finally(() => {
             const { firedFaults, hadSecondInstance, timeline } = driver;
-            onEnd({ firedFaults, hadSecondInstance, start, timeline });
+            const warning = warnOfSkippedRecord(harness.journal.kafka.positions.findJumps(), service);
+            onEnd({ firedFaults, hadSecondInstance, start, timeline, warning });
           });
         };
         return pool.runTask(permit, { run, isPlainPass: () => false }, resources);

@@ -165,7 +165,7 @@ export class StressRunner {
 
 function toStressResult(
   schedule: StressSchedule,
-  { plan, verdict, firedFaults, hadSecondInstance, start, timeline, reproduced }: CountedAttempt,
+  { plan, verdict, firedFaults, hadSecondInstance, start, timeline, warning, reproduced }: CountedAttempt,
   { fullPlan, canUseCopies }: { fullPlan: StressPlan; canUseCopies: boolean },
 ): ScheduleResult {
   const summary: StressSummary = {
@@ -178,13 +178,20 @@ function toStressResult(
     ...(reproduced && { reproduced }),
   };
   const executedSchedule = { ...schedule, feed: { ...schedule.feed, summary }, faults: firedFaults };
-  return { schedule: executedSchedule, outcome: toOutcome(verdict), questions: [], start, timeline, milliseconds: 0 };
+  return {
+    schedule: executedSchedule,
+    outcome: toOutcome(verdict, warning),
+    questions: [],
+    start,
+    timeline,
+    milliseconds: 0,
+  };
 }
 
-function toOutcome(verdict: Attempt['verdict']): Outcome {
+function toOutcome(verdict: Attempt['verdict'], warning: Attempt['warning']): Outcome {
   switch (verdict.kind) {
     case 'same':
-      return verdict;
+      return warning ? { kind: 'policy', warning, isAccepted: false } : verdict;
     case 'undecided':
       return cannotApply(verdict.problem);
     case 'differs':

@@ -21,6 +21,7 @@ const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | 
   dropped: null,
   'head-of-line': null,
   'long-session': null,
+  'skips-records': null,
   'stops-on-fetch-error': null,
   'stops-after-retention': null,
   kept: null,
@@ -93,10 +94,15 @@ export function isCoveredBy(entry: KnownBug, result: ScheduleResult): boolean {
  */
 export function matchAlone(entries: readonly KnownBug[], result: ScheduleResult): KnownBug | null {
   if (result.schedule.feed.way === 'stress') return entries.find((entry) => isCoveredBy(entry, result)) ?? null;
-  const diagnosis = scheduleFinding(result)?.diagnosis;
-  if (diagnosis?.name !== 'half-done' || !diagnosis.alias) return null;
-  const alias = knownNameByOutcome[diagnosis.alias];
+  const finding = scheduleFinding(result);
+  const name = knownNameByOutcome[impactName(result)];
+  if (!finding || !name) return null;
+  const { diagnosis, formerNames = [] } = finding;
+  const aliases = [
+    diagnosis.name === 'half-done' && diagnosis.alias && knownNameByOutcome[diagnosis.alias],
+    ...formerNames,
+  ];
   const accepts = (entry: KnownBug) =>
-    entry.is.some((name) => name === alias) && matchScore({ ...entry, is: [diagnosis.name] }, [result]) > 0;
+    entry.is.some((outcome) => aliases.includes(outcome)) && matchScore({ ...entry, is: [name] }, [result]) > 0;
   return entries.find(accepts) ?? null;
 }

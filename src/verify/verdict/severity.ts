@@ -49,6 +49,7 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   dropped: 'warning',
   'head-of-line': 'warning',
   'long-session': 'warning',
+  'skips-records': 'warning',
   'stops-on-fetch-error': 'warning',
   'stops-after-retention': 'warning',
   interleaved: 'warning',

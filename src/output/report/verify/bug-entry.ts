@@ -56,6 +56,7 @@ const isPlaceSpecific: Readonly<Record<BugOutcome, boolean>> = {
   dropped: false,
   'head-of-line': false,
   'long-session': false,
+  'skips-records': false,
   'stops-on-fetch-error': false,
   'stops-after-retention': false,
   'needs-restart': false,
@@ -87,6 +88,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const sentences = [
     words.bug.sentence(impactText, faultDescription, hasConcurrentInputs),
     outcomeRemark(representative, view),
+    finding?.skipped && words.policies.jump(finding.skipped),
     reproductionText(schedule, view),
   ];
   const patternFixText = fix && words.fixes[fix];

@@ -13,6 +13,7 @@ export const lessonByFix: Readonly<Record<SuggestedFix, string>> = {
   'new-id': 'fresh-id-per-publish',
   'idempotency-key': 'payment-provider',
   'starts-at-latest': 'crash-before-first-commit',
+  'ignores-offset': 'crash-before-first-commit',
   'fetch-not-retried': 'storage-unavailable',
   'offset-not-reset': 'retention-before-restart',
   'resets-to-latest': 'retention-before-restart',

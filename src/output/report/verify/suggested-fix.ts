@@ -22,7 +22,7 @@ import type { SuggestedFix } from './fix-lessons.js';
 import { fixForHeldWork } from './held-work-fix.js';
 import { presentationOf } from './kinds.js';
 import { attributeToInput, commitsOffsetInHold, isSameSideEffect } from './phrases.js';
-import { fixForConsumerFault } from './reading-fixes.js';
+import { fixForConsumerFault, fixForSkippedRecord } from './reading-fixes.js';
 import { mayHaveSkippedRecord } from './skipped-records.js';
 import type { ReportSubject } from './view.js';
 
@@ -33,10 +33,12 @@ export function suggestFix(
   baselineSummary: BaselineSummary,
   subject: ReportSubject,
 ): SuggestedFix | null {
+  const context = createFixContext(result, finding, baselineSummary, subject);
+  const skipFix = context && fixForSkippedRecord(context, baselineSummary);
+  if (skipFix) return skipFix;
   if (findEarlyOffsetTopic(result, finding, baselineSummary) !== null) return 'offset-first';
   const fix = suggestFixForSymptom(result, finding, baselineSummary, subject);
   if (fix !== 'repeated-request' || repeatsRequest(result, baselineSummary)) return fix;
-  const context = createFixContext(result, finding, baselineSummary, subject);
   const mayBeLaterWork = context?.baselineEffects.slice(1).some((effect) => writesDifferingPlace(effect, context));
   return mayBeLaterWork ? null : fix;
 }

@@ -34,6 +34,8 @@ export const verify = {
       'While one write or call was slow, unrelated work waited for it. Nothing was lost, and a relay that keeps a total order does this on purpose. This is a warning, unless the service file says "on-slow-dependency: blocks".',
     'long-session':
       'A killed consumer keeps its partitions until its session expires, and its session timeout exceeds both two minutes and the recovery timeout. This is a warning, unless the service file says "on-consumer-crash: waits".',
+    'skips-records':
+      'A consumer resumed past a record that it never processed, but the tables, topics and stubs match the baseline. This is a warning, unless the service file says "on-restart: skips".',
     'stops-on-fetch-error':
       'The service exited when the broker returned an error for a fetch. This is a warning, unless the service file says "on-fetch-error: stops".',
     'stops-after-retention':

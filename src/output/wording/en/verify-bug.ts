@@ -18,6 +18,7 @@ export const bug = {
     parked: 'A message is dead-lettered',
     'head-of-line': 'One slow operation delays all other work',
     'long-session': 'Consumption pauses for minutes',
+    'skips-records': 'A consumer skips a record',
     'stops-on-fetch-error': 'The service exits',
     'stops-after-retention': 'The service exits',
     interleaved: 'The final state differs from the baseline',

@@ -19,7 +19,9 @@ export const fixes = {
   'idempotency-key':
     'A rollback cannot undo an external call. Send an idempotency key: an Idempotency-Key header that stays the same across retries, such as the event id.',
   'starts-at-latest':
-    'The group had no committed offset, so after the restart it started from the end of the log. Set auto.offset.reset=earliest.',
+    'The group had no committed offset, so after the restart it started from the end of the log. Set auto.offset.reset=earliest, and do not seek to the end at startup.',
+  'ignores-offset':
+    'The consumer ignores its committed offset, so auto.offset.reset is not the cause. Remove the seek or the fixed start offset, and let the group resume from the offset that it committed.',
   'fetch-not-retried':
     'The consumer seems to pause or leave its poll loop after a failed fetch. Fetches fail during every leader change, and no rebalance follows. Keep polling, or exit so that the process is restarted.',
   'offset-not-reset':

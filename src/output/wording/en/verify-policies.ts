@@ -1,4 +1,5 @@
 import type { PolicyWarning } from '../../../verify/model/policy.js';
+import type { OffsetJump } from '../../../verify/model/resumption.js';
 
 const toSeconds = (milliseconds: number) => Math.round(milliseconds / 1000);
 
@@ -10,6 +11,8 @@ export const policies = {
         return `During the ${toSeconds(warning.milliseconds)} s stall, a database session waited for a lock, and no other message was sent. Nothing was lost.`;
       case 'long-session':
         return `In production, the dead member of group ${warning.group} would keep its partitions for up to ${toSeconds(warning.milliseconds)} s. verify skipped that wait.`;
+      case 'skips-records':
+        return `${policies.jump(warning.jump)} The final state is correct, but any work that verify cannot see is lost.`;
       case 'stops-on-fetch-error':
         if (warning.process === null) return 'The consumer stopped instead of retrying the fetch.';
         return `The process ${warning.process} exited instead of retrying the fetch.`;
@@ -18,11 +21,17 @@ export const policies = {
         return `The process ${warning.process} exits at every start, so the remaining records are not processed.`;
     }
   },
+  jump({ group, topic, partition, offset, resumedAt, committed }: OffsetJump): string {
+    const position = committed === null ? 'had no committed offset, and' : `had committed offset ${committed}, but`;
+    return `Group ${group} ${position} resumed at offset ${resumedAt} of ${topic} (partition ${partition}). It never processed the record at offset ${offset}.`;
+  },
   fixes: {
     'head-of-line':
       'Likely cause: a sender holds a lock while it delivers, and the other senders wait for that lock. Select rows with FOR UPDATE SKIP LOCKED, and set a timeout on the delivery.',
     'long-session':
       'Lower session.timeout.ms, and allow for slow processing with max.poll.interval.ms or heartbeats. Or set a stable group.instance.id.',
+    'skips-records':
+      'Resume from the committed offset: do not seek to the end at startup, and set auto.offset.reset=earliest for a group that has no offset yet.',
     'stops-on-fetch-error': 'Retry the fetch with a backoff. Brokers return such errors during routine leader changes.',
     'stops-after-retention':
       'Handle OFFSET_OUT_OF_RANGE: raise an alert, and continue from the earliest offset (auto.offset.reset=earliest).',

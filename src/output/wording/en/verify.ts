@@ -44,7 +44,7 @@ export const verify = {
   listHeading: (count: number) => `${countSchedules(count)}, grouped by kind. Pass ids or kinds to --replay.`,
   noFailures: 'Nothing failed last time, so all schedules will run.',
   parts: {
-    quick: 'This was a quick run with one schedule of each kind. Run all schedules before you rely on a pass.',
+    quick: 'This was a quick run with only some schedules of each kind. Run all schedules before you rely on a pass.',
     failed:
       'This run covered only the schedules that failed last time and new schedules of the same types. Run all schedules before you rely on a pass.',
   },
@@ -67,6 +67,7 @@ export const verify = {
     kept: 'Kept',
     'head-of-line': 'Head-of-line blocking',
     'long-session': 'Long session timeout',
+    'skips-records': 'Skips records',
     'stops-on-fetch-error': 'Stops on a fetch error',
     'stops-after-retention': 'Stops after retention',
     interleaved: 'Interleaved',

@@ -17,6 +17,7 @@ export const bug: typeof en = {
     parked: 'Сообщение уходит в DLQ',
     'head-of-line': 'Одна медленная операция задерживает все остальные',
     'long-session': 'Чтение встаёт на несколько минут',
+    'skips-records': 'Консьюмер пропускает запись',
     'stops-on-fetch-error': 'Сервис завершается',
     'stops-after-retention': 'Сервис завершается',
     interleaved: 'Итоговое состояние отличается от эталонного',

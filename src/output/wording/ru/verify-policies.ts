@@ -9,6 +9,8 @@ export const policies: typeof en = {
         return `Пока операция висела (${toSeconds(warning.milliseconds)} с), сессия в базе ждала блокировку, и другие сообщения не уходили. Ничего не потеряно.`;
       case 'long-session':
         return `В проде убитый участник группы ${warning.group} держал бы партиции до ${toSeconds(warning.milliseconds)} с. verify это ожидание пропустил.`;
+      case 'skips-records':
+        return `${policies.jump(warning.jump)} Итоговое состояние верное, но работа, которую verify не видит, потеряна.`;
       case 'stops-on-fetch-error':
         if (warning.process === null) return 'Консьюмер остановился, вместо того чтобы повторить fetch.';
         return `Процесс ${warning.process} завершился, вместо того чтобы повторить fetch.`;
@@ -17,11 +19,17 @@ export const policies: typeof en = {
         return `Процесс ${warning.process} падает при каждом запуске, и оставшиеся записи не обрабатываются.`;
     }
   },
+  jump({ group, topic, partition, offset, resumedAt, committed }) {
+    const position = committed === null ? 'не имела закоммиченного offset и' : `закоммитила offset ${committed}, но`;
+    return `Группа ${group} ${position} продолжила читать ${topic} (партиция ${partition}) с offset ${resumedAt}. Запись с offset ${offset} она так и не обработала.`;
+  },
   fixes: {
     'head-of-line':
       'Вероятная причина: воркер держит блокировку на время отправки, а остальные её ждут. Выбирайте строки через FOR UPDATE SKIP LOCKED и поставьте таймаут на отправку.',
     'long-session':
       'Уменьшите session.timeout.ms, а долгую обработку покройте через max.poll.interval.ms или heartbeat. Или задайте постоянный group.instance.id.',
+    'skips-records':
+      'Продолжайте с закоммиченного offset: не делайте seek в конец при запуске, а для группы без offset задайте auto.offset.reset=earliest.',
     'stops-on-fetch-error': 'Повторяйте fetch с паузой: брокер возвращает такие ошибки при обычной смене лидера.',
     'stops-after-retention':
       'Обработайте OFFSET_OUT_OF_RANGE: отправьте алерт и продолжите с самого раннего offset (auto.offset.reset=earliest).',

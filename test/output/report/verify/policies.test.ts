@@ -8,13 +8,14 @@ import { type PolicyWarning, policyLine } from '../../../../src/verify/model/pol
 import { emptyComparisonSummary } from '../../../../src/verify/model/result.js';
 import { loadAmong, serviceAround } from '../../../verify/service-file/support.js';
 import { made, ofFile } from './result-fixtures.js';
-import { sketches } from './sketches.js';
+import { jump, sketches } from './sketches.js';
 
 const { result, baselineSummary } = made(sketches['no-inbox']);
 
 describe.each<PolicyWarning>([
   { name: 'head-of-line', milliseconds: 6000 },
   { name: 'long-session', group: 'stock', milliseconds: 300_000 },
+  { name: 'skips-records', jump },
   { name: 'stops-on-fetch-error', process: 'api' },
   { name: 'stops-after-retention', process: 'api' },
 ])('the warning $name', (warning) => {

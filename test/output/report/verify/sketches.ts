@@ -19,6 +19,18 @@ const lostEvent = {
 const placed = [does.request, does.commit(rows.withOutbox), does.response(201)];
 
 /** For each suggested fix, a finding that must trigger it. */
+export const jump = {
+  group: 'stock',
+  topic: 'orders',
+  partition: 0,
+  offset: 0,
+  resumedAt: 1,
+  committed: 0,
+  commitsOffsets: true,
+  isDelivered: true,
+  mayBeProcessed: false,
+};
+
 export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
   'no-inbox': {
     ...consumer,
@@ -92,6 +104,14 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
     id: 'hold-1',
     kind: 'hold',
     more: { startsAtLatest: true },
+    steps: [does.record(), does.fault(work, 'held'), kill, restart],
+  },
+  'ignores-offset': {
+    ...consumer,
+    ...lost,
+    id: 'hold-1',
+    kind: 'hold',
+    more: { skipped: jump },
     steps: [does.record(), does.fault(work, 'held'), kill, restart],
   },
   'auto-commit': {

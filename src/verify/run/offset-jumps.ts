@@ -1,0 +1,38 @@
+import type { Diagnosis, Difference } from '../compare/difference.js';
+import type { Lag } from '../harness/kafka-view.js';
+import { isSameSubscription } from '../model/checkpoint.js';
+import { findSkippedRecord } from '../model/policy.js';
+import type { Finding } from '../model/result.js';
+import type { Goal } from './goal.js';
+
+interface JumpReview {
+  readonly diagnosis: Diagnosis | null;
+  /** The lags on which a consumer may be stuck. */
+  readonly lags: readonly Lag[];
+  readonly evidence: Pick<Finding, 'skipped' | 'formerNames'>;
+}
+
+/**
+ * Corrects the diagnosis for a consumer that resumed past its records. It is not stuck on them, and the events that it
+ * skipped are not phantoms.
+ */
+export function reviewJumps(goal: Goal, diagnosis: Diagnosis | null, differences: readonly Difference[]): JumpReview {
+  if (!diagnosis) return { diagnosis, lags: goal.lags(), evidence: {} };
+  const { kafka } = goal.harness.journal;
+  const jumps = kafka.positions.findJumps();
+  const skipped = findSkippedRecord(jumps, goal.harness.service);
+  const isPassed = (lag: Lag) => {
+    const logEnd = kafka.recordsIn(lag.topic)[lag.partition] ?? 0;
+    return jumps.some(
+      (jump) => isSameSubscription(jump, lag) && jump.partition === lag.partition && jump.resumedAt >= logEnd,
+    );
+  };
+  const seemsPhantom = diagnosis.name === 'half-done' && diagnosis.event === 'phantom';
+  const isLoss = seemsPhantom && skipped !== undefined && differences.every(({ kind }) => kind !== 'extra');
+  const formerNames = [...(goal.lags().some(isPassed) ? ['stuck'] : []), ...(isLoss ? [diagnosis.name] : [])];
+  return {
+    diagnosis: isLoss ? { name: 'lost' } : diagnosis,
+    lags: goal.lags().filter((lag) => !isPassed(lag)),
+    evidence: { ...(skipped && { skipped }), ...(formerNames.length > 0 && { formerNames }) },
+  };
+}
