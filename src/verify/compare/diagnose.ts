@@ -1,9 +1,10 @@
 import type { State } from '../model/state.js';
 import type { Diagnosis, Place } from './difference.js';
-import { type Entry, placeKey, rowEntry } from './entries.js';
+import { type Entry, type Leaf, placeKey, rowEntry } from './entries.js';
 import { type Cell, cellIds, type Fact } from './facts.js';
 import { groupBy } from './groups.js';
 import type { ChangedField, Mismatch } from './mismatches.js';
+import { isInputData } from './roles/input-data.js';
 import type { Roles } from './roles/roles.js';
 import { scanTokens } from './scan.js';
 
@@ -101,11 +102,30 @@ function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, summary, i
       ? { name: 'half-done', event: 'phantom' }
       : { name: 'lost' };
   }
-  if (extra.some((mismatch) => isTouched(mismatch) && isSurplus(mismatch))) return { name: 'doubled' };
+  if (extra.some((mismatch) => isTouched(mismatch) && isSurplus(mismatch)))
+    return hasRowsWithoutEvents(evidence)
+      ? { name: 'half-done', event: 'lost', alias: 'doubled' }
+      : { name: 'doubled' };
   const hasOnlyExtraEvents =
     extra.length > 0 && !mismatches.some(isRow) && extra.every(({ fact }) => fact.entry.call === null);
   if (hasOnlyExtraEvents && touchedPlaces.length === 0) return { name: 'half-done', event: 'phantom' };
   return { name: 'different' };
+}
+
+/**
+ * Whether the only difference is rows of an input that the expected state lacks, without the event that belongs to
+ * them. A request that fails halfway leaves this.
+ */
+function hasRowsWithoutEvents(evidence: DiagnosisInput): boolean {
+  const { mismatches, touchedPlaces, expected, roles } = evidence;
+  const expectedTexts = new Set(expected.flatMap(({ entry }) => entry.leaves.map(({ text }) => text)));
+  const isOfOtherInput = (leaf: Leaf) =>
+    isInputData(roles.evidence.observed.knownValues, leaf) && !expectedTexts.has(leaf.text);
+  const isEventPlace = (place: Place) => place.kind === 'topic' || isOutbox(place, evidence);
+  const isNewRow = (mismatch: Mismatch) =>
+    mismatch.kind === 'extra' && isRow(mismatch) && !holdsMessages(mismatch.fact.entry.place, evidence);
+  const hasOtherInput = mismatches.some(({ fact }) => fact.entry.leaves.some(isOfOtherInput));
+  return touchedPlaces.some(isEventPlace) && mismatches.every(isNewRow) && hasOtherInput;
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Input } from '../service-file/service.js';
 import { type Comparison, StateComparator } from './comparison.js';
 import { diagnose } from './diagnose.js';
 import type { Diagnosis, Difference, IgnoredItem, Place, Question } from './difference.js';
-import { type Entry, placeKey } from './entries.js';
+import { type Entry, placeKey, rowEntry } from './entries.js';
 import { type Fact, normalizeFact } from './facts.js';
 import { groupBy } from './groups.js';
 import { KnownValues } from './known-values.js';
@@ -14,6 +14,7 @@ import { asChangedDuplicate, mapIdsToFound, toDifference } from './mismatches.js
 import { findReorderings } from './order.js';
 import { BaselineAnalysis, type Observations } from './roles/baseline-analysis.js';
 import { ignoreEntriesFor } from './roles/comparison-rules.js';
+import { isInputData } from './roles/input-data.js';
 import { isHeuristic, type Role, type RoleFilter } from './roles/role.js';
 import { Roles } from './roles/roles.js';
 import { Seed } from './seed.js';
@@ -110,9 +111,17 @@ export class StateChecker {
     });
     const answerableQuestions = questions.filter(({ differences }) => differences.length > 0);
     if (answerableQuestions.length > 0) return answerableQuestions;
-    // Two roles hide the difference independently, so neither is the sole cause. Ask about the place itself instead.
+    // Two roles hide the difference independently, so neither is the sole cause. Ask about the place itself instead,
+    // unless that would ignore a table with an input's data.
     const differences = toDifferences(comparison, expected);
-    return [...new Set(differences.flatMap(ignoreEntriesFor))].map((entry) => ({ entry, isByName: true, differences }));
+    const namesInputTable = differences.some(
+      (difference) =>
+        difference.kind !== 'changed' &&
+        difference.place.kind === 'table' &&
+        !this.lacksInputData([difference], [expected, found]),
+    );
+    const entries = namesInputTable ? [...heuristicRoles.keys()] : new Set(differences.flatMap(ignoreEntriesFor));
+    return [...entries].map((entry) => ({ entry, isByName: true, differences }));
   }
 
   /** For two otherwise equal states, returns the events that are out of order within their key. */
@@ -222,6 +231,19 @@ export class StateChecker {
         ),
     );
     return isUnset ? [...new Set(toDifferences(comparison, expected).flatMap(ignoreEntriesFor))] : [];
+  }
+
+  /** Whether only tables differ, no input updates them, and they hold no value from an input in these states. */
+  lacksInputData(differences: readonly Difference[], states: readonly State[]): boolean {
+    const { observed } = this.roles.evidence;
+    const names = new Set(differences.map(({ place }) => place.name));
+    const holdsInputData = (table: Table) =>
+      observed.isUpdated(table) ||
+      table.rows.some((row) => rowEntry(table, row).leaves.some((leaf) => isInputData(observed.knownValues, leaf)));
+    return (
+      differences.every(({ place }) => place.kind === 'table') &&
+      !states.some(({ tables }) => tables.some((table) => names.has(table.name) && holdsInputData(table)))
+    );
   }
 
   /** Returns everything that comparisons so far have normalized or ignored based on evidence. */

@@ -49,6 +49,8 @@ export interface Finding {
   readonly hasReadAborted: boolean;
   /** The `ignore` entries that would hide the differences, if they affect only fields that no input sets. */
   readonly mayIgnore: readonly string[];
+  /** Set if only tables differ, and none of them holds a value from an input. */
+  readonly lacksInputData?: true;
   /** The last lines of the service's output. */
   readonly log: readonly string[];
   /** The first log lines after the fault that never appear in the baseline. */
@@ -110,7 +112,7 @@ export interface BaselineSummary {
   readonly bookkeeping?: readonly string[];
   /** The topics and stubs that are known to be written without an outbox. */
   readonly directTargets?: readonly string[];
-  /** The outbox that feeds each topic or stub. Set only with several databases. */
+  /** The outbox that feeds each topic or stub. */
   readonly senders?: readonly { readonly outbox: string; readonly to: string }[];
   /** Set if the service may keep state in a helper process, where its writes are not observed. */
   readonly hasHelpers?: true;

@@ -3,7 +3,6 @@ import { findBaselineWarnings } from '../baseline/baseline-checks.js';
 import { countEffects, findInputChanges } from '../baseline/input-changes.js';
 import { checkKeys } from '../baseline/key-check.js';
 import { kindDefinitions } from '../kinds/kinds.js';
-import { databaseCount } from '../model/database-names.js';
 import type { BaselineSummary } from '../model/result.js';
 import { type Schedule, scheduleKinds } from '../model/schedule.js';
 import { instancesSharePort } from '../service-file/fixed-ports.js';
@@ -83,7 +82,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     outboxes: roles.tablesWithRole('outbox', 'unsent-outbox'),
     bookkeeping: roles.bookkeepingTables(),
     directTargets: roles.evidence.messageTables.findDirectTargets(),
-    ...(databaseCount(service) > 1 && { senders: roles.outboxTargets() }),
+    senders: roles.outboxTargets(),
     ...(service.helpers.length > 0 && { hasHelpers: true }),
     hints: [
       ...baseline.runs[0].topicsWithoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),

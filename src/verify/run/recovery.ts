@@ -204,7 +204,8 @@ export function buildFinding(goal: Goal, before: State, found: State, { isDown =
     stuckDiagnosis = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
   // Missing work may just be a symptom of being stuck, so `stuck` takes precedence. Duplicated work is permanent, so it
   // takes precedence over `stuck`.
-  const isDuplicated = stateDiagnosis?.name === 'doubled';
+  const isDuplicated =
+    stateDiagnosis?.name === 'doubled' || (stateDiagnosis?.name === 'half-done' && stateDiagnosis.alias === 'doubled');
   const mainDiagnosis = stuckDiagnosis && !isDuplicated ? stuckDiagnosis : stateDiagnosis;
   const baseDiagnosis = mainDiagnosis ?? { name: 'different' };
   const { startsAtLatest, hasReadAborted } = harness.journal.kafka;
@@ -224,6 +225,7 @@ export function buildFinding(goal: Goal, before: State, found: State, { isDown =
     ...review.evidence,
     hasReadAborted,
     mayIgnore,
+    ...(baseline.checker.lacksInputData(differences, [expected, found]) && { lacksInputData: true as const }),
     log: harness.log(),
     newLogLines,
   };

@@ -104,6 +104,10 @@ const knownBug = mapping({
     oneOrMore(oneOfWithAliases(enumValueCode, knownOutcomes, outcomeAliases)),
   ),
   in: key('The tables, topics and stubs that differ.', oneOrMore(text)),
+  origin: key(
+    'The tables, topics and stubs in which the difference starts. Without "in", the entry also accepts whatever follows from it.',
+    oneOrMore(text),
+  ),
   pending: key(
     'The tables that still hold the unfinished work. If it is gone or marked as done, the item does not apply.',
     oneOrMore(text),

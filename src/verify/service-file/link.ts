@@ -96,6 +96,7 @@ export class ServiceLinker {
       known: (parsed.known ?? []).map((bug) => ({
         is: bug.is.map(({ value }) => value),
         in: (bug.in ?? []).map(({ value }) => value),
+        ...(bug.origin && { origin: bug.origin.map(({ value }) => value) }),
         ...(bug.pending && { pending: bug.pending.map(({ value }) => value) }),
         after: bug.after.map(({ value }) => value),
       })),

@@ -107,6 +107,8 @@ export interface KnownBug {
   readonly is: readonly (typeof knownOutcomes)[number][];
   /** The tables, topics and stubs that may differ. */
   readonly in: readonly string[];
+  /** The tables, topics and stubs in which the difference must start. If `in` is empty, anything may follow from it. */
+  readonly origin?: readonly string[];
   /** The tables that must still hold the unfinished work. */
   readonly pending?: readonly string[];
   readonly after: readonly (typeof triggers)[number][];

@@ -93,7 +93,6 @@ export function isCoveredBy(entry: KnownBug, result: ScheduleResult): boolean {
  * faults, whatever its triggers.
  */
 export function matchAlone(entries: readonly KnownBug[], result: ScheduleResult): KnownBug | null {
-  if (result.schedule.feed.way === 'stress') return entries.find((entry) => isCoveredBy(entry, result)) ?? null;
   const finding = scheduleFinding(result);
   const name = knownNameByOutcome[impactName(result)];
   if (!finding || !name) return null;
@@ -102,7 +101,11 @@ export function matchAlone(entries: readonly KnownBug[], result: ScheduleResult)
     diagnosis.name === 'half-done' && diagnosis.alias && knownNameByOutcome[diagnosis.alias],
     ...formerNames,
   ];
-  const accepts = (entry: KnownBug) =>
-    entry.is.some((outcome) => aliases.includes(outcome)) && matchScore({ ...entry, is: [name] }, [result]) > 0;
+  const accepts = (entry: KnownBug) => {
+    const hasAlias = entry.is.some((outcome) => aliases.includes(outcome));
+    const renamed = hasAlias ? { ...entry, is: [name] } : entry;
+    if (result.schedule.feed.way === 'stress') return isCoveredBy(renamed, result);
+    return hasAlias && matchScore(renamed, [result]) > 0;
+  };
   return entries.find(accepts) ?? null;
 }

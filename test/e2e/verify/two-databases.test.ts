@@ -89,7 +89,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
       const { picture, ...bug } = await bugOf(pair(['billing.mjs right', 'billing.mjs ignores-inbox'], hurried), '1a');
       expect(bug).toMatchObject({
         name: 'Duplicated in billing/payments',
-        database: 'The difference originates in billing.',
+        origin: 'COMMIT (INSERT billing/inbox, billing/outbox, billing/payments), in the process billing',
         sql: 'billing: INSERT INTO payments (order_id, amount) VALUES ($1, $2) RETURNING id',
         accept: '- { is: duplicated, in: [billing/payments, payments], after: kill }',
       });
@@ -107,7 +107,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
       async () =>
         expect(await bugOf(pair(['shop.mjs right', 'shop.mjs marks-first'], hurried), '4a')).toMatchObject({
           name: 'Half done in orders',
-          database: 'The difference originates in shop.',
+          origin: expect.stringMatching(/^produce to orders/),
           fix: 'marks-first',
         }),
     );

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { State } from '../../../src/verify/model/state.js';
 import { call, commit, createChecker, emptied, event, stamp, state, table, trainChecker, uuid } from './states.js';
 
 describe('a consumer that reserves stock', () => {
@@ -249,4 +250,38 @@ it('does not take the inbox row of a poison record for duplicated work', () => {
   });
   const states = { before: run[0]!, expected: order('shipped', 'e1', 'e3'), found: order('placed', 'e1', 'e2', 'e3') };
   expect(checker.diagnose(states, { hasExtraInput: true })).toEqual({ name: 'lost' });
+});
+
+describe('a request that writes an order, and then its event', () => {
+  const placed = (customers: string[], published = customers) =>
+    state(
+      table('orders: customer', ...customers.map((customer) => [customer])),
+      table('audit: note', ...customers.map(() => ['placed'])),
+      ...published.map((customer) => event('order-events', null, JSON.stringify({ customer }))),
+    );
+  const runs = [1, 2].map(() => [placed([]), placed(['anna']), placed(['anna', 'boris'])]);
+  const checker = createChecker({ runs, given: ['{"customer":"anna"}', '{"customer":"boris"}'] });
+  const [start, first, second] = runs[0]! as [State, State, State];
+  const withOrders = (...customers: string[]) => ({
+    ...first,
+    tables: [placed(customers).tables[0]!, first.tables[1]!],
+  });
+
+  it('is half done if a failed request leaves only its order, and duplicated if an order is repeated', () => {
+    const diagnose = (found: State) => checker.diagnose({ before: start, expected: first, found });
+    expect([diagnose(withOrders('anna', 'boris')), diagnose(withOrders('anna', 'anna'))]).toEqual([
+      { name: 'half-done', event: 'lost', alias: 'doubled' },
+      { name: 'doubled' },
+    ]);
+  });
+
+  it('has data of an input in the orders, but not in the audit table', () => {
+    const differences = checker.compare(first, second);
+    const lacksInputData = (name: string) =>
+      checker.lacksInputData(
+        differences.filter(({ place }) => place.name === name),
+        [first, second],
+      );
+    expect(['orders', 'audit', 'order-events'].map(lacksInputData)).toEqual([false, true, false]);
+  });
 });

@@ -2,23 +2,23 @@
 
 import type { Difference } from '../../../verify/compare/difference.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
+import { databaseCount } from '../../../verify/model/database-names.js';
 import type { UntestedOutcome } from '../../../verify/model/evidence.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { faultedInput, isOverlapFeed, replayId, type SideEffect } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
-import { toKnownBug } from '../../../verify/verdict/known.js';
 import { isUntested, type OutcomeName } from '../../../verify/verdict/severity.js';
 import { impactName, scheduleFinding } from '../../../verify/verdict/symptoms.js';
-import { type FoundBug, wouldFail } from './bugs.js';
+import { type BugOrigin, findBugOrigin } from './bug-origin.js';
 import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
 import { lessonByFix } from './fix-lessons.js';
 import { presentationOf } from './kinds.js';
-import { knownText } from './known.js';
-import { findDifferenceOrigin } from './origin.js';
+import { knownText, suggestKnownEntry } from './known.js';
 import { explainDiagnosis, reproductionText } from './outcome.js';
-import { scheduleText, splitAtFault } from './phrases.js';
+import { scheduleText, sideEffectText, splitAtFault } from './phrases.js';
+import { type FoundBug, wouldFail } from './symptom-groups.js';
 import { briefTimeline } from './timeline-summary.js';
 import { ellipsize, type ReportView } from './view.js';
 
@@ -70,8 +70,8 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const { words, subject } = view;
   const { schedule, timeline, outcome } = representative;
   const finding = scheduleFinding(representative);
-  const origin = finding && findDifferenceOrigin(finding, baselineSummary, view.service);
-  const differences = finding ? rankDifferences(finding, baselineSummary, view) : [];
+  const origin = findBugOrigin(representative, baselineSummary, view.service);
+  const differences = rankDifferences(representative, baselineSummary, view);
   const placeName = differences[0]?.place.name;
   const impact = impactName(representative) as BugOutcome;
   const reordersInputs = finding?.diagnosis.name === 'reordered' && finding.diagnosis.isInputOrder;
@@ -100,7 +100,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     sentence: sentences.filter(Boolean).join(' '),
     facts: [
       ...optionalFact('difference', 'data', differenceTexts(differences, view)),
-      ...optionalFact('database', 'prose', [origin && words.bug.originatesIn(origin.database)]),
+      ...optionalFact('origin', 'prose', [origin && originText(origin, view)]),
       ...optionalFact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
       ...collectEvidence(representative, baselineSummary, view),
       ...optionalFact('fix', 'prose', [fixText]),
@@ -109,9 +109,16 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       ...optionalFact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
       ...optionalFact('ifHarmless', 'code', [ignoreLine]),
       ...optionalFact('ifIntended', 'code', [suggestDeclaration(representative)]),
-      ...optionalFact('accept', 'code', [suggestKnownEntry(bug, view)]),
+      ...optionalFact('accept', 'code', [knownLine(bug, baselineSummary, view)]),
     ],
   };
+}
+
+/** Says where the difference starts, if the service has several processes or databases. */
+function originText({ site }: BugOrigin, view: ReportView): string | null {
+  const { processes } = view.service;
+  if (processes.length === 1 && databaseCount(view.service) === 1) return null;
+  return view.words.bug.startsAt(sideEffectText(site.change, view), site.process ?? null);
 }
 
 /** Returns the service file line that would declare the behavior as intended. */
@@ -146,7 +153,10 @@ function logFact(log: readonly string[]): BugFact {
   };
 }
 
-/** Returns the `ignore` entries for differences in fields that no input sets, or for a failure in one table alone. */
+/**
+ * Returns the `ignore` entries for differences in fields that no input sets, or for a failure in just one table that
+ * holds no data of an input.
+ */
 export function findIgnoreEntries(
   result: ScheduleResult,
   reproductions: readonly ScheduleResult[] = [result],
@@ -155,9 +165,10 @@ export function findIgnoreEntries(
   const findings = reproductions.flatMap((reproduction) => scheduleFinding(reproduction) ?? []);
   const differences = findings.flatMap((finding) => finding.differences);
   const table = differences[0]?.place.name ?? '';
-  const isInOneTable = differences.every(({ place }) => place.kind === 'table' && place.name === table);
+  const isInOneTable = differences.every(({ place }) => place.name === table);
+  const lacksInputData = findings.every((finding) => finding.lacksInputData);
   const isStuck = findings.some(({ diagnosis }) => diagnosis.name === 'stuck');
-  if (mayIgnore.length > 0 || !isInOneTable || isStuck || !wouldFail(result)) return mayIgnore;
+  if (mayIgnore.length > 0 || !isInOneTable || !lacksInputData || isStuck || !wouldFail(result)) return mayIgnore;
   const entries = [...new Set(differences.flatMap(ignoreEntriesFor))];
   return entries.includes(table) ? [table] : entries;
 }
@@ -176,19 +187,26 @@ function outcomeRemark(result: ScheduleResult, view: ReportView): string | null 
 }
 
 /** The `known` line that would accept the bug. A warning gets one only if warnings fail the run. */
-function suggestKnownEntry({ severity, reproductions }: FoundBug, { subject }: ReportView): string | null {
+function knownLine(bug: FoundBug, baselineSummary: BaselineSummary, { subject }: ReportView): string | null {
+  const { severity, reproductions } = bug;
   const failsRun = severity === 'failed' || (severity === 'warning' && subject.isStrict);
   if (!failsRun) return null;
-  const knownEntry = toKnownBug(severity === 'failed' ? reproductions.filter(wouldFail) : reproductions);
+  const results = severity === 'failed' ? reproductions.filter(wouldFail) : reproductions;
+  const knownEntry = suggestKnownEntry(results, bug, baselineSummary, subject.service);
   return knownEntry && `- ${knownText(knownEntry)}`;
 }
 
-/** Sorts the differences by relevance, starting with those in the database where they originate. */
-function rankDifferences(finding: Finding, baselineSummary: BaselineSummary, { service }: ReportView): Difference[] {
-  const originDifferences = findDifferenceOrigin(finding, baselineSummary, service)?.differences ?? [];
+/** Sorts the differences by relevance, starting with those at the origin if they spread to a consumer. */
+function rankDifferences(
+  result: ScheduleResult,
+  baselineSummary: BaselineSummary,
+  { service }: ReportView,
+): Difference[] {
+  const origin = findBugOrigin(result, baselineSummary, service);
+  const originDifferences = origin?.reachesConsumer ? origin.differences : [];
   const rankedDifferences = [
     ...sortByRelevance(originDifferences, baselineSummary),
-    ...sortByRelevance(finding.differences, baselineSummary),
+    ...sortByRelevance(scheduleFinding(result)?.differences ?? [], baselineSummary),
   ];
   return [...new Set(rankedDifferences)];
 }
@@ -247,12 +265,13 @@ function differenceTexts([first, ...rest]: readonly Difference[], view: ReportVi
  * failed, or else a write in the faulted COMMIT or to the differing table.
  */
 function findRelevantStatement(
-  { schedule }: ScheduleResult,
+  result: ScheduleResult,
   finding: Finding,
   baselineSummary: BaselineSummary,
   view: ReportView,
 ): string | undefined {
-  const differences = rankDifferences(finding, baselineSummary, view);
+  const { schedule } = result;
+  const differences = rankDifferences(result, baselineSummary, view);
   const [fault] = schedule.faults;
   if (presentationOf(schedule).blamesNoWrite) return undefined;
   const faultedEffect = fault && 'site' in fault ? fault.site.change : null;

@@ -10,7 +10,7 @@ import type { ReportView } from './view.js';
 
 /** The few facts that are shown for an entry that is not a failure. */
 const briefFactKeys: Partial<Record<FoundBug['severity'], readonly BugFact['key'][]>> = {
-  warning: ['difference', 'database', 'fix', 'lesson', 'shownBy', 'replay', 'ifHarmless', 'ifIntended', 'accept'],
+  warning: ['difference', 'origin', 'fix', 'lesson', 'shownBy', 'replay', 'ifHarmless', 'ifIntended', 'accept'],
   known: ['shownBy'],
 };
 

@@ -10,7 +10,7 @@ import {
 } from '../../../verify/model/schedule.js';
 import { externalTarget, toSideEffect } from '../../../verify/model/side-effect.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
-import { findDifferenceOrigin } from './origin.js';
+import { type EvidenceScope, findDifferenceOrigin } from './origin.js';
 import { isSameSideEffect, splitAtFault } from './phrases.js';
 import type { ReportSubject } from './view.js';
 
@@ -39,19 +39,19 @@ export function createFixContext(
   finding: Finding,
   fullBaseline: BaselineSummary,
   { service }: ReportSubject,
+  scope: EvidenceScope | null = findDifferenceOrigin(finding, fullBaseline, service),
 ): FixContext | null {
-  const origin = findDifferenceOrigin(finding, fullBaseline, service);
-  const baselineSummary = origin?.baselineSummary ?? fullBaseline;
-  const isInOriginDatabase = (effect: SideEffect | null) => !effect || !origin?.isForeign(effect);
+  const baselineSummary = scope?.baselineSummary ?? fullBaseline;
+  const isInScope = (effect: SideEffect | null) => !effect || !scope?.isForeign(effect);
   const { input, ...splitTimeline } = splitAtFault(schedule, timeline, finding.input);
-  const before = splitTimeline.before.filter((event) => isInOriginDatabase(toSideEffect(event)));
-  const after = splitTimeline.after.filter((event) => isInOriginDatabase(toSideEffect(event)));
+  const before = splitTimeline.before.filter((event) => isInScope(toSideEffect(event)));
+  const after = splitTimeline.after.filter((event) => isInScope(toSideEffect(event)));
   // The difference appeared before the fault, so the timeline says nothing about its cause.
   if (before.length === 0 && after.length === 0) return null;
   const baselineEffects = baselineSummary.sites.flatMap((site) =>
-    site.input === input && isInOriginDatabase(site.change) ? site.change : [],
+    site.input === input && isInScope(site.change) ? site.change : [],
   );
-  const isDownstream = origin?.isDownstream ?? differsDownstream(finding, baselineEffects, baselineSummary);
+  const isDownstream = scope?.isDownstream ?? differsDownstream(finding, baselineEffects, baselineSummary);
   const inputKind = service.input[input]?.kind ?? 'send';
   const isRequest = inputKind !== 'send' && !isDownstream;
   const faultKind = toFaultKind(schedule.faults[0]?.kind ?? schedule.feed.way);

@@ -5,6 +5,7 @@ export type SuggestedFix = keyof typeof fixes;
 export const lessonByFix: Readonly<Record<SuggestedFix, string>> = {
   'no-inbox': 'processed-events',
   'inbox-ignored': 'processed-events',
+  'partly-deduplicated': 'processed-events',
   'kafka-transaction': 'exactly-once-and-a-database',
   'read-uncommitted': 'consume-transform-produce',
   'marker-last': 'reserved-twice',

@@ -8,16 +8,18 @@ import type { SideEffect } from '../../../verify/model/schedule.js';
 import { externalTarget, sideEffectKey } from '../../../verify/model/side-effect.js';
 import type { Service } from '../../../verify/service-file/service.js';
 
-export interface DifferenceOrigin {
-  readonly database: string;
-  /** The earliest differences, in baseline order. */
-  readonly differences: readonly Difference[];
-  /** Whether the input reached another database first. */
+/** The part of the service, such as one database or one operation, whose side effects count as evidence. */
+export interface EvidenceScope {
+  /** Whether the input reached another part first. */
   readonly isDownstream: boolean;
-  /** The baseline, restricted to this database's inboxes and outboxes. */
+  /** The baseline, restricted to this part. */
   readonly baselineSummary: BaselineSummary;
-  /** Whether the side effect belongs to another database. */
+  /** Whether the side effect belongs to another part. */
   isForeign(effect: SideEffect): boolean;
+}
+
+export interface DifferenceOrigin extends EvidenceScope {
+  readonly database: string;
 }
 
 /**
@@ -41,7 +43,6 @@ export function findDifferenceOrigin(
   const [entryDatabase] = databaseByEffect.values();
   return {
     database,
-    differences: differences.filter((difference) => causesDifference(firstCause, difference, sideEffects)),
     isDownstream: entryDatabase !== database,
     baselineSummary: {
       ...baselineSummary,
@@ -80,7 +81,7 @@ function databasesBySideEffect(
  * Whether the side effect writes the differing data. If a row is updated later, for example when a payment result
  * arrives, changed values are attributed to that update.
  */
-function causesDifference(
+export function causesDifference(
   effect: SideEffect,
   { place, kind }: Difference,
   inputEffects: readonly SideEffect[],

@@ -5,12 +5,13 @@ import { type Feed, isOverlapFeed, replayId } from '../../../verify/model/schedu
 import { isUntested } from '../../../verify/verdict/severity.js';
 import { collectEvidence, findIgnoreEntries } from './bug-entry.js';
 import { factLines } from './bug-lines.js';
+import { findCause } from './cause.js';
 import { suggestIgnore, suggestionLines } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { boundText, untestedText } from './evidence.js';
 import { lessonByFix, type SuggestedFix } from './fix-lessons.js';
 import { explainDiagnosis, poisonHandlingText, reproductionText } from './outcome.js';
-import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
+import { suggestPoisonFix } from './suggested-fix.js';
 import { summarizeTimeline } from './timeline-summary.js';
 import type { ReportView } from './view.js';
 
@@ -59,7 +60,7 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   const { diagnosis } = finding;
   const rank = ({ place }: Difference) => Number(baselineSummary.bookkeeping?.includes(place.name) ?? false);
   const differences = finding.differences.toSorted((one, other) => rank(one) - rank(other));
-  const fix = suggestFix(result, finding, baselineSummary, subject);
+  const fix = findCause(result, baselineSummary, subject);
   const timelineSummary = summarizeTimeline(result, finding.input, view);
   const explanation = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
   const differencesHeading = comparisonHeading(schedule.feed, finding.input, view);

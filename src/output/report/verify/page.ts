@@ -9,14 +9,14 @@ import type { TraceDocument } from '../../json-trace/document.js';
 import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { Moment, Picture, PictureChange, PictureEnd, PictureNode } from '../../picture/picture.js';
 import { renderHtml } from '../html/page.js';
+import { findCause } from './cause.js';
 import { differencesByPlace } from './differences.js';
-import { lessonByFix } from './fix-lessons.js';
+import { lessonByFix, type SuggestedFix } from './fix-lessons.js';
 import { actors, buildMoments, type Localize } from './moments.js';
 import { explainDiagnosis, explainOutcome, outcomeSentence } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
 import { picturedDatabases, picturedTable } from './pictured-databases.js';
 import { truncateRow } from './scene-changes.js';
-import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
 import { type ReportSubject, ReportView } from './view.js';
 import { howToAnswerText } from './warnings.js';
 
@@ -57,6 +57,7 @@ export function schedulePicture(
   result: ScheduleResult,
   baselineSummary: BaselineSummary,
   subject: ReportSubject,
+  results: readonly ScheduleResult[] = [],
 ): Picture {
   const views = { en: new ReportView(subject, 'en'), ru: new ReportView(subject, 'ru') };
   const localize: Localize = (render) => ({ en: render(views.en), ru: render(views.ru) });
@@ -94,7 +95,7 @@ export function schedulePicture(
       heading: localize((view) => inputText(index - 1, view)),
     })),
     moments,
-    end: buildPictureEnd(result, baselineSummary, subject, localize),
+    end: buildPictureEnd(result, findCause(result, baselineSummary, subject, results), subject, localize),
   };
 }
 
@@ -159,7 +160,7 @@ function buildParticipants(
 
 function buildPictureEnd(
   result: ScheduleResult,
-  baselineSummary: BaselineSummary,
+  cause: SuggestedFix | null,
   subject: ReportSubject,
   localize: Localize,
 ): PictureEnd {
@@ -183,7 +184,7 @@ function buildPictureEnd(
       ({ text }, index): LocalText => ({ en: text, ru: places.ru[placeIndex]?.items[index]?.text ?? '' }),
     ),
   }));
-  const fix = finding ? suggestFix(result, finding, baselineSummary, subject) : suggestPoisonFix(result);
+  const fix = finding || outcome.kind === 'poison' ? cause : null;
   const explanation = finding && localize((view) => explainDiagnosis(finding, view) ?? '');
   const answerHints = finding
     ? []

@@ -3,6 +3,7 @@
 import { durationText } from '../../../common/text/duration.js';
 import type { Difference } from '../../../verify/compare/difference.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
+import { inputValues } from '../../../verify/model/inputs.js';
 import type { CannotVerify, SetupError } from '../../../verify/model/setup-error.js';
 import { isServiceFailure } from '../../../verify/verdict/verdict.js';
 import { type Advice, adviseOnSocketError, guessVariables } from './address-advice.js';
@@ -335,6 +336,13 @@ function listDifferences(heading: string, differences: readonly Difference[], vi
 }
 
 function suggestIgnoring(differences: readonly Difference[], view: ReportView): ConfigSuggestion {
-  const entries = [...new Set(differences.flatMap(ignoreEntriesFor))].slice(0, displayLimits.ignores);
+  // A number may equal a value of an input by chance.
+  const inputTexts = view.service.input.flatMap(inputValues).filter((value) => Number.isNaN(Number(value)));
+  const isRowOfInput = ({ kind, place, item }: Difference) =>
+    kind !== 'changed' && place.kind === 'table' && item.some(([, text]) => text !== null && inputTexts.includes(text));
+  const inputTables = differences.filter(isRowOfInput).map(({ place }) => place.name);
+  const entries = [...new Set(differences.flatMap(ignoreEntriesFor))]
+    .filter((entry) => !inputTables.includes(entry))
+    .slice(0, displayLimits.ignores);
   return suggestIgnore(entries.length > 0 ? entries : ['TABLE'], view);
 }

@@ -1,5 +1,5 @@
-// Infers the likely bug behind a finding. Each suggestion needs evidence in the timeline, because a wrong one is worse
-// than none.
+// Matches a finding against the patterns of known bugs. `cause.ts` decides whether a report names the result. Without
+// a scope, the results also form the groups that stored `known` entries accept, so they must stay the same.
 
 import { isSuccess } from '../../../verify/harness/reply.js';
 import { isConsumerFault } from '../../../verify/model/consumer-fault.js';
@@ -21,8 +21,9 @@ import {
 import type { SuggestedFix } from './fix-lessons.js';
 import { fixForHeldWork } from './held-work-fix.js';
 import { presentationOf } from './kinds.js';
+import type { EvidenceScope } from './origin.js';
 import { attributeToInput, commitsOffsetInHold, isSameSideEffect } from './phrases.js';
-import { fixForConsumerFault, fixForSkippedRecord } from './reading-fixes.js';
+import { fixForConsumerFault } from './reading-fixes.js';
 import { mayHaveSkippedRecord } from './skipped-records.js';
 import type { ReportSubject } from './view.js';
 
@@ -32,13 +33,12 @@ export function suggestFix(
   finding: Finding,
   baselineSummary: BaselineSummary,
   subject: ReportSubject,
+  scope?: EvidenceScope,
 ): SuggestedFix | null {
-  const context = createFixContext(result, finding, baselineSummary, subject);
-  const skipFix = context && fixForSkippedRecord(context, baselineSummary);
-  if (skipFix) return skipFix;
-  if (findEarlyOffsetTopic(result, finding, baselineSummary) !== null) return 'offset-first';
-  const fix = suggestFixForSymptom(result, finding, baselineSummary, subject);
+  if (findEarlyOffsetTopic(result, finding, scope?.baselineSummary ?? baselineSummary) !== null) return 'offset-first';
+  const fix = suggestFixForSymptom(result, finding, baselineSummary, subject, scope);
   if (fix !== 'repeated-request' || repeatsRequest(result, baselineSummary)) return fix;
+  const context = createFixContext(result, finding, baselineSummary, subject, scope);
   const mayBeLaterWork = context?.baselineEffects.slice(1).some((effect) => writesDifferingPlace(effect, context));
   return mayBeLaterWork ? null : fix;
 }
@@ -56,16 +56,17 @@ function repeatsRequest({ timeline }: ScheduleResult, { sites }: BaselineSummary
   });
 }
 
-/** Looks only at the events around the fault. `known` entries refer to the groups that these suggestions form. */
+/** Looks only at the events around the fault. */
 export function suggestFixForSymptom(
   result: ScheduleResult,
   finding: Finding,
   fullBaseline: BaselineSummary,
   subject: ReportSubject,
+  scope?: EvidenceScope,
 ): SuggestedFix | null {
   const { schedule, timeline, outcome } = result;
   const [fault] = schedule.faults;
-  const context = createFixContext(result, finding, fullBaseline, subject);
+  const context = createFixContext(result, finding, fullBaseline, subject, scope);
   const presentation = presentationOf(schedule);
   if (presentation.suggestFix) return context && presentation.suggestFix(result, context);
   if (isConsumerFault(fault)) return fixForConsumerFault(fault, result, finding);
@@ -157,7 +158,7 @@ function fixForDiagnosis(context: FixContext): SuggestedFix | null {
 }
 
 /** Whether the input was delivered again, or one of its side effects occurred both before and after the fault. */
-function repeatsWork({ faultKind, appliedEffects, after }: FixContext): boolean {
+export function repeatsWork({ faultKind, appliedEffects, after }: FixContext): boolean {
   const isRetry = (event: TimelineEvent) => event.kind === 'fetched' || (event.kind === 'input' && event.isRepeat);
   const isRepeated = (effect: SideEffect) => appliedEffects.some((applied) => isSameSideEffect(applied, effect));
   const nextInputIndex = after.findIndex((event) => event.kind === 'input' && !event.isRepeat);

@@ -3,7 +3,7 @@ import type { BaselineSummary, ScheduleResult } from '../../../verify/model/resu
 import type { Schedule } from '../../../verify/model/schedule.js';
 import { outcomeName, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { buildBugEntry } from './bug-entry.js';
-import { type FoundBug, groupIntoBugs, wouldFail } from './bugs.js';
+import { type FoundBug, groupIntoBugs } from './bugs.js';
 import { closingLines } from './closing.js';
 import { findInputEffects, inputSummaryLines } from './input-summary.js';
 import { baselineLines, listLines } from './opening.js';
@@ -11,6 +11,7 @@ import { outcomeHeading } from './outcome.js';
 import { outcomeDetails } from './outcome-details.js';
 import { scheduleText } from './phrases.js';
 import { setupErrorDetails, setupErrorSentence } from './setup-error.js';
+import { wouldFail } from './symptom-groups.js';
 import { timelineLines } from './timeline.js';
 import type { ReportedVerification } from './verdict.js';
 import { ellipsize, type ReportView } from './view.js';

@@ -30,11 +30,12 @@ export const bug = {
   inputsReordered: 'Inputs take effect out of order',
   sentence: (impact: string, faultDescription: string, isOverlap: boolean) =>
     `${impact}${isOverlap ? ':' : ' when'} ${faultDescription}.`,
-  originatesIn: (database: string) => `The difference originates in ${database}.`,
+  startsAt: (sideEffect: string, process: string | null) =>
+    process === null ? sideEffect : `${sideEffect}, in the process ${process}`,
   /** The label of each fact in an entry. */
   labels: {
     difference: 'Difference',
-    database: 'Database',
+    origin: 'Starts at',
     story: 'Timeline',
     sql: 'SQL',
     request: 'Request',

@@ -1,15 +1,17 @@
 /** Suggested fixes. `verify` observes only the servers, so each message names the likely cause, not a certain one. */
 export const fixes = {
   'no-inbox':
-    'The handler probably does not deduplicate. Make it an idempotent consumer: in the same transaction, insert the event id into an inbox table with a unique key, and skip the event if the id already exists.',
+    'Nothing deduplicates this write. Make the handler an idempotent consumer: in the same transaction, insert the event id into an inbox table with a unique key, and skip the event if the id already exists.',
   'inbox-ignored':
     'The handler writes to an inbox table but still processes duplicates. An idempotent consumer must skip the event when the inbox INSERT adds no row. Also check that the inbox key is the event id.',
+  'partly-deduplicated':
+    'Only part of the work is deduplicated: the retry skipped an INSERT, but repeated another write. Start the transaction by storing the id of the event or request under a unique key, and skip all its writes if that id already exists.',
   'kafka-transaction':
     'A Kafka transaction covers only records and offsets: after an abort, the record is redelivered but the database writes remain. Make the consumer idempotent: in the same database transaction, insert the event id into an inbox table with a unique key.',
   'read-uncommitted':
     "Set isolation.level=read_committed. The Java client's default, read_uncommitted, also returns records from aborted transactions.",
   'marker-last':
-    'Likely cause: a split transaction. The business data is committed before the inbox row. Write both in one transaction.',
+    'Likely cause: a split transaction. The business data is committed before the row that marks the input as processed, so a retry repeats it. Write both in one transaction.',
   'select-then-insert':
     'Likely cause: a check-then-insert race. Both instances run the SELECT and find no duplicate. Deduplicate with a unique key instead: use INSERT ... ON CONFLICT DO NOTHING, and process the event only if a row was inserted.',
   'repeated-request':
@@ -39,11 +41,11 @@ export const fixes = {
   'offset-first':
     'The offset was committed before the record was processed, either explicitly or by auto-commit. For at-least-once delivery, commit the database transaction first and then the offset.',
   'marker-first':
-    'Likely cause: a split transaction. The inbox row or part of the data is committed first, so the retry treats the input as already processed. Write everything in one transaction.',
+    'Likely cause: a split transaction. The inbox row or part of the data is committed first, so a failure leaves the rest undone, and a retry may treat the input as processed. Write everything in one transaction.',
   'gives-up':
     "Likely cause: the error handler skips the record after a few retries, as Spring's default handler does. Retry transient errors indefinitely, or send the record to a dead-letter topic.",
   skipped:
-    'Likely cause: the error is swallowed, or the consumer moves on and commits a later offset, which also covers the failed record. After an error, retry the same record.',
+    'The work was skipped after the error: the service went on without it. Do not just log the error. Retry the same record, and commit no later offset until it succeeds.',
   'false-success':
     'Likely cause: the error is swallowed, or processing continues in memory after the response is sent. Return success only after COMMIT succeeds.',
   'marker-outside':
@@ -126,5 +128,5 @@ export const fixes = {
   'poison-spreads':
     'Likely cause: one poison record fails its batch, and the whole batch is abandoned. When a batch fails this way, retry its records one at a time.',
   'not-repeatable':
-    'Likely cause: the operation is not idempotent. A retry overwrites a newer value or makes a different decision. A retry should find the stored result and change nothing.',
+    'Likely cause: the operation is not idempotent. A retry overwrites a newer value or makes a different decision. A retry should find the stored result, and reuse its values.',
 };

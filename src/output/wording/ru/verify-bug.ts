@@ -28,10 +28,10 @@ export const bug: typeof en = {
   },
   inputsReordered: 'Входы применяются не по порядку',
   sentence: (impact, faultDescription, isOverlap) => `${impact}${isOverlap ? ':' : ', когда'} ${faultDescription}.`,
-  originatesIn: (database) => `Расхождение начинается в ${database}.`,
+  startsAt: (sideEffect, process) => (process === null ? sideEffect : `${sideEffect}, в процессе ${process}`),
   labels: {
     difference: 'Отличие',
-    database: 'База',
+    origin: 'Начало',
     story: 'Хронология',
     sql: 'SQL',
     request: 'Запрос',

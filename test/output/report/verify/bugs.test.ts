@@ -275,7 +275,6 @@ describe('a stress finding', () => {
         "story: input 1 → reads record 0 of orders partition 0 → COMMIT (UPDATE stock) → kill → restart → reads record 0 of orders partition 0 again → COMMIT (UPDATE stock) → commits offset 1",
         "shownBy: stress-1",
         "replay: inbox-sim verify service.yaml --replay stress-1_5k",
-        "ifHarmless: ignore: [stock.reserved]",
         "accept: - { is: duplicated, in: stock, after: stress }",
       ]
     `);

@@ -4,11 +4,14 @@ import { buildBugEntry, collectEvidence, findIgnoreEntries } from '../../../../s
 import { groupIntoBugs } from '../../../../src/output/report/verify/bugs.js';
 import { listLines } from '../../../../src/output/report/verify/opening.js';
 import { buildMapRows } from '../../../../src/output/report/verify/page/map-rows.js';
+import { setupErrorDetails } from '../../../../src/output/report/verify/setup-error.js';
 import { suggestFix } from '../../../../src/output/report/verify/suggested-fix.js';
 import { timelineLines } from '../../../../src/output/report/verify/timeline.js';
 import { briefTimeline } from '../../../../src/output/report/verify/timeline-summary.js';
 import { ReportView } from '../../../../src/output/report/verify/view.js';
 import { questionDetails, questionLines } from '../../../../src/output/report/verify/warnings.js';
+import type { Finding } from '../../../../src/verify/model/result.js';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
 import { collapseBackgroundCommits } from '../../../../src/verify/run/background-commits.js';
 import { toKnownBug } from '../../../../src/verify/verdict/known.js';
 import { changes, differs, does, made, ofFile, rows } from './result-fixtures.js';
@@ -127,20 +130,15 @@ test('a request that ran once is not blamed for a duplicate that a later commit 
   expect(suggestFix(result, finding, baselineSummary, ofFile)).toBeNull();
 });
 
-test('only a failure in one table shows how to ignore it', () => {
+test('only a failure in one table without data of an input shows how to ignore it', () => {
   const audit = differs.extra('table', 'audit');
-  const cases = [
-    [audit],
-    [differs.field('note', 'a', 'b')],
-    [audit, differs.extra('table', 'orders')],
-    [differs.extra('stub', 'bank')],
-  ];
-  expect(cases.map((differences) => findIgnoreEntries(made({ ...sketches['no-inbox'], differences }).result))).toEqual([
-    ['audit'],
-    ['stock.note'],
-    [],
-    [],
-  ]);
+  const cases = [[audit], [differs.field('note', 'a', 'b')], [audit, differs.extra('table', 'orders')]];
+  const offers = (more: Partial<Finding>) =>
+    cases.map((differences) => findIgnoreEntries(made({ ...sketches['no-inbox'], differences, more }).result));
+  expect({ without: offers({ lacksInputData: true }), with: offers({}) }).toEqual({
+    without: [['audit'], ['stock.note'], []],
+    with: [[], [], []],
+  });
 });
 
 test('all bookkeeping tables make one question', () => {
@@ -191,4 +189,10 @@ test('the retention warning shows the output of the process', () => {
   expect(
     collectEvidence({ ...result, outcome: { kind: 'policy', warning, isAccepted: false } }, baselineSummary, view),
   ).toEqual([{ key: 'log', form: 'data', lines: warning.log }]);
+});
+
+test('a service that never becomes idle is not told to ignore the rows of an input', () => {
+  const differences = [differs.extra('table', 'orders'), differs.extra('table', 'ticks', [['id', '7']])];
+  const lines = setupErrorDetails(new CannotVerify({ kind: 'never-quiet', input: 0, differences }), view);
+  expect(lines.filter((line) => line.includes('ignore:')).map((line) => line.trim())).toEqual(['ignore: [ticks]']);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { suggestFix } from '../../../../src/output/report/verify/suggested-fix.js';
+import { findCause } from '../../../../src/output/report/verify/cause.js';
 import { matchAlone, toKnownBug } from '../../../../src/verify/verdict/known.js';
 import { made, ofFile } from './result-fixtures.js';
 import { jump, sketches } from './sketches.js';
@@ -8,19 +8,19 @@ const sketch = sketches['ignores-offset'];
 
 test('a jump is attributed to auto.offset.reset only if the group had no committed offset', () => {
   const fixes = [0, null].map((committed) => {
-    const { result, finding, baselineSummary } = made({ ...sketch, more: { skipped: { ...jump, committed } } });
-    return suggestFix(result, finding, baselineSummary, ofFile);
+    const { result, baselineSummary } = made({ ...sketch, more: { skipped: { ...jump, committed } } });
+    return findCause(result, baselineSummary, ofFile);
   });
   expect(fixes).toEqual(['ignores-offset', 'starts-at-latest']);
 });
 
 test('a jump is not blamed for the missing work of another process', () => {
-  const { result, finding, baselineSummary } = made(sketch);
+  const { result, baselineSummary } = made(sketch);
   const sites = baselineSummary.sites.map((site) => ({
     ...site,
     process: site.change.kind === 'commit' ? 'stock' : 'cache',
   }));
-  expect(suggestFix(result, finding, { ...baselineSummary, sites }, ofFile)).toBeNull();
+  expect(findCause(result, { ...baselineSummary, sites }, ofFile)).toBeNull();
 });
 
 test('a known entry for a stuck consumer accepts only the loss that was reported as stuck', () => {

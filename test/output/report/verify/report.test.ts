@@ -11,11 +11,12 @@ import { tapReporter } from '../../../../src/output/report/reporters/tap.js';
 import { bugParagraphs } from '../../../../src/output/report/verify/bug-lines.js';
 import { groupIntoBugs } from '../../../../src/output/report/verify/bugs.js';
 import { toSuiteSummary } from '../../../../src/output/report/verify/cases.js';
+import { findCause } from '../../../../src/output/report/verify/cause.js';
 import { suggestIgnore, suggestionLines } from '../../../../src/output/report/verify/config-suggestion.js';
 import { itemText } from '../../../../src/output/report/verify/differences.js';
 import { lessonByFix } from '../../../../src/output/report/verify/fix-lessons.js';
 import { schedulePicture } from '../../../../src/output/report/verify/page.js';
-import { suggestFix, suggestPoisonFix } from '../../../../src/output/report/verify/suggested-fix.js';
+import { suggestFix } from '../../../../src/output/report/verify/suggested-fix.js';
 import { TextReport } from '../../../../src/output/report/verify/text-report.js';
 import { type ReportedVerification, verificationStatus } from '../../../../src/output/report/verify/verdict.js';
 import { type ReportSubject, ReportView } from '../../../../src/output/report/verify/view.js';
@@ -177,7 +178,7 @@ const obstacles: readonly (readonly [SetupError, string[]?])[] = [
   [{ kind: 'nothing-changed', statuses: [] }],
   [{ kind: 'work-repeats', input: 0, differences: [differs.extra('table', 'orders')] }],
   [{ kind: 'never-quiet', input: -1, differences: [] }],
-  [{ kind: 'never-quiet', input: 0, differences: Array(5).fill(differs.extra('table', 'ticks')) }],
+  [{ kind: 'never-quiet', input: 0, differences: Array(5).fill(differs.extra('table', 'ticks', [['id', '7']])) }],
   [{ kind: 'clean-runs-differ', differences: [differs.field('courier', 'bob', 'eve')] }],
   [{ kind: 'clean-runs-differ', differences: [differs.missing('table', 'vans'), differs.extra('table', 'bikes')] }],
   [{ kind: 'work-varies', differences: [differs.missing('table', 'orders')] }],
@@ -240,8 +241,8 @@ async function expectTranscript(name: string, sections: readonly (readonly [stri
 }
 
 test.each(Object.entries(sketches))('the fix %s is suggested, and its lesson exists', (fix, sketch) => {
-  const { result, finding: found, baselineSummary: run } = made(sketch);
-  const chosen = (sketch.poisonHandling ? suggestPoisonFix(result) : suggestFix(result, found, run, ofFile))!;
+  const { result, baselineSummary: run } = made(sketch);
+  const chosen = findCause(result, run, ofFile)!;
   expect([chosen, existsSync(join(root, `scenarios/${lessonByFix[chosen]}.yaml`))]).toEqual([fix, true]);
 });
 

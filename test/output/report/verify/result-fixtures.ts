@@ -256,8 +256,9 @@ export function made(sketch: Sketch) {
     timeline,
     milliseconds: 1500,
   };
+  const isFedAhead = schedule.feed.way === 'serial' && finding.input !== input;
   const baselineSummary: BaselineSummary = {
-    sites,
+    sites: isFedAhead ? [...sites, ...sitesOf(usual, finding.input)] : sites,
     groups: [{ group: 'stock', topics: ['orders'] }],
     numbered: sites,
     inputs: [

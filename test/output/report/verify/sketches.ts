@@ -1,4 +1,5 @@
 import type { SuggestedFix } from '../../../../src/output/report/verify/fix-lessons.js';
+import { toCommitEffect } from '../../../../src/verify/model/side-effect.js';
 import { cdcSketches } from './cdc-sketches.js';
 import { heldWorkSketches } from './held-work-sketches.js';
 import { overlapSketches } from './overlap-sketches.js';
@@ -380,4 +381,10 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
   ...cdcSketches,
   ...heldWorkSketches,
   ...readingSketches,
+  'partly-deduplicated': {
+    ...consumer,
+    ...doubled,
+    usual: [toCommitEffect([...rows.order, ...rows.work]), offset],
+    steps: [does.record(), does.commit([...rows.order, ...rows.work]), kill, does.fetch(), does.commit(rows.again)],
+  },
 };

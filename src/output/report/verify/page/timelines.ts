@@ -34,7 +34,7 @@ export function selectTimelines(
   const candidates = [...byPriority].filter(({ start, timeline }) => start !== null && timeline.length > 0);
   let size = 0;
   for (const result of candidates) {
-    const picture = schedulePicture(result, baselineSummary, subject);
+    const picture = schedulePicture(result, baselineSummary, subject, results);
     size += JSON.stringify(packJson(picture)).length;
     if (size > maxTimelinesSize && !representatives.includes(result)) break;
     pictures.set(result.schedule.id, picture);
