@@ -138,6 +138,17 @@ describe('Write it', () => {
     expect(await download(page)).toEqual(['mine.yaml', `${own}\n  - crash: Anna`]);
   });
 
+  it('autocompletes a command of inline code, and leaves Enter alone after SQL', async () => {
+    const page = await openEditor();
+    const start = `${own}\nprocesses:\n  job:\n    program: poller\n    database: d\n    code: |\n      begin`;
+    await openFile(page, start);
+    await status(page, 'played');
+    await typeAtEnd(page, '\n      ');
+    await page.keyboard.type('commit\nwai', { delay: 150 });
+    await accept(page, 'wait for notification', 'Enter');
+    expect(await download(page)).toEqual(['mine.yaml', `${start}\n      commit\n      wait for notification`]);
+  });
+
   it('keeps an invalid draft and its undo history after closing and reloading, and returns to the lesson', async () => {
     const page = await openEditor();
     const original = bundledText(lesson);
