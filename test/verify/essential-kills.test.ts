@@ -37,7 +37,7 @@ function createPlanning(steps: string, processCount: number): PlanningContext {
     subscriptions: { readers: [], slots: [] },
     checker: { roles },
   } as unknown as Baseline;
-  return { service, baseline, faultPoints: findFaultPoints(service, baseline) } as PlanningContext;
+  return { service, baseline, faultPoints: findFaultPoints(service, baseline) } as unknown as PlanningContext;
 }
 
 const toKills = (text: string) =>

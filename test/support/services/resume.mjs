@@ -39,7 +39,9 @@ async function findStartOffset() {
 }
 
 async function commit(offset) {
-  if (!modes.includes('never-commits')) await consumer.commitOffsets([{ topic, partition: 0, offset: String(offset) }]);
+  if (modes.includes('never-commits')) return;
+  // A commit fails during a rebalance, and the record is then delivered again.
+  await consumer.commitOffsets([{ topic, partition: 0, offset: String(offset) }]).catch(console.error);
 }
 
 await pool.query('SELECT 1');

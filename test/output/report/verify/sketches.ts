@@ -107,14 +107,6 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
     more: { startsAtLatest: true },
     steps: [does.record(), does.fault(work, 'held'), kill, restart],
   },
-  'ignores-offset': {
-    ...consumer,
-    ...lost,
-    id: 'hold-1',
-    kind: 'hold',
-    more: { skipped: jump },
-    steps: [does.record(), does.fault(work, 'held'), kill, restart],
-  },
   'auto-commit': {
     ...consumer,
     ...lost,
@@ -386,5 +378,13 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
     ...doubled,
     usual: [toCommitEffect([...rows.order, ...rows.work]), offset],
     steps: [does.record(), does.commit([...rows.order, ...rows.work]), kill, does.fetch(), does.commit(rows.again)],
+  },
+  'ignores-offset': {
+    ...consumer,
+    ...lost,
+    id: 'hold-1',
+    kind: 'hold',
+    more: { skipped: jump },
+    steps: [does.record(), does.fault(work, 'held'), kill, restart],
   },
 };
