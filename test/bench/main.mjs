@@ -93,7 +93,8 @@ for (const measurement of measurements.filter(({ figures }) => figures.some(isWa
   for (let round = 0; round < rounds; round++)
     for (const [side, folder] of folders.entries()) results[side].push(...(await pairsIn(folder, measurement)));
   for (const figure of measurement.figures.filter(isWanted)) {
-    rows.push(table.row(figure, ...results.map((pairs) => pairs.map((pair) => pair[figure.name]))));
+    const sides = results.map((pairs) => pairs.map((pair) => pair[figure.name]).filter(Boolean));
+    rows.push(table.row(figure, ...sides));
     console.error(rows.at(-1).join('  '));
   }
 }

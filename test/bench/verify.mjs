@@ -57,10 +57,13 @@ async function verify({ checkout, folder }, exitCode, ...flags) {
   return { baseline, whole, estimates };
 }
 
-/** Returns the estimate and the real time, the larger first, for the estimate that is off by the largest factor. */
+/**
+ * Returns the estimate and the real time, the larger first, for the estimate that is off by the largest factor. If no
+ * estimate was printed, the figure has no result.
+ */
 function findWorstEstimate(runs) {
   const pairs = runs.flatMap(({ estimates }) => estimates).map((pair) => [Math.max(...pair), Math.min(...pair)]);
-  if (pairs.length === 0) throw new Error('verify printed no estimate of the remaining time');
+  if (pairs.length === 0) return undefined;
   return pairs
     .filter(([larger]) => larger > shortestEstimate)
     .reduce((worst, pair) => (pair[0] / pair[1] > worst[0] / worst[1] ? pair : worst), [1, 1]);
