@@ -46,7 +46,7 @@ export function findBugOrigin(result: ScheduleResult, summary: BaselineSummary, 
     const site = missingSites.find((missing) => isPartialWork || isUnwrittenRow(missing)) ?? firstWriter;
     const operations = findOperations(input, summary, service);
     const operationOf = (writer: FaultPoint | undefined) =>
-      operations.find((each) => writer && each.sites.includes(writer));
+      operations.find(({ sites: ownSites }) => writer && ownSites.includes(writer));
     const operation = operationOf(site);
     if (!operation) continue;
     const places = writtenPlaces(site.change);

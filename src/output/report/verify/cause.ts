@@ -1,6 +1,7 @@
 // Names the cause of a finding. It looks only at the operation in which the difference starts, and names no cause that
 // the timeline does not show.
 
+import type { Difference } from '../../../verify/compare/difference.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import { firstFaultPoint, isOverlapFeed } from '../../../verify/model/schedule.js';
 import { isSend } from '../../../verify/model/side-effect.js';
@@ -16,6 +17,7 @@ import type { ReportSubject } from './view.js';
 
 type Evidence = (run: OperationRun) => boolean;
 
+const isCopy = (difference: Difference) => difference.kind === 'extra' && difference.isCopy;
 const inRelay: Evidence = ({ role }) => role === 'relay';
 const inConsumer: Evidence = ({ role }) => role === 'consumer';
 const inRequest: Evidence = ({ role }) => role === 'request';
@@ -28,7 +30,8 @@ const losesMessage: Evidence = (run) => isSend(run.effect) && run.stoppedHalfway
 /** What the operation must also show for these suggestions. The rules behind the others already examine its events. */
 const requiredEvidence: Partial<Record<SuggestedFix, Evidence>> = {
   'marks-first': lostInRelay,
-  'no-ack': lostInRelay,
+  'no-ack': (run) => lostInRelay(run) && !run.leftClaim,
+  'new-id': ({ finding }) => finding.differences.some(isCopy),
   'highest-mark': inRelay,
   cursor: inRelay,
   overtakes: inRelay,
@@ -65,6 +68,7 @@ const sufficientEvidence: readonly (readonly [SuggestedFix, Evidence])[] = [
       isDuplicatedDespiteCheck(run) && run.isRepeated && run.hasLaterCommit && !run.survivesKillAfter(run.effect),
   ],
   ['skipped', (run) => run.ignoredError && !inRelay(run)],
+  ['claim-stays', (run) => run.leftClaim],
   ['marker-first', splitsTransaction],
   ['dual-write', losesMessage],
   ['not-repeatable', sendsOtherValuesOnRetry],
@@ -80,9 +84,11 @@ function duplicatesOnlyConcurrently(run: OperationRun): boolean {
 }
 
 function sendsOtherValuesOnRetry(run: OperationRun): boolean {
-  const hasOnlyOtherValues = run.finding.differences.every(({ kind }) => kind === 'changed');
+  const hasOnlyOtherValues = run.finding.differences.every(
+    (difference) => difference.kind === 'changed' || (difference.kind === 'extra' && !isCopy(difference)),
+  );
   const { context, effect } = run;
-  const isRetried = repeatsWork(context) || isSameSideEffect(effect, firstFaultPoint(context.schedule)?.change ?? null);
+  const isRetried = run.isRepeated || repeatsWork(context) || isSameSideEffect(effect, firstFaultPoint(context.schedule)?.change ?? null);
   const followsCommit = isSend(effect) && run.earlierCommit !== undefined;
   return hasOnlyOtherValues && isRetried && followsCommit && !inRelay(run) && !run.isMissing;
 }

@@ -75,6 +75,13 @@ export class OperationRun {
     return this.#earlier.findLast((effect) => isCommit(effect) && this.origin.surplusOf(effect) >= 0);
   }
 
+  /** Whether a relay claimed its row, and then neither sent nor marked it. */
+  get leftClaim(): boolean {
+    const isClaim = (effect: SideEffect) => isCommit(effect) && this.#earlier.some((own) => isSameSideEffect(own, effect));
+    const lacksMark = this.#later.some((effect) => isCommit(effect) && this.origin.surplusOf(effect) < 0);
+    return this.role === 'relay' && this.isMissing && lacksMark && sideEffectsIn(this.context.before).some(isClaim);
+  }
+
   /** Whether a message left without the operation's commit: that commit is missing, or it came only with a retry. */
   get sentBeforeCommit(): boolean {
     if (isSend(this.effect)) return !this.isMissing && !this.#earlier.some(isCommit) && this.hasLaterCommit;

@@ -123,6 +123,30 @@ test('a message that a retry sends with other values is no dual write', () => {
   expect(causeOf(sketch)).toBe('not-repeatable');
 });
 
+test('a relay that is killed between its claim and its send did not ignore an acknowledgment', () => {
+  const { claim } = changes;
+  const claimed = does.commit(rows.claim);
+  const sketch: Sketch = {
+    ...sketches['no-ack'],
+    kind: 'hold',
+    usual: [withOutbox, claim, produce, claim],
+    at: 2,
+    steps: [does.request, does.commit(rows.withOutbox), claimed, does.fault(produce, 'held'), kill],
+  };
+  const marksAnyway = { ...sketch, kind: 'error', steps: [...sketch.steps.slice(0, 3), does.error(produce), claimed] } as const;
+  expect([causeOf(sketch), causeOf(marksAnyway)]).toEqual(['claim-stays', 'no-ack']);
+});
+
+test('a second event with other values is not blamed on its id', () => {
+  const sketch: Sketch = {
+    ...sketches['new-id'],
+    usual: [order, produce, offset],
+    differences: [{ ...differs.missing('topic', 'order-events'), kind: 'extra', isCopy: false }],
+    steps: [does.record(), does.commit(rows.order), does.produce(), kill, does.fetch(), does.produce(1)],
+  };
+  expect(causeOf(sketch)).toBe('not-repeatable');
+});
+
 describe('a producer and its consumer that each split a transaction', () => {
   const event = toInsert('outbox');
   const usual = [order, event, produce, mark, marker, work, ownOffset];
