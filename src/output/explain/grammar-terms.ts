@@ -1,5 +1,6 @@
 import { DELAY_KINDS, FAULT_KINDS } from '../../common/model/fault.js';
 import { ACTOR_STEPS, INVARIANTS, OUTCOMES, RESET_POLICIES, WORLD_STEPS } from '../../common/model/names.js';
+import { DATA_INVARIANTS } from '../../simulator/invariants/data/spec.js';
 import { allOperations, programOperations } from '../../simulator/programs/operations.js';
 import { programs } from '../../simulator/programs/registry.js';
 import { builtInSchemas } from '../../simulator/programs/schemas.js';
@@ -17,8 +18,7 @@ const fallbackParents: Readonly<Record<string, string | readonly string[]>> = {
   records: ['produce', 'events'],
   expect: 'end',
   accept: 'refuse',
-  'once-per-fact': 'copy-matches-source',
-  'counter-matches-events': 'copy-matches-source',
+  ...Object.fromEntries(DATA_INVARIANTS.map((kind) => [kind, 'copy-matches-source'])),
   seek: 'commit-offset',
   'send-offsets': 'commit-offset',
   resume: 'pause',

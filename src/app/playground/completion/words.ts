@@ -8,6 +8,7 @@ import type { LocalText } from '../../../common/model/text.js';
 import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { consumerSettings, producerSettings } from '../../../servers/kafka/config/client-config.js';
 import type { Settings } from '../../../servers/kafka/config/settings.js';
+import { tableKeys } from '../../../simulator/invariants/data/spec.js';
 import { listCommands } from '../../../simulator/programs/inline/commands.js';
 import { inlinePrograms } from '../../../simulator/programs/inline/programs.js';
 import { sqlVerbs } from '../../../simulator/programs/inline/sql-words.js';
@@ -68,6 +69,8 @@ const sessions: FindWords = ({ root }) =>
   );
 
 /** Suggests producer names. An actor that only produces records needs no declaration. */
+const tablePaths = Object.entries(tableKeys).flatMap(([kind, keys]) => keys.map((key) => `${kind}/${key}`));
+
 const senders: FindWords = ({ root }) => {
   const producerEntries = [['steps'], ['branches', '*', 'steps']]
     .flatMap((stepsPath) => nodesAt(root, ...stepsPath, '*', '*'))
@@ -202,7 +205,7 @@ const valueRules: readonly WordRule[] = [
   [/\/(group|rebalance)$/, namesDeclaredIn('groups')],
   [/\/(database|replica-of|replay|replica|sessions\/\*)$/, namesDeclaredIn('databases')],
   [/(?<!\/fault)\/(produce|enqueue|records|log\/\*\/\*)$|^(?!\/databases).*\/event$/, namesDeclaredIn('events')],
-  [/\/(copy-matches-source\/(copy|source)|once-per-fact\/table)$/, tables],
+  [new RegExp(`/(${tablePaths.join('|')})$`), tables],
   [/\/do$/, namesDeclaredIn('define')],
   [/\/(each|unless)$/, declaredInSteps('as')],
   [new RegExp(`/(${DELAY_KINDS.join('|')}|noticed)$`), declaredInSteps('label'), () => ['later']],

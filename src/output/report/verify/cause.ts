@@ -88,7 +88,10 @@ function sendsOtherValuesOnRetry(run: OperationRun): boolean {
     (difference) => difference.kind === 'changed' || (difference.kind === 'extra' && !isCopy(difference)),
   );
   const { context, effect } = run;
-  const isRetried = run.isRepeated || repeatsWork(context) || isSameSideEffect(effect, firstFaultPoint(context.schedule)?.change ?? null);
+  const isRetried =
+    run.isRepeated ||
+    repeatsWork(context) ||
+    isSameSideEffect(effect, firstFaultPoint(context.schedule)?.change ?? null);
   const followsCommit = isSend(effect) && run.earlierCommit !== undefined;
   return hasOnlyOtherValues && isRetried && followsCommit && !inRelay(run) && !run.isMissing;
 }

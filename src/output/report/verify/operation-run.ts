@@ -77,7 +77,8 @@ export class OperationRun {
 
   /** Whether a relay claimed its row, and then neither sent nor marked it. */
   get leftClaim(): boolean {
-    const isClaim = (effect: SideEffect) => isCommit(effect) && this.#earlier.some((own) => isSameSideEffect(own, effect));
+    const isClaim = (effect: SideEffect) =>
+      isCommit(effect) && this.#earlier.some((own) => isSameSideEffect(own, effect));
     const lacksMark = this.#later.some((effect) => isCommit(effect) && this.origin.surplusOf(effect) < 0);
     return this.role === 'relay' && this.isMissing && lacksMark && sideEffectsIn(this.context.before).some(isClaim);
   }

@@ -2,6 +2,13 @@
 export const DATA_INVARIANTS = ['copy-matches-source', 'once-per-fact', 'counter-matches-events'] as const;
 export type DataInvariantKind = (typeof DATA_INVARIANTS)[number];
 
+/** The keys whose value is a table, for which the editor offers the declared ones. */
+export const tableKeys: Readonly<Record<DataInvariantKind, readonly string[]>> = {
+  'copy-matches-source': ['copy', 'source'],
+  'once-per-fact': ['table'],
+  'counter-matches-events': [],
+};
+
 export interface TableRef {
   readonly database: string;
   readonly table: string;

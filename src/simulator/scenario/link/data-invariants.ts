@@ -2,11 +2,26 @@ import type { Span } from '../../../common/model/diagnostic.js';
 import { isInstanceOf } from '../../../common/model/instance-name.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import type { Located } from '../../../common/yaml/reader.js';
-import type { DataInvariantKind, DataInvariantSpec } from '../../invariants/data/spec.js';
+import { DATA_INVARIANTS, type DataInvariantKind, type DataInvariantSpec } from '../../invariants/data/spec.js';
 import type { ParsedDataInvariant } from '../grammar/data-invariant.js';
 import type { SymbolTable } from './symbol-table.js';
 
 type Declared<Kind extends DataInvariantKind> = NonNullable<ParsedDataInvariant[Kind]>;
+
+type Linker<Kind extends DataInvariantKind> = (
+  parsed: Declared<Kind>,
+  symbols: SymbolTable,
+) => DataInvariantSpec | undefined;
+
+const linkers: { readonly [Kind in DataInvariantKind]: Linker<Kind> } = {
+  'copy-matches-source': linkCopy,
+  'once-per-fact': linkFact,
+  'counter-matches-events': linkCounter,
+};
+
+function linkAs<Kind extends DataInvariantKind>(kind: Kind, parsed: Declared<Kind> | undefined, symbols: SymbolTable) {
+  return parsed && linkers[kind](parsed, symbols);
+}
 
 /** Resolves tables and topics. The engine checks the columns, because only PostgreSQL knows them all. */
 export function linkDataInvariant(
@@ -14,11 +29,8 @@ export function linkDataInvariant(
   takenNames: readonly string[],
   symbols: SymbolTable,
 ): DataInvariantSpec | undefined {
-  const { 'copy-matches-source': copy, 'once-per-fact': fact, 'counter-matches-events': counter } = parsed;
-  let spec: DataInvariantSpec | undefined;
-  if (copy) spec = linkCopy(copy, symbols);
-  else if (fact) spec = linkFact(fact, symbols);
-  else spec = counter && linkCounter(counter, symbols);
+  const declaredKind = DATA_INVARIANTS.find((candidate) => parsed[candidate]);
+  const spec = declaredKind && linkAs(declaredKind, parsed[declaredKind], symbols);
   if (!spec) return undefined;
   const { name, kind } = spec;
   const { span } = parsed[kind]?.name ?? parsed;

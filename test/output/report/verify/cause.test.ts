@@ -133,7 +133,11 @@ test('a relay that is killed between its claim and its send did not ignore an ac
     at: 2,
     steps: [does.request, does.commit(rows.withOutbox), claimed, does.fault(produce, 'held'), kill],
   };
-  const marksAnyway = { ...sketch, kind: 'error', steps: [...sketch.steps.slice(0, 3), does.error(produce), claimed] } as const;
+  const marksAnyway = {
+    ...sketch,
+    kind: 'error',
+    steps: [...sketch.steps.slice(0, 3), does.error(produce), claimed],
+  } as const;
   expect([causeOf(sketch), causeOf(marksAnyway)]).toEqual(['claim-stays', 'no-ack']);
 });
 
