@@ -41,6 +41,7 @@ const requiredEvidence: Partial<Record<SuggestedFix, Evidence>> = {
   'auto-commit': inConsumer,
   'highest-offset': inConsumer,
   'sends-in-background': inConsumer,
+  'lost-update': (run) => run.sharedRow,
   shutdown: inConsumer,
   revoked: inConsumer,
   'starts-at-latest': (run) => !inRelay(run) && !run.movedOn,
@@ -113,7 +114,9 @@ export function findCause(
   const jumpFix = context && fixForSkippedRecord(context, summary);
   const suggestion = jumpFix ?? suggestFix(result, finding, summary, subject, scope);
   if (!context) return suggestion;
-  const run = new OperationRun(context, origin, results);
+  const run = new OperationRun(context, result, origin, results);
+  // The patterns assume that a held request was still pending when the service was killed.
+  if (context.faultKind === 'hold' && run.waitedForReply) return null;
   if (suggestion && (requiredEvidence[suggestion]?.(run) ?? true)) return suggestion;
   if (!isPlainFailure(result, run)) return null;
   return sufficientEvidence.find(([, isShown]) => isShown(run))?.[0] ?? null;

@@ -1,14 +1,20 @@
 // What the timeline shows about the operation in which a difference starts.
 
+import type { RowChange } from '../../../common/model/sql.js';
+import { groupBy } from '../../../verify/compare/groups.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import type { Schedule, SideEffect } from '../../../verify/model/schedule.js';
 import { externalTarget, isSend, sideEffectKey } from '../../../verify/model/side-effect.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
+import { isBusinessEffect } from '../../../verify/plan/fault-points.js';
 import type { BugOrigin } from './bug-origin.js';
 import { type FixContext, isCommit, isOffsetCommit, sideEffectsIn, writesAnyTable } from './fix-context.js';
 import { areDifferent, filledOutboxes } from './operations.js';
 import type { EvidenceScope } from './origin.js';
 import { isSameSideEffect } from './phrases.js';
+
+/** A handler that does not wait for a reply goes on sooner than this. */
+const minTimeoutMilliseconds = 1000;
 
 /** Leaves out what other operations did. A relay keeps the commit that gives it its row. */
 export function scopeOf({ operation, site }: BugOrigin, summary: BaselineSummary): EvidenceScope {
@@ -47,6 +53,7 @@ export class OperationRun {
   /** `results` are those of the other schedules, as far as they are known. */
   constructor(
     readonly context: FixContext,
+    private readonly result: ScheduleResult,
     private readonly origin: BugOrigin,
     private readonly results: readonly ScheduleResult[],
   ) {
@@ -81,6 +88,31 @@ export class OperationRun {
       isCommit(effect) && this.#earlier.some((own) => isSameSideEffect(own, effect));
     const lacksMark = this.#later.some((effect) => isCommit(effect) && this.origin.surplusOf(effect) < 0);
     return this.role === 'relay' && this.isMissing && lacksMark && sideEffectsIn(this.context.before).some(isClaim);
+  }
+
+  /** Whether the operation went on only after it had waited for its held request, as it does after a timeout. */
+  get waitedForReply(): boolean {
+    const { before, after } = this.context;
+    const isNextStep = (effect: SideEffect) => this.#later.some((later) => isSameSideEffect(later, effect));
+    const nextStep = after.find((event) => sideEffectsIn([event]).filter(isBusinessEffect).some(isNextStep));
+    return nextStep !== undefined && nextStep.at - (before.at(-1)?.at ?? 0) >= minTimeoutMilliseconds;
+  }
+
+  /** Whether one row was written more often than a single input writes it. */
+  get sharedRow(): boolean {
+    const { start, timeline } = this.result;
+    const changes = timeline.flatMap((event) => (event.kind === 'commit' ? event.rows : []));
+    return this.origin.places.some((name) => {
+      const columns = start?.tables.find((table) => table.name === name)?.columns ?? [];
+      const keyOf = ({ before, after }: RowChange) =>
+        JSON.stringify((before ?? after)?.filter((_, index) => columns[index]?.isKey));
+      const changesByRow = groupBy(
+        changes.filter(({ table }) => table === name),
+        keyOf,
+      );
+      const writesPerInput = this.origin.operation.sites.filter(({ change }) => writesAnyTable(change, [name])).length;
+      return [...changesByRow.values()].some(({ length }) => length > writesPerInput);
+    });
   }
 
   /** Whether a message left without the operation's commit: that commit is missing, or it came only with a retry. */

@@ -151,6 +151,34 @@ test('a second event with other values is not blamed on its id', () => {
   expect(causeOf(sketch)).toBe('not-repeatable');
 });
 
+test('a handler that goes on after a timeout does not send in the background', () => {
+  const { result, baselineSummary } = made({
+    ...sketches['sends-in-background'],
+    usual: [order, call, work, offset],
+    differences: [differs.missing('stub', 'payments')],
+    steps: [
+      does.record(),
+      does.commit(rows.order),
+      does.fault(call, 'held'),
+      does.commit(rows.work),
+      does.offset(),
+      kill,
+    ],
+  });
+  const causeAfter = (pause: number) => {
+    const timeline = result.timeline.map((event, index) => (index > 4 ? { ...event, at: event.at + pause } : event));
+    return findCause({ ...result, timeline }, baselineSummary, ofFile);
+  };
+  expect([causeAfter(0), causeAfter(3000)]).toEqual(['sends-in-background', null]);
+});
+
+test('an update is lost only if two inputs write the same row', () => {
+  const sketch = sketches['lost-update'];
+  const otherRow = { table: 'stock', kind: 'update', before: ['coffee', '0'], after: ['coffee', '3'] } as const;
+  const steps = sketch.steps.with(-2, does.commit([...rows.marker, otherRow]));
+  expect([causeOf(sketch), causeOf({ ...sketch, steps })]).toEqual(['lost-update', null]);
+});
+
 describe('a producer and its consumer that each split a transaction', () => {
   const event = toInsert('outbox');
   const usual = [order, event, produce, mark, marker, work, ownOffset];
