@@ -115,8 +115,8 @@ export function findCause(
   const suggestion = jumpFix ?? suggestFix(result, finding, summary, subject, scope);
   if (!context) return suggestion;
   const run = new OperationRun(context, result, origin, results);
-  // The patterns assume that a held request was still pending when the service was killed.
-  if (context.faultKind === 'hold' && run.waitedForReply) return null;
+  // The patterns of a loss assume that a held request was still pending when the service was killed.
+  if (context.faultKind === 'hold' && run.isMissing && run.waitedForReply) return null;
   if (suggestion && (requiredEvidence[suggestion]?.(run) ?? true)) return suggestion;
   if (!isPlainFailure(result, run)) return null;
   return sufficientEvidence.find(([, isShown]) => isShown(run))?.[0] ?? null;
