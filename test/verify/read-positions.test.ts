@@ -81,6 +81,16 @@ test.each<[string, string, Partial<OffsetJump>]>([
     `${firstRecord}, append 1, deliver 1, work, kill, start 2`,
     { isDelivered: true, mayBeProcessed: true },
   ],
+  [
+    'was followed by a commit that arrived after the kill',
+    `${firstRecord}, append 1, deliver 1, kill, work, start 2`,
+    { isDelivered: true, mayBeProcessed: true },
+  ],
+  [
+    'was followed only by the work of another restarted consumer',
+    `${firstRecord}, append 1, deliver 1, kill, start 2 h other, work, start 2`,
+    { isDelivered: true },
+  ],
   ['was committed by a seek', `${firstRecord}, kill, append 1, join g, commit 2, fetch 2`, {}],
   ['arrived during a rebalance', `${firstRecord}, append 1, start 2`, {}],
   ['is in a committed transaction', `${firstRecord}, kill, append-in-transaction 1, end commit, start 2`, {}],

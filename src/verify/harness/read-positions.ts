@@ -19,6 +19,7 @@ interface Read {
   readonly start: number;
   readonly startedAt: number;
   readonly lastStopAt: number;
+  /** The last side effect that may come from a process that had stopped by then. */
   readonly lastWorkAt: number;
   /** The groups that the client may read for, with their committed offsets at the start. */
   readonly groups: ReadonlyMap<string, number | null>;
@@ -52,6 +53,8 @@ export class ReadPositions {
   #now = 0;
   #lastStopAt = 0;
   #lastWorkAt = 0;
+  #hasReadSinceStop = false;
+  #lastWorkBeforeRestartAt = 0;
 
   apply(event: BrokerEvent): void {
     switch (event.kind) {
@@ -107,6 +110,9 @@ export class ReadPositions {
     const latest = reads.findLast((read) => read.connection === connection);
     const continues = latest && latest.start <= offset && offset <= nextOffset(latest);
     if (continues || reads.length >= maxReads) return;
+    // A stopped process's last commit can arrive late, but not after a restarted consumer has begun to read.
+    if (!this.#hasReadSinceStop) this.#lastWorkBeforeRestartAt = this.#lastWorkAt;
+    this.#hasReadSinceStop = true;
     const groups = [...owners].flatMap(([group, owner]) => (owner === clientId ? group : []));
     reads.push({
       connection,
@@ -114,7 +120,7 @@ export class ReadPositions {
       start: offset,
       startedAt: ++this.#now,
       lastStopAt: this.#lastStopAt,
-      lastWorkAt: this.#lastWorkAt,
+      lastWorkAt: this.#lastWorkBeforeRestartAt,
       groups: new Map(groups.map((group) => [group, committed.get(group) ?? null])),
       deliveries: [],
     });
@@ -134,6 +140,7 @@ export class ReadPositions {
   /** Call this after a process of the service has ended, and before its successor connects. */
   onStop(): void {
     this.#lastStopAt = ++this.#now;
+    this.#hasReadSinceStop = false;
   }
 
   /** Call this for each database commit and external call, because it may be the work of a delivered record. */

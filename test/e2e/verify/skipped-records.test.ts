@@ -14,9 +14,9 @@ const text = `
   CREATE TABLE consumer_offsets (next_offset bigint);
   INSERT INTO consumer_offsets VALUES (0);`;
 
-function pipeline(modes: string): Service {
+function pipeline(modes: string, ledgerModes = ''): Service {
   const service = pairedService('', records, patient);
-  const createProcess = (name: string, args = '') => ({
+  const createProcess = (name: string, args: string) => ({
     ...service.processes[0]!,
     name,
     run: `exec "${process.execPath}" resume.mjs ${name} ${args}`,
@@ -25,7 +25,7 @@ function pipeline(modes: string): Service {
     ...service,
     setup: [...service.setup, { kind: 'sql', files: [{ path: 'receipts.sql', text }] }],
     topics: [{ name: 'booked', partitions: 1 }],
-    processes: [createProcess('ledger'), createProcess('receipts', modes)],
+    processes: [createProcess('ledger', ledgerModes), createProcess('receipts', modes)],
   };
 }
 
@@ -58,7 +58,8 @@ describe('a consumer', { tags: 'slow' }, () => {
     });
 
     test('gets a warning if it skips a record whose work is invisible', async () => {
-      const { results } = await verify(pipeline('seeks-to-end prints'), { replay: ['6a'] });
+      // If the ledger's retry came before the seek, the consumer would skip a second record.
+      const { results } = await verify(pipeline('seeks-to-end prints', 'starts-last'), { replay: ['6a'] });
       const warning = { name: 'skips-records', jump: { ...place, offset: 1, committed: 1 } };
       expect(results).toMatchObject([{ outcome: { kind: 'policy', warning, isAccepted: false } }]);
     });

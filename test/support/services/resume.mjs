@@ -1,11 +1,13 @@
-// Two consumer groups in a row: node resume.mjs ledger, and node resume.mjs receipts MODE...
-// The ledger is correct. The modes of the receipts consumer are:
+// Two consumer groups in a row: node resume.mjs ledger MODE..., and node resume.mjs receipts MODE...
+// The ledger is correct. In the mode starts-last, it waits until the receipts consumer has joined its group.
+// The modes of the receipts consumer are:
 // - seeks-to-end: starts at the newest offset, whatever its group has committed;
 // - auto-commit: turns that option on, with which kafkajs also commits the offset of a seek;
 // - own-offsets: seeks to the offset that it stored with its last receipt;
 // - never-commits: commits no offset, like a cache;
 // - prints: writes its receipts to the log instead of the database.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { pool, transaction } from './database.mjs';
 import { connectProducer, kafka, publish, retry } from './kafka.mjs';
 import { retrying } from './loops.mjs';
@@ -44,8 +46,15 @@ async function commit(offset) {
   await consumer.commitOffsets([{ topic, partition: 0, offset: String(offset) }]).catch(console.error);
 }
 
+async function waitForGroup(group) {
+  const admin = kafka.admin();
+  await admin.connect();
+  while ((await admin.describeGroups([group])).groups[0].state !== 'Stable') await sleep(20);
+}
+
 await pool.query('SELECT 1');
 await connectProducer();
+if (modes.includes('starts-last')) await waitForGroup('receipts');
 const startOffset = await findStartOffset();
 const consumer = kafka.consumer({ groupId: role, maxWaitTimeInMs: 100, retry });
 await consumer.connect();
