@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { convertPathToPattern } from 'tinyglobby';
 import { configDefaults, defineConfig, mergeConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { buildInputs } from './scripts/build-stamp.mjs';
 import { projectConfig, rootOptions } from './test/support/base-config.js';
-import { buildInputs } from './test/support/fresh-build.js';
 
 const root = convertPathToPattern(fileURLToPath(new URL('.', import.meta.url)));
 
