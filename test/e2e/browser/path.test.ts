@@ -4,6 +4,7 @@ import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
 import type { Language } from '../../../src/common/model/text.js';
+import { splitGoal } from '../../../src/output/report/challenge/goal.js';
 import { pathWordings } from '../../../src/output/wording/path-wordings.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import type { Challenge } from '../../../src/simulator/scenario/challenge.js';
@@ -81,7 +82,8 @@ async function play(student: Student, id: string, lang: Language): Promise<void>
   const { scenario } = loadFile(readScenario(id), lang);
   const challenge = present(scenario.challenge, 'challenge');
   const teaches = present(scenario.teaches, 'conclusion')[lang];
-  expect(await page.locator('.challenge-goal p').textContent()).toBe(challenge.goal[lang]);
+  const goalBlocks = await page.locator('.challenge-goal :is(p, li)').allTextContents();
+  expect(goalBlocks).toEqual(splitGoal(challenge.goal[lang]).flat());
   if (challenge.kind === 'schedule') {
     await student.waitForPostgres();
     await student.runLines(challenge.solution);
