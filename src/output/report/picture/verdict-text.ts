@@ -19,7 +19,8 @@ export function verdictText(name: string, verdict: 'holds' | 'violated', { branc
   });
 }
 
-function dataSentences(spec: DataInvariantSpec, { wording }: Formatter) {
+/** The sentences are under `dataInvariants` in the `moments.ts` of each language. */
+function dataSentences(spec: DataInvariantSpec, { wording }: Formatter): Record<'holds' | 'violated', string> {
   const words = wording.moments.dataInvariants;
   switch (spec.kind) {
     case 'copy-matches-source': {
