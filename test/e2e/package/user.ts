@@ -6,6 +6,9 @@ import { type CliResult, ended } from '../../support/cli.js';
 import { installFlags, userEnv } from '../../support/npm.js';
 import { OnTerminal } from '../../support/pty.js';
 
+/** A short build ends before the JVM's optimizing compiler pays off. */
+const mavenOptions = `-XX:TieredStopAtLevel=1 ${userEnv.MAVEN_OPTS ?? ''}`;
+
 /** A user's shell in `cwd`, where `inbox-sim` is the command that is installed in `project`. */
 export class User {
   readonly #env: NodeJS.ProcessEnv;
@@ -18,7 +21,14 @@ export class User {
     // npm has added the development tools of this checkout to PATH.
     const system = (userEnv.PATH ?? '').split(delimiter).filter((folder) => !folder.includes('node_modules'));
     const PATH = [join(project, 'node_modules/.bin'), ...system].join(delimiter);
-    this.#env = { ...userEnv, PATH, LC_ALL: 'C.UTF-8', INBOX_SIM_LANG: 'en', XDG_STATE_HOME: join(cwd, '.state') };
+    this.#env = {
+      ...userEnv,
+      PATH,
+      LC_ALL: 'C.UTF-8',
+      INBOX_SIM_LANG: 'en',
+      XDG_STATE_HOME: join(cwd, '.state'),
+      MAVEN_OPTS: mavenOptions,
+    };
   }
 
   /** Installs a tarball or a git URL into a new project. */
@@ -46,7 +56,10 @@ export class User {
   }
 
   attempt(command: string, input = ''): Promise<CliResult> {
-    const child = spawn(command, { cwd: this.cwd, env: this.#env, shell: true, timeout: 10 * 60_000 });
+    // Extra certificates slow down the start of each Node process, and only a package manager needs them.
+    const mayDownload = /npm |npx (?!inbox-sim)/.test(command);
+    const env = mayDownload ? this.#env : { ...this.#env, NODE_EXTRA_CA_CERTS: '' };
+    const child = spawn(command, { cwd: this.cwd, env, shell: true, timeout: 10 * 60_000 });
     child.stdin.on('error', () => {}).end(input);
     return ended(child);
   }
