@@ -10,7 +10,9 @@ const fromArchive = {
   postgresqlconf: serverSettings,
 };
 const db = await PGlite.create(process.argv[2] === 'archive' ? fromArchive : {});
+// The archive has no schema public.
 await db.exec(`
+  CREATE SCHEMA IF NOT EXISTS public;
   CREATE TABLE inbox (event_id text PRIMARY KEY);
   CREATE TABLE history_events (
     event_id text PRIMARY KEY REFERENCES inbox(event_id), ticket_id text NOT NULL, from_status text NOT NULL,

@@ -21,3 +21,9 @@ test('the scripts that import the build output match its types', { tags: 'slow' 
   });
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
 });
+
+test('the bench measures a lesson against its floor', { tags: 'slow' }, () => {
+  const args = ['test/bench/main.mjs', 'run', '--pairs', '1'];
+  const { status, stdout } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8', timeout: 120_000 });
+  expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringMatching(/`run` +\| +1 \|.*\d× \|/) });
+});
