@@ -15,6 +15,7 @@ import { type Culprit, problems } from './problems.js';
 import { ProgramEnded, running, type Sandbox } from './sandbox/sandbox.js';
 import { TimerQueue, type VirtualTimer } from './sandbox/timers.js';
 import { runTurn } from './sandbox/turn.js';
+import { handleUncaught } from './uncaught.js';
 
 /** An operation that the program has issued, and that has not been sent yet. */
 export interface PendingCall {
@@ -196,7 +197,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     const rejectionListeners = isRejection ? this.#processListeners.get('unhandledRejection') : undefined;
     const listeners = rejectionListeners ?? this.#processListeners.get('uncaughtException');
     for (const listener of listeners ?? []) this.post('uncaught', () => listener(error));
-    if (!listeners) this.fail(problems.uncaught(this.process.name, error, this.errorOrigins.get(Object(error))));
+    if (!listeners) handleUncaught(this, error, isRejection);
   }
 
   reportRealResource(resource: string): void {

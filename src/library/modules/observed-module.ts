@@ -1,10 +1,13 @@
 import type { ProgramModule, SourceSite } from '../../common/model/program-module.js';
 import type { ProgramContext } from '../types/programs.js';
+import { locateFunction } from './function-source.js';
 import type { Reaction } from './input-history.js';
 import { analyzeStatement, type StatementFacts } from './postgres/statement-facts.js';
 
 /** A user's function, and what its runs within one command or library call have shown. */
 export class ObservedModule implements ProgramModule {
+  /** The file that defines the function, if it has one. */
+  readonly file: string | null;
   readonly statements = new Set<string>();
   readonly sites: SourceSite[] = [];
   readonly reactions = new Map<string, Reaction>();
@@ -20,7 +23,9 @@ export class ObservedModule implements ProgramModule {
     readonly name: string,
     readonly program: (context: ProgramContext) => unknown,
     readonly isQuiet: boolean,
-  ) {}
+  ) {
+    this.file = locateFunction(program);
+  }
 
   analyze(statement: string): StatementFacts {
     const facts = this.#facts.get(statement) ?? analyzeStatement(statement);
