@@ -13,6 +13,7 @@ import { formatDuration } from '../../common/base/time.js';
 import type { LocalText } from '../../common/model/text.js';
 import { escapeControlChars, escapeMultiline } from '../../common/text/visible.js';
 import { listUnusedPrograms, withModules } from '../../library/modules/loaded-module.js';
+import { divertLogs } from '../../library/modules/sandbox/log-patches.js';
 import { patchBuiltInModules, patchGlobals, turnCounter } from '../../library/modules/sandbox/turn.js';
 import type { Programs } from '../../library/types/programs.js';
 import { exitCodes } from '../exit-codes.js';
@@ -44,8 +45,15 @@ export async function runWithModules(
       return exitCode;
     });
   } finally {
+    process.removeListener('exit', divertFinalLogs).prependListener('exit', divertFinalLogs);
     await watchdog?.terminate();
   }
+}
+
+/** A logger may flush its buffer when the process exits. */
+function divertFinalLogs(): void {
+  patchBuiltInModules();
+  divertLogs();
 }
 
 /** Otherwise a misspelled export would test the scenario's inline code instead. */
@@ -61,7 +69,7 @@ function checkUsed(programs: Programs): void {
 
 async function importPrograms(paths: readonly string[]): Promise<Programs> {
   process.setSourceMapsEnabled(true);
-  const reverts = [patchBuiltInModules(), patchGlobals()];
+  const reverts = [patchBuiltInModules(), patchGlobals(), divertLogs()];
   const entries: [string, unknown][] = [];
   try {
     for (const path of paths) {

@@ -1,10 +1,11 @@
+import { EventEmitter } from 'node:events';
 import { limits } from '../../common/base/limits.js';
-import { seededRandom } from '../../common/base/random.js';
 import type { Instant } from '../../common/base/time.js';
 import type { ModuleFailed } from '../../common/model/program-module.js';
 import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
 import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
 import type { CallSignal } from '../../simulator/engine/participants/unit-of-work.js';
+import { AmbientValues } from './ambient-values.js';
 import { locateCaller } from './call-stack.js';
 import { InputHistory } from './input-history.js';
 import type { ObservedModule } from './observed-module.js';
@@ -15,6 +16,7 @@ import { type Culprit, problems } from './problems.js';
 import { ProgramEnded, running, type Sandbox } from './sandbox/sandbox.js';
 import { TimerQueue, type VirtualTimer } from './sandbox/timers.js';
 import { runTurn } from './sandbox/turn.js';
+import { describeDivergence, describeRealResource } from './sandbox-problems.js';
 import { handleUncaught } from './uncaught.js';
 
 /** An operation that the program has issued, and that has not been sent yet. */
@@ -35,10 +37,6 @@ interface Input {
   readonly timerOrigin: string | null;
 }
 
-const summaryChars = 160;
-/** An id of the world ends with a counter. */
-const seedDigits = 8;
-
 /** One start of a program. It runs the program's code, one input at a time, and collects what the program asks for. */
 export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   readonly timers = new TimerQueue(() => this.now());
@@ -46,6 +44,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   readonly calls: PendingCall[] = [];
   readonly sessions = new Map<number, ProgramSession>();
   readonly history: InputHistory;
+  readonly processEvents = new EventEmitter();
   /** The locations of the operations that caused errors. */
   readonly errorOrigins = new WeakMap<object, string | null>();
   /** Where the program issued its latest operation. */
@@ -57,20 +56,22 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   clockSkew = 0;
   readonly #inputs: Input[] = [];
   readonly #deferred: (() => unknown)[] = [];
-  readonly #processListeners = new Map<unknown, ((error: unknown) => void)[]>();
+  readonly #ambient = new AmbientValues(this);
   #failure: ModuleFailed | null = null;
   #timerOrigin: string | null = null;
   #callCount = 0;
   #clockReadsInTurn = 0;
-  #random: ((count: number) => number) | null = null;
 
   constructor(
     readonly process: ProgramProcess,
     readonly module: ObservedModule,
     readonly onTimer: (timer: VirtualTimer) => void,
   ) {
-    this.history = new InputHistory(module.reactions, (first, second) =>
-      this.defer(() => this.fail(problems.diverged(this.#lastCulprit, first, second))),
+    this.history = new InputHistory(
+      module.reactions,
+      (source) => this.#ambient.take(source),
+      (first, second) =>
+        this.defer(() => this.fail(describeDivergence(this.#lastCulprit, first, second, module.findChangedState()))),
     );
   }
 
@@ -100,7 +101,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     if (!running.sandbox) this.reportRealResource('a callback from outside the simulation');
     const id = ++this.#callCount;
     const timerOrigin = this.#timerOrigin;
-    this.history.addOutput(content, shorten(summary));
+    this.history.addOutput(content, summary);
     return new Promise((resolve) => {
       if (this.exitedAt) return;
       this.defer(() => {
@@ -134,6 +135,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
       const next = this.#takeImmediate() ?? this.#inputs.shift() ?? this.#takeTimer();
       if (!next && this.#deferred.length === 0) return;
       if (!next) continue;
+      this.#ambient.beginTurn();
       this.history.addInput(next.input);
       this.#clockReadsInTurn = 0;
       this.#timerOrigin = next.timerOrigin;
@@ -152,20 +154,17 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   }
 
   readClock(): Instant {
-    if (this.#clockReadsInTurn++ === 0) this.#read('Date.now()', this.now());
-    if (this.#clockReadsInTurn <= limits.modules.clockReads) return this.now();
+    if (++this.#clockReadsInTurn <= limits.modules.clockReads) return this.#ambient.readClock();
     this.fail(problems.endless(this.caller));
     throw new ProgramEnded();
   }
 
-  /** Each start of each process gets its own sequence, or a retry would generate the same id again. */
-  nextRandom(): number {
-    if (!this.#random) {
-      const seed = Number.parseInt(this.process.world.newId().slice(-seedDigits), 16);
-      this.#read('Math.random()', seed);
-      this.#random = seededRandom(seed);
-    }
-    return this.#random(2 ** 32);
+  openRandom(): () => number {
+    return this.#ambient.openRandom();
+  }
+
+  enterTurn(): () => void {
+    return this.module.enterTurn(this);
   }
 
   createSocket(): MemorySocket {
@@ -187,21 +186,18 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     this.exitedAt ??= this.caller;
   }
 
-  addProcessListener(event: unknown, listener: (error: unknown) => void): void {
-    this.#processListeners.set(event, [...(this.#processListeners.get(event) ?? []), listener]);
-  }
-
   /** As in Node, a program may handle such an error with a listener on `process`. */
   reportUncaught(error: unknown, isRejection = false): void {
     if (this.exitedAt) return;
-    const rejectionListeners = isRejection ? this.#processListeners.get('unhandledRejection') : undefined;
-    const listeners = rejectionListeners ?? this.#processListeners.get('uncaughtException');
-    for (const listener of listeners ?? []) this.post('uncaught', () => listener(error));
-    if (!listeners) handleUncaught(this, error, isRejection);
+    const events = isRejection ? ['unhandledRejection', 'uncaughtException'] : ['uncaughtException'];
+    const event = events.find((name) => this.processEvents.listenerCount(name) > 0);
+    if (!event) handleUncaught(this, error, isRejection);
+    // An earlier error may have used up a listener that was added with `once`.
+    else this.post('uncaught', () => this.processEvents.emit(event, error) || this.reportUncaught(error, isRejection));
   }
 
   reportRealResource(resource: string): void {
-    if (!this.#failure) this.fail(problems.realResource(this.caller, resource));
+    if (!this.#failure) this.fail(describeRealResource(this.caller, resource));
   }
 
   reportUnsupported(feature: string): void {
@@ -210,12 +206,6 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
 
   get #lastCulprit(): Culprit {
     return { name: this.process.name, location: this.lastLocation };
-  }
-
-  #read(source: string, value: number): void {
-    this.history.addOutput(source, source);
-    this.history.checkReaction();
-    this.history.addInput(value);
   }
 
   #takeImmediate(): Input | undefined {
@@ -231,10 +221,4 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     this.onTimer(timer);
     return { input: timer.id, act: timer.callback, timerOrigin: timer.origin };
   }
-}
-
-/** Keeps the end too, which has a statement's parameters. */
-function shorten(text: string): string {
-  const line = text.replace(/\s+/g, ' ').trim();
-  return line.length <= summaryChars ? line : `${line.slice(0, summaryChars / 2)} … ${line.slice(-summaryChars / 2)}`;
 }

@@ -44,8 +44,6 @@ export async function withModules<T>(programs: Programs, isQuiet: boolean, work:
     ([name, program]) => [name, new LoadedModule(name, program, isQuiet)] as const,
   );
   setModuleLookup(findCurrentModule);
-  // Node creates a standard stream on first use, which must not happen inside a program.
-  for (const stream of [process.stdout, process.stderr]) void stream.writable;
   const revert = patchBuiltInModules();
   try {
     return await currentModules.run(new Map(entries), work);

@@ -10,7 +10,7 @@ import { ProcessLoop } from '../../simulator/explore/free-run/process-loop.js';
 import type { Request } from '../../simulator/programs/ports.js';
 import type { ModuleProcess } from './module-process.js';
 import { nameSession } from './postgres/session.js';
-import { problems } from './problems.js';
+import { describeDivergence } from './sandbox-problems.js';
 import { movesClock } from './timer-activity.js';
 
 const sessionNumbers = Array.from({ length: limits.modules.sessions }, (_, index) => index + 1);
@@ -81,7 +81,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   override async sendNextOperation(kind: FaultKind | null, index = 0): Promise<void> {
     const { process } = this;
     const choice = this.choices[index];
-    if (!choice) throw problems.diverged({ name: process.name, location: null }, `#${index + 1}`, '');
+    if (!choice) throw describeDivergence({ name: process.name, location: null }, `#${index + 1}`, '');
     const { action } = choice;
     const { instance, waitingCalls, work } = present(process.current, `life of ${process.name}`);
     if (action === 'start' && work.role === 'endpoint') {

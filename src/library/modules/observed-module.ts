@@ -1,7 +1,7 @@
 import type { ProgramModule, SourceSite } from '../../common/model/program-module.js';
 import type { ProgramContext } from '../types/programs.js';
 import { locateFunction } from './function-source.js';
-import type { Reaction } from './input-history.js';
+import { ReactionLog } from './input-history.js';
 import { analyzeStatement, type StatementFacts } from './postgres/statement-facts.js';
 
 /** A user's function, and what its runs within one command or library call have shown. */
@@ -10,7 +10,7 @@ export class ObservedModule implements ProgramModule {
   readonly file: string | null;
   readonly statements = new Set<string>();
   readonly sites: SourceSite[] = [];
-  readonly reactions = new Map<string, Reaction>();
+  readonly reactions = new ReactionLog();
   usesTimers = false;
   polls = false;
   leaksAfterFailedBegin = false;
@@ -25,6 +25,14 @@ export class ObservedModule implements ProgramModule {
     readonly isQuiet: boolean,
   ) {
     this.file = locateFunction(program);
+  }
+
+  enterTurn(_start: object): () => void {
+    return () => {};
+  }
+
+  findChangedState() {
+    return { variables: [], packages: [] };
   }
 
   analyze(statement: string): StatementFacts {

@@ -12,7 +12,12 @@ export interface Culprit {
   readonly location: string | null;
 }
 
-function fail(kind: ModuleFailed['kind'], { name, location }: Culprit, text: LocalText, cause?: unknown): ModuleFailed {
+export function fail(
+  kind: ModuleFailed['kind'],
+  { name, location }: Culprit,
+  text: LocalText,
+  cause?: unknown,
+): ModuleFailed {
   const prefix = location ? `${name} (${location})` : name;
   const withPrefix = (message: string) => `${prefix} ${message}`.split('\n').map(escapeControlChars).join('\n');
   return new ModuleFailed({ en: withPrefix(text.en), ru: withPrefix(text.ru) }, kind, { cause });
@@ -25,7 +30,6 @@ function failWithError(name: string, error: unknown, { en, ru }: LocalText, orig
 }
 
 const { operations: maxOperations, sessions: maxSessions } = limits.modules;
-const randomResource = /^RANDOM/;
 
 const sleepAdvice: LocalText = { en: 'Use a timer instead.', ru: 'Используйте вместо этого таймер.' };
 const migrationAdvice: LocalText = {
@@ -119,20 +123,4 @@ export const problems = {
       ru: `отправил ${words}, а программам inbox-sim этого не разрешает. ${advice.ru}`,
     });
   },
-  realResource(culprit: Culprit, resource: string): ModuleFailed {
-    if (resource === 'Timeout' || resource === 'Immediate' || randomResource.test(resource))
-      return fail('unsupported', culprit, {
-        en: `uses a real timer or real random numbers (${resource}), probably through a reference that was saved at import. Look the function up at each call, or import that code after the simulation starts, as --module does.`,
-        ru: `использует настоящий таймер или настоящие случайные числа (${resource}), вероятно через ссылку, сохранённую при импорте. Обращайтесь к функции при каждом вызове или импортируйте этот код после старта симуляции, как делает --module.`,
-      });
-    return fail('unsupported', culprit, {
-      en: `does real I/O (${resource}), which cannot be simulated. Use pool, connectionString, send and effect from the context. Read files and import modules at the top level.`,
-      ru: `выполняет настоящий ввод-вывод (${resource}), а его нельзя симулировать. Используйте pool, connectionString, send и effect из контекста. Файлы читайте и модули импортируйте на верхнем уровне.`,
-    });
-  },
-  diverged: (culprit: Culprit, first: string, second: string) =>
-    fail('unsupported', culprit, {
-      en: `behaved differently in two runs with the same inputs.\n  first: ${first || 'nothing'}\n  later: ${second || 'nothing'}\nThe likely cause is module-level state, which survives a simulated crash: create it inside the exported function. Another is a clock or a random function that was saved at import.`,
-      ru: `повёл себя по-разному в двух прогонах с одинаковыми входными данными.\n  сначала: ${first || 'ничего'}\n  потом: ${second || 'ничего'}\nВероятная причина — состояние на уровне модуля, которое переживает симулированное падение: создавайте его внутри экспортируемой функции. Другая причина — часы или генератор случайных чисел, сохранённые при импорте.`,
-    }),
 };

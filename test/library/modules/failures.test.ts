@@ -49,7 +49,7 @@ const cases: readonly (readonly [string, (context: ProgramContext) => unknown, s
     '(LINE) waits forever for a lock',
   ],
   ['process.exit', () => process.exit(1), '(LINE) called process.exit()'],
-  ['a file', () => readFile(new URL(import.meta.url)), '(LINE) does real I/O (FSREQPROMISE)'],
+  ['a file', () => readFile(new URL(import.meta.url)), '(LINE) does real I/O (fs.promises.readFile)'],
   ['a synchronous write', () => mkdirSync(tmpdir(), { recursive: true }), '(LINE) does real I/O (fs.mkdirSync)'],
   ['fetch', async () => fetch('http://127.0.0.1:23001').catch(() => {}), '(LINE) does real I/O (fetch)'],
   ['a real database', () => new pg.Client({ host: '127.0.0.1', port: 23_001 }).connect(), '(LINE) does real I/O'],

@@ -19,6 +19,11 @@ export class Patch {
     readonly createStandIn: (original: AnyFunction) => unknown,
   ) {}
 
+  /** The original and its stand-in, once the patch was applied. */
+  get replacement(): readonly [unknown, unknown] {
+    return [this.#original, this.#standIn];
+  }
+
   apply(): void {
     const current = Reflect.get(this.target, this.key);
     // A test framework may have installed its own fake since the last time.
@@ -53,6 +58,33 @@ export function patchFunction(
   });
 }
 
+/** `real` calls the original with the same receiver and arguments. */
+// biome-ignore lint/suspicious/noExplicitAny: a patch stands in for a function with any signature
+type Wrapper = (parameters: any[], real: () => unknown, receiver: any) => unknown;
+
+/** Unlike with `patchFunction`, the wrapper also runs outside a program. The function keeps all its properties. */
+export function wrapFunction(target: object, key: string, wrapper: Wrapper): Patch {
+  return new Patch(target, key, (original) => {
+    return new Proxy(original, {
+      apply: (_original, receiver, parameters) =>
+        wrapper(parameters, () => Reflect.apply(original, receiver, parameters), receiver),
+    });
+  });
+}
+
+/** `convert` gets the real value of the property, also outside a program. */
+export function patchGetter(target: object, key: string, convert: (real: unknown) => unknown): Patch {
+  const accessor = {
+    get getter() {
+      return Object.getOwnPropertyDescriptor(target, key)?.get;
+    },
+    set getter(get) {
+      if (get) Object.defineProperty(target, key, { get });
+    },
+  };
+  return wrapFunction(accessor, 'getter', (_parameters, real) => convert(real()));
+}
+
 /** Returns a function that applies the patches, and in turn returns one that reverts them. Calls may overlap. */
 export function sharePatches(patches: readonly Patch[], afterChange = () => {}): () => () => void {
   let users = 0;
@@ -63,7 +95,7 @@ export function sharePatches(patches: readonly Patch[], afterChange = () => {}):
     }
     return () => {
       if (--users > 0) return;
-      for (const patch of patches) patch.revert();
+      for (const patch of patches.toReversed()) patch.revert();
       afterChange();
     };
   };

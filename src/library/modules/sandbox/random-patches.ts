@@ -1,17 +1,36 @@
 import crypto from 'node:crypto';
 import { type Patch, patchFunction, type Simulation } from './patches.js';
-import type { Sandbox } from './sandbox.js';
+import { outsideSandbox, type Sandbox } from './sandbox.js';
 
 const uuidBytes = 16;
 
 function nextFraction(sandbox: Sandbox): number {
-  return sandbox.nextRandom() / 2 ** 32;
+  return sandbox.openRandom()() / 2 ** 32;
 }
 
-function fill<Target extends ArrayBufferView>(sandbox: Sandbox, target: Target, offset = 0, size?: number): Target {
-  const bytes = new Uint8Array(target.buffer, target.byteOffset + offset, size ?? target.byteLength - offset);
-  for (const index of bytes.keys()) bytes[index] = sandbox.nextRandom() >>> 24;
+/** As in Node, `offset` and `size` count the elements of a typed array. */
+function fill<Target extends ArrayBufferView | ArrayBuffer>(
+  sandbox: Sandbox,
+  target: Target,
+  offset = 0,
+  size?: number,
+): Target {
+  const view: ArrayBufferView = ArrayBuffer.isView(target) ? target : new Uint8Array(target);
+  const elementBytes: number = Object(target).BYTES_PER_ELEMENT ?? 1;
+  const start = offset * elementBytes;
+  const length = size === undefined ? view.byteLength - start : size * elementBytes;
+  const bytes = new Uint8Array(view.buffer, view.byteOffset + start, length);
+  const next = sandbox.openRandom();
+  for (const index of bytes.keys()) bytes[index] = next() >>> 24;
   return target;
+}
+
+/** Lets the real function reject wrong arguments. */
+function withChecks(compute: Simulation): Simulation {
+  return (sandbox, parameters, real) => {
+    outsideSandbox(() => real(...parameters));
+    return compute(sandbox, parameters, real);
+  };
 }
 
 function createUuid(sandbox: Sandbox): string {
@@ -41,7 +60,7 @@ const webCrypto = Object.getPrototypeOf(crypto.webcrypto);
 export const globalRandomPatches: readonly Patch[] = [
   patchFunction(Math, 'random', nextFraction),
   patchFunction(webCrypto, 'randomUUID', createUuid),
-  patchFunction(webCrypto, 'getRandomValues', fillBuffer),
+  patchFunction(webCrypto, 'getRandomValues', withChecks(fillBuffer)),
 ];
 
 export const builtInRandomPatches: readonly Patch[] = [
@@ -49,9 +68,9 @@ export const builtInRandomPatches: readonly Patch[] = [
   patchFunction(
     crypto,
     'randomBytes',
-    withCallback((sandbox, [size]) => fill(sandbox, Buffer.alloc(size))),
+    withCallback(withChecks((sandbox, [size]) => fill(sandbox, Buffer.alloc(size)))),
   ),
-  patchFunction(crypto, 'randomFillSync', fillBuffer),
+  patchFunction(crypto, 'randomFillSync', withChecks(fillBuffer)),
   patchFunction(crypto, 'randomFill', withCallback(fillBuffer)),
-  patchFunction(crypto, 'randomInt', withCallback(pickInteger)),
+  patchFunction(crypto, 'randomInt', withCallback(withChecks(pickInteger))),
 ];

@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { Instant } from '../../../common/base/time.js';
 import type { TimerQueue } from './timers.js';
@@ -5,15 +6,17 @@ import type { TimerQueue } from './timers.js';
 /** What a program sees in place of the real clock, random numbers, network and process. */
 export interface Sandbox {
   readonly timers: TimerQueue;
-  /** Whether the program's `console` output is dropped. Otherwise it goes to standard error. */
+  /** Holds the listeners that the program adds to `process`. */
+  readonly processEvents: EventEmitter;
+  /** Whether the program's log output is dropped. Otherwise it goes to standard error. */
   readonly isQuiet: boolean;
   readClock(): Instant;
-  /** A number from 0 to 2³² - 1. */
-  nextRandom(): number;
+  /** Returns a source of numbers from 0 to 2³² - 1, for one call of a random function. */
+  openRandom(): () => number;
   createSocket(): Duplex;
+  /** Called right before a turn. Returns a function to call right after it. */
+  enterTurn(): () => void;
   exit(): void;
-  /** Stands in for `process.on`. */
-  addProcessListener(event: unknown, listener: (error: unknown) => void): void;
   /** `isRejection` marks an unhandled rejection. */
   reportUncaught(error: unknown, isRejection?: boolean): void;
   /** `resource` is the name of a function, or the type of an asynchronous resource of Node. */
@@ -22,6 +25,17 @@ export interface Sandbox {
 
 /** The sandbox whose program is running. Programs run only within a turn, so there is at most one. */
 export const running: { sandbox: Sandbox | null } = { sandbox: null };
+
+/** Runs the simulator's own work in the middle of a turn. */
+export function outsideSandbox<Result>(work: () => Result): Result {
+  const { sandbox } = running;
+  running.sandbox = null;
+  try {
+    return work();
+  } finally {
+    running.sandbox = sandbox;
+  }
+}
 
 /** Thrown to unwind a program that cannot continue. */
 export class ProgramEnded extends Error {

@@ -3,19 +3,25 @@ import timerPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { scenarioStart } from '../../../common/base/time.js';
 import { identifyTimerOrigin } from '../call-stack.js';
-import { Patch, patchFunction, type Simulation } from './patches.js';
+import { type AnyFunction, Patch, patchFunction, patchGetter, type Simulation } from './patches.js';
+import { nextImmediate, repeat, sleep } from './promise-timers.js';
 import { running, type Sandbox } from './sandbox.js';
 import { VirtualTimer } from './timers.js';
 
-interface WaitOptions {
-  readonly signal?: AbortSignal | undefined;
+/** The callback gets its timer as `this`. */
+function bindCallback(callback: unknown, values: readonly unknown[]): () => void {
+  if (typeof callback !== 'function') {
+    const error = new TypeError('The "callback" argument must be of type function');
+    throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
+  }
+  return function (this: unknown) {
+    callback.apply(this, values);
+  };
 }
 
 function setTimer(repeats: boolean): Simulation {
-  return (sandbox, [callback, delay, ...values]) => {
-    if (typeof callback !== 'function') throw new TypeError('The "callback" argument must be of type function');
-    return sandbox.timers.add(() => callback(...values), delay, repeats, identifyTimerOrigin(delay));
-  };
+  return (sandbox, [callback, delay, ...values]) =>
+    sandbox.timers.add(bindCallback(callback, values), delay, repeats, identifyTimerOrigin(delay));
 }
 
 const clearTimer: Simulation = (sandbox, [handle], real) => {
@@ -23,42 +29,17 @@ const clearTimer: Simulation = (sandbox, [handle], real) => {
   if (!queue.clear(handle) && typeof handle === 'object') real(handle);
 };
 
-function sleep(sandbox: Sandbox, delay: unknown, value?: unknown, { signal }: WaitOptions = {}): Promise<unknown> {
-  return new Promise((resolve, reject) => {
-    const abort = () => {
-      timer.close();
-      const error = new Error('The operation was aborted', { cause: signal?.reason });
-      reject(Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' }));
-    };
-    const finish = () => {
-      signal?.removeEventListener('abort', abort);
-      resolve(value);
-    };
-    const timer = sandbox.timers.add(finish, delay, false, identifyTimerOrigin(delay));
-    if (signal?.aborted) abort();
-    else signal?.addEventListener('abort', abort, { once: true });
-  });
-}
-
-async function* repeat(sandbox: Sandbox, delay: unknown, value: unknown, options?: WaitOptions): AsyncGenerator {
-  for (;;) yield await sleep(sandbox, delay, value, options);
-}
-
-function nextImmediate(sandbox: Sandbox, value?: unknown): Promise<unknown> {
-  return new Promise((resolve) => sandbox.timers.addImmediate(() => resolve(value)));
-}
-
 function patchTimerFunctions(target: object): Patch[] {
   return [
     patchFunction(target, 'setTimeout', setTimer(false), {
-      [promisify.custom]: (delay?: number, value?: unknown) => timerPromises.setTimeout(delay, value),
+      [promisify.custom]: (...parameters: []) => timerPromises.setTimeout(...parameters),
     }),
     patchFunction(target, 'setInterval', setTimer(true)),
     patchFunction(
       target,
       'setImmediate',
-      (sandbox, [callback, ...values]) => sandbox.timers.addImmediate(() => callback(...values)),
-      { [promisify.custom]: (value?: unknown) => timerPromises.setImmediate(value) },
+      (sandbox, [callback, ...values]) => sandbox.timers.addImmediate(bindCallback(callback, values)),
+      { [promisify.custom]: (...parameters: []) => timerPromises.setImmediate(...parameters) },
     ),
     ...['clearTimeout', 'clearInterval', 'clearImmediate'].map((name) => patchFunction(target, name, clearTimer)),
   ];
@@ -88,6 +69,17 @@ function createDateStandIn(original: object): unknown {
   });
 }
 
+const dateStandIns = new WeakMap<object, unknown>();
+
+/** `Date` and the constructor of a date must be the same. */
+function getDateStandIn(original: object): unknown {
+  if (!dateStandIns.has(original)) dateStandIns.set(original, createDateStandIn(original));
+  return dateStandIns.get(original);
+}
+
+const formatNow = (format: AnyFunction) => (date?: unknown) =>
+  format(date === undefined ? running.sandbox?.readClock() : date);
+
 const readElapsed = (sandbox: Sandbox) => sandbox.readClock() - scenarioStart;
 const nanosecondsPerMillisecond = 1_000_000;
 const realNanoseconds = process.hrtime.bigint;
@@ -109,7 +101,8 @@ export const globalTimePatches: readonly Patch[] = [
   ...(isUtc ? [] : [new Patch(process.env, 'TZ', () => 'UTC')]),
   ...patchTimerFunctions(globalThis),
   patchFunction(Date, 'now', (sandbox) => sandbox.readClock()),
-  new Patch(globalThis, 'Date', createDateStandIn),
+  new Patch(globalThis, 'Date', getDateStandIn),
+  new Patch(Date.prototype, 'constructor', getDateStandIn),
   patchFunction(Object.getPrototypeOf(performance), 'now', readElapsed),
   patchFunction(process, 'hrtime', readHighResolutionTime, { bigint: readNanoseconds }),
   patchFunction(process, 'uptime', (sandbox) => readElapsed(sandbox) / 1000),
@@ -117,6 +110,9 @@ export const globalTimePatches: readonly Patch[] = [
 ];
 
 export const builtInTimePatches: readonly Patch[] = [
+  patchGetter(Object.getPrototypeOf(performance), 'timeOrigin', (real) => (running.sandbox ? scenarioStart : real)),
+  patchGetter(Intl.DateTimeFormat.prototype, 'format', (real) => formatNow(real as AnyFunction)),
+  patchFunction(Intl.DateTimeFormat.prototype, 'formatToParts', (_sandbox, [date], real) => formatNow(real)(date)),
   ...patchTimerFunctions(timers),
   patchFunction(timerPromises, 'setTimeout', (sandbox, [delay, value, options]) =>
     sleep(sandbox, delay, value, options),
@@ -124,7 +120,7 @@ export const builtInTimePatches: readonly Patch[] = [
   patchFunction(timerPromises, 'setInterval', (sandbox, [delay, value, options]) =>
     repeat(sandbox, delay, value, options),
   ),
-  patchFunction(timerPromises, 'setImmediate', (sandbox, [value]) => nextImmediate(sandbox, value)),
+  patchFunction(timerPromises, 'setImmediate', (sandbox, [value, options]) => nextImmediate(sandbox, value, options)),
   patchFunction(timerPromises.scheduler, 'wait', (sandbox, [delay, options]) =>
     sleep(sandbox, delay, undefined, options),
   ),

@@ -21,7 +21,7 @@ export class VirtualTimer {
     readonly origin: string | null,
   ) {
     // As in Node, the callback keeps the stores of `AsyncLocalStorage`.
-    this.callback = AsyncResource.bind(callback, 'VirtualTimer');
+    this.callback = AsyncResource.bind(() => callback.call(this), 'VirtualTimer');
   }
 
   ref(): this {
@@ -46,6 +46,10 @@ export class VirtualTimer {
   close(): this {
     this.queue.clear(this);
     return this;
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
   }
 
   [Symbol.toPrimitive](): number {
@@ -98,7 +102,8 @@ export class TimerQueue {
 
   /** Accepts a timer or its id. Returns false for anything else. */
   clear(handle: unknown): boolean {
-    const timer = handle instanceof VirtualTimer ? handle : this.#timers.find(({ id }) => id === handle);
+    const hasId = ({ id }: VirtualTimer) => id === handle || String(id) === handle;
+    const timer = handle instanceof VirtualTimer ? handle : this.#timers.find(hasId);
     if (!timer) return false;
     this.#cleared.add(timer);
     this.immediates.delete(timer);

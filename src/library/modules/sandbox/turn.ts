@@ -2,34 +2,35 @@
 // finishes those between two adjacent immediates, and runs nothing else there. So the globals can be replaced for exactly
 // that time, and the rest of the process never sees them.
 
-import { createHook } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
+import { guards, programContext } from './guards.js';
+import { consolePatches, logPatches } from './log-patches.js';
 import { sharePatches } from './patches.js';
-import { processPatches, synchronousIoPatches } from './process-patches.js';
+import { listenerPatches, processPatches } from './process-patches.js';
 import { builtInRandomPatches, globalRandomPatches } from './random-patches.js';
+import { createResourceHook } from './resource-hook.js';
 import { running, type Sandbox } from './sandbox.js';
 import { builtInTimePatches, globalTimePatches } from './time-patches.js';
 
 const { setImmediate: setRealImmediate } = timers;
 
 /** Also call it while a module is imported, so that the references that it keeps are simulated too. */
-export const patchGlobals = sharePatches([...globalTimePatches, ...globalRandomPatches, ...processPatches]);
+export const patchGlobals = sharePatches([
+  ...globalTimePatches,
+  ...globalRandomPatches,
+  ...processPatches,
+  ...consolePatches,
+]);
 
-/** Updating the ES exports is too slow for every turn, so these stay for a whole command or library call. */
+/** These are too slow to apply for every turn, so they stay for a whole command or library call. */
 export const patchBuiltInModules = sharePatches(
-  [...builtInTimePatches, ...builtInRandomPatches, ...synchronousIoPatches],
+  [...builtInTimePatches, ...builtInRandomPatches, ...listenerPatches, ...guards, ...logPatches],
   syncBuiltinESMExports,
 );
 
-/** Node's native resources have upper-case names. Those that are excluded here also serve the standard streams. */
-const realResourcePattern = /^(?:Timeout|Immediate|(?!PROMISE$|WRITEWRAP$|TTYWRAP$|PIPEWRAP$)[A-Z\d_]+)$/;
-
-const resourceHook = createHook({
-  init(_id, type) {
-    if (type !== 'PROMISE' && realResourcePattern.test(type)) running.sandbox?.reportRealResource(type);
-  },
-});
+/** A real callback may run after the command has ended, so the guards are then never removed. */
+const resourceHook = createResourceHook(patchBuiltInModules);
 
 /** Counts the starts and ends of turns, so it is odd during one. Another thread can watch it. */
 export const turnCounter = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
@@ -38,13 +39,15 @@ export const turnCounter = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES
 export function runTurn(sandbox: Sandbox, act: () => void): Promise<void> {
   return new Promise((resolve) => {
     let revertGlobals = () => {};
+    let leaveTurn = () => {};
     setRealImmediate(() => {
+      leaveTurn = sandbox.enterTurn();
       revertGlobals = patchGlobals();
       resourceHook.enable();
       Atomics.add(turnCounter, 0, 1);
       running.sandbox = sandbox;
       try {
-        act();
+        programContext.run(true, act);
       } catch (error) {
         sandbox.reportUncaught(error);
       }
@@ -54,6 +57,7 @@ export function runTurn(sandbox: Sandbox, act: () => void): Promise<void> {
       Atomics.add(turnCounter, 0, 1);
       resourceHook.disable();
       revertGlobals();
+      leaveTurn();
       resolve();
     });
   });
