@@ -2,6 +2,7 @@ import { defaultSearchFaults } from '../common/model/fault.js';
 import { escapeControlChars } from '../common/text/visible.js';
 import { findSimilarNames } from '../common/yaml/nearest.js';
 import { violatedInSchedules, violatedInvariants } from '../output/report/explore/verdict.js';
+import { isInlineProgram } from '../output/report/narration/inline-program.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
 import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.js';
 import { runBranch } from '../simulator/engine/run.js';
@@ -98,10 +99,11 @@ export function resolveBound(wanted: ChosenBound): FaultBound {
 
 /** The variants that run, or the scenario's id if it has none. */
 export function exploredName({ scenario, variant }: BaseScenario): string {
-  const declaredVariants = [
-    ...new Set(
-      scenario.processes.map((process) => (process.module ? `module ${process.module.name}` : process.variant)),
-    ),
-  ].join(', ');
+  const names = scenario.processes.flatMap((process) => {
+    if (process.module) return `module ${process.module.name}`;
+    // Inline code has no variants to tell apart.
+    return isInlineProgram(process.program) ? [] : process.variant;
+  });
+  const declaredVariants = [...new Set(names)].join(', ');
   return variant ?? (declaredVariants || scenario.id);
 }
