@@ -1,7 +1,7 @@
 // A JavaScript function that replaces the code of a process. Only the caller of inbox-sim supplies one, so a scenario
 // file can never load code. `src/library/modules` runs it.
 
-import type { LocalText } from './text.js';
+import type { Language, LocalText } from './text.js';
 
 /** A place in the user's source that sends an operation. */
 export interface SourceSite {
@@ -22,6 +22,8 @@ export interface ProgramModule {
   readonly statements: ReadonlySet<string>;
   /** The sites that it has reached so far. The `codeLine` of an operation is a position in this list, from 1. */
   readonly sites: readonly SourceSite[];
+  /** The errors that have crashed it in any run, by id; absent until the first one. */
+  uncaughtErrors?: Map<string, UncaughtError>;
   /** Whether it has set a timer in any run. */
   readonly usesTimers: boolean;
   /** Whether it is a poller that has returned a function. */
@@ -63,4 +65,31 @@ export class ModuleFailed extends Error {
   ) {
     super(text.en, options);
   }
+}
+
+/** An uncaught exception or an unhandled rejection. */
+export interface UncaughtError {
+  /** Equal for the errors that one fix removes. */
+  readonly id: string;
+  readonly process: string;
+  readonly location: string | null;
+  readonly message: string;
+  readonly fix: LocalText;
+  readonly cause: unknown;
+}
+
+export function listUncaughtErrors(
+  processes: readonly { readonly module?: ProgramModule | undefined }[],
+): UncaughtError[] {
+  return [...new Set(processes.flatMap(({ module }) => [...(module?.uncaughtErrors?.values() ?? [])]))];
+}
+
+/** Returns what happened, the error and the fix. The caller must escape them. */
+export function describeUncaught({ process, location, message, fix }: UncaughtError, language: Language): string[] {
+  const culprit = location ? `${process} (${location})` : process;
+  const problem = {
+    en: `${culprit} has an unhandled rejection or an uncaught exception, which would end a Node process:`,
+    ru: `${culprit} не обработал исключение или отклонённый промис, процесс Node на этом завершился бы:`,
+  };
+  return [problem[language], /[.!?]$/.test(message) ? message : `${message}.`, fix[language]];
 }

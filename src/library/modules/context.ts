@@ -1,14 +1,13 @@
-import { present } from '../../common/base/assert.js';
 import type { NewRecord } from '../../common/model/record.js';
 import type { LocalText } from '../../common/model/text.js';
 import { EffectCall } from '../../simulator/engine/operations/effect-call.js';
-import { ProduceCall } from '../../simulator/engine/operations/produce-call.js';
 import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
 import type { OutgoingRecord, ProgramContext } from '../types/programs.js';
 import { locateCaller } from './call-stack.js';
 import type { ProgramInstance } from './instance.js';
 import { buildConnectionString, SimulatedPool } from './postgres/pool.js';
 import { problems } from './problems.js';
+import { SendCall } from './request-order.js';
 import { ProgramEnded } from './sandbox/sandbox.js';
 
 /** Issues an operation that has no result. It rejects with an error whose `code` is that of the client library. */
@@ -49,7 +48,7 @@ export class InstanceContext {
 
   constructor(
     readonly instance: ProgramInstance,
-    readonly onDeadLetter: () => void,
+    readonly onDeadLetter: (copy: NewRecord) => void,
   ) {
     this.pool = new SimulatedPool(instance.process.database.name);
   }
@@ -69,12 +68,8 @@ export class InstanceContext {
     const { instance } = this;
     const { process } = instance;
     const record = this.#toRecord(outgoing);
-    await perform(instance, 'send', record, () => {
-      const producer = present(process.volatileState?.producer, 'producer');
-      const event = process.world.recorder.eventIdOf(record);
-      return new ProduceCall(process.world, producer, event, () => producer.enqueue({ record, timestamp: null }));
-    });
-    if (record.topic === process.group?.deadLetter) this.onDeadLetter();
+    await perform(instance, 'send', record, () => new SendCall(process, record));
+    if (record.topic === process.group?.deadLetter) this.onDeadLetter(record);
   }
 
   #toRecord(outgoing: OutgoingRecord): NewRecord {

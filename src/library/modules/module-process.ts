@@ -18,8 +18,10 @@ import { type PendingCall, ProgramInstance } from './instance.js';
 import type { ModuleState } from './module-state.js';
 import type { ObservedModule } from './observed-module.js';
 import { problems } from './problems.js';
+import { isQueuedBehind } from './request-order.js';
 import { shutDown } from './shutdown.js';
 import { TimerActivity } from './timer-activity.js';
+import { hasCrashed } from './uncaught.js';
 import { WorkLoop } from './work-loop.js';
 
 /** How far one `runUnit` call has got. */
@@ -61,7 +63,7 @@ export class ModuleProcess extends Process {
   override get waiting(): boolean {
     if (!this.#state) return false;
     const { instance, waitingCalls, work } = this.#state;
-    return waitingCalls.size > 0 && instance.calls.length === 0 && !work.canStartUnit;
+    return waitingCalls.size > 0 && instance.calls.every((call) => this.#isQueued(call)) && !work.canStartUnit;
   }
 
   override get closesGracefully(): boolean {
@@ -72,8 +74,21 @@ export class ModuleProcess extends Process {
   get choices(): ModuleChoice[] {
     if (!this.#state) return [];
     const { instance, work } = this.#state;
-    const calls = instance.calls.map(({ signal, codeLine }) => ({ action: signal.call.name, codeLine }));
+    const calls = instance.calls.map((pending) => ({
+      action: pending.signal.call.name,
+      codeLine: pending.codeLine,
+      ...(this.#isQueued(pending) && { isQueued: true }),
+    }));
     return work.canStartUnit ? [...calls, { action: work.role === 'handler' ? 'fetch' : 'start' }] : calls;
+  }
+
+  #isQueued(pending: PendingCall): boolean {
+    const { instance, waitingCalls } = present(this.#state, `life of ${this.name}`);
+    const earlier = [...waitingCalls.keys(), ...instance.calls.slice(0, instance.calls.indexOf(pending))];
+    return isQueuedBehind(
+      pending.signal.call,
+      earlier.map(({ signal }) => signal.call),
+    );
   }
 
   countUnit(): void {
@@ -136,7 +151,7 @@ export class ModuleProcess extends Process {
     await state.instance.settle();
     const { exitedAt } = state.instance;
     if (!exitedAt || state.instance.isStopping) return;
-    if (!state.work.hasSeenError) throw problems.exited(exitedAt);
+    if (!state.work.hasSeenError && !hasCrashed(state.instance)) throw problems.exited(exitedAt);
     await this.end('crashed');
   }
 
@@ -161,7 +176,7 @@ export class ModuleProcess extends Process {
   async sendPending(isWanted = (_call: PendingCall) => true): Promise<void> {
     await this.settle();
     for (let count = 0; this.state === 'ready'; count++) {
-      const index = this.#state?.instance.calls.findIndex(isWanted) ?? -1;
+      const index = this.#state?.instance.calls.findIndex((call) => isWanted(call) && !this.#isQueued(call)) ?? -1;
       if (index < 0) return;
       this.#checkLimit(count);
       await this.take(index, new FaultPlan([]));
@@ -184,7 +199,7 @@ export class ModuleProcess extends Process {
     const { instance, work, waitingCalls } = state;
     while (this.#state === state) {
       this.#checkLimit(progress.operations);
-      const [pending] = instance.calls;
+      const pending = instance.calls.find((call) => !this.#isQueued(call));
       if (pending) {
         if (await this.#sendOrPause(state, pending, progress)) continue;
         this.isPaused = true;
@@ -212,12 +227,13 @@ export class ModuleProcess extends Process {
   async #sendOrPause(state: ModuleState, pending: PendingCall, progress: UnitProgress): Promise<boolean> {
     const { plan, pause } = progress;
     const { name } = pending.signal.call;
+    const index = state.instance.calls.indexOf(pending);
     const wasPaused = state.pausedBefore === pending;
     state.pausedBefore = pending;
     if (!wasPaused && pause && (pending.statement || pause.reaches(name))) return false;
-    const splits = Boolean(pause?.awaitsImplicitCommit && this.canSplit(0) && pause.reaches(IMPLICIT_COMMIT));
+    const splits = Boolean(pause?.awaitsImplicitCommit && this.canSplit(index) && pause.reaches(IMPLICIT_COMMIT));
     progress.operations++;
-    await this.take(0, plan, splits);
+    await this.take(index, plan, splits);
     // One of the program's sessions may have released the lock for which another waits.
     if (state.waitingCalls.size > 0) await this.world.lockWaits.resumeSenders();
     return true;
@@ -247,7 +263,11 @@ export class ModuleProcess extends Process {
     if (splits && call instanceof SqlCall) call.defersCommit = !plan.hasFaultFor(call.name);
     if (codeLine) this.reachedLines.add(codeLine);
     const source = this.module.sites[(codeLine ?? 0) - 1]?.location ?? undefined;
-    const sender = { ...this.createSender(this.requireIncarnation(), { unit: this.#unit, codeLine }), source };
+    const sender = {
+      ...this.createSender(this.requireIncarnation(), { unit: this.#unit, codeLine }),
+      source,
+      ...(state.work.role === 'handler' && { isInHandler: isInHandler(state, pending) }),
+    };
     const findEvent = () =>
       world.recorder.events.findLast((event): event is OperationDone => event.kind === 'operation' && event.id === id);
     const onLateResult = async (result: ClientResult) => {
@@ -302,4 +322,12 @@ export class ModuleProcess extends Process {
     const [, words = '', code = ''] = error.sessions;
     return problems.refusedSql({ name: this.name, location }, words, code);
   }
+}
+
+/** A handler that still waits for its record, or for its commit, cannot have sent the operation. */
+function isInHandler({ work, waitingCalls }: ModuleState, pending: PendingCall): boolean {
+  const awaitsConsumer = [...waitingCalls.keys()].some(({ signal }) =>
+    ['fetch', 'commit-offset'].includes(signal.call.name),
+  );
+  return work.isBusy && !awaitsConsumer && !(pending.statement ?? pending).timerOrigin;
 }

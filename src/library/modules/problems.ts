@@ -23,9 +23,9 @@ export function fail(
   return new ModuleFailed({ en: withPrefix(text.en), ru: withPrefix(text.ru) }, kind, { cause });
 }
 
-function failWithError(name: string, error: unknown, { en, ru }: LocalText, origin?: string | null): ModuleFailed {
+function failWithError(name: string, error: unknown, { en, ru }: LocalText): ModuleFailed {
   const details = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  const culprit = { name, location: locateError(error) ?? origin ?? null };
+  const culprit = { name, location: locateError(error) };
   return fail('defect', culprit, { en: `${en}\n  ${details}`, ru: `${ru}\n  ${details}` }, error);
 }
 
@@ -38,16 +38,6 @@ const migrationAdvice: LocalText = {
 };
 
 export const problems = {
-  uncaught: (name: string, error: unknown, origin?: string | null) =>
-    failWithError(
-      name,
-      error,
-      {
-        en: 'has an unhandled rejection or an uncaught exception, which would end a Node process:',
-        ru: 'не обработал исключение или отклонённый промис, процесс Node на этом завершился бы:',
-      },
-      origin,
-    ),
   threw: (name: string, error: unknown) =>
     failWithError(name, error, {
       en: 'threw an error, although none of its operations failed:',

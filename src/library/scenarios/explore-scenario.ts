@@ -1,5 +1,6 @@
 import { platform } from '#platform';
 import { explainError, explainModuleFailure } from '../../app/error-texts.js';
+import { ModuleStopped } from '../../app/errors.js';
 import { baseToExplore } from '../../app/explore.js';
 import { exploreBounds } from '../../app/explore-defaults.js';
 import { limitRanges, withoutScenarioTimeout } from '../../app/limits.js';
@@ -9,7 +10,9 @@ import { SEARCH_FAULTS } from '../../common/model/fault.js';
 import { escapeMultiline } from '../../common/text/visible.js';
 import { type ExplorationWithToken, explorationDocument } from '../../output/report/explore/json.js';
 import { renderExploration } from '../../output/report/explore/text.js';
+import { withReplays } from '../../output/report/explore/uncaught.js';
 import { isConclusive, violatedInvariants } from '../../output/report/explore/verdict.js';
+import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
 import {
   arrayCheck,
   checkOptions,
@@ -53,9 +56,16 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
     throw new RangeError(`crashes must be at most maxFaults (${maxFaults}), because a crash counts as a fault`);
   // A search answers most queries from its cache, so it would block the caller's timers.
   enableYielding(platform.host);
-  return withPrograms(source, options, true, async (loaded) =>
-    toResult(await search(loaded, options), loaded.warnings),
-  );
+  return withPrograms(source, options, true, async (loaded) => {
+    const found = await search(loaded, options);
+    const uncaught = withReplays(found.uncaught ?? [], toReplayCall);
+    const result = toResult({ ...found, uncaught }, loaded.warnings);
+    if (uncaught.length === 0) return result;
+    const failure = toModuleFailure(uncaught.map(({ error }) => error));
+    // A test runner's summary may show only the first line.
+    const [headline, details] = failure.message.split('\n');
+    throw new ModuleStopped(`${headline}\n${details}\n\n${result.text}`, failure);
+  });
 }
 
 async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<ExplorationWithToken> {

@@ -1,6 +1,6 @@
 import { platform } from '#platform';
 import { cliMessages } from '../../app/cli-messages.js';
-import { UsageError } from '../../app/errors.js';
+import { ModuleStopped, UsageError } from '../../app/errors.js';
 import { checkLimits } from '../../app/limits.js';
 import { type LoadedScenario, loadFile } from '../../app/load.js';
 import { renderStoredNotes, runLoadedScenario } from '../../app/run-branches.js';
@@ -10,6 +10,7 @@ import { enableYielding } from '../../common/base/event-loop.js';
 import { escapeControlChars, escapeMultiline } from '../../common/text/visible.js';
 import { findSimilarNames } from '../../common/yaml/nearest.js';
 import { evidenceNotes } from '../../output/report/findings/evidence-notes.js';
+import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
 import { createCase, findVariantCase } from '../../simulator/suite/cases.js';
 import {
   type Check,
@@ -91,6 +92,9 @@ async function run(loaded: LoadedScenario, options: ScenarioOptions): Promise<Co
       },
     }),
   );
+  const uncaught = runs.flatMap(({ uncaughtErrors = [] }) => uncaughtErrors);
+  if (uncaught.length > 0)
+    throw new ModuleStopped(failureMessage(loaded, runs, variant ?? null), toModuleFailure(uncaught));
   const notes = warnings + renderStoredNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name);
   return {
     result: toScenarioResult(suiteCase, runs, variant ?? null, escapeMultiline(notes)),

@@ -1,5 +1,6 @@
 import { defaultEventIdPath, type EventIdPaths } from '../../common/model/event-id.js';
 import type { InvariantName } from '../../common/model/names.js';
+import type { UncaughtError } from '../../common/model/program-module.js';
 import type { NewRecord } from '../../common/model/record.js';
 import type { SqlValue } from '../../common/model/sql.js';
 import type { CustomInvariantInfo } from '../invariants/custom-invariant.js';
@@ -58,6 +59,8 @@ export class Recorder {
   readonly raisedErrors = new Set<number>();
   /** The databases with commits that the `always` invariants have not checked yet. */
   readonly uncheckedDatabases = new Set<string>();
+  /** The error behind each crash of a module. */
+  readonly uncaughtErrors: UncaughtError[] = [];
   #lastOperation = 0;
 
   constructor(

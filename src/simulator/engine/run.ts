@@ -1,4 +1,5 @@
 import type { InvariantVerdict } from '../../common/model/names.js';
+import type { UncaughtError } from '../../common/model/program-module.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
 import type { ErrorSite } from '../../servers/postgres/error-site.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
@@ -56,6 +57,8 @@ export interface Run {
   readonly verdict: RunVerdict;
   readonly notes: readonly ErrorNote[];
   readonly hints?: readonly Hint[];
+  /** The errors that crashed a module, if any. They fail the run. */
+  readonly uncaughtErrors?: readonly UncaughtError[];
   /** What was running when the run stopped early. */
   readonly stopSite?: ErrorSite;
   /** The history of open transactions. Recorded only with `withPicture`. */
@@ -171,6 +174,7 @@ export async function runBranch(
     world: recorder.monitor.world,
     invariants,
     verdict: runVerdict(recorder.events, invariants),
+    ...reportUncaught(recorder),
     notes: recorder.notes,
     hints: recorder.hints,
     ...(runner.stopSite && { stopSite: runner.stopSite }),
@@ -218,6 +222,11 @@ async function runToCompletion(
     runner.stop(error);
     return 'stopped';
   }
+}
+
+function reportUncaught({ uncaughtErrors: errors }: Recorder): Pick<Run, 'verdict' | 'uncaughtErrors'> | null {
+  const uncaughtErrors = errors.filter((error) => error === errors.find(({ id }) => id === error.id));
+  return errors.length === 0 ? null : { verdict: 'not-as-announced', uncaughtErrors };
 }
 
 /** In a run that stopped early, only a violation that later events cannot repair counts. */

@@ -1,7 +1,7 @@
 // What a search tested, so that a pass does not promise more.
 import { present } from '../../common/base/assert.js';
 import type { CheckTime } from '../invariants/custom-invariant.js';
-import { InvariantMonitor, invariantTraits } from '../invariants/registry.js';
+import { type Doubt, InvariantMonitor, invariantTraits } from '../invariants/registry.js';
 import { programOf } from '../programs/registry.js';
 import { groupInstances, isScalable } from '../scenario/generate/instances.js';
 import { listInvariants } from '../scenario/scenario.js';
@@ -28,6 +28,8 @@ interface CoveredInvariant {
   readonly isDeclared: boolean;
   /** Whether it had something to check in at least one schedule. */
   readonly isExercised: boolean;
+  /** Present if some schedule could not decide it. */
+  readonly undecided?: Doubt;
 }
 
 export interface SearchCoverage {
@@ -58,12 +60,16 @@ export function measureCoverage(
         requests: programOf(first).request ? requests.length : null,
       };
     }),
-    invariants: listInvariants(branch).map((name) => ({
-      name,
-      when: invariantTraits(name)?.isCheckedThroughout ? 'always' : monitor.checkTimeOf(name),
-      isDeclared: declared.includes(name),
-      isExercised: exercised.has(name),
-    })),
+    invariants: listInvariants(branch).map((name) => {
+      const undecided = work.doubts.get(name);
+      return {
+        name,
+        when: invariantTraits(name)?.isCheckedThroughout ? 'always' : monitor.checkTimeOf(name),
+        isDeclared: declared.includes(name),
+        isExercised: exercised.has(name) && !undecided,
+        ...(undecided && { undecided }),
+      };
+    }),
     untestedLines: [...findUntestedLines(sites, work), ...findUntestedModuleSites(scenario, work)],
     ranNoWrite: ranNoWrite(sites, work) || (scenario.processes.some(({ module }) => module) && !work.hasWritten),
   };

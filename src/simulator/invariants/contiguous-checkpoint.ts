@@ -1,9 +1,10 @@
 import { isApplied } from '../../common/model/names.js';
 import { partitionKey, recordName } from '../../common/model/record.js';
 import { isAborted, type PartitionState } from '../trace/partition-state.js';
-import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
+import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from './findings.js';
 import { affectsForwarding, type ForwardingState, isSentToRetry, trackForwarding } from './forwarded-records.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import { type LateWrites, newLateWrites, trackLateWrites } from './late-writes.js';
 
 const texts = {
   explanation: {
@@ -16,6 +17,10 @@ const texts = {
     'offset-over-unresolved': ({ process, group, offset, record }) => ({
       en: `${process} committed offset ${offset} for group ${group} before ${record} was processed.`,
       ru: `${process} закоммитил offset ${offset} группы ${group}, хотя ещё не обработал ${record}.`,
+    }),
+    'write-of-unknown-record': ({ process }) => ({
+      en: `${process} writes after an offset commit, and inbox-sim cannot tell whether that is the work of a committed record. Store the event id in a column named event_id.`,
+      ru: `${process} пишет данные после коммита offset, и непонятно, относятся ли они к уже закоммиченной записи. Сохраняйте id события в колонке event_id.`,
     }),
   },
 } satisfies InvariantTexts;
@@ -40,6 +45,7 @@ export interface State {
    */
   readonly resolved: Record<string, Record<number, true>>;
   readonly forwarding: ForwardingState;
+  readonly lateWrites: LateWrites;
 }
 
 /**
@@ -67,9 +73,12 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
     progressByPartition: newDictionary(),
     resolved: newDictionary(),
     forwarding: { hasStreamProcessors: false, ranges: newDictionary() },
+    lateWrites: newLateWrites(),
   }),
   step: (state, event, world) => {
     trackForwarding(state.forwarding, event, world);
+    for (const args of trackLateWrites(state.lateWrites, event, world))
+      addEvidence(state.findings, { code: 'offset-over-unresolved', step: world.step, args });
     switch (event.kind) {
       case 'position-moved': {
         if (event.cause === 'skipped' || event.cause === 'truncated') break;
@@ -143,13 +152,24 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
       }
     }
   },
-  verdict: ({ findings }) => toVerdict(findings),
+  verdict: (state) => {
+    const doubt = findDoubt(state);
+    return doubt ? notExercisedVerdict(doubt) : toVerdict(state.findings);
+  },
+  findDoubt,
   interest: (event, { forwarding }) => {
     const { kind } = event;
+    if (kind === 'operation' && event.moduleWork) return 'everything';
     if (kind === 'offset-committed' || affectsForwarding(forwarding, event)) return 'logs';
+    if (kind === 'process' && event.state === 'started') return 'event';
     return kind === 'position-moved' || kind === 'concluded' || kind === 'log-truncated' ? 'event' : 'nothing';
   },
 };
+
+function findDoubt({ findings, lateWrites: { undecidedProcess: process } }: State) {
+  if (process === null || findings.evidence.length > 0) return null;
+  return { code: 'write-of-unknown-record', args: { process } } as const;
+}
 
 /** The initial records below a group's initial offset were handled before the run. */
 function markInitialRecordsResolved(

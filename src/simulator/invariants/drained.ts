@@ -1,6 +1,8 @@
 import { isApplied } from '../../common/model/names.js';
 import { recordName } from '../../common/model/record.js';
+import type { LocalText } from '../../common/model/text.js';
 import type { GroupInfo } from '../trace/event.js';
+import { fetchedRecords } from '../trace/fetched-records.js';
 import { isAborted, type PartitionState } from '../trace/partition-state.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
@@ -11,6 +13,15 @@ import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionar
 import { groupLogs } from './read-offsets.js';
 import { forgetTruncated, recordKey } from './record-key.js';
 import { openTransactions } from './transactions.js';
+
+/** `module` is the process that has received the record, if it runs a module. */
+function describeStall(module: string | undefined): LocalText {
+  if (module === undefined) return { en: 'it is never processed', ru: 'запись остаётся необработанной' };
+  return {
+    en: `${module} receives it, but never commits its offset with record.commitOffset()`,
+    ru: `${module} получает запись, но не коммитит её offset через record.commitOffset()`,
+  };
+}
 
 const texts = {
   explanation: {
@@ -23,9 +34,9 @@ const texts = {
     ru: 'В логе нет записей, а в таблицах с ролью source нет строк.',
   },
   evidence: {
-    'record-unresolved': ({ record, event, group, error }) => ({
-      en: `group ${group} is stuck at ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it is never processed' : `each delivery fails (${error})`}.`,
-      ru: `Группа ${group} застряла на ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'запись остаётся необработанной' : `обработка каждый раз падает с ошибкой ${error}`}.`,
+    'record-unresolved': ({ record, event, group, error, module }) => ({
+      en: `group ${group} is stuck at ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? describeStall(module).en : `each delivery fails (${error})`}.`,
+      ru: `Группа ${group} застряла на ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? describeStall(module).ru : `обработка каждый раз падает с ошибкой ${error}`}.`,
     }),
     'no-position': ({ group, partition }) => ({
       en: `group ${group} has no offset in ${partition} to continue from, and auto.offset.reset=none picks no offset.`,
@@ -65,6 +76,8 @@ export interface State {
   readonly errors: Record<string, Record<number, string>>;
   /** For each process, the key in `failedAttempts` of the last record that it rejected and must dead-letter. */
   readonly lastRejectedKeys: Record<string, string>;
+  /** The module that has received a record and has not failed on it since, by group and record. */
+  readonly holders: Record<string, string>;
   readonly recordErrors: RecordErrors;
   unfinished: readonly string[];
 }
@@ -96,6 +109,7 @@ export const drained: BuiltInInvariant<State, Code> = {
     failedAttempts: newDictionary(),
     errors: newDictionary(),
     lastRejectedKeys: newDictionary(),
+    holders: newDictionary(),
     recordErrors: newRecordErrors(),
     unfinished: [],
   }),
@@ -107,12 +121,15 @@ export const drained: BuiltInInvariant<State, Code> = {
         break;
       case 'operation':
         if (event.error) trackError(state, event, event.error.code);
+        for (const record of event.moduleWork ? fetchedRecords(event) : [])
+          state.holders[recordKey(world.groupOf(event.actor)?.name ?? '', record)] = event.actor;
         break;
       case 'log-truncated':
-        for (const byRecordKey of [state.resolved, state.failedAttempts, state.recordErrors.errorCodes])
+        for (const byRecordKey of [state.resolved, state.holders, state.failedAttempts, state.recordErrors.errorCodes])
           forgetTruncated(byRecordKey, event);
         break;
       case 'concluded':
+        delete state.holders[recordKey(world.groupOf(event.process)?.name ?? '', event.record)];
         trackOutcome(state, event, world);
         break;
       case 'run-ended':
@@ -211,6 +228,8 @@ function explainLag(
       step: lastAttempt?.step ?? world.step,
       args: { group, record: recordName(first.record), event: first.event ?? '-', error: lastAttempt?.code ?? '-' },
     };
+    const module = state.holders[recordKey(group, first.record)];
+    if (module) return { ...evidence, shownArgs: { ...evidence.args, error: '-', module } };
     if (lastAttempt) return evidence;
     const errorOf = (key: string) => state.recordErrors.errorCodes[key] ?? state.failedAttempts[key]?.code;
     const shownArgs = findBlockingRecord(unresolved, group, errorOf, world);

@@ -44,6 +44,7 @@ export const evidenceTraits = {
   'own-write-unseen': [],
   'read-went-back': [],
   'offset-over-unresolved': [],
+  'write-of-unknown-record': [],
   'claim-without-row': [],
   'contract-unexpected-call': [],
   'contract-rollback-after-commit': [],

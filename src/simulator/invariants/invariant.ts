@@ -57,6 +57,8 @@ export interface Invariant<State, Code extends string> {
   initial(): State;
   step(state: State, event: CheckedEvent, world: WorldState): void;
   verdict(state: State, world: WorldState): Verdict<Code>;
+  /** Says why the trace may hide a violation. One such schedule leaves the invariant undecided in the whole search. */
+  findDoubt?(state: State): Omit<Evidence<Code>, 'step'> | null;
   /**
    * The part of the state that can still affect the verdict (default: all of it). `explore` uses it to recognize equal
    * states. It may omit data that follows from `world` or from the replies that a process has received in its current

@@ -4,8 +4,10 @@ import type { CheckedEvent } from './checked-event.js';
 import { eventKey, findBySourceId } from './event-ids.js';
 import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type HeldRecords, releaseRecords } from './held-records.js';
-import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
+import { listModuleWrites } from './module-writes.js';
 import { placeText, withPlaceKind } from './place-kind.js';
+import { groupLogs } from './read-offsets.js';
 import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.js';
 
 const texts = {
@@ -94,6 +96,7 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
       case 'operation':
         // Even a lost request shows that its event exists by now.
         if (event.name === 'produce' && event.subject !== null) assignRank(state, world, event.subject);
+        if (event.moduleWork) checkModuleWrites(state, world, event);
         break;
       case 'concluded':
         if (event.outcome === 'applied') checkApplied(state, world, event);
@@ -113,7 +116,7 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
     return toVerdict<Code>(usesRetryFindings ? retries.findings : findings);
   },
   interest: (event) => {
-    if (event.kind === 'concluded') return 'logs';
+    if (event.kind === 'concluded' || (event.kind === 'operation' && event.moduleWork)) return 'logs';
     if (event.kind === 'operation') return event.name === 'produce' ? 'event' : 'nothing';
     return orderingEventKinds.includes(event.kind) ? 'event' : 'nothing';
   },
@@ -141,17 +144,37 @@ function checkApplied(
   checkArrival(state, world, { event: record.event, topic: record.topic, key, group });
 }
 
+/** A module's outcomes follow its offset commits, so only its writes show in which order it has applied a batch. */
+function checkModuleWrites(state: State, world: WorldState, operation: CheckedEvent & { kind: 'operation' }): void {
+  const group = world.groupOf(operation.actor);
+  // The topic checks the order of its own records.
+  if (!group || operation.name === 'produce') return;
+  const arrivals = listModuleWrites(operation, world).flatMap(({ event, destination }) => {
+    if (event === null) return [];
+    const records = groupLogs(world, group).flatMap((log) => log.records);
+    const record = records.find((stored) => stored.event === event)?.record;
+    if (record?.key == null) return [];
+    const arrival = { event, topic: record.topic, key: record.key, group: group.name };
+    return [{ ...arrival, destination: 'any' }, ...(destination === null ? [] : [{ ...arrival, destination }])];
+  });
+  // The rows of one transaction appear together.
+  arrivals.sort((one, other) => assignRank(state, world, one.event) - assignRank(state, world, other.event));
+  for (const arrival of arrivals) checkArrival(state, world, arrival);
+}
+
 interface Arrival {
   readonly event: string;
   readonly topic: string;
   readonly key: string;
   /** The group that applied the event, or null for its arrival in the log. */
   readonly group: string | null;
+  /** Where a module has written the event. */
+  readonly destination?: string;
 }
 
 /** Checks that an event arrives in key order. Only its first arrival counts, because a redelivery is always late. */
-function checkArrival(state: State, world: WorldState, { event, topic, key, group }: Arrival): void {
-  const streamKey = JSON.stringify([group, topic, key]);
+function checkArrival(state: State, world: WorldState, { event, topic, key, group, destination }: Arrival): void {
+  const streamKey = JSON.stringify([group, topic, key, destination]);
   const rank = assignRank(state, world, event);
   const arrivalKey = JSON.stringify([streamKey, rank]);
   if (state.seenArrivals[arrivalKey]) return;
@@ -163,6 +186,9 @@ function checkArrival(state: State, world: WorldState, { event, topic, key, grou
     return;
   }
   const args = { event, later: newest.event, key, where: group ?? topic };
+  const isReported = ({ args: other }: Evidence) =>
+    other.event === event && other.where === group && other.later === args.later;
+  if (destination && state.findings.evidence.some(isReported)) return;
   const evidence = { code: 'later-before-earlier', step: world.step, args } as const;
   addEvidence(state.findings, withPlaceKind(group === null ? 'topic' : 'group', evidence));
 }

@@ -103,6 +103,9 @@ export interface NamedVerdict extends Verdict<EvidenceCode> {
   readonly unobserved?: readonly Observation[];
 }
 
+/** Why an invariant cannot be decided. */
+export type Doubt = NonNullable<NamedVerdict['reason']>;
+
 /** Feeds trace events to the invariants and collects their verdicts. It never affects the run. */
 export class InvariantMonitor {
   readonly world = new WorldState();
@@ -167,6 +170,14 @@ export class InvariantMonitor {
     return (
       this.checkTimeOf(name) === 'eventually' && !evidence.some(({ code }) => hasEvidenceTrait(code, 'irreparable'))
     );
+  }
+
+  /** Each invariant's {@link Invariant.findDoubt}, if it has one. */
+  *doubts(): Generator<[name: string, doubt: Doubt]> {
+    for (const { invariant, state } of this.#invariantStates) {
+      const doubt = invariant.findDoubt?.(state);
+      if (doubt) yield [invariant.name, doubt];
+    }
   }
 
   /** Keeps this verdict, whatever happens later. */

@@ -19,6 +19,7 @@ import type {
   PositionMoved,
 } from './group-event.js';
 import type { LogCompacted, ReplicasChanged } from './log-event.js';
+import type { ModuleWork } from './module-work.js';
 import type { ProgramEvent, ProgramStatement } from './program-event.js';
 import type { StepSkipped } from './skip-event.js';
 import type {
@@ -221,6 +222,8 @@ export interface OperationDone extends ProgramStatement {
   readonly name: Operation;
   /** The place in a module that sent it, such as `billing.ts:14`. Not enumerable either. */
   readonly source?: string;
+  /** Present only for a handler module. Not enumerable. */
+  readonly moduleWork?: ModuleWork;
   /** The line of inline code that sent it. Not enumerable, so that stored traces do not change. */
   readonly codeLine?: number;
   /** The statement as written in the scenario, the event sent, or the effect; null if `name` is enough. */

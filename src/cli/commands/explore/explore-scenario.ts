@@ -11,6 +11,7 @@ import { pathArgument, suggestCommand } from '../../../library/suggest-command.j
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
 import { firstCounterexampleLines, renderExploration } from '../../../output/report/explore/text.js';
+import { withReplays } from '../../../output/report/explore/uncaught.js';
 import { type ExplorationVerdict, evaluateExploration } from '../../../output/report/explore/verdict.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
@@ -105,6 +106,8 @@ async function exploreVariant(
   onInterrupt(() => status.end());
   const pinCounterexample = (soFar: Exploration) =>
     status.pin(firstCounterexampleLines(soFar, { ...detectDisplay(process.stderr, process.env, false), lang }));
+  const toCommand = (token: string) =>
+    suggestCommand(`run ${quoteArgument(file.target)} --replay ${token}`, { ...flags, scenarioTimeout: undefined });
   const result = await searchSchedules(base, server, {
     ...flags,
     programs,
@@ -115,8 +118,6 @@ async function exploreVariant(
     onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
   })
     .catch((error: unknown) => {
-      const toCommand = (token: string) =>
-        suggestCommand(`run ${quoteArgument(file.target)} --replay ${token}`, { ...flags, scenarioTimeout: undefined });
       throw explainModuleFailure(error, lang, toCommand);
     })
     .finally(() => status.end());
@@ -126,6 +127,7 @@ async function exploreVariant(
   return {
     ...result,
     replay: counterexample && suggestReplay(counterexample, result.token),
+    uncaught: withReplays(result.uncaught ?? [], toCommand),
     errorReplays: errors.map(({ example }, index) => suggestReplay(example, result.errorTokens?.[index])),
   };
 }

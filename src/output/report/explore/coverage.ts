@@ -66,7 +66,7 @@ function describeChecks({ coverage, branch }: Exploration, texts: Texts): string
 function describeGaps(exploration: Exploration, texts: Texts): string[] {
   const missesPendingWork = cannotSeePendingWork(exploration);
   const unexercised = exploration.coverage.invariants
-    .filter(({ isDeclared, isExercised }) => isDeclared && !isExercised)
+    .filter(({ isDeclared, isExercised, undecided }) => isDeclared && !isExercised && !undecided)
     .map(({ name }) => name)
     .filter((name) => name !== 'drained' || !missesPendingWork);
   return [

@@ -60,6 +60,15 @@ interface VariantDocument {
   readonly coverage: SearchCoverage;
   /** What a pass relies on; present only with a module. */
   readonly assumptions?: readonly string[];
+  /** The errors that crashed a module; absent if there are none. */
+  readonly uncaughtErrors?: readonly {
+    readonly process: string;
+    readonly location: string | null;
+    readonly message: string;
+    readonly fix: string;
+    readonly faults: readonly string[];
+    readonly token: string | null;
+  }[];
   /** The result of the scenario's own steps. `ends` and the matrix do not include it. */
   readonly writtenSteps: WrittenResult | null;
   /** The shortest schedules with an error that no fault caused. */
@@ -116,6 +125,7 @@ function variantDocument({
   token,
   errorTokens = [],
   warnings = [],
+  uncaught = [],
 }: ExplorationWithToken): VariantDocument {
   const { base, complete, schedules, states, executedSchedules, queries, ends, cells, counterexample } = exploration;
   const assumptions = listModuleAssumptions(exploration, 'en');
@@ -141,6 +151,16 @@ function variantDocument({
     },
     coverage: exploration.coverage,
     ...(assumptions.length > 0 && { assumptions }),
+    ...(uncaught.length > 0 && {
+      uncaughtErrors: uncaught.map(({ error: { process, location, message, fix }, schedule }) => ({
+        process,
+        location,
+        message,
+        fix: fix.en,
+        faults: schedule?.faults ?? [],
+        token: schedule?.token ?? null,
+      })),
+    }),
     writtenSteps: exploration.written ?? null,
     errors: exploration.errors.map(({ error, example }, index) => ({
       ...error,

@@ -9,8 +9,10 @@ import { passCoverageTexts, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix } from './matrix.js';
+import { listMarker } from './modules.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
+import { uncaughtTexts, uncaughtTitle } from './uncaught.js';
 
 /** The exploration report as Markdown, for a page or a pull request comment. */
 export function renderExplorationMarkdown(explorations: readonly NamedExploration[], lang: Language): string {
@@ -23,11 +25,12 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
       `## ${escapeMarkdown(formatHeading(exploration, name, lang))}`,
       escapeMarkdown(verdictText(exploration, wording)),
       [...untestedTexts(exploration, 'warning', wording), ...passCoverageTexts(exploration, wording, lang)]
-        .map((text) => `- ${escapeMarkdown(text)}`)
+        .map((text) => (text.startsWith(listMarker) ? '  ' : listMarker) + escapeMarkdown(text))
         .join('\n'),
       ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),
     ]),
     ...explorations.flatMap((exploration) => counterexampleParts(exploration, lang)),
+    ...explorations.flatMap((exploration) => uncaughtParts(exploration, lang)),
     ...explorations.flatMap((exploration) => errorParts(exploration, lang)),
     ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.singleFaultHeading)}`]),
     ...(rows.length === 0 ? [] : [renderTable([heading, ...rows.map(({ cells }) => cells)])]),
@@ -57,6 +60,14 @@ function counterexampleParts({ name, exploration, replay }: NamedExploration, la
       .join('\n'),
     renderCommand(replay),
   ];
+}
+
+function uncaughtParts({ uncaught = [] }: NamedExploration, lang: Language): string[] {
+  return uncaught.flatMap((example) => [
+    `### ${uncaughtTitle[lang]}`,
+    ...uncaughtTexts(example, lang).map(escapeMarkdown),
+    renderCommand(example.replay ?? null),
+  ]);
 }
 
 function errorParts({ name, exploration, errorReplays = [] }: NamedExploration, lang: Language): string[] {

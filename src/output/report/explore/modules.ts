@@ -1,6 +1,7 @@
 // What a report adds if a process runs a module.
 
 import { limits } from '../../../common/base/limits.js';
+import type { InvariantName } from '../../../common/model/names.js';
 import { isModulePoller } from '../../../common/model/program-module.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
@@ -56,8 +57,20 @@ const libraryLeak: LocalText = {
   ru: 'BEGIN падает слишком редко, чтобы исчерпать пул, хотя библиотека при этом не возвращает клиент',
 };
 
+/** A module reports no outcomes, so these invariants read its writes. */
+const inferredProgress: Partial<Record<InvariantName, LocalText>> = {
+  'contiguous-checkpoint': {
+    en: 'a record that a module has written for, or never writes for, is processed',
+    ru: 'запись обработана, если модуль уже что-то сохранил для неё или не сохранит ничего',
+  },
+  'key-order': {
+    en: 'writes without an event id follow the order of their records',
+    ru: 'изменения без id события идут в порядке своих записей',
+  },
+};
+
 /** What a pass with modules relies on; empty without modules. */
-export function listModuleAssumptions({ scenario, bound, fired }: Exploration, language: Language): string[] {
+export function listModuleAssumptions({ scenario, branch, bound, fired }: Exploration, language: Language): string[] {
   const specs = scenario.processes.filter(({ module }) => module);
   if (specs.length === 0) return [];
   const assumptions = [
@@ -68,9 +81,15 @@ export function listModuleAssumptions({ scenario, bound, fired }: Exploration, l
     ...(specs.some(({ module }) => module?.polls) ? [idlePolls] : []),
     ...(specs.some(({ module }) => module?.leaksAfterFailedBegin) ? [libraryLeak] : []),
     ...(fired.includes('shutdown') ? [atomicShutdown] : []),
+    ...(specs.some(({ program }) => program === 'handler')
+      ? branch.invariants.flatMap((name) => inferredProgress[name] ?? [])
+      : []),
   ];
   return assumptions.map((assumption) => assumption[language]);
 }
+
+/** Starts a text that is an item of the list which the previous text introduces. */
+export const listMarker = '- ';
 
 export function moduleAssumptionTexts(exploration: Exploration, language: Language): string[] {
   const assumptions = listModuleAssumptions(exploration, language);
@@ -79,7 +98,8 @@ export function moduleAssumptionTexts(exploration: Exploration, language: Langua
   const notRestarted = { en: 'Not restarted at the end', ru: 'В конце не перезапускаются' };
   return [
     ...(pollers.length === 0 ? [] : [`${notRestarted[language]}: ${pollers.join(', ')}.`]),
-    ...(assumptions.length === 0 ? [] : [`${label[language]}: ${assumptions.join('; ')}.`]),
+    ...(assumptions.length === 0 ? [] : [`${label[language]}:`]),
+    ...assumptions.map((assumption) => listMarker + assumption),
   ];
 }
 
@@ -116,4 +136,8 @@ export function describeModuleShutdown(name: string): LocalText {
     en: `${name} shuts down gracefully and runs its hooks.`,
     ru: `${name} штатно останавливается и выполняет свои хуки.`,
   };
+}
+
+export function describeUndecided(invariant: string): LocalText {
+  return { en: `${invariant} cannot be decided:`, ru: `${invariant} проверить не удалось:` };
 }

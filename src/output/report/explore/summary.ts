@@ -13,11 +13,12 @@ import type { Wording } from '../../wording/wordings.js';
 import { refusalSentence } from '../errors/failures.js';
 import { stepText } from '../listing/step-text.js';
 import { isInlineProgram } from '../narration/inline-program.js';
-import { shutsDownOnlyModules } from './modules.js';
+import { describeUndecided, shutsDownOnlyModules } from './modules.js';
+import { hasUncaughtError, uncaughtVerdict } from './uncaught.js';
 import { isGuaranteed, violatedInSchedules, violatedInvariants, violatedOnlyAsWritten } from './verdict.js';
 
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
-export function verdictText(exploration: Exploration, { exploration: wording, evidence }: Wording): string {
+export function verdictText(exploration: Exploration, { exploration: wording, evidence, language }: Wording): string {
   const { base, ends, omittedSteps, unavoidable, stateless } = exploration;
   const skippedStepList = listSteps(omittedSteps.filter(isUnsupported), exploration);
   const skippedTexts = skippedStepList === '' ? [] : [wording.skippedSteps(skippedStepList)];
@@ -30,6 +31,7 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
   const { actorsExitCode } = wording.outcome;
   const onlyUnavoidable = unavoidable.violated.filter((name) => !violated.includes(name));
   return [
+    ...(hasUncaughtError(exploration) ? [uncaughtVerdict[language]] : []),
     ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, wording)),
     ...writtenTexts(exploration, wording),
     ...(hidesViolation && actorsExitCode !== '' ? [actorsExitCode] : []),
@@ -38,6 +40,11 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
     ...(stateless?.notCompared
       ? [escapeControlChars(evidence[stateless.notCompared.code](stateless.notCompared.args))]
       : []),
+    ...exploration.coverage.invariants.flatMap(({ name, undecided }) =>
+      undecided && !violated.includes(name)
+        ? `${describeUndecided(name)[language]} ${evidence[undecided.code](undecided.args)}`
+        : [],
+    ),
     ...(violated.length === 0 ? coverageCaveats(exploration, wording) : []),
     ...(otherBranches.length > 0 ? [wording.otherBranches(otherBranches.join(', '))] : []),
   ].join(' ');
@@ -99,6 +106,7 @@ export function hasCoverageGaps(exploration: Exploration): boolean {
     actorsMissingFaults(exploration),
     groupMemberNames(exploration),
     replicatedTopics(exploration),
+    exploration.coverage.invariants.filter(({ undecided }) => undecided),
   ];
   const hasUncoveredPart = uncoveredParts.some(({ length }) => length > 0);
   return hasUncoveredPart || stateless?.onlyOneEvent === true || exploration.written?.failsOtherwise === true;
@@ -138,7 +146,8 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
   const { coverage } = exploration;
   const whyIncomplete = exploration.hitStateLimit ? outcome.tooManyStates : outcome.incomplete;
   const budgetHint = complete ? [] : [whyIncomplete];
-  if (exercisedNothing(coverage)) return [outcome.nothingExercised, ...budgetHint];
+  const isUndecided = coverage.invariants.some(({ undecided }) => undecided);
+  if (exercisedNothing(coverage)) return isUndecided ? budgetHint : [outcome.nothingExercised, ...budgetHint];
   if (coverage.ranNoWrite) return [outcome.noWriteRan, ...budgetHint];
   if (coverage.invariants.every(({ isDeclared }) => !isDeclared)) {
     const hasCheckedDrain = coverage.invariants.some(({ isExercised }) => isExercised);

@@ -16,7 +16,9 @@ import { passCoverageTexts, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
+import { listMarker } from './modules.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
+import { type ReportedUncaught, uncaughtTexts, uncaughtTitle } from './uncaught.js';
 import { evaluateExploration, violatedInvariants } from './verdict.js';
 
 /** An exploration, named after its variant or else its scenario. */
@@ -27,6 +29,7 @@ export interface NamedExploration {
   readonly replay: string | null;
   /** The commands that replay the schedules in `exploration.errors`. */
   readonly errorReplays?: readonly string[];
+  readonly uncaught?: readonly ReportedUncaught[];
   /** Bug patterns detected in an external handler that violated no invariant. */
   readonly warnings?: readonly BugPatternKind[];
 }
@@ -54,6 +57,7 @@ export function renderExploration(explorations: readonly NamedExploration[], opt
       ...resultLines(exploration, context),
     ]),
     ...explorations.flatMap((exploration) => counterexampleLines(exploration, hasSeveralVariants, context)),
+    ...explorations.flatMap((exploration) => uncaughtLines(exploration, context)),
     ...explorations.flatMap((exploration) => errorLines(exploration, hasSeveralVariants, context)),
     ...matrixLines(explorations, context),
     ...explorations.flatMap((exploration) => statisticsLines(exploration, hasSeveralVariants, context)),
@@ -71,7 +75,9 @@ function resultLines(
     ...untestedTexts(exploration, 'warning', wording).flatMap((text) =>
       wrapParagraph(text, 3, columns).map(paint.warning),
     ),
-    ...passCoverageTexts(exploration, wording, lang).flatMap((text) => wrapParagraph(text, 3, columns)),
+    ...passCoverageTexts(exploration, wording, lang).flatMap((text) =>
+      text.startsWith(listMarker) ? wrapHanging(text, 3, columns) : wrapParagraph(text, 3, columns),
+    ),
     ...warnings.flatMap((kind) =>
       wrapParagraph(describeBugPattern(kind, 'warning', wording), 0, columns).map(paint.warning),
     ),
@@ -195,6 +201,19 @@ export function firstCounterexampleLines(soFar: Exploration, options: Exploratio
 function createContext({ columns, color, lang }: ExplorationTextOptions): Context {
   const paint = createPalette(color);
   return { wording: wordings[lang], paint, columns: Math.max(limits.minimumColumns, columns), lang };
+}
+
+function uncaughtLines({ uncaught = [] }: NamedExploration, { wording, paint, columns, lang }: Context): string[] {
+  return uncaught.flatMap((example) => {
+    const [problem, ...details] = uncaughtTexts(example, lang);
+    return [
+      '',
+      paint.heading(uncaughtTitle[lang]),
+      ...wrapHanging(`✗ ${problem}`, 3, columns).map(paint.bad),
+      ...details.flatMap((text) => wrapParagraph(text, 5, columns)),
+      ...(example.replay ? [`${wording.exploration.replay} ${example.replay}`] : []),
+    ];
+  });
 }
 
 function errorLines(

@@ -1,6 +1,7 @@
 import { exercisedNothing } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
+import { hasUncaughtError } from './uncaught.js';
 
 /**
  * Whether the result is as expected: correct variants satisfy the invariants, and buggy variants violate at least one.
@@ -9,6 +10,7 @@ export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusi
 
 export function evaluateExploration(exploration: Exploration): ExplorationVerdict {
   const { ends, expected, coverage } = exploration;
+  if (hasUncaughtError(exploration)) return 'not-as-expected';
   const hasViolation = violatedInvariants(exploration).length > 0;
   const testedNothing = ends.length === 0 || exercisedNothing(coverage) || coverage.ranNoWrite;
   const hasUnknownEnds = exploration.refused.size > 0 || Boolean(exploration.stateless?.divergence);

@@ -1,4 +1,5 @@
 import { siteText } from '../../../common/model/operation-site.js';
+import { describeUncaught } from '../../../common/model/program-module.js';
 import { hasChecks, type Run } from '../../../simulator/engine/run.js';
 import type { Expectation, StepBegan, TraceEvent } from '../../../simulator/trace/event.js';
 import { isOptionalOperation } from '../../../simulator/trace/external-handler.js';
@@ -22,8 +23,17 @@ interface UnmetInStep {
 }
 
 /** The reasons why a run did not end as expected, in trace order. `runFindings` adds those about invariants. */
-export function problemsOf({ trace, invariants }: Run, wording: TraceWords, shownCounts: ShownCounts): Problem[] {
-  const problems: Problem[] = [];
+export function problemsOf(
+  { trace, invariants, uncaughtErrors = [] }: Run,
+  wording: TraceWords,
+  shownCounts: ShownCounts,
+): Problem[] {
+  const problems: Problem[] = uncaughtErrors.map((error) => ({
+    code: 'stopped',
+    line: null,
+    text: describeUncaught(error, wording.language ?? 'en').join(' '),
+    unmetInStep: null,
+  }));
   let step: StepBegan | null = null;
   let isWithinStep = false;
   const startedSteps: StepBegan[] = [];

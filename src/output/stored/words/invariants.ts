@@ -85,6 +85,8 @@ export const evidenceEn: EvidenceSentences = {
   'query-found-rows': ({ en: message, row }) => `${message} (${row})`,
   'offset-over-unresolved': ({ process, group, offset, record }) =>
     `${process} committed offset ${offset} for group ${group} while ${record} was not resolved.`,
+  'write-of-unknown-record': ({ process }) =>
+    `${process} writes after an offset commit, and inbox-sim cannot tell whether that is the work of a committed record. Store the event id in a column named event_id.`,
   'claim-without-row': ({ process, outcome, event, table }) =>
     `${process} concluded ${outcome} for ${event}, and ${table} had no committed row of it.`,
   'record-unresolved': ({ record, event, group, error }) =>
@@ -169,6 +171,8 @@ export const evidenceRu: EvidenceSentences = {
   'query-found-rows': ({ ru: message, row }) => `${message} (${row})`,
   'offset-over-unresolved': ({ process, group, offset, record }) =>
     `${process} подтвердил offset ${offset} группы ${group}, хотя запись ${record} ещё не разрешена.`,
+  'write-of-unknown-record': ({ process }) =>
+    `${process} пишет данные после коммита offset, и непонятно, относятся ли они к уже закоммиченной записи. Сохраняйте id события в колонке event_id.`,
   'claim-without-row': ({ process, outcome, event, table }) =>
     `${process} вернул исход ${outcome} для ${event}, а закоммиченной строки в ${table} не было.`,
   'record-unresolved': ({ record, event, group, error }) =>

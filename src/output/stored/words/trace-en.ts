@@ -1,5 +1,6 @@
 import type { FaultKind } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
+import type { Language } from '../../../common/model/text.js';
 import type { StopReason } from '../../../simulator/trace/end-event.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import type { StepSkipped } from '../../../simulator/trace/skip-event.js';
@@ -55,6 +56,8 @@ export const traceEn = {
 export type TraceWords = typeof traceEn & {
   /** Without it, an `assignment` that is unmet during a rebalance gets the plain difference. */
   readonly unmetInRebalance?: (group: string, expected: string, owners: string) => string;
+  /** The language of texts that the run itself supplies. Default: English. */
+  readonly language?: Language;
   /** Snapshots and `runScenario` never run an external handler, so they lack this text. */
   readonly programFailure?: (failed: ProgramFailed) => string;
 };

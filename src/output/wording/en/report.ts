@@ -1,6 +1,7 @@
 import type { FaultKind } from '../../../common/model/fault.js';
 import type { InvariantVerdict, Operation } from '../../../common/model/names.js';
 import { formatLocation } from '../../../common/model/place-text.js';
+import type { Language } from '../../../common/model/text.js';
 import type { RunVerdict } from '../../../simulator/engine/run.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import type { StepSkipped } from '../../../simulator/trace/skip-event.js';
@@ -37,6 +38,7 @@ export const en = {
   step,
   runReport,
   moments,
+  language: 'en' as Language,
   kafka,
   programReport,
   programFailure: (failed: ProgramFailed) => programFailureText(failed, { programReport }),

@@ -31,6 +31,7 @@ export const ru = {
   step,
   runReport,
   moments,
+  language: 'ru',
   kafka,
   programReport,
   programFailure: (failed) => programFailureText(failed, { programReport }),

@@ -1,5 +1,7 @@
 import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
 import type { ClientView } from '../../trace/event.js';
+import type { ModuleWork } from '../../trace/module-work.js';
+import { eventsOf } from '../../trace/steps.js';
 import type { Recorder } from '../recorder.js';
 import type { InFlightMessages } from '../world/in-flight.js';
 import type { LockWaits } from '../world/lock-waits.js';
@@ -203,6 +205,8 @@ function recordOperation(
   const event = operationEvent(operation, timing, client, result, error);
   if (sender.codeLine) Object.defineProperty(event, 'codeLine', { value: sender.codeLine });
   if (sender.source) Object.defineProperty(event, 'source', { value: sender.source });
+  if (sender.isInHandler !== undefined)
+    Object.defineProperty(event, 'moduleWork', { value: describeModuleWork(world.recorder, sender.isInHandler) });
   world.recorder.emit(event);
   if (result?.failure) world.recorder.serverMessages.set(id, result.failure.message);
   if (result?.failure?.isRaised) world.recorder.raisedErrors.add(id);
@@ -210,4 +214,10 @@ function recordOperation(
   // Statements that this request unblocked follow it directly in the trace.
   world.lockWaits.recordResults();
   world.deliverNotifications?.();
+}
+
+/** An operation follows its commit in the trace. */
+function describeModuleWork({ events }: Recorder, isInHandler: boolean): ModuleWork {
+  const start = events.findLastIndex(({ kind }) => kind === 'operation' || kind === 'process' || kind === 'step-began');
+  return { isInHandler, commits: eventsOf(events.slice(start + 1), 'rows-committed') };
 }

@@ -10,6 +10,8 @@ export interface Sender {
   readonly codeLine?: number | undefined;
   /** The place in a module that sends the operation, such as `billing.ts:14`. */
   readonly source?: string | undefined;
+  /** Present only for a handler module; see `ModuleWork`. */
+  readonly isInHandler?: boolean;
   /** The step's `writes` and `reads`, if it has any. */
   readonly items?: ItemAccess | undefined;
   /** False once the participant has crashed or stopped, even if it has restarted since. */

@@ -2,7 +2,7 @@ import { assert } from '../../../common/base/assert.js';
 import { IMPLICIT_COMMIT, type Outcome } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { findStepOperations, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
-import type { Run } from '../../engine/run.js';
+import { type Run, runVerdict } from '../../engine/run.js';
 import { StepRefused } from '../../engine/step-runner.js';
 import type { EvidenceCode } from '../../invariants/registry.js';
 import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
@@ -277,7 +277,8 @@ export async function toScenario(
   const end = { ...describeFinalState(firstRun.run.world, run.world), violates: violated };
   const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, firstRun.scenario, run));
   const confirmationRun = await rerun(text, server);
-  const isAsExpected = confirmationRun.run.verdict === 'as-announced';
+  // An uncaught error in a module fails the run, but it is reported separately.
+  const isAsExpected = runVerdict(confirmationRun.run.trace, confirmationRun.run.invariants) === 'as-announced';
   if (!isAsExpected) return null;
   return { schedule: { steps, without }, violated, faults: countAllFaults(steps), text, ...confirmationRun };
 }

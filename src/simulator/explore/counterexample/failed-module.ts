@@ -1,7 +1,10 @@
-import { ModuleFailed } from '../../../common/model/program-module.js';
-import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { listUncaughtErrors, ModuleFailed, type UncaughtError } from '../../../common/model/program-module.js';
+import { type DatabaseServer, LimitExceeded } from '../../../servers/postgres/database.js';
+import { SetupStopped } from '../../engine/scenario-failed.js';
+import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Move } from '../free-run/move.js';
-import { type RunSetup, startRun } from '../free-run/setup.js';
+import { prepareSetup, type RunSetup, startRun } from '../free-run/setup.js';
+import type { CrashPath } from '../free-run/work-log.js';
 import { encodeReplayToken } from '../replay.js';
 import { ScheduleRecorder } from './schedule-recorder.js';
 
@@ -13,15 +16,43 @@ export async function withFailedSchedule(
   server: DatabaseServer,
 ): Promise<unknown> {
   if (!(error instanceof ModuleFailed) || error.kind !== 'defect' || moves.length === 0) return error;
+  error.schedule = await recordSchedule(setup, moves, server);
+  return error;
+}
+
+export interface UncaughtExample {
+  readonly error: UncaughtError;
+  /** Null if the error occurred outside the search, as in the scenario's own steps, or if a limit prevents a rerun. */
+  readonly schedule: ModuleFailed['schedule'];
+}
+
+/** Every uncaught error that has crashed one of the scenario's modules. */
+export async function listUncaughtExamples(
+  { base, crashPaths }: { readonly base: BaseScenario; readonly crashPaths: ReadonlyMap<string, CrashPath> },
+  server: DatabaseServer,
+): Promise<UncaughtExample[]> {
+  const examples: UncaughtExample[] = [];
+  for (const first of listUncaughtErrors(base.scenario.processes)) {
+    const { error = first, moves } = crashPaths.get(first.id) ?? {};
+    try {
+      examples.push({ error, schedule: moves ? await recordSchedule(prepareSetup(base), moves, server) : null });
+    } catch (limit) {
+      if (!(limit instanceof LimitExceeded || limit instanceof SetupStopped)) throw limit;
+      examples.push({ error, schedule: null });
+    }
+  }
+  return examples;
+}
+
+async function recordSchedule(setup: RunSetup, moves: readonly Move[], server: DatabaseServer) {
   const recorder = new ScheduleRecorder(await startRun(setup, server));
   try {
     for (const move of moves) await recorder.take(move);
   } catch (repeatedError) {
     if (!(repeatedError instanceof ModuleFailed)) throw repeatedError;
   }
-  error.schedule = {
+  return {
     token: encodeReplayToken(setup.base, { schedule: { steps: recorder.steps(), without: {} }, violated: [] }),
     faults: moves.flatMap(({ actor, action, fault }) => (fault ? `${fault} (${actor}: ${action})` : [])),
   };
-  return error;
 }

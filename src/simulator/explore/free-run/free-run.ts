@@ -82,6 +82,8 @@ export class FreeRun {
   readonly errors: ErrorTracker | null;
   /** Actors first, then processes, then the clock if it has moves. */
   readonly participants: readonly ParticipantSessions[];
+  /** The moves taken so far. */
+  readonly moves: Move[] = [];
   readonly #script: Script;
   readonly #executor: StepExecutor;
   readonly moduleLoops = new Map<string, ModuleLoop>();
@@ -203,6 +205,7 @@ export class FreeRun {
   /** @throws StepNotReady if the step cannot be taken yet. The caller must then discard this run. */
   async take(move: Move): Promise<MoveResult> {
     const { actor, action, fault, firstPartition } = move;
+    this.moves.push(move);
     const firstEventIndex = this.world.recorder.events.length;
     if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
     let stepFaults: ScheduledFault[] = [];

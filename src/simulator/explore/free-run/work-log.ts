@@ -2,12 +2,15 @@
 // it is the same in every run and for every instance of a program.
 
 import type { Operation } from '../../../common/model/names.js';
+import type { UncaughtError } from '../../../common/model/program-module.js';
 import { parseRowCount, type RowChange } from '../../../common/model/sql.js';
+import type { Doubt } from '../../invariants/registry.js';
 import { commandList, isAction } from '../../programs/inline/commands.js';
 import { groupInstances } from '../../scenario/generate/instances.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { OperationDone } from '../../trace/event.js';
 import type { FreeRun } from './free-run.js';
+import type { Move } from './move.js';
 
 /** What happened at one point in time during a recovery. */
 export interface RecoveryRound {
@@ -35,9 +38,18 @@ export function committedWork(program: string, table: string, kind: RowChange['k
   return `committed ${program} ${table.split('.').at(-1)} ${kind}`;
 }
 
+export interface CrashPath {
+  readonly error: UncaughtError;
+  readonly moves: readonly Move[];
+}
+
 export class WorkLog {
   readonly inSchedules = new Set<string>();
   readonly inRecovery = new Set<string>();
+  /** The simplest executed schedule for each uncaught error of a module, by its id. */
+  readonly crashPaths = new Map<string, CrashPath>();
+  /** The invariants that some schedule could not decide. */
+  readonly doubts = new Map<string, Doubt>();
   /** Maps each process to the first instance of its program. */
   readonly #programs = new Map<string, string>();
   readonly #readEventCounts = new WeakMap<FreeRun, number>();
@@ -74,9 +86,20 @@ export class WorkLog {
     };
   }
 
+  #readModuleFindings({ world: { recorder }, moves }: FreeRun): void {
+    for (const [name, doubt] of recorder.monitor.doubts()) this.doubts.set(name, doubt);
+    const countFaults = (path: readonly Move[]) => path.filter(({ fault }) => fault).length;
+    for (const error of recorder.uncaughtErrors) {
+      const known = this.crashPaths.get(error.id)?.moves;
+      const isSimpler = !known || (countFaults(moves) - countFaults(known) || moves.length - known.length) < 0;
+      if (isSimpler) this.crashPaths.set(error.id, { error, moves: [...moves] });
+    }
+  }
+
   /** Returns the run's work since the last call. */
   #readWork(run: FreeRun): Set<string> {
     const { processes, recorder } = run.world;
+    if (run.world.modules) this.#readModuleFindings(run);
     const work = new Set<string>();
     for (const { name, reachedLines } of processes.values()) {
       for (const line of reachedLines) work.add(reachedWork(this.#programOf(name), line));

@@ -1,0 +1,39 @@
+// Reports the uncaught errors that crashed a module during a search.
+
+import { describeUncaught, listUncaughtErrors } from '../../../common/model/program-module.js';
+import type { Language, LocalText } from '../../../common/model/text.js';
+import type { UncaughtExample } from '../../../simulator/explore/counterexample/failed-module.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
+
+export interface ReportedUncaught extends UncaughtExample {
+  /** The command that replays the schedule. */
+  readonly replay?: string;
+}
+
+export const uncaughtTitle: LocalText = { en: 'Uncaught error', ru: 'Необработанная ошибка' };
+
+export const uncaughtVerdict: LocalText = {
+  en: 'An uncaught error crashes a module. The search restarted it and went on.',
+  ru: 'Модуль падает из-за необработанной ошибки. Перебор продолжился после его перезапуска.',
+};
+
+const faultsBeforeLabel: LocalText = { en: 'Faults before that:', ru: 'Сбои перед этим:' };
+
+export function hasUncaughtError({ scenario }: Exploration): boolean {
+  return listUncaughtErrors(scenario.processes).length > 0;
+}
+
+export function withReplays(
+  examples: readonly UncaughtExample[],
+  toReplay: (token: string) => string,
+): ReportedUncaught[] {
+  return examples.map((example) => ({
+    ...example,
+    ...(example.schedule && { replay: toReplay(example.schedule.token) }),
+  }));
+}
+
+export function uncaughtTexts({ error, schedule }: UncaughtExample, language: Language): string[] {
+  const faults = schedule?.faults.length ? [`${faultsBeforeLabel[language]} ${schedule.faults.join(', ')}.`] : [];
+  return [...describeUncaught(error, language), ...faults];
+}

@@ -1,0 +1,9 @@
+import type { RowsCommitted } from './store-event.js';
+
+/** A handler module reports no outcomes, so the invariants infer its progress from these facts about each operation. */
+export interface ModuleWork {
+  /** Whether the handler function is running for a record, and no timer led to the operation. */
+  readonly isInHandler: boolean;
+  /** The rows that the operation committed. */
+  readonly commits: readonly RowsCommitted[];
+}
