@@ -10,6 +10,7 @@ const root = convertPathToPattern(fileURLToPath(new URL('.', import.meta.url)));
 
 /** These files start first, so that no core is idle at the end of a project. `.ci/run` lists the slowest files. */
 const slowest = [
+  'smoke/',
   'challenge/attack',
   'lessons/',
   'explore/',
@@ -42,15 +43,26 @@ const cores = availableParallelism();
 /** For projects that download nothing. With extra certificates, each Node process takes several times as long to start. */
 const offline = { NODE_EXTRA_CA_CERTS: '' };
 
+/** The tests in these folders run whole commands, searches or sets of scenarios. `npm test` leaves them out. */
+const integrationFolders =
+  '{app,library,cli,simulator/explore,simulator/grade,lessons,compat,conformance,agreement,project/docs}';
+
 /** They run one after the other, so each has the machine to itself. */
 const projects: TestUserConfig[] = [
   {
     name: 'unit',
     dir: 'test',
     // The example is a user's project, whose tests the project `package` runs.
-    exclude: [...configDefaults.exclude, '{e2e,interop,corpus}/**', 'project/example/**'],
+    exclude: [...configDefaults.exclude, `${integrationFolders}/**`, '{e2e,interop,corpus}/**', 'project/example/**'],
     env: offline,
     // One more worker would load all modules and start PostgreSQL again, which costs more than the waits that it fills.
+    maxWorkers: cores,
+  },
+  {
+    name: 'integration',
+    dir: 'test',
+    include: [`${integrationFolders}/**/*.test.ts`],
+    env: offline,
     maxWorkers: cores,
   },
   {

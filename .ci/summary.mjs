@@ -7,8 +7,9 @@ import { stripVTControlCharacters } from 'node:util';
 /** A report also lists the tests that its tag filter leaves out. Only these belong to the part. */
 const belongsTo = {
   quick: (tags) => !tags.includes('slow'),
+  integration: (tags) => !tags.includes('slow'),
   slow: (tags) => tags.includes('slow'),
-  verify: (tags) => tags.includes('slow'),
+  verify: () => true,
   package: () => true,
   browser: (tags) => !tags.includes('matrix'),
 };

@@ -20,7 +20,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [lint, quick, slow, verify, package, browser]
+        part: [lint, quick, integration, slow, verify, package, browser]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -46,4 +46,4 @@ jobs:
         with:
           node-version: latest
           cache: npm
-      - run: .ci/run quick
+      - run: .ci/run quick integration

@@ -1,6 +1,6 @@
 import { expect, inject, test } from 'vitest';
-import { createCommandLine } from '../../../src/cli/program.js';
 import { cli } from '../../support/cli.js';
+import { commandNames } from '../../support/command-names.js';
 import { useBrowser } from '../browser/browser.js';
 import { commandJobs } from './command-jobs.js';
 import { User } from './user.js';
@@ -8,12 +8,7 @@ import { User } from './user.js';
 const user = new User(inject('emptyProject'));
 const openPage = useBrowser();
 
-const program = createCommandLine(() => {});
-const commands = new Set(
-  [...program.commands, ...program.createHelp().visibleCommands(program)].map((command) => command.name()),
-);
-
-test.each([...commands])('the command %s does its job', async (name) => {
+test.each(commandNames)('the command %s does its job', async (name) => {
   const job = commandJobs[name];
   expect(job, `add ${name} to test/e2e/package/command-jobs.ts`).toBeDefined();
   await job!(user.inFolder(name), openPage);

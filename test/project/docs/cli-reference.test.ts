@@ -6,6 +6,6 @@ import { root } from './pages.js';
 test.each([
   ['docs/reference/cli.md', 'en'],
   ['docs/ru/reference/cli.md', 'ru'],
-] as const)('%s matches the help; `npm test -- -u` regenerates it', async (page, language) => {
+] as const)('%s matches the help; `npm run test:update` regenerates it', async (page, language) => {
   await expect(writeCliReference(language)).toMatchFileSnapshot(join(root, page));
 });

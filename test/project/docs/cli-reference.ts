@@ -16,7 +16,7 @@ interface CommandHelp {
 }
 
 const notice =
-  '<!-- Generated from the help by test/project/docs/cli-reference.ts. To update, run `npm test -- -u`. -->';
+  '<!-- Generated from the help by test/project/docs/cli-reference.ts. To update, run `npm run test:update`. -->';
 
 const wordings = {
   en: {

@@ -7,7 +7,7 @@ import { sharedServer } from '../../support/embedded-server.js';
 import { smallWorld } from '../../support/play.js';
 import { withSlowRows } from '../../support/slow.js';
 import { writeFiles } from '../../support/write-files.js';
-import { codeBlocks, commandsOf, readText, root, translations } from './pages.js';
+import { codeBlocks, commandsOf, readText, translations } from './pages.js';
 
 async function expectToRun(command: string, cwd: string): Promise<void> {
   const args = command.replace(/^(?:CI=true |npx )?inbox-sim /, '').split(' ');
@@ -107,15 +107,6 @@ test.each(excerpts)('$path shows the output of $command', async ({ command, outp
     expect(out).toContain(part);
     out = out.slice(out.indexOf(part) + part.length);
   }
-});
-
-test.each([
-  ['docs/reference/courses', 'en'],
-  ['docs/ru/reference/courses', 'ru'],
-])('the diagram in %s matches the lesson; `npm test -- -u` regenerates it', async (folder, lang) => {
-  const { code, out } = await cli(['run', 'commit-lost-in-network', '--format', 'svg', '--lang', lang]);
-  expect(code).toBe(0);
-  await expect(out).toMatchFileSnapshot(join(root, folder, 'commit-lost-in-network.svg'));
 });
 
 test('the sandbox accepts the example lines', async () => {

@@ -4,9 +4,12 @@ import { FAULT_KINDS } from '../../../src/common/model/fault.js';
 import { missingFromTables, pagesWithTables, withCurrentTables } from './key-tables.js';
 import { readText, root } from './pages.js';
 
-test.each(pagesWithTables)('the tables in %s match the grammar; `npm test -- -u` regenerates them', async (page) => {
-  await expect(withCurrentTables(page)).toMatchFileSnapshot(join(root, page));
-});
+test.each(pagesWithTables)(
+  'the tables in %s match the grammar; `npm run test:update` regenerates them',
+  async (page) => {
+    await expect(withCurrentTables(page)).toMatchFileSnapshot(join(root, page));
+  },
+);
 
 test('every key, option and Kafka setting is in a table', () => {
   expect(missingFromTables(), 'name the key in the comment above a table in docs/reference').toEqual([]);
