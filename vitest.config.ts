@@ -55,15 +55,12 @@ const projects: TestUserConfig[] = [
     // The example is a user's project, whose tests the project `package` runs.
     exclude: [...configDefaults.exclude, `${integrationFolders}/**`, '{e2e,interop,corpus}/**', 'project/example/**'],
     env: offline,
-    // One more worker would load all modules and start PostgreSQL again, which costs more than the waits that it fills.
-    maxWorkers: cores,
   },
   {
     name: 'integration',
     dir: 'test',
     include: [`${integrationFolders}/**/*.test.ts`],
     env: offline,
-    maxWorkers: cores,
   },
   {
     name: 'verify',
@@ -77,7 +74,6 @@ const projects: TestUserConfig[] = [
     dir: 'test/e2e/package',
     // vitest runs the root's setup last, but the tarball needs the build.
     globalSetup: [...rootOptions.globalSetup, 'test/e2e/package/global-setup.ts'],
-    maxWorkers: cores,
     // The first build of a template downloads its dependencies.
     testTimeout: 10 * 60_000,
   },
@@ -96,6 +92,8 @@ export default defineConfig({
   server: { watch: { ignored: [`${root}{out,dist}/**`] } },
   test: {
     ...rootOptions,
+    // One more worker would load all modules and start PostgreSQL again, which costs more than the waits that it fills.
+    maxWorkers: cores,
     // vitest does not see which tests depend on a source file, so a change reruns all that the filter selects.
     forceRerunTriggers: buildInputs.map((pattern) => `${root}${pattern}`),
     coverage: {
