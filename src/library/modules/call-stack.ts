@@ -37,8 +37,16 @@ const keepFrames = (_error: Error, frames: NodeJS.CallSite[]) => frames;
 
 const ownFolder = dirname(captureStack<NodeJS.CallSite[]>(keepFrames)[0]?.getFileName() ?? '');
 
+export function findPackageName(file: string): string | null {
+  return packageName.exec(file.replaceAll('\\', '/'))?.[1] ?? null;
+}
+
+export function isSimulatorFile(file: string): boolean {
+  return file.startsWith(ownFolder);
+}
+
 function isForeign(file: string): boolean {
-  return file !== '' && !file.startsWith('node:') && !file.startsWith(ownFolder);
+  return file !== '' && !file.startsWith('node:') && !isSimulatorFile(file);
 }
 
 /** The index of the first file of the user, or else of a library other than the driver; -1 if there is none. */
@@ -60,7 +68,7 @@ function listFrameLines(stack: unknown): string[] {
 function toLocation(frameLine: string): string | null {
   const [, file, line] = framePosition.exec(frameLine) ?? [];
   if (!file) return null;
-  const library = packageName.exec(file.replaceAll('\\', '/'))?.[1];
+  const library = findPackageName(file);
   return `${library ? `${library}/` : ''}${basename(file).replace(/\?.*/, '')}:${line}`;
 }
 

@@ -48,6 +48,7 @@ export async function withModules<T>(programs: Programs, isQuiet: boolean, work:
   try {
     return await currentModules.run(new Map(entries), work);
   } finally {
+    for (const [, module] of entries) module.close();
     revert();
   }
 }

@@ -2,7 +2,9 @@ import type { ProgramModule, SourceSite } from '../../common/model/program-modul
 import type { ProgramContext } from '../types/programs.js';
 import { locateFunction } from './function-source.js';
 import { ReactionLog } from './input-history.js';
+import { ProgramInspection } from './inspection/program-inspection.js';
 import { analyzeStatement, type StatementFacts } from './postgres/statement-facts.js';
+import type { ChangedState } from './sandbox-problems.js';
 
 /** A user's function, and what its runs within one command or library call have shown. */
 export class ObservedModule implements ProgramModule {
@@ -11,6 +13,7 @@ export class ObservedModule implements ProgramModule {
   readonly statements = new Set<string>();
   readonly sites: SourceSite[] = [];
   readonly reactions = new ReactionLog();
+  readonly busySites = new Set<number>();
   usesTimers = false;
   polls = false;
   leaksAfterFailedBegin = false;
@@ -18,6 +21,7 @@ export class ObservedModule implements ProgramModule {
   isUsed = false;
   readonly #facts = new Map<string, StatementFacts>();
   readonly #siteNumbers = new Map<string, number>();
+  #inspection: ProgramInspection | null = null;
 
   constructor(
     readonly name: string,
@@ -27,12 +31,22 @@ export class ObservedModule implements ProgramModule {
     this.file = locateFunction(program);
   }
 
-  enterTurn(_start: object): () => void {
-    return () => {};
+  get unusedWrites(): readonly SourceSite[] {
+    return this.#inspection?.unusedWrites ?? [];
   }
 
-  findChangedState() {
-    return { variables: [], packages: [] };
+  /** See `Sandbox.enterTurn`. */
+  enterTurn(start: object): () => void {
+    this.#inspection ??= new ProgramInspection(this.program);
+    return this.#inspection.enterTurn(start);
+  }
+
+  findChangedState(): ChangedState | undefined {
+    return this.#inspection?.findChangedState();
+  }
+
+  close(): void {
+    this.#inspection?.close();
   }
 
   analyze(statement: string): StatementFacts {

@@ -47,10 +47,11 @@ export function describeDivergence(
 function describeCause(changed: ChangedState): LocalText {
   const variables = changed.variables.join(', ');
   const packages = changed.packages.join(', ');
+  const also = { en: ` State inside ${packages} has changed too.`, ru: ` Изменилось и состояние внутри ${packages}.` };
   if (variables !== '')
     return {
-      en: `The likely cause is module-level state, which survives a simulated crash: ${variables}. Create it inside the exported function.`,
-      ru: `Вероятная причина — состояние на уровне модуля, которое переживает симулированное падение: ${variables}. Создавайте его внутри экспортируемой функции.`,
+      en: `The likely cause is module-level state, which survives a simulated crash: ${variables}. Create it inside the exported function.${packages && also.en}`,
+      ru: `Вероятная причина — состояние на уровне модуля, которое переживает симулированное падение: ${variables}. Создавайте его внутри экспортируемой функции.${packages && also.ru}`,
     };
   if (packages !== '')
     return {
@@ -63,6 +64,8 @@ function describeCause(changed: ChangedState): LocalText {
   };
 }
 
+/** A quote fits into a line of 80 columns. */
+const lineChars = 68;
 const startChars = 22;
 const charsBefore = 12;
 const charsAfter = 28;
@@ -72,8 +75,11 @@ function quoteDifference(text: string, other: string): string {
   let position = 0;
   while (position < text.length && text[position] === other[position]) position++;
   const from = position - charsBefore;
-  const to = Math.max(position, startChars + charsBefore) + charsAfter;
-  const quote = from > startChars ? `${text.slice(0, startChars)} … ${text.slice(from, to)}` : text.slice(0, to);
+  const to = Math.max(position + charsAfter, lineChars);
+  const quote =
+    Math.min(to, text.length) > lineChars
+      ? `${text.slice(0, startChars)} … ${text.slice(from, to)}`
+      : text.slice(0, to);
   // The difference may be in the white space.
   const collapse = (value: string) => value.replace(/\s+/g, ' ').trim();
   const line = collapse(text) === collapse(other) ? JSON.stringify(quote) : collapse(quote);

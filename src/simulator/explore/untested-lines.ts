@@ -27,17 +27,27 @@ export function findUntestedLines(sites: readonly CodeSite[], work: WorkLog): Un
   });
 }
 
-/** The operations of modules that ran only after the schedules. Code that never ran is unknown. */
+/** The operations of modules that ran only after the schedules, and their writes that never ran. */
 export function findUntestedModuleSites({ processes }: Scenario, { inSchedules, inRecovery }: WorkLog): UntestedLine[] {
   return groupInstances(processes).flatMap(([first]) => {
     if (!first?.module) return [];
     const { name, module } = first;
-    return module.sites.flatMap((site, index): UntestedLine[] => {
+    const neverRan = module.unusedWrites.map(
+      (site): UntestedLine => ({
+        process: module.name,
+        line: null,
+        label: labelSite(site),
+        reason: 'never-ran',
+        severity: 'warning',
+      }),
+    );
+    const onlyInRecovery = module.sites.flatMap((site, index): UntestedLine[] => {
       const reached = reachedWork(name, index + 1);
       if (inSchedules.has(reached) || !inRecovery.has(reached)) return [];
       const severity = inRecovery.has(writtenWork(name, index + 1)) ? 'warning' : 'note';
       return [{ process: module.name, line: null, label: labelSite(site), reason: 'only-in-recovery', severity }];
     });
+    return [...neverRan, ...onlyInRecovery];
   });
 }
 

@@ -74,3 +74,8 @@ export const builtInRandomPatches: readonly Patch[] = [
   patchFunction(crypto, 'randomFill', withCallback(fillBuffer)),
   patchFunction(crypto, 'randomInt', withCallback(withChecks(pickInteger))),
 ];
+
+/** Returns undefined unless the value is one of the real functions, and those are patched. */
+export function findRandomStandIn(value: unknown): unknown {
+  return new Map(builtInRandomPatches.map(({ replacement }) => replacement)).get(value);
+}
