@@ -22,6 +22,8 @@ export interface ProgramModule {
   readonly statements: ReadonlySet<string>;
   /** The sites that it has reached so far. The `codeLine` of an operation is a position in this list, from 1. */
   readonly sites: readonly SourceSite[];
+  /** The writes in its source that no run has reached so far. */
+  readonly unusedWrites: readonly SourceSite[];
   /** The errors that have crashed it in any run, by id; absent until the first one. */
   uncaughtErrors?: Map<string, UncaughtError>;
   /** Whether it has set a timer in any run. */
