@@ -2,10 +2,13 @@
 
 import { present } from '../../common/base/assert.js';
 import { limits } from '../../common/base/limits.js';
+import { listUncaughtErrors } from '../../common/model/program-module.js';
+import { type Language, toOneLine } from '../../common/model/text.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { withBlockingLocks } from '../../servers/postgres/sql/nonblocking-locks.js';
 import { findConcurrencyLesson } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
+import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
 import type { LoadedScenario } from '../load.js';
 import { planAttack } from './attack-plan.js';
 import { type AttackOptions, AttackRecord } from './attack-record.js';
@@ -40,6 +43,13 @@ export async function attack(
     // Searches share the limits on time and memory, so only an attack on one server shows that the code exceeds them.
     if (setback?.kind === 'undecided' && setback.isInterrupted && record.serverCount > 1 && !options.signal?.aborted)
       return await attack(loaded, texts, server, { ...laterOptions, openServer: undefined });
+    const uncaught = listUncaughtErrors(loaded.scenario.processes);
+    if (uncaught.length > 0) {
+      const failure = toModuleFailure(uncaught);
+      if (setback?.kind !== 'lost') throw failure;
+      const append = (language: Language) => `${setback.why[language]} ${toOneLine(failure.text[language])}`;
+      return { ...setback, why: { en: append('en'), ru: append('ru') } };
+    }
     if (setback) return setback;
     const lateLoss = record.skipsInnerRaces ? await attackWithBlockingLocks(loaded, texts, server, laterOptions) : null;
     const { concurrencyLesson = findConcurrencyLesson(currentCourse(), loaded.file.target) } = options;

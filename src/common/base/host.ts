@@ -8,6 +8,8 @@ export interface Host {
   setTimer(milliseconds: number, callback: () => void): () => void;
   /** Resident memory of the whole process. */
   residentBytes(): number;
+  /** Collects garbage, and waits until the operating system has got that memory back. It takes a fraction of a second. */
+  releaseMemory?(): Promise<void>;
   /** Yields to the event loop once, so that it can handle signals, key presses and timers. */
   nextTurn(): Promise<void>;
 }

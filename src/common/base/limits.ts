@@ -87,6 +87,10 @@ export const limits = {
     counterexampleCandidates: 200,
     /** The number of candidates to run when shortening a counterexample without the caches. */
     shorteningRuns: 80,
+    /** Real time for the current schedule to finish after a time budget has run out. */
+    graceMilliseconds: 2000,
+    /** Memory beyond the limit, for confirming the counterexample of a search that has ended. */
+    spareBytes: 256 * 1024 * 1024,
   },
   externalHandler: {
     /** The time until the program first connects or responds. The first compilation can be slow. */
@@ -127,6 +131,11 @@ export const limits = {
     sessions: 24,
     /** Consecutive polls that find work. */
     busyPolls: 20,
+    /**
+     * A poller that repeats this many statements, with no pause and no change, is in a busy loop. A search must notice that
+     * within `explore.moves`. Each step of a recovery wakes it `recoveryRounds` times.
+     */
+    busyLoop: { repeats: { search: 300, run: 1000 }, recoveryRounds: 15 },
     /**
      * The clock moves for a timer until it reaches a limit. `silent` counts firings in a row that send nothing, `idle`
      * those that send something and change nothing, and `total` all that send something. `working` applies while its

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 
 /** A value that becomes an input when the program reads it. */
 export type AmbientSource = 'Date.now()' | 'Math.random()';
@@ -17,8 +17,14 @@ export class ReactionLog {
   readonly distinct = new Map<string, Reaction>();
 }
 
+const digestChars = 22;
+
 export function digest(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('base64').slice(0, 22);
+  return digestText(JSON.stringify(value));
+}
+
+function digestText(text: string): string {
+  return hash('sha256', text, 'base64').slice(0, digestChars);
 }
 
 /**
@@ -30,6 +36,10 @@ export function digest(value: unknown): string {
  */
 export class InputHistory {
   #id = '';
+  /** The inputs that the program may have noticed, except for the latest one. */
+  readonly #noticed = createHash('sha256');
+  #latest = '';
+  readonly #unread: string[] = [];
   #outputs: unknown[] = [];
   #summaries: string[] = [];
 
@@ -40,12 +50,31 @@ export class InputHistory {
     readonly onDivergence: (first: string, second: string) => void,
   ) {}
 
-  get id(): string {
-    return this.#id;
+  /** Identifies the program's memory. It does not depend on when an unread input arrived. */
+  get memoryId(): string {
+    return this.#noticed.copy().update(`${this.#latest}unread\n${this.#unread}`).digest('base64').slice(0, digestChars);
+  }
+
+  /** Declares that the latest input has run none of the program's code; see `unread-replies.ts`. */
+  markUnread(): void {
+    this.#unread.push(this.#latest);
+    this.#unread.sort();
+    this.#latest = '';
+    // Only a search marks inputs, and its pool may then choose other sessions than that of a plain run.
+    this.#id = digestText(`${this.#id}unread`);
+  }
+
+  /** Call it when the program could find out that the unread inputs have arrived. Returns false if there are none. */
+  noticeUnread(): boolean {
+    if (this.#unread.length === 0) return false;
+    this.#noticed.update(this.#unread.splice(0).join(''));
+    return true;
   }
 
   addInput(input: unknown): void {
-    this.#id = digest([this.#id, input]);
+    this.#noticed.update(this.#latest);
+    this.#latest = `${JSON.stringify(input)}\n`;
+    this.#id = digestText(this.#id + this.#latest);
     const next = this.log.next.get(this.#id);
     if (typeof next === 'string') this.addInput(this.takeValue(next));
   }

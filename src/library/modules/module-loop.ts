@@ -21,6 +21,8 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   #requests: readonly Request[];
   /** The poll whose result `isIdle` already reflects. */
   #reviewedUnit = 0;
+  /** Whether `isIdle` was set for a loop that never sleeps. */
+  #isHeld = false;
   /** What the last move did with its statement's implicit commit. */
   #split: 'none' | 'paused' | 'waiting' = 'none';
   /** The operations of the step that is being recorded, and whether its last statement has yet to commit. */
@@ -29,6 +31,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   constructor(...parameters: ConstructorParameters<typeof ProcessLoop>) {
     super(...parameters);
     [, this.#requests] = parameters;
+    present(this.process.world.modules, 'modules').isSearching = true;
   }
 
   get sessions(): string[] {
@@ -62,7 +65,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
     const { instance, work, timers, waitingCalls } = current;
     return [
       outside,
-      instance.history.id,
+      instance.history.memoryId,
       instance.calls.map(({ state }) => state),
       [...waitingCalls.values()],
       instance.timers.pending.map(({ id, dueAt }) => [id, dueAt]),
@@ -104,10 +107,20 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   override async runToNextOperation(): Promise<void> {
     const { process } = this;
     await process.settle();
+    this.#reviewBusyLoop();
     const { work } = process.current ?? {};
     if (work?.role !== 'poller' || work.isBusy || !work.hasPolled || this.#reviewedUnit === process.unit) return;
     this.#reviewedUnit = process.unit;
     this.isIdle = work.result === 'idle' && !work.hadFault;
+  }
+
+  /** The run clears `isIdle` when the data or the time changes. */
+  #reviewBusyLoop(): void {
+    const { current } = this.process;
+    if (this.#isHeld && !this.isIdle) current?.work.busyLoop.wake();
+    const isHeld = current?.instance.calls.some((call) => current.work.holdsBack(call)) ?? false;
+    if (isHeld || this.#isHeld) this.isIdle = isHeld;
+    this.#isHeld = isHeld;
   }
 
   record(move: Move, previous: OrderedStep | null): OrderedStep {

@@ -1,5 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import type { Outcome } from '../../common/model/names.js';
+import type { NewRecord } from '../../common/model/record.js';
 import { KafkaRefusal } from '../../servers/kafka/errors.js';
 import { commitOne } from '../../simulator/engine/operations/consumer-calls.js';
 import type { ConsumedRecord } from '../../simulator/programs/ports.js';
@@ -57,9 +58,14 @@ export class HeldRecords {
     };
   }
 
-  markDeadLettered(): void {
-    const latest = this.#held.at(-1);
-    if (latest) latest.outcome = 'rejected';
+  /** A batch can dead-letter any of its records. */
+  markDeadLettered(copy: NewRecord): void {
+    const { recorder } = this.instance.process.world;
+    const event = recorder.eventIdOf(copy);
+    const isOriginal = (record: ConsumedRecord) =>
+      record.value === copy.value || (event !== null && recorder.eventIdOf(record) === event);
+    const original = this.#held.length === 1 ? this.#held[0] : this.#held.findLast(({ record }) => isOriginal(record));
+    if (original) original.outcome = 'rejected';
   }
 
   finish(record: ConsumedRecord): void {

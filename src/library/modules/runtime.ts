@@ -20,6 +20,7 @@ type RunStep = Step & { action: 'run' };
 
 /** Runs the module processes of one world, and moves the clock for their timers. */
 export class WorldModules implements ModuleRuntime {
+  isSearching = false;
   readonly #processes: ModuleProcess[] = [];
   #isDraining = false;
 
@@ -61,6 +62,11 @@ export class WorldModules implements ModuleRuntime {
     await this.settle();
     if (this.#processes.some(hasBackgroundWork)) await this.#runProcesses();
     if (await isRecovered?.()) return;
+    for (let round = 0; isRecovered && round < limits.modules.busyLoop.recoveryRounds; round++) {
+      if (!this.#processes.some((process) => hasCall(process, true))) break;
+      await this.#runProcesses();
+      if (await isRecovered()) return;
+    }
     for (;;) {
       const states = this.#processes.flatMap(({ current, state }) => (state === 'frozen' ? [] : (current ?? [])));
       const milliseconds = this.#findNextTimer(states, states, phase);
@@ -123,7 +129,7 @@ export class WorldModules implements ModuleRuntime {
       await this.settle();
       for (const process of processes.values()) await runUnits(process, new FaultPlan([]));
       await lockWaits.resumeSenders();
-      const hasPending = this.#processes.some(({ current, state }) => state === 'ready' && current?.instance.calls[0]);
+      const hasPending = this.#processes.some((process) => hasCall(process, false));
       if (!hasPending && !recorder.events.slice(firstEventIndex).some(isProgress)) return;
     }
   }
@@ -150,6 +156,10 @@ export class WorldModules implements ModuleRuntime {
     const stop = hasActiveTimer ? earliest(stops) : null;
     return stop === null ? null : Math.max(0, stop - this.world.now());
   }
+}
+
+function hasCall({ current, state }: ModuleProcess, isHeld: boolean): boolean {
+  return state === 'ready' && Boolean(current?.instance.calls.some((call) => current.work.holdsBack(call) === isHeld));
 }
 
 function hasBackgroundWork({ current }: ModuleProcess): boolean {

@@ -11,12 +11,14 @@ import type { WorkResult } from '../../simulator/programs/program.js';
 import { requestTexts } from '../../simulator/programs/request.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import type { EndpointResponse } from '../types/programs.js';
+import { BusyLoopDetector } from './busy-loop.js';
 import { InstanceContext, perform, rejectArgument } from './context.js';
 import { digest } from './input-history.js';
 import type { PendingCall, ProgramInstance } from './instance.js';
 import { problems } from './problems.js';
 import { HeldRecords } from './records.js';
 import type { AnyFunction } from './sandbox/patches.js';
+import { UnreadReplies } from './unread-replies.js';
 
 /** What has happened since the current unit of work began. */
 interface UnitFacts {
@@ -54,6 +56,7 @@ export class WorkLoop {
   busyPolls = 0;
   /** The consecutive attempts at one record that failed without a fault. */
   failures = { record: '', attempts: 0, conflicts: 0 };
+  readonly busyLoop: BusyLoopDetector;
   readonly #records: HeldRecords;
   #handle: AnyFunction | null = null;
   #facts = newFacts();
@@ -62,9 +65,12 @@ export class WorkLoop {
   constructor(readonly instance: ProgramInstance) {
     this.#records = new HeldRecords(instance);
     const { process, module } = instance;
+    this.busyLoop = new BusyLoopDetector(process.world, module.busySites);
     const start = () => {
-      this.context = new InstanceContext(instance, () => this.#records.markDeadLettered());
-      return module.program(this.context.api);
+      this.context = new InstanceContext(instance, (copy) => this.#records.markDeadLettered(copy));
+      const { api } = this.context;
+      if (!process.world.modules?.isSearching) return module.program(api);
+      return module.program({ ...api, pool: new UnreadReplies(instance, api.pool).watchedPool });
     };
     this.#call(
       ['start', process.spec.program, process.spec.topic, process.database.name],
@@ -107,11 +113,20 @@ export class WorkLoop {
       this.failures,
       this.isBusy && this.#facts,
       this.#previousWork,
+      this.busyLoop.fingerprint,
     ];
   }
 
+  /** Whether the call is another idle poll of a loop that never sleeps. */
+  holdsBack({ signal, codeLine }: PendingCall): boolean {
+    const isHeld = this.busyLoop.holdsBack(signal.call, codeLine);
+    this.instance.module.polls ||= isHeld;
+    return isHeld;
+  }
+
   /** Call it with the final event of each operation. */
-  observe({ name, sql, fault, error, result }: OperationDone, mayHaveWritten: boolean): void {
+  observe(event: OperationDone, mayHaveWritten: boolean): void {
+    const { name, sql, fault, error, result } = event;
     const facts = this.#facts;
     // A program does not notice a lost fetch.
     if (name !== 'fetch') this.hasSeenError ||= error !== null;
@@ -120,7 +135,8 @@ export class WorkLoop {
     facts.hadConflict ||= error?.code === serializationFailure;
     if (this.role !== 'poller') return;
     facts.mayHaveWritten ||= mayHaveWritten;
-    facts.work = digest([facts.work, name, sql?.text, sql?.values, result]);
+    this.busyLoop.observe(event);
+    if (this.isBusy && !this.hasOwnLoop) facts.work = digest([facts.work, name, sql?.text, sql?.values, result]);
   }
 
   /** Begins a handler's unit of work, and returns its first operation. */
@@ -254,6 +270,7 @@ export class WorkLoop {
   #beginUnit(): void {
     this.isBusy = true;
     this.#facts = newFacts();
+    this.busyLoop.wake();
     this.instance.process.countUnit();
   }
 

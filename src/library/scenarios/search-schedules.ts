@@ -1,12 +1,14 @@
 import { exploreAfterWrittenSteps, exploredName, resolveBound } from '../../app/explore.js';
 import { type Budget, defaultBudget, defaultStatelessBudget } from '../../app/explore-defaults.js';
 import { yieldIfDue } from '../../common/base/event-loop.js';
+import { limits } from '../../common/base/limits.js';
 import { nodeHost } from '../../common/platform/node/host.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { findHandlerBugs } from '../../output/report/explore/bug-patterns.js';
 import type { ExplorationWithToken } from '../../output/report/explore/json.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
+import { listUncaughtExamples } from '../../simulator/explore/counterexample/failed-module.js';
 import { type ExploreOptions, explore, type Progress } from '../../simulator/explore/explore.js';
 import type { FreeRun } from '../../simulator/explore/free-run/free-run.js';
 import { encodeReplayToken } from '../../simulator/explore/replay.js';
@@ -30,6 +32,17 @@ export interface SearchSettings extends ChosenBound {
   readonly onProgress?: (progress: Progress, milliseconds: number, budget: Budget) => void;
   readonly onShorten?: () => void;
   readonly onFirstCounterexample?: ExploreOptions['onFirstCounterexample'];
+}
+
+/** The grace period starts at the first check after the deadline, so PostgreSQL's startup does not use it up. */
+function watchDeadline(deadline: number): () => boolean {
+  let noticedAt: number | undefined;
+  return () => {
+    const now = nodeHost.milliseconds();
+    if (now < deadline) return false;
+    noticedAt ??= now;
+    return now - noticedAt >= limits.explore.graceMilliseconds;
+  };
 }
 
 /** Explores one variant within its budget. */
@@ -59,13 +72,26 @@ export async function searchSchedules(
     for (const { kind } of findHandlerBugs({ trace: recorder.events, world: recorder.monitor.world }))
       bugPatterns.add(kind);
   };
-  const options = { bound, shouldStop, chooser, signal, programs, onEnd, onFirstCounterexample, onShorten };
+  const isOverdue = 'milliseconds' in budget ? watchDeadline(startedAt + budget.milliseconds) : undefined;
+  const options = {
+    isOverdue,
+    endsAtLimit: true,
+    bound,
+    shouldStop,
+    chooser,
+    signal,
+    programs,
+    onEnd,
+    onFirstCounterexample,
+    onShorten,
+  };
   const search = isStateless ? exploreStateless : explore;
   const { faults, maxFaults, crashes } = settings;
   const exploration = await exploreAfterWrittenSteps(() => search(base, server, options), base, server, {
     chosen: { faults, maxFaults, crashes },
     programs,
     signal,
+    isOverdue,
   });
   const { counterexample } = exploration;
   const encode = (example: Counterexample) =>
@@ -77,6 +103,7 @@ export async function searchSchedules(
     exploration,
     token: counterexample && encode(counterexample),
     errorTokens: exploration.errors.map(({ example }) => encode(example)),
+    uncaught: await listUncaughtExamples(exploration, server),
     warnings: allInvariantsHold ? [...bugPatterns] : [],
   };
 }

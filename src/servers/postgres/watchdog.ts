@@ -29,6 +29,8 @@ const noTime: TimeSample = { wall: 0, cpu: 0 };
  * statement blocks its thread, and WASM memory is not capped.
  */
 export class Watchdog {
+  /** Memory that is tolerated beyond the limit. */
+  spareBytes = 0;
   /** When the current statement began to count towards the scenario's limit; null while idle. */
   #busySince: TimeSample | null = null;
   /** The time counted for the scenario's earlier statements. */
@@ -38,6 +40,8 @@ export class Watchdog {
   /** The statement that was over its limit at the last poll. */
   #overdueStatement: number | null = null;
   #isPolling = false;
+  #hasExceededMemory = false;
+  #bytesAfterRelease = 0;
 
   constructor(
     readonly host: Host,
@@ -69,6 +73,29 @@ export class Watchdog {
     this.#busySince = null;
   }
 
+  findMemoryError(): LimitExceeded | null {
+    const { residentBytes } = this.limits;
+    const isExceeded = this.host.residentBytes() > residentBytes + this.spareBytes;
+    this.#hasExceededMemory ||= isExceeded;
+    return isExceeded ? new LimitExceeded('memory', residentBytes, 'bytes') : null;
+  }
+
+  /**
+   * Whether earlier work may have left garbage that would count against the next scenario: it exceeded the limit, or took
+   * half of the room that it had. V8 does not know the limit, so it may keep that garbage for long.
+   */
+  get shouldReleaseMemory(): boolean {
+    if (this.spareBytes > 0 || !this.host.releaseMemory) return false;
+    const halfway = (this.#bytesAfterRelease + this.limits.residentBytes) / 2;
+    return this.#hasExceededMemory || this.host.residentBytes() > halfway;
+  }
+
+  async releaseMemory(): Promise<void> {
+    await this.host.releaseMemory?.();
+    this.#hasExceededMemory = false;
+    this.#bytesAfterRelease = this.host.residentBytes();
+  }
+
   #schedulePoll(): void {
     this.#isPolling = true;
     this.host.setTimer(pollMilliseconds, () => {
@@ -80,9 +107,10 @@ export class Watchdog {
 
   #poll(): void {
     if (this.#busySince === null) return;
-    const { statementMilliseconds, scenarioMilliseconds, residentBytes } = this.limits;
-    if (this.host.residentBytes() > residentBytes) {
-      this.onExceeded(new LimitExceeded('memory', residentBytes, 'bytes'));
+    const { statementMilliseconds, scenarioMilliseconds } = this.limits;
+    const memoryError = this.findMemoryError();
+    if (memoryError) {
+      this.onExceeded(memoryError);
     } else if (exceeds(this.#busyTime(), scenarioMilliseconds)) {
       this.onExceeded(new LimitExceeded('scenario-time', scenarioMilliseconds, 'ms'));
     } else if (!exceeds(difference(this.#now(), this.#statementSince), statementMilliseconds)) {

@@ -18,6 +18,7 @@ import { findStall } from './counterexample/find-stall.js';
 import { recordSteps } from './counterexample/schedule-recorder.js';
 import { measureCoverage, type SearchCoverage } from './coverage.js';
 import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
+import type { ExplorableModule } from './free-run/module-loop.js';
 import { notGuaranteedBy, prepareSetup, type RunSetup, runsBuggyVariant, selectedBranch } from './free-run/setup.js';
 import type { WorkLog } from './free-run/work-log.js';
 import { planRecovery } from './plan-recovery.js';
@@ -28,6 +29,7 @@ import { findUnusedSurrogateKeys } from './reply-cache/surrogate-keys.js';
 import type { FaultBound } from './search/bound.js';
 import type { Chooser } from './search/chooser.js';
 import { Explorer } from './search/explorer.js';
+import { type LimitOptions, SearchLimiter } from './search/search-limits.js';
 import {
   buildFaultMatrix,
   type CallSiteCell,
@@ -51,7 +53,7 @@ export interface Progress {
   readonly queued?: number | null;
 }
 
-export interface ExploreOptions {
+export interface ExploreOptions extends LimitOptions {
   readonly bound: FaultBound;
   /** Polled during the search. True ends the search with a partial result. */
   readonly shouldStop: (progress: Progress) => boolean | Promise<boolean>;
@@ -85,6 +87,8 @@ export interface Exploration {
   readonly complete: boolean;
   /** Whether the search stopped at the limit on states. */
   readonly hitStateLimit: boolean;
+  /** The memory or SQL limit that ended the search. */
+  readonly exceededLimit?: SearchLimiter['exceededLimit'];
   /** The number of schedules covered: all paths from the root to an end state, whether or not they were executed. */
   readonly schedules: bigint;
   readonly states: number;
@@ -125,6 +129,7 @@ export interface Exploration {
   /** Schedules with an error that no fault caused. They do not affect the verdict. */
   readonly errors: readonly ErrorExample[];
   readonly coverage: SearchCoverage;
+  readonly crashPaths: WorkLog['crashPaths'];
   /** A schedule that leaves a process waiting for a lock until the holder restarts. */
   readonly stall?: Counterexample;
   /** The result of the scenario's own steps, if they were run. */
@@ -163,33 +168,41 @@ export async function explore(
   options: ExploreOptions,
 ): Promise<Exploration> {
   const { bound, signal, onShorten, onGraph, findsStall, ignoresErrors } = options;
-  const setup = { ...prepareSetup(await planRecovery(base, server)), tracksErrors: !ignoresErrors };
+  const limiter = new SearchLimiter(server, options);
+  const { checkTime } = limiter;
+  const setup = { ...prepareSetup(await planRecovery(base, server)), tracksErrors: !ignoresErrors, checkTime };
   const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
   const hasNewTraits = watchSqlTraits(setup.scenario);
   const explorer = await Explorer.open(setup, cachingServer, bound);
   const { root } = explorer;
   const onViolation = () => reportFirstCounterexample(explorer, cachingServer, server, options);
-  await search(explorer, options, hasNewTraits, onViolation).catch(async (error: unknown) => {
+  const searching = limiter.search(() => search(explorer, limiter, options, hasNewTraits, onViolation));
+  await searching.catch(async (error: unknown) => {
     if (!hasNewTraits()) throw await withFailedSchedule(error, setup, explorer.moves, server);
   });
   // The caches have relied on facts about the SQL that a module has just contradicted.
   if (hasNewTraits()) return explore(base, server, options);
+  // A limit ends PostgreSQL's thread, and an abandoned schedule may leave a query behind.
+  if (limiter.isInterrupted) cachingServer.release();
   const states = postOrder(root);
   onGraph?.(states);
   const ends = countSchedules(root, states);
   const foundViolation = ends.some(({ violated }) => violated.length > 0);
   if (foundViolation) onShorten?.();
   const counterexample = foundViolation
-    ? await findCounterexample(setup, root, states, cachingServer, server, signal)
+    ? await limiter.findExample(() => findCounterexample(setup, root, states, cachingServer, server, signal))
     : null;
   const stall = findsStall && !foundViolation && (await findStall(explorer, states, cachingServer, server));
-  const errors = await findErrors(root, states, async (moves) => {
-    const steps = await recordSteps(setup, moves, cachingServer);
-    cachingServer.release();
-    return toScenario(setup.base, { steps, without: {} }, server);
-  });
+  const errors = await findErrors(root, states, (moves) =>
+    limiter.findExample(async () => {
+      const steps = await recordSteps(setup, moves, cachingServer);
+      cachingServer.release();
+      return toScenario(setup.base, { steps, without: {} }, server);
+    }),
+  );
   return {
     errors,
+    exceededLimit: limiter.exceededLimit,
     ...summarizeGraph(explorer, bound, root, states, ends, counterexample),
     ...(stall && { stall }),
     ...summarizeSearch(explorer, cachingServer),
@@ -230,6 +243,7 @@ function summarizeSearch({ root, space, executedCounts, innerRaces }: Explorer, 
 
 async function search(
   explorer: Explorer,
+  limiter: SearchLimiter,
   { shouldStop, chooser }: ExploreOptions,
   isObsolete: () => boolean,
   onFirstViolation: () => Promise<void>,
@@ -239,6 +253,7 @@ async function search(
   while (hasMore && space.size < limits.explore.states && !isObsolete()) {
     const { size: states, foundViolation } = space;
     if (await shouldStop({ executedSchedules: executedCounts.schedules, states, foundViolation })) return;
+    limiter.checkMemory();
     hasMore = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
     hasMore ||= explorer.continueWithLateWork();
     if (space.foundViolation && !foundViolation && !isObsolete()) await onFirstViolation();
@@ -249,13 +264,19 @@ async function search(
 function watchSqlTraits(scenario: Scenario): () => boolean {
   const countStatements = () => scenario.processes.reduce((sum, { module }) => sum + (module?.statements.size ?? 0), 0);
   const describeTraits = () => JSON.stringify([findSqlTraits(scenario), hasIndependentDatabases(scenario)]);
+  const countBusySites = () =>
+    scenario.processes.reduce(
+      (sum, { module }) => sum + ((module as ExplorableModule | undefined)?.busySites.size ?? 0),
+      0,
+    );
+  const busySiteCount = countBusySites();
   const initialTraits = describeTraits();
   let statementCount = countStatements();
   let hasChanged = false;
   return () => {
     if (statementCount !== countStatements()) hasChanged ||= describeTraits() !== initialTraits;
     statementCount = countStatements();
-    return hasChanged;
+    return hasChanged || countBusySites() !== busySiteCount;
   };
 }
 
@@ -306,6 +327,7 @@ export function summarizeGraph(
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
     coverage: measureCoverage(setup, states, codeSites, work),
+    crashPaths: work.crashPaths,
     actors: exploredActors(setup),
     omittedSteps: setup.script.omitted,
     time: setup.script.advances.length === 0 ? null : timeUse,

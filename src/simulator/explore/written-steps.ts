@@ -15,6 +15,7 @@ import { KafkaLosses } from './free-run/kafka-losses.js';
 import { prepareSetup, selectedBranch } from './free-run/setup.js';
 import type { FaultBound } from './search/bound.js';
 import type { ExternalHandlers } from './stateless/program-setup.js';
+import { type LimitOptions, RunOverdue } from './search/search-limits.js';
 import { runSchedule } from './stateless/shorten.js';
 
 /** The limits that the user chose. A default limit excludes no written fault. */
@@ -37,7 +38,7 @@ export interface WrittenResult {
   readonly failsOtherwise: boolean;
 }
 
-export interface WrittenOptions {
+export interface WrittenOptions extends Pick<LimitOptions, 'isOverdue'> {
   readonly chosen: ChosenBound;
   readonly programs: ExternalHandlers;
   readonly signal: AbortSignal;
@@ -50,15 +51,28 @@ interface WrittenRun {
   readonly unavoidable: readonly string[];
 }
 
-/** Runs the branch as `run` does. */
+/** Runs the branch as `run` does. A run that outlasts the time budget has no result. */
 export async function checkWrittenSteps(
   base: BaseScenario,
   server: DatabaseServer,
-  { chosen, programs, signal }: WrittenOptions,
+  options: WrittenOptions,
+): Promise<WrittenResult> {
+  try {
+    return await findWrittenViolations(base, server, options);
+  } catch (error) {
+    if (error instanceof RunOverdue) return { violations: [], failsOtherwise: false };
+    throw error;
+  }
+}
+
+async function findWrittenViolations(
+  base: BaseScenario,
+  server: DatabaseServer,
+  { chosen, programs, signal, isOverdue }: WrittenOptions,
 ): Promise<WrittenResult> {
   const scenario = withExternalHandlers(base.scenario, programs);
   const runSteps = (target: Scenario, select = (world: World): Iterable<Step> => world.options.branch.steps) =>
-    runWritten({ ...base, scenario: target }, server, (world) => untilAborted(select(world), signal));
+    runWritten({ ...base, scenario: target }, server, (world) => untilAborted(select(world), signal), isOverdue);
   const written = await runSteps(scenario);
   if (signal.aborted) return { violations: [], failsOtherwise: false };
   if (!written) return { violations: [], failsOtherwise: true };
@@ -85,14 +99,21 @@ async function runWritten(
   base: BaseScenario,
   server: DatabaseServer,
   chooseSteps: NonNullable<RunOptions['chooseSteps']>,
+  isOverdue: WrittenOptions['isOverdue'],
 ): Promise<WrittenRun | null> {
   const { scenario, variant } = base;
   const losses = new KafkaLosses(false);
+  let isAbandoned = false;
   try {
     const run = await runBranch(scenario, selectedBranch({ ...base, variant: null }), server, {
       variant: variant ?? undefined,
       chooseSteps,
-      onEvent: (event, world) => losses.observe(event, world),
+      onEvent: (event, world) => {
+        losses.observe(event, world);
+        if (isAbandoned || !isOverdue?.()) return;
+        isAbandoned = true;
+        throw new RunOverdue();
+      },
     });
     const violations = run.invariants.filter(({ verdict }) => verdict === 'violated');
     const unavoidable = violations.filter((verdict) => losses.explains(verdict, run.world));

@@ -4,6 +4,22 @@ import type { Host } from '../../base/host.js';
 const { clearTimeout, setImmediate, setTimeout } = globalThis;
 const now = performance.now.bind(performance);
 
+/** V8 compacts its heap over several collections, and unmaps the pages in another thread. */
+const collections = 3;
+const unmapMilliseconds = 50;
+
+async function releaseMemory(): Promise<void> {
+  const [{ setFlagsFromString }, { runInNewContext }] = await Promise.all([import('node:v8'), import('node:vm')]);
+  // The flag affects only new contexts.
+  setFlagsFromString('--expose-gc');
+  const collectGarbage: () => void = runInNewContext('gc');
+  if (!globalThis.gc) setFlagsFromString('--no-expose-gc');
+  for (let count = 0; count < collections; count++) {
+    collectGarbage();
+    await new Promise((resolve) => setTimeout(resolve, unmapMilliseconds));
+  }
+}
+
 export const nodeHost: Host = {
   milliseconds: () => now(),
   cpuMilliseconds: () => {
@@ -15,5 +31,6 @@ export const nodeHost: Host = {
     return () => clearTimeout(timer);
   },
   residentBytes: () => process.memoryUsage.rss(),
+  releaseMemory,
   nextTurn: () => new Promise((resolve) => setImmediate(resolve)),
 };

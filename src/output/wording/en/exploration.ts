@@ -184,6 +184,7 @@ export const exploration = {
     /** This message and the next are appended to one of the messages above. */
     violated: (invariants: string) => `Violated: ${invariants}.`,
     refused: 'No verdict: some schedules could not run to their end. The statistics give the reason.',
+    exceededLimit: (reason: string) => `The search is incomplete: ${reason}.`,
     tooManyStates: 'The search is incomplete, because it reached its limit of states.',
     incomplete: 'The search is incomplete; a larger --budget may find more.',
   },

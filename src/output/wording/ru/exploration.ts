@@ -174,6 +174,7 @@ export const exploration = {
     violatedByActorFault: 'Найдено нарушение при сбое на шаге актора.',
     violated: (invariants) => `Нарушено: ${invariants}.`,
     refused: 'Вердикта нет: часть прогонов не удалось довести до конца. Причина указана в статистике.',
+    exceededLimit: (reason) => `Перебор не завершён: ${reason}.`,
     tooManyStates: 'Перебор не завершён: достигнут лимит состояний.',
     incomplete: 'Перебор неполный, попробуйте увеличить --budget.',
   },

@@ -157,6 +157,17 @@ export class PgliteServer implements DatabaseServer {
     this.setLimits(this.#overrides);
   }
 
+  checkMemory(): void {
+    const error = this.#watchdog?.findMemoryError();
+    if (!error) return;
+    this.abort(error);
+    throw error;
+  }
+
+  allowSpareMemory(isAllowed: boolean): void {
+    if (this.#watchdog) this.#watchdog.spareBytes = isAllowed ? defaultLimits.explore.spareBytes : 0;
+  }
+
   async inspect(requests: readonly InspectedSession[]): Promise<Inspection> {
     const requestsWithIds = requests.map(({ session, asksForState }) => {
       assert(session instanceof PgliteSession, `${session.name} belongs to another server`);
@@ -185,6 +196,7 @@ export class PgliteServer implements DatabaseServer {
 
   async reset(): Promise<void> {
     if (this.#endReason || this.#mayBeTooLarge) await this.#restart();
+    if (this.#watchdog?.shouldReleaseMemory) await this.#watchdog.releaseMemory();
     this.#sessions.clear();
     this.#watchdog?.beginScenario();
     const isClean = await this.#request('reset');

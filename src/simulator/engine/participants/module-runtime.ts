@@ -11,10 +11,14 @@ import type { Process } from './process.js';
 export interface ModuleChoice {
   readonly action: Operation | 'start';
   readonly codeLine?: number | undefined;
+  /** It waits for an earlier request, or is an idle poll of a busy loop. It keeps its position, which the `order` of a step refers to. */
+  readonly isQueued?: boolean;
 }
 
 /** The module processes of one world. */
 export interface ModuleRuntime {
+  /** Whether the world belongs to a search. Set it before the programs start. */
+  isSearching: boolean;
   createProcess(...parameters: ConstructorParameters<typeof Process>): Process;
   runStep(process: Process, step: Step & { action: 'run' }, plan: FaultPlan, origin: StepOrigin): Promise<void>;
   /** Lets each module react to what has happened: its start, a notification, a closed session or a due timer. */

@@ -30,5 +30,7 @@ export interface ModuleLoop extends ProcessLoop {
 }
 
 export interface ExplorableModule extends RunnableModule<World> {
+  /** The sites at which it has polled without a pause, in any run. Later runs wait there much sooner. */
+  readonly busySites: ReadonlySet<number>;
   createLoop(...parameters: ConstructorParameters<typeof ProcessLoop>): ModuleLoop;
 }

@@ -22,6 +22,8 @@ export interface RunSetup extends RunPlan {
   /** Generated from `base` by {@link prepareSetup}; `branch` is its only branch. */
   readonly scenario: Scenario;
   readonly branch: BranchSpec;
+  /** Called at each event. It may throw to abandon the run. */
+  readonly checkTime?: () => void;
 }
 
 /** A step names a partition that exists only after an `add-partitions` step, which a free run omits. */
@@ -113,7 +115,10 @@ export function prepareSetup(base: BaseScenario): RunSetup {
 export async function startRun(setup: RunSetup, server: DatabaseServer): Promise<FreeRun> {
   const { scenario, branch } = setup;
   const losses = new KafkaLosses(setup.time.offsetsExpire);
-  const recorder = new Recorder(branch, (event, world) => losses.observe(event, world));
+  const recorder = new Recorder(branch, (event, world) => {
+    losses.observe(event, world);
+    setup.checkTime?.();
+  });
   const world = await World.create({ scenario, branch, variant: undefined, server, recorder });
   const run = new FreeRun(world, new ExpectationChecker(recorder), losses, setup);
   await run.begin();

@@ -30,7 +30,8 @@ export class EnabledMoves {
     const moves = locals.flatMap(({ state }, index) => {
       const actor = participants[index]?.name ?? '';
       if (!state.choices) return this.#movesOf(actor, state, shared, faultsUsed);
-      return state.choices.flatMap(({ action, codeLine = null }, choice) => {
+      return state.choices.flatMap(({ action, codeLine = null, isQueued }, choice) => {
+        if (isQueued) return [];
         const fetchPositions = action === 'fetch' ? state.fetchPositions : null;
         // A shutdown does not depend on the choice.
         const closesGracefully = choice === 0 && state.closesGracefully === true;

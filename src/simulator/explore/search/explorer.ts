@@ -35,6 +35,8 @@ export class Explorer {
   readonly #lateWork: LateWorkPlanner;
   /** The run that supplied the root state. The first schedule reuses it. */
   #unusedRun: FreeRun | null;
+  /** Whether the current state was read from the run, and not predicted by a cache. */
+  #isStateObserved = false;
 
   private constructor(
     readonly setup: RunSetup,
@@ -141,6 +143,7 @@ export class Explorer {
     this.#unusedRun = null;
     this.executedCounts.schedules++;
     this.moves = [];
+    this.#isStateObserved = false;
     return run;
   }
 
@@ -150,11 +153,13 @@ export class Explorer {
     this.executedCounts.moves++;
     this.moves.push(move);
     if (to) {
+      this.#isStateObserved = false;
       await run.take(move);
       return to;
     }
-    const actual = this.interner.capture(run);
-    assert(equalsIgnoringServer(actual, state.globalState), `${moveText(move)} starts in an unexpected state`);
+    const isExpected = this.#isStateObserved || equalsIgnoringServer(this.interner.capture(run), state.globalState);
+    assert(isExpected, `${moveText(move)} starts in an unexpected state`);
+    this.#isStateObserved = true;
     this.server.takeQueries();
     const result = await tryMove(run, move);
     const queries = this.server.takeQueries();

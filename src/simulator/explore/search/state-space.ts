@@ -1,4 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
+import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import type { RefusalKey } from '../../../servers/postgres/database.js';
 import type { Move } from '../free-run/move.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
@@ -6,6 +7,7 @@ import { countFault, countsAsFault, type FaultBound, type FaultsUsed } from './b
 import { EnabledMoves } from './enabled-moves.js';
 import type { FinalCheckResult } from './end-check.js';
 import type { GlobalState } from './global-state.js';
+import { IdleStatements } from './idle-statements.js';
 import { type Edge, postOrder, type State } from './state-graph.js';
 import type { ExecutedMove, MoveFailure, TransitionCache } from './transition-cache.js';
 
@@ -32,6 +34,7 @@ export class StateSpace {
   readonly #states = new Map<string, SearchState>();
   readonly #endVerdicts = new Map<string, EndVerdict>();
   readonly #enabled: EnabledMoves;
+  readonly #idleStatements = new IdleStatements();
   #searchCount = 0;
   /** Queries whose replies are needed to resolve edges, keyed by their JSON. */
   readonly pendingQueries = new Map<string, PendingQuery>();
@@ -163,7 +166,10 @@ export class StateSpace {
 
   /** Resolves the state's edges from the transition cache. Stops at the first edge that must be run and returns it. */
   #resolveEdges(state: SearchState, isFinished: (edge: SearchEdge) => boolean): SearchEdge | undefined {
-    for (const edge of this.expandEdges(state)) {
+    const edges = this.expandEdges(state);
+    const commit =
+      this.#idleStatements.prefersCommit(state) && edges.find(({ move }) => move.action === IMPLICIT_COMMIT);
+    for (const edge of commit ? [commit, ...edges] : edges) {
       if (edge.to || isFinished(edge)) continue;
       const lookupResult = this.transitions.lookUp(state.globalState, edge.move);
       if (lookupResult === null) return edge;
@@ -181,7 +187,10 @@ export class StateSpace {
     } else if (typeof target === 'string') {
       edge.pruned = true;
       this.#countRefusal(target);
-    } else edge.to = this.internState(target, countFault(state.faultsUsed, edge.move));
+    } else {
+      edge.to = this.internState(target, countFault(state.faultsUsed, edge.move));
+      this.#idleStatements.observe(state, edge.move, edge.to);
+    }
   }
 
   #countRefusal(reason: RefusalKey): void {

@@ -13,6 +13,7 @@ import { recordSteps } from '../counterexample/schedule-recorder.js';
 import { type Exploration, type ExploreOptions, type Progress, summarizeGraph } from '../explore.js';
 import type { Move } from '../free-run/move.js';
 import { planRecovery } from '../plan-recovery.js';
+import { SearchLimiter } from '../search/search-limits.js';
 import { type CallSiteCell, countSchedules, postOrder } from '../search/state-graph.js';
 import { type ExternalHandlers, setupWithPrograms } from './program-setup.js';
 import { runSchedule, shorten, violatedByCorrectVariants } from './shorten.js';
@@ -30,32 +31,39 @@ export async function exploreStateless(
 ): Promise<Exploration> {
   const { bound, shouldStop, chooser, ignoresErrors } = options;
   const programs = adaptHandlers(base.scenario, options.programs);
-  const setup = { ...setupWithPrograms(await planRecovery(base, server), programs), tracksErrors: !ignoresErrors };
+  const limiter = new SearchLimiter(server, options);
+  const setup = {
+    ...setupWithPrograms(await planRecovery(base, server), programs),
+    tracksErrors: !ignoresErrors,
+    checkTime: limiter.checkTime,
+  };
   const search = new StatelessSearch(setup, server, options);
   const { tree, violations, divergences, refused, unavoidable } = search;
   // A program that cannot handle a record even without faults would fail in the same way in every schedule.
   const cannotRun = () =>
     search.executedSchedules === 1 &&
     [...violations.values()].some((violation) => !violation.faults && violation.violated[0] === programFailed);
-  let hasMore = true;
-  while (hasMore && tree.size < limits.explore.states && !cannotRun()) {
-    const progress: Progress = {
-      executedSchedules: search.executedSchedules,
-      states: tree.size,
-      foundViolation: violations.size > 0,
-      queued: chooser ? null : tree.queued,
-    };
-    if (await shouldStop(progress)) break;
-    hasMore = await search.runNext();
-  }
+  await limiter.search(async () => {
+    let hasMore = true;
+    while (hasMore && tree.size < limits.explore.states && !cannotRun()) {
+      const progress: Progress = {
+        executedSchedules: search.executedSchedules,
+        states: tree.size,
+        foundViolation: violations.size > 0,
+        queued: chooser ? null : tree.queued,
+      };
+      if (await shouldStop(progress)) break;
+      hasMore = await search.runNext();
+    }
+  });
   const uncoveredPaths = tree.queued + refused.size + search.endlessPaths + divergences.length;
-  const complete = uncoveredPaths === 0 && !cannotRun();
+  const complete = uncoveredPaths === 0 && !cannotRun() && !limiter.isInterrupted;
   const states = postOrder(tree.root);
   for (const state of states) state.done = complete;
-  const candidates = await rankViolations(search, programs);
-  const counterexample = await findCounterexample(search, candidates, options);
+  const candidates = (await limiter.findExample(() => rankViolations(search, programs))) ?? [];
+  const counterexample = await limiter.findExample(() => findCounterexample(search, candidates, options));
   const errors = await findErrors(tree.root, states, async (moves) => {
-    if (options.signal?.aborted || divergences.length > 0) return null;
+    if (options.signal?.aborted || divergences.length > 0 || limiter.exceededLimit) return null;
     const schedule = { steps: await recordSteps(setup, moves, server), without: {} };
     return programs.size > 0
       ? runSchedule(setup, schedule, programs, server)
@@ -74,6 +82,7 @@ export async function exploreStateless(
     ...(programs.size > 0 && { expected: 'holds' }),
     callSites: cannotRun() ? [] : inProgramOrder(summary.callSites, search).map(markIfHeldSoFar),
     complete,
+    exceededLimit: limiter.exceededLimit,
     hitStateLimit: tree.queued > 0 && tree.size >= limits.explore.states,
     states: tree.size,
     executedSchedules: search.executedSchedules,
