@@ -70,6 +70,7 @@ export const measurements = [
     figures: [time('explore'), memory('explore-memory')],
   },
   { file: 'explore.mjs', run: 'exploreModule', needs: 'programs', seconds: 60, figures: [time('explore-module', 2)] },
+  { file: 'verdicts.mjs', run: 'exploreLease', needs: 'programs', seconds: 30, figures: [time('explore-lease')] },
   { file: 'verdicts.mjs', run: 'exploreInline', seconds: 20, figures: [time('explore-inline')] },
   {
     file: 'verdicts.mjs',
@@ -132,6 +133,7 @@ export const notInShort = [
   'workers',
   'manyRecords',
   'exploreLarge',
+  'exploreLease',
   'exploreInline',
   'firstFindings',
   'challenges',

@@ -36,6 +36,15 @@ export function exploreInline({ repeat }) {
   return repeat(async () => ({ 'explore-inline': [(await measureCommand(args)).milliseconds, await measureLesson()] }));
 }
 
+export function exploreLease({ repeat }) {
+  const args = ['explore', pathOf('lease/lease.yaml'), '--module', pathOf('lease/lease.mjs'), '--format', 'json'];
+  return repeat(async () => {
+    const { milliseconds, printed } = await measureCommand(args);
+    if (!JSON.parse(printed).complete) throw new Error('the search is incomplete');
+    return { 'explore-lease': [milliseconds, await measureLesson()] };
+  });
+}
+
 export function firstFindings({ repeat }) {
   const { solution } = parse(readFileSync(pathOf('../../scenarios/challenges/build-it-all.yaml'), 'utf8')).challenge;
   const gradeWith = (billing) => {
