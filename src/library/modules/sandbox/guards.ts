@@ -6,6 +6,7 @@ import childProcess from 'node:child_process';
 import dgram from 'node:dgram';
 import dns from 'node:dns';
 import fs from 'node:fs';
+import http from 'node:http';
 import http2 from 'node:http2';
 import net from 'node:net';
 import { PassThrough } from 'node:stream';
@@ -132,6 +133,7 @@ const networkGuards = [
   ...guard('net.*', net.Socket.prototype, ['connect', 'write', 'end'], isStandardSocket),
   ...guard('server.*', net.Server.prototype, ['listen']),
   ...guard('dgram.*', dgram.Socket.prototype, ['bind', 'connect', 'send']),
+  ...guard('http.request', http.Agent.prototype, ['addRequest']),
   ...guard('http2.*', findHttp2Prototype(), ['request']),
   ...[dns, dns.promises, dnsBinding, dnsBinding.ChannelWrap?.prototype ?? {}].flatMap((target) =>
     guardAll('dns.*', target, sendsNoQuery),

@@ -86,17 +86,13 @@ export function patchGetter(target: object, key: string, convert: (real: unknown
 }
 
 /** Returns a function that applies the patches, and in turn returns one that reverts them. Calls may overlap. */
-export function sharePatches(patches: readonly Patch[], afterChange = () => {}): () => () => void {
+export function sharePatches(patches: readonly Patch[]): () => () => void {
   let users = 0;
   return () => {
-    if (users++ === 0) {
-      for (const patch of patches) patch.apply();
-      afterChange();
-    }
+    if (users++ === 0) for (const patch of patches) patch.apply();
     return () => {
       if (--users > 0) return;
       for (const patch of patches.toReversed()) patch.revert();
-      afterChange();
     };
   };
 }

@@ -8,7 +8,7 @@ import { running } from './sandbox.js';
 /** Node's native resources have upper-case names. */
 const realResource = /^(?:Timeout|Immediate|[A-Z\d_]+)$/;
 /** These do nothing by themselves, and a guard refuses their use, with a better name. */
-const passiveResource = /^(?:PROMISE|(?:WRITE|TTY|PIPE|TCP|UDP|PROCESS)WRAP|DNSCHANNEL|DIRHANDLE)$/;
+const passiveResource = /^(?:PROMISE|(?:WRITE|TTY|PIPE|TCP|TLS|UDP|PROCESS)WRAP|DNSCHANNEL|DIRHANDLE)$/;
 
 /** `onStray` is called if the resource may call the program back, outside a turn. */
 export function createResourceHook(onStray: () => void) {

@@ -23,14 +23,26 @@ export const patchGlobals = sharePatches([
   ...consolePatches,
 ]);
 
+const applyGuards = sharePatches(guards);
+const applySimulations = sharePatches([
+  ...builtInTimePatches,
+  ...builtInRandomPatches,
+  ...listenerPatches,
+  ...logPatches,
+]);
+
 /** These are too slow to apply for every turn, so they stay for a whole command or library call. */
-export const patchBuiltInModules = sharePatches(
-  [...builtInTimePatches, ...builtInRandomPatches, ...listenerPatches, ...guards, ...logPatches],
-  syncBuiltinESMExports,
-);
+export function patchBuiltInModules(): () => void {
+  const reverts = [applyGuards(), applySimulations()];
+  syncBuiltinESMExports();
+  return () => {
+    for (const revert of reverts.toReversed()) revert();
+    syncBuiltinESMExports();
+  };
+}
 
 /** A real callback may run after the command has ended, so the guards are then never removed. */
-const resourceHook = createResourceHook(patchBuiltInModules);
+const resourceHook = createResourceHook(applyGuards);
 
 /** Counts the starts and ends of turns, so it is odd during one. Another thread can watch it. */
 export const turnCounter = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
