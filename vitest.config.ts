@@ -43,9 +43,15 @@ const cores = availableParallelism();
 /** For projects that download nothing. With extra certificates, each Node process takes several times as long to start. */
 const offline = { NODE_EXTRA_CA_CERTS: '' };
 
-/** The tests in these folders run whole commands, searches or sets of scenarios. `npm test` leaves them out. */
-const integrationFolders =
-  '{app,library,cli,simulator/explore,simulator/grade,lessons,compat,conformance,agreement,project/docs}';
+/** Most tests in these folders need a database or a socket, or run whole scenarios. `npm test` leaves them out. */
+const integrationFolders = [
+  '{app,library,cli}',
+  'servers/{postgres,wire}',
+  'simulator/{engine,explore,grade,stepping}',
+  'output/report',
+  '{lessons,compat,conformance,agreement,project/docs}',
+];
+const integrationTests = integrationFolders.map((folder) => `${folder}/**/*.test.ts`);
 
 /** They run one after the other, so each has the machine to itself. */
 const projects: TestUserConfig[] = [
@@ -53,13 +59,13 @@ const projects: TestUserConfig[] = [
     name: 'unit',
     dir: 'test',
     // The example is a user's project, whose tests the project `package` runs.
-    exclude: [...configDefaults.exclude, `${integrationFolders}/**`, '{e2e,interop,corpus}/**', 'project/example/**'],
+    exclude: [...configDefaults.exclude, ...integrationTests, '{e2e,interop,corpus}/**', 'project/example/**'],
     env: offline,
   },
   {
     name: 'integration',
     dir: 'test',
-    include: [`${integrationFolders}/**/*.test.ts`],
+    include: integrationTests,
     env: offline,
   },
   {

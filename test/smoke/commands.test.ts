@@ -24,7 +24,7 @@ const smokeTests: Readonly<Record<string, (cwd: string) => Promise<void>>> = {
   show: () => expectOutput('show duplicate-900', /event-ticket-900/),
   explain: () => expectOutput('explain lost-reply', /lost-reply/),
   compare: () => expectOutput('compare duplicate-900 inbox no-inbox', /one-row-per-event/),
-  validate: () => expectOutput('validate duplicate-900', /valid/),
+  validate: () => expectOutput('validate duplicate-900', /1 scenario, 0 with errors/),
   schema: () => expectOutput('schema', /"\$schema"/),
   test: () => expectOutput('test duplicate-900', /(\d+) cases: \1 passed/),
   explore: () => expectOutput('explore duplicate-900 --variant no-inbox', /one-row-per-event/),
@@ -41,7 +41,7 @@ const smokeTests: Readonly<Record<string, (cwd: string) => Promise<void>>> = {
   },
 
   async new(cwd) {
-    await expectOutput('new own', /own\.yaml/, { cwd });
+    await expectOutput('new own --template program', /own\.yaml/, { cwd });
     await expectOutput('run own.yaml', /✓/, { cwd });
   },
 

@@ -1,4 +1,4 @@
-// Compares the codec with Kafka's Java classes, and keeps the recordings that `npm test` uses. `-u` rewrites them.
+// Compares the codec with Kafka's Java classes, and keeps the recordings that CI uses. `-u` rewrites them.
 
 import { describe, expect, it } from 'vitest';
 import { kafkaClassPath, runJava } from '../../../scripts/kafka-jars.mjs';

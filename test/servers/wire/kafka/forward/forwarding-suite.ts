@@ -1,4 +1,4 @@
-// Proxy tests that must pass with any cluster. `npm test` runs them on the simulated broker, and `npm run test:kafka`
+// Proxy tests that must pass with any cluster. CI runs them on the simulated broker, and `npm run test:kafka`
 // on two real brokers.
 
 import { expect, it, vi } from 'vitest';
