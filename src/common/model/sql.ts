@@ -16,6 +16,8 @@ export interface SqlResult {
   readonly typedColumns?: readonly { readonly name: string; readonly type: number }[] | null;
   /** Only in a driver session: the settings for which PostgreSQL sent ParameterStatus after the statement. */
   readonly reportedSettings?: Readonly<Record<string, string>>;
+  /** Only in a driver session, and only if there are any. */
+  readonly notices?: readonly SqlNotice[];
   /** Only from `describe`: the type OIDs of `$1`, `$2`, ... */
   readonly parameterTypes?: readonly number[];
 }
@@ -32,6 +34,15 @@ export interface SqlFailure {
   readonly isRaised?: true;
   /** Additional error fields; present only in a driver session. */
   readonly fields?: ErrorFields;
+  /** Only in a driver session: the notices that came before the error, if any. */
+  readonly notices?: readonly SqlNotice[];
+}
+
+/** A NoticeResponse, such as that of RAISE NOTICE. */
+export interface SqlNotice extends Pick<ErrorFields, 'detail' | 'hint'> {
+  readonly severity: string;
+  readonly code: string;
+  readonly message: string;
 }
 
 /** The optional fields of PostgreSQL's ErrorResponse that drivers show to programs. */

@@ -1,4 +1,4 @@
-import type { ErrorFields, SqlFailure, SqlValue } from '../../common/model/sql.js';
+import type { ErrorFields, SqlFailure, SqlNotice, SqlValue } from '../../common/model/sql.js';
 import type { ReplyLimits } from './reply-reader.js';
 import type { TypedResult } from './server-ids.js';
 
@@ -13,6 +13,7 @@ export interface BackendReply {
   readonly results: readonly TypedResult[];
   readonly failure: SqlFailure | null;
   readonly errorFields: ErrorFields;
+  readonly notices: readonly SqlNotice[];
   readonly status: TransactionStatus;
   /** The limit that the reply exceeded; rows beyond it were dropped. */
   readonly overflow: keyof ReplyLimits | null;

@@ -2,6 +2,7 @@ import type { SqlValue } from '../../common/model/sql.js';
 import { executeOnStandby } from './changes/hot-standby.js';
 import type { ConversionResult, SessionResult } from './database.js';
 import { type Conversion, convertToBinary, convertToText, withTextRows } from './driver/binary-format.js';
+import { unpackBytes } from './driver/binary-parameters.js';
 import type { DriverSql } from './driver/driver-sql.js';
 import type { ChannelNotification } from './notifications.js';
 import type { SessionCall } from './session-call.js';
@@ -65,7 +66,9 @@ export abstract class BaseSession {
   #send(call: SessionCall): Promise<SessionResult> {
     if (!this.driver) return this.call(call);
     return this.driver
-      .run(this.name, call, (adapted) => this.call(adapted))
+      .run(this.name, call, (adapted) =>
+        this.call({ ...adapted, binaryParameters: adapted.parameters.map(unpackBytes) }),
+      )
       .then((sent) => withTextRows(sent, call.binaryColumns ?? [], (conversion) => this.convert(conversion)));
   }
 }

@@ -18,7 +18,7 @@ interface Normalizer {
 
 /** Builds the result of a finished call. @throws LimitExceeded if the reply was too large. */
 export function toCallResult(
-  { results, failure, errorFields, status, overflow }: BackendReply,
+  { results, failure, errorFields, notices, status, overflow }: BackendReply,
   changes: readonly RowChange[],
   limits: ReplyLimits,
   normalizer: Normalizer,
@@ -26,6 +26,7 @@ export function toCallResult(
   if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
   if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
   const transaction = transactionStates[status];
+  const driverNotices = normalizer.isDriver && notices.length > 0 && { notices };
   if (failure) {
     // Our own RAISE statements stand in for errors of PostgreSQL, and are marked with DATATYPE = 'inbox_sim'.
     const isRaised =
@@ -33,13 +34,18 @@ export function toCallResult(
       errorFields.dataType !== 'inbox_sim' &&
       failure.code !== defaultRaiseCode;
     return {
-      answer: { kind: 'error', failure: { ...normalizer.failure(failure), ...(isRaised && { isRaised }) } },
+      answer: {
+        kind: 'error',
+        failure: { ...normalizer.failure(failure), ...(isRaised && { isRaised }), ...driverNotices },
+      },
       changes,
       transaction,
     };
   }
   const lastResult = results.at(-1);
   if (!lastResult) throw new EngineBroken('PostgreSQL returned no result for a statement');
-  const result = normalizer.isDriver ? driverResult(lastResult) : normalizer.result(lastResult);
+  const result = normalizer.isDriver
+    ? { ...driverResult(lastResult), ...driverNotices }
+    : normalizer.result(lastResult);
   return { answer: { kind: 'done', result }, changes, transaction };
 }

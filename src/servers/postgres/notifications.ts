@@ -4,6 +4,8 @@
 export interface ChannelNotification {
   readonly channel: string;
   readonly payload: string;
+  /** Set in a driver session for a notification that it has sent itself. */
+  readonly isFromSelf?: true;
 }
 
 export interface ReceivedNotification extends ChannelNotification {
@@ -16,13 +18,18 @@ export function mentionsListen(sql: string): boolean {
   return /\blisten\b/i.test(sql);
 }
 
-/** `senders` maps pids to the names of their databases. */
+/** `senders` maps pids to the names of their databases. `driverPid` is the listener's, if it is a driver session. */
 export function keepOwnNotifications(
   received: readonly ReceivedNotification[],
   database: string,
   senders: ReadonlyMap<number, string>,
+  driverPid: number | null,
 ): ChannelNotification[] {
   return received
     .filter(({ processId }) => senders.get(processId) === database)
-    .map(({ channel, payload }) => ({ channel, payload }));
+    .map(({ channel, payload, processId }) => ({
+      channel,
+      payload,
+      ...(processId === driverPid && { isFromSelf: true }),
+    }));
 }

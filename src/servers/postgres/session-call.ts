@@ -1,4 +1,5 @@
 import type { SqlValue } from '../../common/model/sql.js';
+import type { BoundValue } from './backend-reply.js';
 import type { ReplyLimits } from './reply-reader.js';
 import { literal } from './sql/quote.js';
 
@@ -7,6 +8,8 @@ export interface SessionCall {
   readonly kind: 'begin' | 'execute' | 'describe' | 'commit' | 'rollback' | 'raise';
   readonly text: string;
   readonly parameters: readonly SqlValue[];
+  /** The bytes of the parameters that a driver sent in the binary format; null for the others. */
+  readonly binaryParameters?: readonly (Uint8Array | null)[];
   /** The type OIDs that a driver declared for the parameters. */
   readonly types?: readonly number[];
   /** The result columns that a driver wants in the binary format. */
@@ -23,7 +26,7 @@ interface SqlRunner<Reply> {
   script(text: string): Reply;
   statement(
     text: string,
-    values: readonly SqlValue[],
+    values: readonly BoundValue[],
     limits: ReplyLimits,
     types: readonly number[],
     binaryColumns?: readonly boolean[],
@@ -34,7 +37,7 @@ interface SqlRunner<Reply> {
 /** `backend` must already have the session's role and search path. */
 export function sendCall<Reply>(
   backend: SqlRunner<Reply>,
-  { kind, text, parameters, types = [], binaryColumns }: SessionCall,
+  { kind, text, parameters, binaryParameters, types = [], binaryColumns }: SessionCall,
   limits: ReplyLimits,
 ): Reply {
   switch (kind) {
@@ -44,8 +47,10 @@ export function sendCall<Reply>(
       return backend.script('COMMIT');
     case 'rollback':
       return backend.script('ROLLBACK');
-    case 'execute':
-      return backend.statement(text, parameters, limits, types, binaryColumns);
+    case 'execute': {
+      const values = parameters.map((value, index) => binaryParameters?.[index] ?? value);
+      return backend.statement(text, values, limits, types, binaryColumns);
+    }
     case 'describe':
       return backend.describe(text, types);
     case 'raise':

@@ -23,6 +23,7 @@ const startUp = `SET application_name = 'history' => SET
   SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE relkind = 'r' AND pg_catalog.pg_table_is_visible(c.oid) AND nspname <> 'pg_catalog' ORDER BY 1 => effects;inbox
   CREATE TABLE IF NOT EXISTS public.inbox(event_id text PRIMARY KEY) => CREATE TABLE
   CREATE INDEX IF NOT EXISTS by_time ON inbox(at) => CREATE INDEX
+  CREATE EXTENSION IF NOT EXISTS plpgsql => CREATE EXTENSION
   SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SERIALIZABLE, READ ONLY => SET
   SHOW TRANSACTION ISOLATION LEVEL => serializable
   INSERT INTO inbox VALUES ('x') => 25006
@@ -55,6 +56,7 @@ const refusals = `BEGIN => BEGIN
   INSERT INTO inbox VALUES ('x') => INSERT 0 1
   COPY inbox TO PROGRAM 'true' => refused-sql: A, COPY, copy
   CREATE TABLE IF NOT EXISTS other(a int) => refused-sql: A, CREATE TABLE, schema-change
+  CREATE EXTENSION IF NOT EXISTS seg => refused-sql: A, CREATE EXTENSION, extension
   PREPARE TRANSACTION 'x' => refused-sql: A, PREPARE TRANSACTION, two-phase-commit
   SELECT set_config('jit', 'off', false), pg_sleep(1) => refused-sql: A, pg_sleep, sleep
   PREPARE p AS SELECT pg_sleep(1) => refused-sql: A, pg_sleep, sleep

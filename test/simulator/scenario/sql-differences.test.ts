@@ -26,6 +26,8 @@ test.each([
   [block('INSERT INTO t SELECT length(schemaname) FROM pg_tables'), 'TABLE t', ['schemaname']],
   [block("EXECUTE format('SELECT %L', TG_TABLE_SCHEMA)"), 'TABLE t', ['tg_table_schema']],
   [block("PERFORM FROM pg_tables WHERE tablename = 't' AND schemaname || '' = 'public'"), 'TABLE t', ['schemaname']],
+  ['CREATE TABLE pg_trx_outbox (event_schema text)', 'SELECT event_schema FROM pg_trx_outbox', []],
+  ['CREATE TABLE pg_trx_outbox (id oid)', "SELECT FROM pg_trx_outbox JOIN pg_class ON relname = 't'", ['pg_class']],
   [table, 'SELECT relation::regclass FROM pg_locks', []],
   [twoSchemas, "SELECT nextval('s'::regclass), to_regclass('t') IS NULL", []],
   [block("PERFORM FROM pg_tables WHERE schemaname IN ('public') OR schemaname = current_schema()"), 'TABLE t', []],

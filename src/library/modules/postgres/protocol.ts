@@ -2,11 +2,13 @@
 // database before it runs it, which would double the queries of a search. This server takes the columns from the result.
 
 import type { HostResult, HostSession } from '../../../common/model/external-handler.js';
-import type { SqlValue } from '../../../common/model/sql.js';
+import { packParameter } from '../../../servers/postgres/driver/binary-parameters.js';
 import * as backend from '../../../servers/wire/postgres/backend-messages.js';
+import { BindMessage } from '../../../servers/wire/postgres/bind-message.js';
 import { type Command, parseCommands } from '../../../servers/wire/postgres/command.js';
+import type { ConnectionNames } from '../../../servers/wire/postgres/connection-names.js';
 import { type BoundValues, HostCalls, noValues } from '../../../servers/wire/postgres/host-calls.js';
-import { decodeText, type MessageBody } from '../../../servers/wire/postgres/message-body.js';
+import type { MessageBody } from '../../../servers/wire/postgres/message-body.js';
 import { SessionSettings } from '../../../servers/wire/postgres/session-settings.js';
 import { sqlError, WireError } from '../../../servers/wire/postgres/wire-error.js';
 import { wireHints } from '../../../servers/wire/postgres/wire-hints.js';
@@ -27,8 +29,6 @@ interface Portal {
   sentRows: number;
 }
 
-/** These startup parameters need no SET. */
-const connectionParameters = ['user', 'database', 'client_encoding', 'application_name'];
 const neverAborted = new AbortController().signal;
 
 const parsedQueries = new Map<string, Command[]>();
@@ -50,20 +50,19 @@ export class ProtocolSession {
   constructor(
     readonly peer: ProtocolPeer,
     host: HostSession,
-    startup: ReadonlyMap<string, string>,
-    readonly processId: number,
+    readonly names: ConnectionNames,
+    settings: ReadonlyMap<string, string>,
   ) {
-    const user = startup.get('user') ?? '';
-    const calls = new HostCalls(host, neverAborted, { user, database: startup.get('database') ?? '', processId });
-    const settings = new Map([...startup].filter(([name]) => !connectionParameters.includes(name)));
-    this.#session = new WireSession(calls, wireHints.en, new SessionSettings(calls, settings, user, wireHints.en));
+    const calls = new HostCalls(host, neverAborted, names);
+    const hints = wireHints.en;
+    this.#session = new WireSession(calls, hints, new SessionSettings(calls, settings, names.user, hints));
   }
 
   async start(): Promise<void> {
     const { settings } = this.#session;
     this.peer.send(backend.authenticationOk);
     await settings.start();
-    this.peer.send(backend.backendKeyData(this.processId, 0));
+    this.peer.send(backend.backendKeyData(this.names.processId, 0));
     this.peer.send(backend.readyForQuery('none'));
   }
 
@@ -123,18 +122,11 @@ export class ProtocolSession {
   }
 
   #bind(body: MessageBody): void {
-    const name = body.string();
-    const { command } = this.#session.statement(body.string());
-    const formats = body.list(() => body.uint16());
-    const parameters = body
-      .list(() => body.value())
-      .map((value, index): SqlValue => {
-        // node-postgres sends only a Buffer in the binary format.
-        if (value && formats[index] === 1) return `\\x${value.toString('hex')}`;
-        return value && decodeText(value);
-      });
-    if (body.list(() => body.uint16()).includes(1)) this.peer.refuse('binary: true');
-    this.#portals.set(name, { command, values: { parameters, parameterTypes: [] }, result: null, sentRows: 0 });
+    const message = new BindMessage(body);
+    const { command } = this.#session.statement(message.statement);
+    if (message.resultFormats.includes(1)) this.peer.refuse('binary: true');
+    const values = { parameters: message.readParameters().map(packParameter), parameterTypes: [] };
+    this.#portals.set(message.portal, { command, values, result: null, sentRows: 0 });
     this.peer.send(backend.bindComplete);
   }
 

@@ -2,17 +2,20 @@ import { Bug } from '../../../common/base/assert.js';
 import type { HostReply, HostRequest, HostResult, HostSession } from '../../../common/model/external-handler.js';
 import type { SqlOperation } from '../../../common/model/names.js';
 import { sessionName } from '../../../common/model/session-name.js';
-import type { SqlFailure, SqlResult } from '../../../common/model/sql.js';
+import type { SqlFailure, SqlNotice, SqlResult } from '../../../common/model/sql.js';
 import type { ResumedStatement, SessionResult } from '../../../servers/postgres/database.js';
+import { showParameter } from '../../../servers/postgres/driver/binary-parameters.js';
 import { toHostResult } from '../../../servers/postgres/driver/driver-reply.js';
 import { WireError } from '../../../servers/wire/postgres/wire-error.js';
+import { encodeNotice } from '../../../servers/wire/postgres-framing/messages.js';
 import type { Connection } from '../../../simulator/engine/clients/connection.js';
 import { postgresDriver } from '../../../simulator/engine/operations/client-library.js';
 import type { ClientLibrary, ServerResult } from '../../../simulator/engine/operations/server-call.js';
 import { SqlCall } from '../../../simulator/engine/operations/sql-call.js';
 import { isUserLocation } from '../call-stack.js';
 import type { OperationSource } from '../operation-source.js';
-import type { MemorySocket } from './socket.js';
+import { mayReadApplicationName, setApplicationNameSql } from './application-name.js';
+import type { MemorySocket, SocketHost } from './socket.js';
 
 /** The name of a process's nth concurrent session, counted from 1. */
 export function nameSession(process: string, number: number): string {
@@ -22,7 +25,11 @@ export function nameSession(process: string, number: number): string {
 const dataException = '22000';
 const sessionStatePattern = /\blisten\b|advisory_lock/i;
 
+type Reply = HostReply<HostResult> & { readonly notices?: readonly SqlNotice[] | undefined };
+
 class ModuleSqlCall extends SqlCall {
+  /** The name to set before the statement, if any. */
+  applicationName = '';
   failure: SqlFailure | null = null;
   transaction: HostSession['transaction'] = 'none';
   readonly #library = postgresDriver(this.connection, { checksCommitTag: false });
@@ -33,6 +40,11 @@ class ModuleSqlCall extends SqlCall {
       return this.#library.errorFor(failure);
     },
   };
+
+  protected override async execute(): Promise<SessionResult> {
+    if (this.applicationName) await this.connection.session.execute(setApplicationNameSql, [this.applicationName]);
+    return super.execute();
+  }
 
   override handleAnswer(executed: SessionResult | ResumedStatement): ServerResult {
     this.transaction = this.defersCommit ? 'none' : executed.transaction;
@@ -47,7 +59,8 @@ function toRepeatable({ code, constraint, message, position, fields }: SqlFailur
 }
 
 /** A database session of a program. The socket calls it inside the sandbox, and each statement becomes an operation. */
-export class ProgramSession implements HostSession {
+export class ProgramSession implements SocketHost {
+  applicationName = '';
   transaction: HostSession['transaction'] = 'none';
   /** Null until the first statement. */
   connection: Connection | null = null;
@@ -68,29 +81,48 @@ export class ProgramSession implements HostSession {
     readonly onClosed: () => void,
   ) {}
 
-  execute({ statement, parameters }: HostRequest): Promise<HostReply<HostResult>> {
+  get database(): string {
+    return this.instance.process.database.name;
+  }
+
+  isOtherDatabase(name: string): boolean {
+    const { databases } = this.instance.process.world.options.scenario;
+    return name !== this.database && (name === 'postgres' || databases.some((database) => database.name === name));
+  }
+
+  async execute({ statement, parameters }: HostRequest): Promise<HostReply<HostResult>> {
     const { instance } = this;
     const { operation, label, sentText } = instance.module.analyze(statement);
     const typed = { text: sentText, parameters, restoreFailure: (failure: SqlFailure) => failure };
-    const request = { name: operation, statement, parameters, tracedParameters: [], source: null, typed };
+    const shown = parameters.map(showParameter);
+    const request = { name: operation, statement, parameters: shown, tracedParameters: [], source: null, typed };
     this.#isBusy = true;
     this.isDedicated ||= sessionStatePattern.test(statement);
-    return instance.request({
+    const reply = await instance.request({
       locate: () => ({ label, location: this.#locate(operation) }),
       content: [this.number, statement, parameters],
-      summary: parameters.length > 0 ? `${statement} ${JSON.stringify(parameters)}` : statement,
-      createCall: () => new ModuleSqlCall(instance.process.world, this.#connect(), request),
-      toReply: (result, call) => {
+      summary: parameters.length > 0 ? `${statement} ${JSON.stringify(shown)}` : statement,
+      createCall: () => {
+        const call = new ModuleSqlCall(instance.process.world, this.#connect(), request);
+        if (this.applicationName && this.#mayReadName(statement)) call.applicationName = this.applicationName;
+        return call;
+      },
+      toReply: (result, call): Reply => {
         this.#isBusy = false;
         this.transaction = call.transaction;
         this.hasFailedBegin = operation === 'begin' && result.kind !== 'value';
         if (this.#isClosed) this.close();
-        if (result.kind === 'value') return { kind: 'done', value: toHostResult(result.value as SqlResult) };
-        if (call.failure) return { kind: 'error', failure: toRepeatable(call.failure) };
+        if (result.kind === 'value') {
+          const value = result.value as SqlResult;
+          return { kind: 'done', value: toHostResult(value), notices: value.notices };
+        }
+        if (call.failure) return { kind: 'error', failure: toRepeatable(call.failure), notices: call.failure.notices };
         // node-postgres has no timeout of its own, so a missing reply always ends the connection.
         return { kind: 'lost' };
       },
     });
+    for (const notice of reply.notices ?? []) this.socket.send(encodeNotice(notice));
+    return reply;
   }
 
   abort(): Promise<void> {
@@ -131,6 +163,14 @@ export class ProgramSession implements HostSession {
     if (this.transaction === 'none') this.#beginLocation = operation === 'begin' ? location : null;
     this.location = !isUserLocation(location) && isUserLocation(this.#beginLocation) ? this.#beginLocation : location;
     return this.location;
+  }
+
+  #mayReadName(statement: string): boolean {
+    if (mayReadApplicationName(statement)) return this.transaction !== 'aborted';
+    const { databases } = this.instance.process.world.options.scenario;
+    const { schema } = databases.find(({ name }) => name === this.database) ?? {};
+    // A default or a trigger may read it. In a transaction, the session has had the name since before its BEGIN.
+    return this.transaction === 'none' && schema?.kind === 'custom' && mayReadApplicationName(schema.sql);
   }
 
   #connect(): Connection {

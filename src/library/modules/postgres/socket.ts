@@ -1,9 +1,11 @@
 import { Duplex } from 'node:stream';
+import { present } from '../../../common/base/assert.js';
 import type { HostSession } from '../../../common/model/external-handler.js';
 import { headerBytes, int32, messageType } from '../../../servers/postgres/framing.js';
 import type { ChannelNotification } from '../../../servers/postgres/notifications.js';
 import { errorResponse } from '../../../servers/wire/postgres/backend-messages.js';
 import { MessageBody } from '../../../servers/wire/postgres/message-body.js';
+import { readParameters, readSettings } from '../../../servers/wire/postgres/startup.js';
 import { Disconnected, WireError } from '../../../servers/wire/postgres/wire-error.js';
 import { requestType } from '../../../servers/wire/postgres-framing/message-types.js';
 import { encodeMessage, stringField } from '../../../servers/wire/postgres-framing/messages.js';
@@ -21,8 +23,16 @@ export interface QueryOrigin {
   location: string | null;
 }
 
+export interface SocketHost extends HostSession {
+  readonly number: number;
+  readonly database: string;
+  applicationName: string;
+  /** Whether a database of this name would exist, although the process cannot connect to it. */
+  isOtherDatabase(name: string): boolean;
+}
+
 export interface SocketOwner {
-  openSession(socket: MemorySocket): HostSession & { readonly number: number };
+  openSession(socket: MemorySocket): SocketHost;
   reportRealResource(resource: string): void;
   reportUnsupported(feature: string): void;
   /** Runs `work` outside the sandbox, where an error is not attributed to the program. */
@@ -36,7 +46,7 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
   /** Those of the queries that the client has not written yet, if it reports them. */
   readonly queuedOrigins: QueryOrigin[] = [];
   /** Null until the client has connected. */
-  host: HostSession | null = null;
+  host: SocketHost | null = null;
   #session: ProtocolSession | null = null;
   #input: Buffer = Buffer.alloc(0);
   #output: Buffer[] = [];
@@ -82,8 +92,10 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     throw new Disconnected();
   }
 
-  notify({ channel, payload }: ChannelNotification): void {
-    this.send(encodeMessage('A', int32(0), stringField(channel), stringField(payload)));
+  notify({ channel, payload, isFromSelf }: ChannelNotification): void {
+    // Sessions are numbered within a process, so the number of another sender could equal this one's.
+    const processId = isFromSelf && this.host ? this.host.number : 0;
+    this.send(encodeMessage('A', int32(processId), stringField(channel), stringField(payload)));
     this.#flush();
   }
 
@@ -118,7 +130,7 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
 
   #takeMessage(): Buffer | null {
     // The startup message has no type.
-    const lengthOffset = this.#session ? 1 : 0;
+    const lengthOffset = this.host ? 1 : 0;
     if (this.#input.length < headerBytes) return null;
     const size = lengthOffset + this.#input.readInt32BE(lengthOffset);
     if (this.#input.length < size) return null;
@@ -128,8 +140,7 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
   }
 
   #accept(message: Buffer): void {
-    const session = this.#session;
-    if (!session) {
+    if (!this.host) {
       this.#start(new MessageBody(message));
       return;
     }
@@ -137,7 +148,9 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     if (type === requestType.terminate) return;
     if (this.#isBetweenQueries) this.origin = this.queuedOrigins.shift() ?? { location: locateCaller() };
     this.#isBetweenQueries = type === requestType.query || type === requestType.sync;
-    this.#enqueue(() => session.receive(type, new MessageBody(message.subarray(headerBytes))));
+    this.#enqueue(() =>
+      present(this.#session, 'session').receive(type, new MessageBody(message.subarray(headerBytes))),
+    );
   }
 
   #start(body: MessageBody): void {
@@ -148,13 +161,22 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
       this.owner.reportUnsupported('SSLRequest, CancelRequest');
       return;
     }
-    const parameters = new Map<string, string>();
-    for (let name = body.string(); name !== ''; name = body.string()) parameters.set(name, body.string());
+    const parameters = readParameters(body);
     const host = this.owner.openSession(this);
-    const session = new ProtocolSession(this, host, parameters, host.number);
     this.host = host;
-    this.#session = session;
-    this.#enqueue(() => session.start());
+    this.#enqueue(() => {
+      const { database, number: processId } = host;
+      const requested = parameters.get('database') ?? '';
+      if (host.isOtherDatabase(requested)) this.refuse(`database "${requested}"`);
+      const settings = readSettings(parameters, database);
+      host.applicationName = settings.get('application_name') ?? '';
+      settings.delete('application_name');
+      // node-postgres reads and writes UTF-8, whatever it announces.
+      settings.delete('client_encoding');
+      const names = { user: parameters.get('user') ?? '', database, processId };
+      this.#session = new ProtocolSession(this, host, names, settings);
+      return this.#session.start();
+    });
   }
 
   #enqueue(serve: () => Promise<void>): void {

@@ -3,7 +3,7 @@ import type { TransactionEvent } from '../backends/process.js';
 import { EngineBroken } from '../database.js';
 
 /** The SQLSTATE of the notices that carry captured rows. */
-const captureCode = 'IS001';
+export const captureCode = 'IS001';
 
 /** The characters of a session's unreported changes. They are outside PostgreSQL's memory, which has its own limit. */
 const maxHeldSize = 400_000_000;
@@ -48,8 +48,8 @@ export class CaptureLog {
     return size;
   }
 
+  /** Takes a notice with {@link captureCode}. */
   onNotice(notice: Notice): void {
-    if (notice.code !== captureCode) return;
     const { schema = '', table = '', message: kind = '', detail: before = '', hint: after = '' } = notice;
     const size = rowOverhead + before.length + after.length;
     this.#writtenSize += size;

@@ -1,5 +1,5 @@
 import type { HostResult, StatementDescription } from '../../../common/model/external-handler.js';
-import { ERROR_FIELDS, type ErrorFields, type SqlResult } from '../../../common/model/sql.js';
+import { ERROR_FIELDS, type ErrorFields, type SqlNotice, type SqlResult } from '../../../common/model/sql.js';
 import type { TypedResult } from '../server-ids.js';
 
 /** `result` must come from a driver session. */
@@ -33,6 +33,17 @@ export function describedResult(
 export function recordReportedSetting(results: TypedResult[], name: string, value: string): void {
   const last = results.pop();
   if (last) results.push({ ...last, reportedSettings: { ...last.reportedSettings, [name]: value } });
+}
+
+/** A loop in a function could otherwise fill the memory. */
+const maxNotices = 1000;
+
+/** Call for each NoticeResponse. The level LOG is left out, because only the engine has asked for it. */
+export function recordNotice(
+  notices: SqlNotice[],
+  { severity = '', code = '', message = '', detail, hint }: { readonly [Field in keyof SqlNotice]: string | undefined },
+): void {
+  if (severity !== 'LOG' && notices.length < maxNotices) notices.push({ severity, code, message, detail, hint });
 }
 
 /** Copies the fields that are set. */

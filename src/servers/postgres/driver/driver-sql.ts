@@ -8,13 +8,15 @@ import { type Token, tokenize } from '../sql/lexer.js';
 import { identifier, literal } from '../sql/quote.js';
 import { isWord } from '../sql/split.js';
 import { checkDriverSql } from './driver-refusal.js';
-import { findSkippedTag, withoutSkippedSetConfig } from './skipped-statements.js';
+import { findOptionalExtension, findSkippedTag, withoutSkippedSetConfig } from './skipped-statements.js';
 
 /** ORMs list the tables with this call. With renamed schemas, the simulator's own tables are on the path too. */
 const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
 
 /** Runs in place of a skipped statement. It fails in an aborted transaction and takes no snapshot. */
 const harmlessSql = 'SHOW server_encoding';
+
+const installedExtensionSql = 'SELECT FROM pg_catalog.pg_extension WHERE extname = $1';
 
 /**
  * Checks and adapts a driver's SQL, as the scenario loader does for steps. If `public` is renamed, the driver's
@@ -33,7 +35,7 @@ export class DriverSql {
     this.schema = present(realNames.get('public'), 'schema');
   }
 
-  /** @throws EngineRefusal without sending anything, if neither engine runs the statement. */
+  /** @throws EngineRefusal without sending the statement, if neither engine runs it. */
   async run(
     session: string,
     call: SessionCall,
@@ -46,6 +48,12 @@ export class DriverSql {
       return mapResult(sessionResult, (result) => ({ ...result, tag, columns: [], rows: [], typedColumns: null }));
     }
     const refusal = checkDriverSql(text, call.parameters);
+    const extension = refusal && findOptionalExtension(text);
+    if (extension) {
+      const lookup = await send({ kind: 'execute', text: installedExtensionSql, parameters: [extension] });
+      const isMissing = lookup.answer.kind === 'done' && lookup.answer.result.rows.length === 0;
+      if (!isMissing) return mapResult(lookup, () => skipExtension(extension));
+    }
     if (refusal) throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
     if (this.schema === 'public') return send({ ...call, text });
     const sessionResult = await send(this.#withRealSchema({ ...call, text }));
@@ -101,6 +109,11 @@ export class DriverSql {
       isWord(tokens[index - 1], ...relationClauses) && this.tables.some(({ table }) => table === value);
     return !tokens.some(namesTable);
   }
+}
+
+function skipExtension(name: string): SqlResult {
+  const notice = { severity: 'NOTICE', code: '42710', message: `extension "${name}" already exists, skipping` };
+  return { tag: 'CREATE EXTENSION', columns: [], rows: [], typedColumns: null, notices: [notice] };
 }
 
 function mapResult(sessionResult: SessionResult, map: (result: SqlResult) => SqlResult): SessionResult {

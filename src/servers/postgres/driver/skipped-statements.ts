@@ -59,6 +59,13 @@ export function withoutSkippedSetConfig(text: string, parameters: readonly SqlVa
   return `SELECT (ARRAY[${name?.text}, ${value?.text}, ${isLocal?.text}::bool::text])[2] AS set_config`;
 }
 
+/** The name in a CREATE EXTENSION IF NOT EXISTS; null for any other text. */
+export function findOptionalExtension(text: string): string | null {
+  const [statement, secondStatement] = splitStatements(text);
+  if (!statement || secondStatement || !createsIfMissing(statement.tokens, 'extension')) return null;
+  return statement.tokens[nameIndex]?.value ?? null;
+}
+
 function createsIfMissing(tokens: readonly Token[], object: string): boolean {
   return ['create', object, 'if', 'not', 'exists'].every((word, index) => isWord(tokens[index], word));
 }
@@ -73,6 +80,6 @@ function changesNothing({ name, value }: SettingAssignment, { realNames, written
     return schemas.length > 0 && ![...schemas, ...ownSchemas].some(hasNamesakes);
   }
   if (name === 'role' || name === 'session_authorization') return value === 'default' || value === 'none';
-  // Notices are never forwarded to the handler, and on a real server the engine needs them to detect lock waits.
+  // On a real server, the engine needs the notices to detect lock waits.
   return name === 'client_min_messages';
 }

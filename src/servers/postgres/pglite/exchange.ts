@@ -1,11 +1,11 @@
 import { protocol } from '@electric-sql/pglite';
-import type { ErrorFields, Row, SqlFailure } from '../../../common/model/sql.js';
+import type { ErrorFields, Row, SqlFailure, SqlNotice } from '../../../common/model/sql.js';
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
 import type { BackendClient, TransactionEvent } from '../backends/process.js';
-import type { CaptureLog } from '../changes/capture-log.js';
+import { type CaptureLog, captureCode } from '../changes/capture-log.js';
 import { copyMessages } from '../copy-messages.js';
 import { bindMessage, withHexColumns } from '../driver/binary-columns.js';
-import { copyErrorFields, describedResult, recordReportedSetting } from '../driver/driver-reply.js';
+import { copyErrorFields, describedResult, recordNotice, recordReportedSetting } from '../driver/driver-reply.js';
 import type { ReceivedNotification } from '../notifications.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
@@ -61,6 +61,7 @@ export class Exchange implements BackendClient {
   reply: BackendReply | null = null;
   readonly #reader: ReplyReader;
   readonly #results: TypedResult[] = [];
+  readonly #notices: SqlNotice[] = [];
   #parameterTypes: readonly number[] | null = null;
   #columns: readonly string[] | null = null;
   #types: readonly number[] = [];
@@ -101,7 +102,8 @@ export class Exchange implements BackendClient {
     } else if (message instanceof messages.DatabaseError) {
       this.#recordError(message);
     } else if (message instanceof messages.NoticeMessage) {
-      this.captured.onNotice(message);
+      if (message.code === captureCode) this.captured.onNotice(message);
+      else recordNotice(this.#notices, message);
     } else if (message instanceof messages.NotificationResponseMessage) {
       this.notifications.push(message);
     } else if (message instanceof messages.ReadyForQueryMessage) {
@@ -130,6 +132,13 @@ export class Exchange implements BackendClient {
     const results = this.#results;
     if (this.#parameterTypes) results.push(describedResult(this.#parameterTypes, this.#columns, this.#types));
     const { overflow } = this.#reader;
-    this.reply = { results, failure: this.#failure, errorFields: this.#errorFields, status, overflow };
+    this.reply = {
+      results,
+      failure: this.#failure,
+      errorFields: this.#errorFields,
+      notices: this.#notices,
+      status,
+      overflow,
+    };
   }
 }

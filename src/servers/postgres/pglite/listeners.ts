@@ -18,12 +18,14 @@ export class Listeners {
     const deliveries: NotificationDelivery[] = [];
     let hasBusyListener = false;
     this.addSender(sender);
-    for (const { id, mayListen, connection, isIdle, database } of this.sessions.values()) {
+    for (const { id, mayListen, connection, isIdle, isDriver, database } of this.sessions.values()) {
       if (!mayListen || !connection) continue;
       hasBusyListener ||= !isIdle;
       // A backend handles the sender's signal only while it runs.
       if (isIdle && connection.backend.hasSignals) connection.script('');
-      for (const notification of keepOwnNotifications(connection.notifications.splice(0), database.name, this.#senders))
+      const received = connection.notifications.splice(0);
+      const driverPid = isDriver ? connection.backend.pid : null;
+      for (const notification of keepOwnNotifications(received, database.name, this.#senders, driverPid))
         deliveries.push({ session: id, ...notification });
     }
     if (!hasBusyListener) this.reset();

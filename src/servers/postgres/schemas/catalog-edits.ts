@@ -16,8 +16,8 @@ import type { SchemaMap } from './schema-map.js';
 export const schemaColumn = /\b(?:nspname|schemaname|schema_name|[a-z]+_schema(?<!information_schema))\b/i;
 export const catalogReference = /\b(?:pg_|information_schema|current_schema)/i;
 
-/** The indexes of the names of the catalog tables and views that a command reads. */
-export function findCatalogs({ tokens, kind }: SqlCommand): number[] {
+/** The indexes of the names of the catalog tables and views that a command reads. A table of `databases` is none. */
+export function findCatalogs({ tokens, kind }: SqlCommand, databases: readonly SchemaMap[]): number[] {
   if (kind === 'name') return [];
   const inExpression = markExpressions(tokens);
   return [...tokens.keys()].filter((index) => {
@@ -25,10 +25,10 @@ export function findCatalogs({ tokens, kind }: SqlCommand): number[] {
     const qualifier = isOperator(tokens[index - 1], '.') ? tokens[index - 2]?.value : undefined;
     if (!isName(token) || inExpression[index] || isOperator(tokens[index + 1], '.')) return false;
     if (functionNameAt(tokens, index) || isOperator(tokens[index - 1], '::')) return false;
-    return (
-      qualifier === 'information_schema' ||
-      (token.value.startsWith('pg_') && (qualifier ?? 'pg_catalog') === 'pg_catalog')
-    );
+    if (qualifier === 'information_schema') return true;
+    if (!token.value.startsWith('pg_')) return false;
+    if (qualifier !== undefined) return qualifier === 'pg_catalog';
+    return databases.every((schemas) => schemas.schemasWith(token.value).size === 0);
   });
 }
 
@@ -36,7 +36,7 @@ export function findCatalogs({ tokens, kind }: SqlCommand): number[] {
 export function findSchemaStrings(command: SqlCommand, schemas: SchemaMap): Token[] {
   const { tokens } = command;
   if (!tokens.some(isString)) return [];
-  const readsCatalog = findCatalogs(command).length > 0;
+  const readsCatalog = findCatalogs(command, [schemas]).length > 0;
   const namesOwnObject =
     readsCatalog && tokens.some((token) => isName(token) && schemas.schemasWith(token.value).size > 0);
   const givesSchemaName = ({ value }: Token) =>
@@ -73,7 +73,11 @@ export function replaceCatalogValues(command: SqlCommand, schemas: SchemaMap): E
  */
 export function* hideOtherDatabases(commands: readonly SqlCommand[], schemas: SchemaMap): AdminSteps<Edit[]> {
   const uses = commands.flatMap((command) =>
-    findCatalogs(command).map((index) => ({ command, index, name: present(command.tokens[index], 'catalog') })),
+    findCatalogs(command, [schemas]).map((index) => ({
+      command,
+      index,
+      name: present(command.tokens[index], 'catalog'),
+    })),
   );
   if (uses.length === 0) return [];
   const helper = yield* createHelperSchema(schemas);

@@ -28,10 +28,14 @@ const nameFunction = /^(?:current_schemas?|tg_table_schema|to_regnamespace|regna
 /** These print a schema's name only if the search path lacks it. */
 const qualifyingName = /^(?:(?:to_)?reg(?:class|type|proc|procedure)|format_type|pg_typeof)$/;
 
-/** The first place in the SQL of a session. Only a definition has filtered catalogs. */
-export function findExposureInSession(commands: readonly SqlCommand[], schemas: SchemaMap): Exposure | null {
+/** The first place in the SQL of a session. Only a definition has filtered catalogs. It may name a table of `databases`. */
+export function findExposureInSession(
+  commands: readonly SqlCommand[],
+  schemas: SchemaMap,
+  databases: readonly SchemaMap[],
+): Exposure | null {
   for (const command of commands) {
-    const catalogs = findCatalogs(command).flatMap((index) => command.tokens[index] ?? []);
+    const catalogs = findCatalogs(command, databases).flatMap((index) => command.tokens[index] ?? []);
     const catalog = catalogs.find(({ value }) => !serverCatalog.test(value));
     if (catalog && !schemas.keepsNames) return toExposure('renamed', command, catalog);
     if (catalog && !selectsByValue(command.tokens)) return toExposure('own-objects', command, catalog);
@@ -59,7 +63,7 @@ function findExposedName(command: SqlCommand, schemas: SchemaMap): Exposure | nu
   if (schemaName) return toExposure('renamed', command, schemaName);
   const { tokens } = command;
   const databaseName = tokens.find((token) => isWord(token, 'current_database', 'current_catalog'));
-  const onlyFindsDatabase = findCatalogs(command).length > 0 || findExecuted(tokens).length > 0;
+  const onlyFindsDatabase = findCatalogs(command, [schemas]).length > 0 || findExecuted(tokens).length > 0;
   return databaseName && !onlyFindsDatabase ? toExposure('database-name', command, databaseName) : null;
 }
 
@@ -86,7 +90,7 @@ function selectsByValue(tokens: readonly Token[]): boolean {
 /** A token that gives or takes a schema's name, unless the command only uses that name to find an object. */
 function findShownName(command: SqlCommand, schemas: SchemaMap): Token | undefined {
   const { tokens } = command;
-  const readsCatalog = findCatalogs(command).length > 0;
+  const readsCatalog = findCatalogs(command, [schemas]).length > 0;
   const replaced = new Set(findSchemaStrings(command, schemas));
   const executed = findExecuted(tokens);
   const quotesValues = executed.some(({ value }) => /%[\d$]*L|''|^quote_(?:literal|nullable)$/.test(value));

@@ -306,11 +306,12 @@ export class CallExecutor {
 
   /** A commit signals the listeners before it replies, so one round trip brings each of them its notifications. */
   async #collectNotifications(): Promise<void> {
-    for (const { mayListen, sent, connection, database, notifications } of this.#connectedSessions()) {
+    for (const { mayListen, sent, connection, database, driver, notifications } of this.#connectedSessions()) {
       if (!mayListen || sent || connection.status !== 'I') continue;
       await this.run.aborter.guard(connection.script(''));
       const received = connection.notifications.splice(0);
-      for (const notification of keepOwnNotifications(received, database.name, this.#databasesByPid))
+      const driverPid = driver ? connection.process.pid : null;
+      for (const notification of keepOwnNotifications(received, database.name, this.#databasesByPid, driverPid))
         notifications.push(notification);
     }
   }

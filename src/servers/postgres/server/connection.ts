@@ -3,6 +3,7 @@ import { assert, Bug, present } from '../../../common/base/assert.js';
 import type { SqlValue } from '../../../common/model/sql.js';
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
 import { withHexColumns } from '../driver/binary-columns.js';
+import { recordNotice } from '../driver/driver-reply.js';
 import type { ReceivedNotification } from '../notifications.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
@@ -75,7 +76,10 @@ export class ServerConnection {
       stream.on('data', (chunk) => this.#reader.read(chunk));
     };
     this.#client.on('error', (error) => this.#markLost(error));
-    this.#client.on('notice', ({ routine, message, where }) => this.#onNotice(routine, message, where));
+    this.#client.on('notice', (notice) => {
+      if (notice.routine === 'ProcSleep') this.#onLockNotice(notice.message, notice.where);
+      else if (this.#currentExchange) recordNotice(this.#currentExchange.notices, notice);
+    });
     this.#client.on('notification', ({ processId, channel, payload = '' }) => {
       this.notifications.push({ processId, channel, payload });
     });
@@ -200,8 +204,7 @@ export class ServerConnection {
     }
   }
 
-  #onNotice(routine: string | undefined, message: string | undefined, context = ''): void {
-    if (routine !== 'ProcSleep') return;
+  #onLockNotice(message: string | undefined, context = ''): void {
     this.waitContext = context;
     this.#isStillWaiting = message?.includes('still waiting for') ?? false;
     if (this.#isStillWaiting) this.#deadlockChecks++;

@@ -1,5 +1,5 @@
 import pg from 'pg';
-import type { ErrorFields, Row, SqlFailure } from '../../../common/model/sql.js';
+import type { ErrorFields, Row, SqlFailure, SqlNotice } from '../../../common/model/sql.js';
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
 import { copyMessages } from '../copy-messages.js';
 import { bindMessage } from '../driver/binary-columns.js';
@@ -44,6 +44,7 @@ export interface Query {
 export class Exchange {
   /** Rejects only through {@link fail}; an SQL error resolves it with a `failure`. */
   readonly complete: Promise<ExchangeReply>;
+  readonly notices: SqlNotice[] = [];
   readonly #results: TypedResult[] = [];
   #columns: readonly string[] | null = null;
   #errorFields: ErrorFields = {};
@@ -89,6 +90,7 @@ export class Exchange {
         results,
         failure: this.#failure,
         errorFields: this.#errorFields,
+        notices: this.notices,
         status: status as TransactionStatus,
       });
     });

@@ -1,7 +1,10 @@
 // The messages that both PostgreSQL ports write.
 
+import type { SqlNotice } from '../../../common/model/sql.js';
 import { withHeader } from '../../postgres/framing.js';
 import { replyType } from './message-types.js';
+
+type Fields = Readonly<Record<string, string | number | null | undefined>>;
 
 /** Encodes a message. Pass '' as the type for the startup message. */
 export function encodeMessage(type: string, ...fields: readonly Uint8Array[]): Buffer {
@@ -16,14 +19,17 @@ export function stringField(text: string): Buffer {
  * Encodes an ErrorResponse. `extraFields` holds additional fields keyed by their one-letter codes; fields without a
  * value are omitted.
  */
-export function encodeError(
-  severity: 'ERROR' | 'FATAL',
-  code: string,
-  text: string,
-  extraFields: Readonly<Record<string, string | number | null | undefined>>,
-): Buffer {
-  const fields = Object.entries({ S: severity, V: severity, C: code, M: text, ...extraFields })
+export function encodeError(severity: 'ERROR' | 'FATAL', code: string, text: string, extraFields: Fields): Buffer {
+  return encodeFields(replyType.error, { S: severity, V: severity, C: code, M: text, ...extraFields });
+}
+
+export function encodeNotice({ severity, code, message, detail, hint }: SqlNotice): Buffer {
+  return encodeFields(replyType.notice, { S: severity, V: severity, C: code, M: message, D: detail, H: hint });
+}
+
+function encodeFields(type: string, values: Fields): Buffer {
+  const fields = Object.entries(values)
     .filter(([, value]) => value !== null && value !== undefined)
     .map(([letter, value]) => stringField(`${letter}${value}`));
-  return encodeMessage(replyType.error, ...fields, stringField(''));
+  return encodeMessage(type, ...fields, stringField(''));
 }

@@ -2,10 +2,11 @@ import type { SqlValue } from '../../../common/model/sql.js';
 import { requestType } from '../postgres-framing/message-types.js';
 import { sqlState } from '../postgres-framing/sql-state.js';
 import * as backend from './backend-messages.js';
+import { BindMessage, binaryFlags } from './bind-message.js';
 import type { ClientSocket } from './client-socket.js';
 import { parseCommands } from './command.js';
 import { Cursors } from './cursors.js';
-import { decodeText, type MessageBody } from './message-body.js';
+import type { MessageBody } from './message-body.js';
 import { sendRows } from './result-rows.js';
 import { sqlError } from './wire-error.js';
 import type { WireSession } from './wire-session.js';
@@ -44,25 +45,22 @@ export class ExtendedQuery {
   }
 
   async bind(body: MessageBody): Promise<void> {
-    const name = body.string();
-    const statementName = body.string();
-    const statement = this.session.statement(statementName);
-    const parameterFormats = body.list(() => body.uint16());
-    const values = body.list(() => body.value());
-    const resultFormats = body.list(() => body.uint16());
-    body.expectEnd();
+    const message = new BindMessage(body);
+    const { portal: name, parameterCount, resultFormats } = message;
+    const statement = this.session.statement(message.statement);
     const { parameterTypes, command } = statement;
-    const isBinaryValue = binaryFlags(parameterFormats, values.length, 'parameters');
-    if (values.length !== parameterTypes.length) {
-      const required = `prepared statement "${statementName}" requires ${parameterTypes.length}`;
-      throw sqlError(sqlState.protocolViolation, `bind message supplies ${values.length} parameters, but ${required}`);
+    if (parameterCount !== parameterTypes.length) {
+      const required = `prepared statement "${message.statement}" requires ${parameterTypes.length}`;
+      throw sqlError(sqlState.protocolViolation, `bind message supplies ${parameterCount} parameters, but ${required}`);
     }
     this.session.rejectIfAborted(command);
+    const values = message.readParameters();
     const parameters: SqlValue[] = [];
     for (const [index, type] of parameterTypes.entries()) {
-      const value = values[index];
-      if (!value) parameters.push(null);
-      else parameters.push(isBinaryValue[index] ? await this.session.host.toText(type, value) : decodeText(value));
+      const value = values[index] ?? null;
+      parameters.push(
+        value === null || typeof value === 'string' ? value : await this.session.host.toText(type, value),
+      );
     }
     // The name in a FETCH may belong to another cursor by now.
     const { columns } = command?.cursor?.kind === 'fetch' ? await this.cursors.describe(command, []) : statement;
@@ -116,18 +114,6 @@ export class ExtendedQuery {
     }
     return false;
   }
-}
-
-/** No format code means text, and a single one applies to all values. */
-function binaryFlags(formats: readonly number[], count: number, itemName: 'parameters' | 'columns'): boolean[] {
-  if (formats.length > 1 && formats.length !== count) {
-    throw sqlError(sqlState.protocolViolation, `bind message has ${formats.length} formats for ${count} ${itemName}`);
-  }
-  return Array.from({ length: count }, (_, index) => {
-    const format = formats[index] ?? formats[0] ?? 0;
-    if (format > 1) throw sqlError(sqlState.invalidParameterValue, `unsupported format code: ${format}`);
-    return format === 1;
-  });
 }
 
 function readTarget(body: MessageBody, message: 'DESCRIBE' | 'CLOSE'): { isPortal: boolean; name: string } {

@@ -96,5 +96,7 @@ function unwrap<Value>(reply: HostReply<Value>, prefix: string | null = null): V
   const { failure, hint } = reply;
   // PostgreSQL counts positions in code points.
   const position = failure.position === null || prefix === null ? null : failure.position + [...prefix].length;
-  throw new WireError({ ...failure, position }, closesSession(failure.code) ? 'FATAL' : 'ERROR', hint);
+  // PostgreSQL itself rejects a Bind with 08P01, and keeps the connection. An injected error names no routine.
+  const isBindError = failure.code === sqlState.protocolViolation && failure.fields?.routine !== undefined;
+  throw new WireError({ ...failure, position }, closesSession(failure.code) && !isBindError ? 'FATAL' : 'ERROR', hint);
 }

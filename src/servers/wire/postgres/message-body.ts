@@ -51,7 +51,8 @@ export class MessageBody {
 }
 
 export function decodeText(bytes: Buffer): string {
-  if (bytes.includes(0) || !isUtf8(bytes))
-    throw sqlError(sqlState.characterNotInRepertoire, 'invalid byte sequence for encoding "UTF8"');
+  const message = 'invalid byte sequence for encoding "UTF8"';
+  if (!isUtf8(bytes)) throw sqlError(sqlState.characterNotInRepertoire, message);
+  if (bytes.includes(0)) throw sqlError(sqlState.characterNotInRepertoire, `${message}: 0x00`);
   return bytes.toString();
 }

@@ -33,19 +33,28 @@ export async function readStartup(client: ClientSocket, credentials: Credentials
   if (!(await checkPassword(client, credentials.password)) || user !== credentials.user) {
     throw fatalError(sqlState.invalidPassword, `password authentication failed for user "${user}"`, hints.credentials);
   }
-  const database = parameters.get('database') || user;
-  if (database !== credentials.database) {
-    throw fatalError(sqlState.invalidCatalogName, `database "${database}" does not exist`, hints.credentials);
+  return { kind: 'session', settings: readSettings(parameters, credentials.database, hints.credentials) };
+}
+
+/** Returns the settings among the startup parameters. @throws WireError unless they ask for a session of `ownDatabase`. */
+export function readSettings(
+  parameters: ReadonlyMap<string, string>,
+  ownDatabase: string,
+  hint?: string,
+): Map<string, string> {
+  const database = parameters.get('database') || parameters.get('user');
+  if (database !== ownDatabase) {
+    throw fatalError(sqlState.invalidCatalogName, `database "${database}" does not exist`, hint);
   }
   if (asksForReplication(parameters)) {
     throw fatalError(sqlState.featureNotSupported, 'inbox-sim does not support replication connections');
   }
   const options = parseOptions(parameters.get('options') ?? '');
-  for (const name of ['user', 'database', 'replication', 'options']) parameters.delete(name);
-  return { kind: 'session', settings: new Map([...options, ...parameters]) };
+  const settings = [...parameters].filter(([name]) => !['user', 'database', 'replication', 'options'].includes(name));
+  return new Map([...options, ...settings]);
 }
 
-function readParameters(body: MessageBody): Map<string, string> {
+export function readParameters(body: MessageBody): Map<string, string> {
   const parameters = new Map<string, string>();
   for (let name = body.string(); name !== ''; name = body.string()) parameters.set(name.toLowerCase(), body.string());
   body.expectEnd();

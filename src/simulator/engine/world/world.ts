@@ -135,12 +135,13 @@ export class World extends Servers {
       const notifications = session.notifications.splice(0);
       if (lost) continue;
       const wakes = this.processes.get(owner)?.receiveNotifications(connection, notifications) ?? false;
-      for (const [index, notification] of notifications.entries())
+      for (const [index, { channel, payload }] of notifications.entries())
         this.recorder.emit({
           kind: 'notified',
           actor: owner,
           session: name,
-          ...notification,
+          channel,
+          payload,
           wakes: wakes && index === 0,
         });
     }

@@ -33,13 +33,13 @@ export function describeTransaction({ statements, snapshot, ids }: OpenTransacti
   return JSON.stringify([statements.map(({ text }) => text), snapshot, ids]);
 }
 
-/** The part of a reply that a program acts on. Only a driver's session gets the text of an error. */
+/** The part of a reply that a program acts on. Only a driver's session gets notices and the text of an error. */
 export function observablePart(answer: Answer): unknown {
-  if (answer.kind === 'done') return [answer.result.tag, answer.result.rows];
+  if (answer.kind === 'done') return [answer.result.tag, answer.result.rows, ...(answer.result.notices ?? [])];
   if (answer.kind !== 'error') return answer.kind;
-  const { code, constraint, message, fields } = answer.failure;
+  const { code, constraint, message, fields, notices = [] } = answer.failure;
   // The detail of a deadlock has process ids, and a module does not get it.
-  return fields ? [code, constraint, message, !code.startsWith('40') && fields.detail] : [code, constraint];
+  return fields ? [code, constraint, message, !code.startsWith('40') && fields.detail, ...notices] : [code, constraint];
 }
 
 /** Returns a fingerprint that is equal for replies that neither a program nor an invariant can distinguish. */

@@ -43,12 +43,15 @@ export function warnOfSqlDifferences(
     const { span, ...place } = locate(schema, exposure, reader);
     reader.report('server-difference', span, { why: exposure.why, word: exposure.word, ...place });
   }
+  const databases = customSchemas.map(({ schemas }) => schemas);
   // A statement's database is not known here, so the one with the most schemas stands for all.
-  const [largest = new SchemaMap('', '', registry, keepsNames)] = customSchemas
-    .map(({ schemas }) => schemas)
-    .sort((one, other) => other.realNames.size - one.realNames.size);
+  const [largest = new SchemaMap('', '', registry, keepsNames)] = databases.toSorted(
+    (one, other) => other.realNames.size - one.realNames.size,
+  );
   for (const text of reader.sqlTexts) {
-    const exposure = mayShowNames.test(text.value) ? findExposureInSession(listCommands(text.value), largest) : null;
+    const exposure = mayShowNames.test(text.value)
+      ? findExposureInSession(listCommands(text.value), largest, databases)
+      : null;
     if (exposure)
       reader.report('server-difference', reader.spanWithin(text, exposure), { why: exposure.why, word: exposure.word });
   }

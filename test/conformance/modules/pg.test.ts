@@ -1,0 +1,28 @@
+import { describe, test } from 'vitest';
+import { expectSameAsNode, generateProgram, listSeeds } from './harness.js';
+import { everyValue, expectedErrors, pgGenerators, probeQuery, probeSession, schema } from './pg-probes.js';
+
+const targets = ['run', 'search', 'server'] as const;
+
+describe('node-postgres in a module behaves as on a server', { tags: 'slow' }, () => {
+  test('with each kind of parameter', () => expectSameAsNode(everyValue, { schema }));
+
+  test.each(listSeeds(3))('in generated program %i', (seed) =>
+    expectSameAsNode(generateProgram(seed, pgGenerators, 4), { schema, expectedErrors, targets }),
+  );
+
+  test('when a default reads application_name, a session notifies itself, or the database is missing', () => {
+    const insert = { text: 'INSERT INTO log VALUES ($1)', values: [Buffer.from('e1')] };
+    const probes = [
+      probeSession([insert], { application_name: 'a' }),
+      probeSession(['BEGIN', 'SET TRANSACTION ISOLATION LEVEL SERIALIZABLE', insert, 'COMMIT'], {
+        application_name: 'b',
+      }),
+      probeQuery('TABLE log ORDER BY author'),
+      probeSession(['LISTEN a', 'NOTIFY a', 'SELECT']),
+      probeSession([], { database: 'missing' }),
+    ];
+    const log = "CREATE TABLE log (id text, author text DEFAULT current_setting('application_name'))";
+    return expectSameAsNode(probes, { schema: log, targets });
+  });
+});
