@@ -91,6 +91,12 @@ export function locateCaller(): string | null {
   return location;
 }
 
+/** The paths or URLs of the user's files in the stack. */
+export function listUserFiles(): string[] {
+  const files = captureStack<NodeJS.CallSite[]>(keepFrames).map((frame) => frame.getFileName() ?? '');
+  return files.filter((file) => isForeign(file) && !file.includes('node_modules'));
+}
+
 /** Only the location of a library has a folder. */
 export function isUserLocation(location: string | null): boolean {
   return location !== null && !location.includes('/');

@@ -5,7 +5,7 @@ import type { ServerCall } from '../../simulator/engine/operations/server-call.j
 import type { OutgoingRecord, ProgramContext } from '../types/programs.js';
 import { locateCaller } from './call-stack.js';
 import type { ProgramInstance } from './instance.js';
-import { buildConnectionString, SimulatedPool } from './postgres/pool.js';
+import { buildConnectionString, createPool, type SimulatedPool } from './postgres/pool.js';
 import { problems } from './problems.js';
 import { SendCall } from './request-order.js';
 import { ProgramEnded } from './sandbox/sandbox.js';
@@ -50,7 +50,7 @@ export class InstanceContext {
     readonly instance: ProgramInstance,
     readonly onDeadLetter: (copy: NewRecord) => void,
   ) {
-    this.pool = new SimulatedPool(instance.process.database.name);
+    this.pool = createPool(instance);
   }
 
   /** The object that the program gets. Its functions can be destructured. */

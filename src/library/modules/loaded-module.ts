@@ -7,6 +7,7 @@ import type { ProcessLoop } from '../../simulator/explore/free-run/process-loop.
 import type { Programs } from '../types/programs.js';
 import { FreeModuleLoop } from './module-loop.js';
 import { ObservedModule } from './observed-module.js';
+import { trackQueryOrigins } from './postgres/query-origins.js';
 import { WorldModules } from './runtime.js';
 import { patchBuiltInModules } from './sandbox/turn.js';
 
@@ -45,10 +46,12 @@ export async function withModules<T>(programs: Programs, isQuiet: boolean, work:
   );
   setModuleLookup(findCurrentModule);
   const revert = patchBuiltInModules();
+  const stopTracking = trackQueryOrigins(entries.map(([, { driver }]) => driver.pg));
   try {
     return await currentModules.run(new Map(entries), work);
   } finally {
     for (const [, module] of entries) module.close();
+    stopTracking();
     revert();
   }
 }

@@ -3,6 +3,7 @@ import type { ProgramContext } from '../types/programs.js';
 import { locateFunction } from './function-source.js';
 import { ReactionLog } from './input-history.js';
 import { ProgramInspection } from './inspection/program-inspection.js';
+import { ModuleDriver } from './postgres/module-driver.js';
 import { analyzeStatement, type StatementFacts } from './postgres/statement-facts.js';
 import type { ChangedState } from './sandbox-problems.js';
 
@@ -10,6 +11,7 @@ import type { ChangedState } from './sandbox-problems.js';
 export class ObservedModule implements ProgramModule {
   /** The file that defines the function, if it has one. */
   readonly file: string | null;
+  readonly driver: ModuleDriver;
   readonly statements = new Set<string>();
   readonly sites: SourceSite[] = [];
   readonly reactions = new ReactionLog();
@@ -29,6 +31,7 @@ export class ObservedModule implements ProgramModule {
     readonly isQuiet: boolean,
   ) {
     this.file = locateFunction(program);
+    this.driver = new ModuleDriver(name, this.file);
   }
 
   get unusedWrites(): readonly SourceSite[] {

@@ -1,4 +1,4 @@
-import type { SourceSite } from '../../common/model/program-module.js';
+import type { ModuleFailed, SourceSite } from '../../common/model/program-module.js';
 import type { Database } from '../../servers/postgres/database.js';
 import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
 import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
@@ -26,6 +26,8 @@ export interface OperationRequest<Call extends ServerCall, Reply> {
 export interface OperationSource {
   readonly process: ProgramProcess;
   readonly module: ObservedModule;
+  /** Ends the run after this turn. */
+  fail(failure: ModuleFailed): void;
   /** Queues an input. `input` is plain data that determines what `act` does in the sandbox. */
   post(input: unknown, act: () => void): void;
   /** Queues work for the engine, which must not run in the sandbox. */

@@ -1,0 +1,75 @@
+// Tells a socket where each query comes from. By the time that a pool or a busy client writes a query, the stack no
+// longer has its caller.
+
+import type pg from 'pg';
+import { isUserLocation, locateCaller } from '../call-stack.js';
+import { type Patch, patchFunction, sharePatches, wrapFunction } from '../sandbox/patches.js';
+import { type Driver, listLoadedCopies, loadDriver } from './driver-choice.js';
+import { MemorySocket, type QueryOrigin } from './socket.js';
+
+/** The origin of the `pool.query` call that is asking for a client, or that has just got one. */
+let poolQuery: QueryOrigin | null = null;
+
+function withPoolQuery<T>(origin: QueryOrigin | null, act: () => T): T {
+  poolQuery = origin;
+  try {
+    return act();
+  } finally {
+    poolQuery = null;
+  }
+}
+
+/**
+ * A query builder that is awaited starts its query in `then`, where the stack does not have the awaiting function. One
+ * tick later, the asynchronous stack does.
+ */
+function refineOrigin(origin: QueryOrigin, result: unknown): unknown {
+  if (isUserLocation(origin.location) || !(result instanceof Promise)) return result;
+  const locateLater = async () => {
+    await new Promise((resolve) => process.nextTick(resolve));
+    const location = locateCaller();
+    if (isUserLocation(location)) origin.location = location;
+    return await result;
+  };
+  return locateLater();
+}
+
+/** Where the program is asking a pool for a client. */
+export function locateCheckout(): string | null {
+  return poolQuery ? poolQuery.location : locateCaller();
+}
+
+function createPatches({ Pool, Client }: Driver): Patch[] {
+  return [
+    patchFunction(Pool.prototype, 'query', (_sandbox, parameters, real) => {
+      const origin = { location: locateCaller() };
+      const result = withPoolQuery(origin, () => real(...parameters));
+      return refineOrigin(origin, result);
+    }),
+    patchFunction(Pool.prototype, 'connect', (_sandbox, [callback], real) => {
+      const origin = poolQuery;
+      return real(callback && ((...values: unknown[]) => withPoolQuery(origin, () => callback(...values))));
+    }),
+    wrapFunction(Client.prototype, 'query', (_parameters, real, client: Partial<pg.Client>) => {
+      const socket = client.connection?.stream;
+      if (!(socket instanceof MemorySocket)) return real();
+      const origin = poolQuery ?? { location: locateCaller() };
+      socket.queuedOrigins.push(origin);
+      return refineOrigin(origin, real());
+    }),
+  ];
+}
+
+const patchers = new WeakMap<Driver, () => () => void>();
+
+/** Patches `drivers` and every other loaded copy of node-postgres. Returns a function that reverts that. */
+export function trackQueryOrigins(drivers: readonly Driver[]): () => void {
+  const reverts = [...drivers, ...listLoadedCopies().map(loadDriver)].map((driver) => {
+    const patch = patchers.get(driver) ?? sharePatches(createPatches(driver));
+    patchers.set(driver, patch);
+    return patch();
+  });
+  return () => {
+    for (const revert of reverts) revert();
+  };
+}
