@@ -6,9 +6,9 @@ import { parseWithoutWording } from './without-wording.js';
 
 const sentences = ['message', 'reason', 'details'];
 
-async function gradeClass(...flags: string[]) {
+async function gradeClass(release: string, ...flags: string[]) {
   const args = ['run', 'challenge.yaml', '--solution', 'answers', ...flags];
-  const { code, out } = await cli(args, { cwd: pathOf('v0.6.0/class') });
+  const { code, out } = await cli(args, { cwd: pathOf(`${release}/class`) });
   return { code, report: normalizeSource(out).replace(/answers\\+/g, 'answers/') };
 }
 
@@ -17,15 +17,31 @@ function withoutSentences(csv: string): string {
   return csv.replace(/(?<=[,;][01][,;]).*/g, (cells) => cells.replace(/"(?:[^"]|"")*"/g, '""'));
 }
 
-test('the class report keeps its JSON', async () => {
-  const { code, report } = await gradeClass('--format', 'json');
+test.each(['v0.6.0', 'v0.8.0'])('the class report of %s keeps its JSON', { tags: 'slow' }, async (release) => {
+  const { code, report } = await gradeClass(release, '--format', 'json');
   expect({ code, report: parseWithoutWording(report, sentences) }).toMatchObject({
     code: 1,
-    report: parseWithoutWording(stored('v0.6.0/class/grades.json'), sentences),
+    report: parseWithoutWording(stored(`${release}/class/grades.json`), sentences),
   });
 });
 
 test.each(['en', 'ru'])('the class report keeps its CSV in %s', { tags: 'slow' }, async (lang) => {
-  const { report } = await gradeClass('--format', 'csv', '--lang', lang);
+  const { report } = await gradeClass('v0.6.0', '--format', 'csv', '--lang', lang);
   expect(withoutSentences(report)).toBe(withoutSentences(stored(`v0.6.0/class/grades.${lang}.csv`)));
+});
+
+async function buildGradebook(...flags: string[]): Promise<string> {
+  const args = ['results', 'grades.json', '--course', '../../v0.3.0/course', ...flags];
+  return normalizeSource((await cli(args, { cwd: pathOf('v0.8.0/class') })).out);
+}
+
+test('the gradebook keeps its JSON', async () => {
+  // The course has a bundled lesson, which may gain questions.
+  expect(parseWithoutWording(await buildGradebook('--format', 'json'), ['questions'])).toMatchObject(
+    parseWithoutWording(stored('v0.8.0/class/gradebook.json'), ['questions']),
+  );
+});
+
+test.each(['en', 'ru'])('the gradebook keeps its CSV in %s', async (lang) => {
+  expect(await buildGradebook('--format', 'csv', '--lang', lang)).toBe(stored(`v0.8.0/class/gradebook.${lang}.csv`));
 });

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { parseServiceFile } from '../../src/app/load-service.js';
 import { pathOf, stored } from './stored.js';
 
@@ -16,4 +17,22 @@ test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) =
     routes: [{ method: null, path: '**', ...answer }],
   }));
   expect(loaded).toMatchObject({ kind: 'service', service: { ...then, recoveryTimeout, stubs, file: pathOf(file) } });
+});
+
+test('a draft needs only its "todo" items resolved', () => {
+  const file = 'v0.8.0/draft/service.yaml';
+  const load = (text: string) => parseServiceFile({ path: pathOf(file), text }, 'run');
+  const { todo, ...draft } = parse(stored(file));
+  expect(load(stored(file))).toMatchObject({
+    diagnostics: todo.map((text: string) => ({ code: 'todo', args: { text } })),
+  });
+  expect(load(stringify({ ...draft, input: [{ http: { get: '/' } }] }))).toMatchObject({
+    warnings: [],
+    service: {
+      setup: [{ kind: 'sql', files: [{ path: pathOf('v0.8.0/draft/schema.sql') }] }],
+      topics: [{ name: 'orders', partitions: 2 }],
+      stubs: [{ name: 'payments' }],
+      processes: [{ name: 'api', ...draft.processes.api }],
+    },
+  });
 });

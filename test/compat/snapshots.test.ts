@@ -28,6 +28,7 @@ const releases = [
   ['v0.5.0', '40963190d828836eab341580873fc4649e832809773f73745f5730e1f3a544d3'],
   ['v0.6.0', 'bd5fd4d8489026f36d110d0df6306bd0070e750ef2b2fe000e6b0b3d2fd39a24'],
   ['v0.7.0', '7967d8fdeb7ba48e8bd186a2526985933142e8740b69745c1fe5c880dcafcb6c'],
+  ['v0.8.0', '27f8b6613b99de40ef9b9c0e1c047c6eef9812b4e235a59926062f64b0d1150d'],
 ] as const;
 
 function digestOf(folder: string): string {
@@ -83,6 +84,8 @@ describe.each(releases)('the stored output of release %s', (release, digest) => 
   test('is unchanged; corrections of wrong values go into corrections.ts', () => {
     expect(digestOf(release), `test/compat/${release} has a file more, less or changed; put it back`).toBe(digest);
   });
+
+  if (!existsSync(pathOf(`${release}/results`))) return;
 
   /** `duplicate-900` is a scenario as written, and `duplicate-900.no-inbox` is one with a variant. */
   const names = readdirSync(pathOf(`${release}/results`)).map((file) => file.replace(/\.json$/, ''));

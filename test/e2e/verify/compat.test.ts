@@ -65,18 +65,22 @@ describe.concurrent('a service file with known bugs', { tags: ['slow', 'posix'] 
     expect({ code, report: withoutWording(out) }).toMatchObject({ code: 0, report: withoutWording(then) });
   }, 180_000);
 
-  test('accepts a bug in each of two services with one entry', async () => {
-    const flags = ['--yes', '--replay', '1a,4a', '--reporter', 'json'];
-    const { code, out } = await program(['verify', 'service.yaml', ...flags], { cwd: pathOf('v0.7.0/two-services') });
-    expect({ code, report: JSON.parse(out) }).toMatchObject({
-      code: 0,
-      report: {
-        cases: [],
-        skipped: [
-          { name: expect.stringMatching(/^1a:.*billing\/inbox/), code: 'known' },
-          { name: expect.stringMatching(/^4a:.*shop\/orders/), code: 'known' },
-        ],
-      },
-    });
-  }, 180_000);
+  test.each(['v0.7.0/two-services', 'v0.8.0/origin'])(
+    '%s accepts a bug in each of two services',
+    async (folder) => {
+      const flags = ['--yes', '--replay', '1a,4a', '--reporter', 'json'];
+      const { code, out } = await program(['verify', 'service.yaml', ...flags], { cwd: pathOf(folder) });
+      expect({ code, report: JSON.parse(out) }).toMatchObject({
+        code: 0,
+        report: {
+          cases: [],
+          skipped: [
+            { name: expect.stringMatching(/^1a:.*billing\/inbox/), code: 'known' },
+            { name: expect.stringMatching(/^4a:.*shop\/orders/), code: 'known' },
+          ],
+        },
+      });
+    },
+    180_000,
+  );
 });
