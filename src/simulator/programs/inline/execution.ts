@@ -20,6 +20,7 @@ import {
   setsRows,
 } from './code.js';
 import { addNullColumns } from './null-columns.js';
+import { findTextNullTests } from './null-tests.js';
 import { applyCasts, type BoundStatement, bindValues, fitIntegers, nameParameters } from './parameters.js';
 import { findRowId, fromRow, toInteger, toParameter, toRecordValue, toTexts, type Values } from './values.js';
 
@@ -260,13 +261,16 @@ export class CodeExecution {
     return { ...this.trigger.fields, ...this.#columns, ...row };
   }
 
-  async #bind(instruction: SqlInstruction, values: Values): Promise<BoundStatement> {
+  async #bind(instruction: SqlInstruction, knownValues: Values): Promise<BoundStatement> {
     const { describe } = this.ports.sql;
+    let values = knownValues;
+    if (this.#recoveringCode && describe && bindValues(instruction, values).hasMissingValue) {
+      const instructions = listInstructions(this.#recoveringCode);
+      values = await addNullColumns(values, instructions.slice(0, instructions.indexOf(instruction)), describe);
+    }
     const statement = bindValues(instruction, values);
-    if (!statement.hasMissingValue || !this.#recoveringCode || !describe) return statement;
-    const instructions = listInstructions(this.#recoveringCode);
-    const earlierInstructions = instructions.slice(0, instructions.indexOf(instruction));
-    return bindValues(instruction, await addNullColumns(values, earlierInstructions, describe));
+    const textIndexes = await findTextNullTests(statement, describe);
+    return textIndexes.length > 0 ? bindValues(instruction, values, textIndexes) : statement;
   }
 
   async #listParameters(statement: BoundStatement, text: string): Promise<readonly SqlValue[]> {

@@ -24,8 +24,6 @@ export interface BoundStatement {
 /** For each parameter, the type to cast it to, or null. */
 export type Casts = readonly (string | null)[];
 
-const nullTestPattern = /^\s+is\s+(?:not\s+)?null\b/i;
-
 export function listPlaceholders({ tokens }: SqlInstruction): Placeholder[] {
   const placeholders: Placeholder[] = [];
   for (const [index, colon] of tokens.entries()) {
@@ -36,7 +34,12 @@ export function listPlaceholders({ tokens }: SqlInstruction): Placeholder[] {
   return placeholders;
 }
 
-export function bindValues(instruction: SqlInstruction, values: Values): BoundStatement {
+/** `textIndexes` lists the parameters that get `::text`. */
+export function bindValues(
+  instruction: SqlInstruction,
+  values: Values,
+  textIndexes: readonly number[] = [],
+): BoundStatement {
   const placeholders = listPlaceholders(instruction);
   const parameters: BoundStatement['parameters'][number][] = [];
   let text = '';
@@ -47,8 +50,7 @@ export function bindValues(instruction: SqlInstruction, values: Values): BoundSt
     const number = `$${parameters.length + 1}`;
     text += instruction.text.slice(copiedUpTo, start) + number;
     parameters.push({ name, value, start: text.length - number.length, end: text.length });
-    // Stored traces have this cast.
-    if (nullTestPattern.test(instruction.text.slice(end))) text += '::text';
+    if (textIndexes.includes(parameters.length - 1)) text += '::text';
     copiedUpTo = end;
   }
   text += instruction.text.slice(copiedUpTo);

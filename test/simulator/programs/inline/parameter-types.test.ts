@@ -60,6 +60,8 @@ const requestCases = [
   ['SELECT -:amount FROM accounts WHERE id <> :amount AND balance > :digits', '-500'],
   ['UPDATE accounts SET id = concat(:id), balance = :rate', '22P02'],
   ['SELECT -:id', '22P02'],
+  ['SELECT balance * :amount IS NULL, balance = :digits IS NOT NULL, :id IS NULL FROM accounts', 'f|t|f'],
+  ['SELECT -:amount IS NULL, :amount * :rate IS NULL, 1 BETWEEN 0 AND :amount IS NULL', 'f|f|f'],
   ['SELECT 1000 AS balance; SELECT :balance - :amount WHERE :balance >= :amount', '1000', '500'],
   [
     `SELECT '${uuid}'::uuid AS u, ARRAY[1, 2] AS a, 'glad'::mood AS m, 'ab'::char(2) AS c, NULL::date AS d
@@ -98,6 +100,7 @@ function testOn(open: () => Promise<DatabaseServer>): void {
     ['SELECT jsonb_build_array(:n, :half, :yes, :no, :doc, :list, :offset)', '[2, 0.5, true, null, {"a": 1}, [7], 0]'],
     ['SELECT :n * :big, :n - :no, -:no, -:price', '6000000000|null|null|-1.50'],
     ["SELECT :doc ->> 'a', :list ->> :offset, :value ->> 'n'", '1|7|2'],
+    ['SELECT :list ->> :offset IS NULL, :n * :no IS NULL, :no IS NULL', 'f|t|t'],
     ['UPDATE accounts SET token = :uuid, id = concat(:uuid) RETURNING *', `${uuid}|900|${uuid}`],
     ['UPDATE accounts SET token = u FROM (VALUES (:uuid)) v (u) RETURNING token', uuid],
   ])('a handler runs %s', async (code, reply) => {
@@ -151,6 +154,7 @@ function testOn(open: () => Promise<DatabaseServer>): void {
   });
 
   test.each([
+    ['SELECT 2 * :amount IS NULL, :id IS NULL, nope', 'column "nope" does not exist'],
     ['SELECT -:amount, nope', 'column "nope" does not exist'],
     ['SELECT to_jsonb(:amount), nope(1)', 'function nope(integer) does not exist'],
     ['SELECT -:amount, id + 1 FROM accounts WHERE id = :rate', 'operator does not exist: text + integer'],
@@ -188,6 +192,16 @@ describe('the simulator', () => {
     expect(await listReplies(server, codeScenario(echo))).toEqual([
       'SELECT current_query(), ($1::numeric)|500',
       'SELECT current_query(), -($1::integer), $2 + 1, $3|-500|501|e1',
+    ]);
+  });
+
+  test('traces a cast before IS NULL only where it changes nothing', async () => {
+    const { trace } = await runCode(
+      server,
+      codeScenario("SELECT :amount IS NULL, 'a' || :id IS NULL, 2 * :amount IS NULL"),
+    );
+    expect(eventsOf(trace, 'operation').flatMap(({ sql }) => sql?.text ?? [])).toEqual([
+      "SELECT $1::text IS NULL, 'a' || $2::text IS NULL, 2 * $3 IS NULL",
     ]);
   });
 
