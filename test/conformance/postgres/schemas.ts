@@ -19,6 +19,7 @@ const plpgsql = (body: string, clause = '') =>
 
 const overloads = `${jobs} CREATE FUNCTION fee(numeric) RETURNS text RETURN 'new';
   CREATE FUNCTION mq.fee(int) RETURNS text RETURN 'old';`;
+const namesake = 'CREATE TABLE d AS SELECT 1 AS n; CREATE SCHEMA x; CREATE TABLE x.n AS SELECT 7 AS id;';
 const dumpHeader = "SELECT pg_catalog.set_config('search_path', '', false);";
 const firstUuid = 'c4ca4238-a0b9-4382-8dcc-509a6f75849b';
 
@@ -82,6 +83,18 @@ const cases: readonly (readonly [definition: string, query: string, answer: stri
   [`${forced} CREATE POLICY p ON t TO x, app USING (id = 1); CREATE POLICY q ON t TO x USING (true)`, 'TABLE t', '1'],
   [`${forced} GRANT staff TO app; CREATE POLICY p ON t TO staff USING (id = 2)`, 'TABLE t', '2'],
   [`${forced} CREATE POLICY p ON t USING (id = 2)`, 'INSERT INTO t VALUES (4)', '42501'],
+  // A table is named like the database, and its column like another table.
+  [namesake, 'SELECT g FROM d, generate_series(1, d.n) g', '1'],
+  [namesake, 'SELECT g FROM d JOIN LATERAL pg_catalog.unnest(ARRAY[0 + (d.n)]) g ON true', '1'],
+  [namesake, 'SELECT g FROM d, ROWS FROM (abs(d.n), abs(d.n)) r (g, h)', '1'],
+  [namesake, "SELECT g FROM d, substring('ab' FROM d.n) g", 'ab'],
+  [namesake, 'SELECT count(*) FROM d, abs(d.n) g, (x.n a CROSS JOIN x.n b), abs((SELECT id FROM x.n)) h', '1'],
+  [namesake, 'SELECT count(*) OVER w FROM d WINDOW w AS (PARTITION BY d.n)', '1'],
+  [namesake, 'SELECT (SELECT id FROM x.n LIMIT d.n) FROM d', '7'],
+  [namesake, 'DELETE FROM x.n USING d, abs(d.n) g RETURNING g', '1'],
+  [namesake, 'MERGE INTO d USING x.n s ON d.n < s.id WHEN MATCHED AND d.n = 1 THEN DELETE', ''],
+  [`${namesake} CREATE POLICY p ON d USING (d.n = 1)`, 'TABLE d', '1'],
+  [namesake, 'SELECT count(*) FROM d, abs(d.n) g, (d.n a CROSS JOIN ONLY (d.n) b)', '1'],
   // Strings that may be data.
   [three + plpgsql("EXECUTE format('SELECT %L FROM %s', 'public.t', 'd.t') INTO r"), 'SELECT f()', 'public.t'],
   [three + plpgsql("EXECUTE format('SELECT ''%s''', 'd.t') INTO r"), 'SELECT f()', 'd.t'],
