@@ -47,6 +47,7 @@ function createLoaderHost(folder: string): LoaderHost {
     readBytes: (name) => readFileBytes(absolutePath(name)),
     absolutePath,
     hasVariable: (name) => platform.getEnv(name) !== undefined,
+    getVariable: (name) => platform.getEnv(name),
   };
 }
 

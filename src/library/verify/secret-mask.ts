@@ -23,12 +23,13 @@ const enumValue = /^[a-z]+(?:-[a-z]+)*$/;
 
 const envReference = /\$\{\s*env\.([\w-]+)\s*\}/g;
 const urlPassword = /:\/\/[^:/@\s]*:([^\s/]+)@/;
+const shortSetting = /^(?:[a-z]{1,7}|[A-Z]{1,7}|\d{1,7})$/;
 const booleanText = /^(?:true|false)$/i;
 const alphanumeric = /[A-Za-z0-9]/;
 const base64Padding = /=+$/;
 const regExpSyntax = /[\\^$.*+?()[\]{}|]/g;
 
-/** Masks the values of all `${env.NAME}` in the service file, and the tokens saved up to the time of each call. */
+/** Masks the values of the service file's variables and env files, and the tokens saved up to the time of each call. */
 export function createSecretMask(service: Service, userEnv = process.env): SecretMask {
   const { env, files, processes, helpers, stubs, input, setup } = service;
   const templates = JSON.stringify([
@@ -43,6 +44,8 @@ export function createSecretMask(service: Service, userEnv = process.env): Secre
   const templateBySecret = new Map<string, string>();
   for (const [, name = ''] of templates.matchAll(envReference))
     for (const form of secretVariants(userEnv[name] ?? '')) templateBySecret.set(form, `\${env.${name}}`);
+  for (const [name, value] of listEnvFileSecrets(service))
+    for (const form of secretVariants(value)) templateBySecret.set(form, `\${${name}}`);
   let maskText = createTextMask(templateBySecret);
   const knownTokens = new Set<string>();
   // The reports compare some objects by identity.
@@ -85,6 +88,30 @@ export function createSecretMask(service: Service, userEnv = process.env): Secre
     if (newTokens.length > 0) maskText = createTextMask(templateBySecret);
     return templateBySecret.size === 0 ? data : (mask(data) as Data);
   };
+}
+
+/**
+ * An env file also holds ordinary settings, such as `error` or a topic name. Masking them would garble the report, and
+ * its `known` entries would not match.
+ */
+function listEnvFileSecrets({
+  envFileValues,
+  topics,
+  input,
+  setup,
+  known,
+  processes,
+  stubs,
+}: Service): [string, string][] {
+  if (!envFileValues) return [];
+  const scripts = setup.flatMap((step) => (step.kind === 'sql' ? step.files : []));
+  const publicNames = new Set([
+    ...[...topics, ...processes, ...stubs].map(({ name }) => name),
+    ...input.flatMap((item) => ('topic' in item ? item.topic : [])),
+    ...known.flatMap((bug) => [...bug.in, ...(bug.origin ?? [])]).flatMap((place) => place.split('/')),
+    ...scripts.flatMap(({ text }) => text.replace(/--.*|'[^']*'/g, '').match(/\w+/g) ?? []),
+  ]);
+  return [...envFileValues].filter(([, value]) => !shortSetting.test(value) && !publicNames.has(value));
 }
 
 /** Masks the arguments of every method, so that a newly added report method cannot leak secrets. */

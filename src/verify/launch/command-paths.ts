@@ -19,7 +19,8 @@ export function findCommandPaths(service: Service): { folders: string[]; files: 
   const steps = [...setup, ...input].filter((step) => step.kind === 'run');
   const lookup = (name: string) => {
     if (name === 'folder') return folder;
-    return name.startsWith('env.') ? (process.env[name.slice('env.'.length)] ?? '') : unknownValue;
+    if (name.startsWith('env.')) return process.env[name.slice('env.'.length)] ?? '';
+    return service.envFileValues?.get(name) ?? unknownValue;
   };
   const folders = new Set([folder]);
   const files = new Set<string>();

@@ -277,6 +277,7 @@ export class ServiceInstance {
   #lookup(port: number, database?: Command['database']): Lookup {
     return (name) => {
       if (name === 'port') return String(port);
+      if (name.startsWith('env-files.')) return this.#service.envFileValues?.get(name);
       if (name.startsWith('env.')) return this.#resources.userEnv[name.slice('env.'.length)] ?? '';
       return valueFor(name, database, this.#templateValues);
     };

@@ -133,6 +133,10 @@ export const serviceFileGrammar = mapping({
     entries(topicName, topic),
   ),
   env: key('Environment variables for every process and setup command.', variables),
+  'env-files': key(
+    'Env files by name. They are read when verify starts, and a process gets only the values that templates refer to.',
+    entries(name, text),
+  ),
   files: key(
     "Config files by path. For each schedule, they are written to a temporary directory with that schedule's addresses filled in.",
     entries(filePath, file),

@@ -2,6 +2,7 @@ import type { Located, Reader } from '../../common/yaml/reader.js';
 import type { ParsedCommand, ParsedService, ParsedVariables } from './grammar.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
 import { DatabaseLinker } from './link-databases.js';
+import { EnvFileLinker } from './link-env-files.js';
 import { linkExpectation } from './link-expect.js';
 import { linkInput } from './link-input.js';
 import { linkRoutes } from './link-stub.js';
@@ -28,6 +29,7 @@ export class ServiceLinker {
   readonly #reader: Reader;
   readonly #files: ServiceFiles;
   readonly #databases: DatabaseLinker;
+  readonly #envFiles: EnvFileLinker;
   readonly #setupSteps: ReturnType<DatabaseLinker['setup']>;
   readonly #scope: TemplateScope;
   readonly #folder: string;
@@ -41,6 +43,7 @@ export class ServiceLinker {
     this.#files = new ServiceFiles(host, reader);
     this.#folder = host.absolutePath('.');
     this.#databases = new DatabaseLinker(parsed, reader);
+    this.#envFiles = new EnvFileLinker(parsed, this.#files, host);
     this.#setupSteps = this.#databases.setup();
     const isPostgresNone = parsed.postgres !== undefined && 'value' in parsed.postgres;
     this.#scope = {
@@ -50,6 +53,7 @@ export class ServiceLinker {
       stubs: (parsed.stubs?.value ?? []).map(({ name }) => name.value),
       hasPostgres: parsed.databases !== undefined || !isPostgresNone,
       hasVariable: (name) => host.hasVariable(name),
+      checkEnvFileValue: (template) => this.#envFiles.check(template),
       isBroken: (name) => reader.isBroken(name),
     };
   }
@@ -84,6 +88,7 @@ export class ServiceLinker {
       ...(parsed.databases && { databases: this.#databases.names }),
       topics,
       ...this.#linkSections(topics),
+      ...(parsed['env-files'] && { envFileValues: this.#envFiles.usedValues }),
       ignore: (parsed.ignore ?? []).map(({ value }) => value),
       compare: (parsed.compare ?? []).map(({ value }) => value),
       ordered: (parsed.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),

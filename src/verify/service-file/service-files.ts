@@ -15,6 +15,8 @@ export interface LoaderHost {
   absolutePath(name: string): string;
   /** Whether the user has this environment variable. */
   hasVariable(name: string): boolean;
+  /** Returns the user's environment variable, which an env file may refer to. */
+  getVariable?(name: string): string | undefined;
 }
 
 /** Reads the files that a service names, and reports those that it cannot use. */
@@ -42,6 +44,12 @@ export class ServiceFiles {
   /** Reads a text file. `ifMissing` overrides the error message for a missing file. */
   text(path: Located<string>, ifMissing?: LocalText): string | undefined {
     return this.#read(path, (name) => this.#host.readFile(name), ifMissing)?.text;
+  }
+
+  /** Reads the file that a path with templates stands for. An error shows the path as it is written. */
+  textAt(name: string, path: Located<string>): string | undefined {
+    this.#sources.add(name);
+    return this.#read(path, () => this.#host.readFile(name))?.text;
   }
 
   bytes(path: Located<string>): Uint8Array | undefined {

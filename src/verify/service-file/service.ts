@@ -24,6 +24,8 @@ export interface Service {
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   /** Environment variables for the setup commands and every process. */
   readonly env: Readonly<Record<string, Template>>;
+  /** The values of the `${env-files.FILE.NAME}` templates, by template name. They may be secrets. */
+  readonly envFileValues?: ReadonlyMap<string, string>;
   /** Config files, rendered into the temporary folder `${files}`. */
   readonly files: readonly { readonly path: string; readonly text: Template }[];
   /** The processes under test, in startup order. */

@@ -17,6 +17,7 @@ export interface TemplateScope {
   /** Set if no database is selected for this template. */
   readonly lacksDatabase?: boolean;
   hasVariable(name: string): boolean;
+  checkEnvFileValue(template: string): LocalText | null;
   /** Whether an error was already reported for the definition of this process or stub. */
   isBroken(name: string): boolean;
 }
@@ -78,6 +79,7 @@ function checkTemplateName(
   const [root = '', secondSegment = '', ...rest] = name.split('.');
   const [firstProcess = '', ...otherProcesses] = scope.processes.filter((process) => !scope.helpers.includes(process));
   if (root === 'saved') return context === 'input' ? null : templateProblems.savedElsewhere;
+  if (root === 'env-files') return scope.checkEnvFileValue(name);
   if (root === 'env' && secondSegment !== '' && rest.length === 0)
     return scope.hasVariable(secondSegment) ? null : templateProblems.unset(secondSegment);
   if (root === 'postgres' && !scope.hasPostgres) return templateProblems.noPostgres;

@@ -5,7 +5,7 @@ import { UsageError } from '../../../app/errors.js';
 import { createFileReader, readText } from '../../../app/scenario-files.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { pathArgument, suggestCommand } from '../../../library/suggest-command.js';
-import { ComposeError } from '../../../verify/service-file/draft/compose.js';
+import { ComposeError } from '../../../verify/service-file/draft/compose-yaml.js';
 import { draftService } from '../../../verify/service-file/draft/draft.js';
 import { type ExampleFlags, relativeToShell } from './new-example.js';
 import { createFiles, pathExists } from './new-files.js';

@@ -1,10 +1,11 @@
 // Rewrites the addresses and credentials in a container's settings as templates. An address that has no template is
 // removed, so that the service cannot reach a real server.
 
+import { isIPv6 } from 'node:net';
 import { escapeTemplate } from '../template.js';
 import type { Container } from './compose.js';
+import { isPrivate, type PrivateValues } from './private-values.js';
 import type { Role } from './roles.js';
-import { hasSecret, isPlain, secretPlaceholder } from './variables.js';
 
 /** The `.invalid` domain never resolves. */
 export const removedAddress = 'removed.invalid';
@@ -12,6 +13,7 @@ export const removedAddress = 'removed.invalid';
 /** What all containers share. The mappers add the databases, stubs and peers that they find. */
 export interface Network {
   readonly roles: ReadonlyMap<Container, Role>;
+  readonly values: PrivateValues;
   readonly databases: Database[];
   readonly stubs: Set<string>;
   readonly reached: Set<Container>;
@@ -20,6 +22,7 @@ export interface Network {
 export interface Database {
   /** Its unique name in the draft. */
   readonly key: string;
+  /** Revealed, so it must not be written. */
   readonly name: string;
   readonly server: Container | undefined;
 }
@@ -44,8 +47,10 @@ const ownHost = /^(?:|0\.0\.0\.0|\[::1?\]|[+*]|localhost|127\.0\.0\.1|host\.dock
 const urlPattern = /^([\w+:]+):\/\/(?:.*@)?([^/?#;\s]*)([^?#;\s]*)(?:[?;]([^#\s]*))?/;
 const hostAndPort = /^(\[.*\]|[^:]*)(?::(\d*))?$/;
 const hostList = /^(?:(?:[A-Za-z][\w.-]*|\d+(?:\.\d+){3}|\[[\da-f:]+\]|):\d{2,5}(?:[,; ]+|$))+$/;
-const anyAddress =
-  /:\/\/|\b\d+(?:\.\d+){3}\b|[a-z][\w.-]*:\d{2,5}\b|@tcp\(|(?<![@\w.-])[\w.-]+\.(?:com|net|org|io|dev|cloud|internal|local|svc|ru)(?![\w.-])/i;
+const anyAddress = /:\/\/|\b\d+(?:\.\d+){3}\b|[a-z][\w.-]*:\d{2,5}\b|@tcp\(/i;
+/** The draft can write these schemes for a private URL, because they only select a protocol or a driver. */
+const standardScheme =
+  /^(?:http|ws|grpc|tcp|redis|kafka|PLAINTEXT|(?:jdbc:|r2dbc:)?postgres(?:ql)?(?:\+(?:asyncpg|psycopg2?))?)$/;
 const connectionParts: readonly (readonly [RegExp, string])[] = [
   [/^(?:host|server)$/i, 'host'],
   [/^port$/i, 'port'],
@@ -62,53 +67,101 @@ export const toName = (text: string): string =>
     .slice(0, 60);
 const normalize = (name: string) => name.toUpperCase().replace(/\W+/g, '_');
 
+/** Returns the words of a mapped value that could name a server: any dotted name, and any IP address. */
+export function findPossibleHosts(mapped: string): string[] {
+  const text = mapped.replace(/(?<!\$)\$\{[^}]*\}/g, '').replaceAll('//', ' ');
+  // A word after a slash is a file, and one before `=` is an option.
+  const words = (text.match(/\/?[\p{L}\p{N}_.\ufdd0\ufdd1-]+=?/gu) ?? []).filter((word) => !/^\/|=$/.test(word));
+  const names = words.filter((word) => /[^.]\.\p{L}[^.]+\.?$|^\d+(?:\.\d+){3}$/u.test(word));
+  const addresses = (text.match(/[\w:]+/g) ?? []).filter(
+    (word) => isIPv6(word) || (/^[a-z]\w*:\d{2,5}$/i.test(word) && names.length === 0),
+  );
+  return [...names, ...addresses].filter(
+    (word) => word !== removedAddress && !ownHost.test(word) && !/^::1?$/.test(word),
+  );
+}
+
 export function defaultDatabase(server: Container | undefined): string {
   const names = ['POSTGRES_DB', 'POSTGRESQL_DATABASE', 'POSTGRES_USER'].map((name) => server?.env.get(name));
   return names.find(Boolean) ?? 'postgres';
 }
 
-export function addDatabase({ databases }: Network, server: Container | undefined, wanted = ''): Database {
-  const name = wanted || defaultDatabase(server);
+/** A database with a private name is named after `owner`, the first container that uses it. */
+export function addDatabase(
+  { databases, values }: Network,
+  server: Container | undefined,
+  owner: string,
+  wanted = '',
+): Database {
+  const source = values.reveal(wanted) ? wanted : defaultDatabase(server);
+  const name = values.reveal(source);
   const known = databases.find((database) => database.server === server && database.name === name);
   if (known) return known;
-  const isTaken = databases.some(({ key }) => key === toName(name));
-  const database = { key: toName(isTaken ? `${server?.name ?? 'other'}-${name}` : name), name, server };
+  const stem = isPrivate(source) ? owner : source;
+  const keys = [stem, `${server?.name ?? 'other'}-${stem}`].map(toName);
+  const freeKey = keys.find((key) => key !== '' && !databases.some((other) => other.key === key));
+  const database = { key: freeKey ?? `database-${databases.length + 1}`, name, server };
   databases.push(database);
   return database;
 }
 
-/** Maps the variables and command-line options of one container. */
+/**
+ * Maps the variables and command-line options of one container. Its private methods work on the revealed value, so
+ * they must pass each part that they keep through `#copy`.
+ */
 export class AddressMapper {
   readonly #container: Container;
   readonly #network: Network;
   readonly #settings: readonly (readonly [name: string, value: string])[];
   /** The port that `${port}` stands for. */
   #ownPort: string | undefined;
+  /** The setting that is being mapped, with its tokens. */
+  #current = { setting: '', source: '' };
+  /** The settings that lost a part of a private value, such as the path of a URL. */
+  readonly shortened = new Set<string>();
 
   constructor(container: Container, network: Network) {
     this.#container = container;
     this.#network = network;
-    this.#settings = [...container.env].map(([name, value]) => [normalize(name), value]);
+    this.#settings = [...container.env].map(([name, value]) => [normalize(name), network.values.reveal(value)]);
   }
 
   /** Returns the value as a template. */
-  map(setting: string, value: string): string {
-    const name = normalize(setting);
+  map(setting: string, source: string): string {
+    this.#current = { setting: setting || 'run', source };
+    return this.#mapValue(normalize(setting), this.#network.values.reveal(source)) ?? escapeTemplate(source);
+  }
+
+  /** Returns a part of the current value as a template, or nothing if it lies inside a private value. */
+  #copy(part: string): string {
+    const excerpt = this.#network.values.excerpt(this.#current.source, part);
+    if (excerpt === undefined) this.shortened.add(this.#current.setting);
+    return escapeTemplate(excerpt ?? '');
+  }
+
+  #copyScheme(scheme: string, fallback: string): string {
+    return standardScheme.test(scheme) ? scheme : this.#copy(scheme) || fallback;
+  }
+
+  /** Returns undefined if the value needs no change. */
+  #mapValue(name: string, value: string): string | undefined {
     const url = urlPattern.exec(value);
     if (url) return this.#mapUrl(name, url);
     if (/(?:^|[\s;])(?:host|server)=/i.test(value)) return this.#mapConnectionString(name, value);
     const list = /^\[\s*"(.*)"\s*\]$/.exec(value)?.[1];
-    if (list && addressName.test(name)) return `["${this.map(name, list.replace(/"\s*,\s*"/g, ','))}"]`;
+    if (list && addressName.test(name)) {
+      const mapped = this.#mapValue(name, list.replace(/"\s*,\s*"/g, ','));
+      return mapped && `["${mapped}"]`;
+    }
     const isIdentifier = /TOPICS?$|GROUP(?:_ID)?$|IMAGE$|VERSION$/.test(name) && !value.includes('@');
     if (hostList.test(value) && !isIdentifier) return this.#mapHost(name, value);
     const part = this.#mapPart(name, value);
     if (part !== undefined) return part;
     const isHost = addressName.test(name) && !/^(?:\/.*|\d+|true|false|\*)$/i.test(value);
-    if (isHost && value !== secretPlaceholder) return this.#mapHost(name, value);
+    if (isHost) return this.#mapHost(name, value);
     if (/KAFKA.*SECURITY_PROTOCOL$/.test(name)) return 'PLAINTEXT';
     if (/SSL_?MODE$/.test(name) && this.#hint(name) === 'postgres') return 'disable';
-    if (anyAddress.test(value) && !isIdentifier) return removedAddress;
-    return hasSecret(value) ? secretPlaceholder : escapeTemplate(value);
+    return anyAddress.test(value) && !isIdentifier ? removedAddress : undefined;
   }
 
   #hint(name: string): Role | undefined {
@@ -122,11 +175,10 @@ export class AddressMapper {
     const containers = [...roles.keys()];
     const isLocal = ownHost.test(host);
     const isListenAddress = /^(?:|0\.0\.0\.0|\[::\]|[+*])$/.test(host) && address !== '';
-    const isOwn =
-      isListenAddress || this.#container.ports.includes(port) || /^(?:APP_|HTTP_|SERVER_|API_)?HOST$/.test(name);
+    const isOwn = isListenAddress || this.#container.ports.has(port) || /^(?:APP_|HTTP_|SERVER_|API_)?HOST$/.test(name);
     if (isLocal && isOwn && (hint === undefined || port !== '')) return { role: 'self' };
     const container = containers.find(({ hosts, publishedPorts }) =>
-      isLocal ? publishedPorts.includes(port) : hosts.includes(host),
+      isLocal ? publishedPorts.has(port) : hosts.includes(host),
     );
     if (container) {
       reached.add(container);
@@ -151,7 +203,7 @@ export class AddressMapper {
   /** A process has one `${port}`, so any further port stays as it is. */
   #mapOwnPort(port: string): string {
     if (port !== '') this.#ownPort ??= port;
-    return port === this.#ownPort || port === '' ? template('port') : port;
+    return port === this.#ownPort || port === '' ? template('port') : this.#copy(port);
   }
 
   get ownPort(): string | undefined {
@@ -175,39 +227,38 @@ export class AddressMapper {
   }
 
   #databaseTemplate(server: Container | undefined, database: string, part: string): string {
-    return template(`databases.${addDatabase(this.#network, server, database).key}.${part}`);
+    const { values } = this.#network;
+    const name = values.excerpt(this.#current.source, database) ?? values.conceal(database, '');
+    return template(`databases.${addDatabase(this.#network, server, this.#container.name, name).key}.${part}`);
   }
 
-  #mapUrl(name: string, [whole, scheme = '', authority = '', path = '', query = '']: RegExpExecArray): string {
+  #mapUrl(name: string, [, scheme = '', authority = '', path = '', query = '']: RegExpExecArray): string | undefined {
     const isPostgres = /postgres|^pgx?\d?$/i.test(scheme);
     const isHttp = /^https?$/i.test(scheme);
-    if (authority === '' && /^(?:file|sqlite)/.test(scheme)) return escapeTemplate(whole);
+    if (authority === '' && /^(?:file|sqlite)/.test(scheme)) return undefined;
     const otherHint = /^(?:plaintext|kafka|ssl|sasl_\w+|tcp|rediss?)$/i.test(scheme) ? this.#hint(name) : 'unsupported';
     const hint = isPostgres ? 'postgres' : otherHint;
     const target = this.#findTarget(name, authority, hint);
-    if (isPostgres) return this.#mapPostgresUrl(scheme, target.container, path.slice(1), query);
-    const plainPath = isPlain(path) ? path : '';
+    if (isPostgres)
+      return this.#mapPostgresUrl(this.#copyScheme(scheme, 'postgresql'), target.container, path.slice(1), query);
+    const copyPath = () => (path === '/' ? '/' : this.#copy(path));
     const address = this.#address(target, /:(\d+)/.exec(authority)?.[1]);
     if (target.role === 'kafka' && !isHttp)
-      return `${scheme.replace(/^(?:sasl_\w+|ssl)$/i, 'PLAINTEXT')}://\${kafka.brokers}`;
+      return `${this.#copyScheme(scheme.replace(/^(?:sasl_\w+|ssl)$/i, 'PLAINTEXT'), 'PLAINTEXT')}://\${kafka.brokers}`;
     if (address && target.role !== 'kafka')
-      return `${scheme.replace(/^(http|redis)s$/, '$1')}://${address.host}:${address.port}${plainPath}`;
-    if (!isHttp) return `${scheme}://${removedAddress}`;
+      return `${this.#copyScheme(scheme.replace(/^(http|redis)s$/, '$1'), 'tcp')}://${address.host}:${address.port}${copyPath()}`;
+    if (!isHttp) return (this.#network.values.excerpt(this.#current.source, `${scheme}://`) ?? '') + removedAddress;
     const stub = target.container?.name ?? name.toLowerCase().replace(/(?:_(?:base|api|ur[li]|endpoint))+$/, '');
     this.#network.stubs.add(toName(stub) || 'http');
-    return template(`stubs.${toName(stub) || 'http'}.url`) + plainPath;
+    return template(`stubs.${toName(stub) || 'http'}.url`) + copyPath();
   }
 
   #mapPostgresUrl(scheme: string, server: Container | undefined, database: string, query: string): string {
     const part = (name: string) => this.#databaseTemplate(server, database, name);
     const options = query
       .split('&')
-      .filter(
-        (option) =>
-          /^\w+=[\w,-]+$/.test(option) &&
-          !/^(?:ssl|host|port|user|channel_binding)/i.test(option) &&
-          !hasSecret(option),
-      );
+      .filter((option) => !/^(?:ssl|host|port|user|password|dbname|channel_binding)/i.test(option))
+      .flatMap((option) => this.#copy(option) || []);
     if (/\bsslmode=/.test(query)) options.unshift('sslmode=disable');
     const suffix = options.length > 0 ? `?${options.join('&')}` : '';
     if (scheme === 'jdbc:postgresql') return part('jdbc') + suffix;
@@ -231,7 +282,7 @@ export class AddressMapper {
     const kept = parts.flatMap(({ key, text, part }) => {
       if (part) return `${key}=${part === 'database' ? database : template(`postgres.${part}`)}`;
       if (/^ssl ?mode$/i.test(key)) return `${key}=disable`;
-      return text !== '' && isPlain(text) && !hasSecret(`${key}=`) ? `${key}=${text}` : [];
+      return text === '' || /^hostaddr$/i.test(key) ? [] : this.#copy(`${key}=${text}`) || [];
     });
     return [...kept, ...(find('port') === '' ? ['port=${postgres.port}'] : [])].join(separator);
   }
@@ -247,7 +298,7 @@ export class AddressMapper {
     const host = address && (urlPattern.exec(address)?.[2] ?? address);
     const port = part === 'PORT' ? value : '';
     const hint = this.#hint(name);
-    const isOwnPort = this.#container.ports.includes(value) || /^(?:|APP|HTTP|SERVER|API|SERVICE|WEB)$/.test(prefix);
+    const isOwnPort = this.#container.ports.has(value) || /^(?:|APP|HTTP|SERVER|API|SERVICE|WEB)$/.test(prefix);
     if (part === 'PORT' && !hint && isOwnPort && ownHost.test(host ?? '')) return this.#mapOwnPort(value);
     if (host === undefined && hint === undefined) return undefined;
     const target = this.#findTarget(siblingName, host || (port && `localhost:${port}`), hint);

@@ -1,12 +1,13 @@
 // Converts a container's start command and environment for a process on the host.
 
-import { posix, relative, sep } from 'node:path';
+import { join, posix, relative, sep } from 'node:path';
 import { quoteForPosix } from '../../../common/text/visible.js';
-import { AddressMapper, type Network, removedAddress, toName } from './addresses.js';
-import { type Container, type DraftHost, readText } from './compose.js';
+import { AddressMapper, findPossibleHosts, type Network, removedAddress, toName } from './addresses.js';
+import type { Container } from './compose.js';
 import { toHostPath } from './dockerfile.js';
+import { type DraftHost, readText } from './host.js';
+import { findPrivateRoot, isPrivate, replaceTokens } from './private-values.js';
 import { draftTexts } from './texts.js';
-import { conceal, secretPlaceholder } from './variables.js';
 
 export interface DraftCommand {
   run: string;
@@ -25,15 +26,22 @@ const wrapper =
   /^(?:exec |sleep \d+s? *(?:&&|;) *|\S*(?:tini|dumb-init)(?: --)? |(?:(?:ba)?sh )?\S*wait-?for\S* .*?(?: --|&&) )+/;
 const waitLoop = /\b(?:until|while +!)\s.*?\bsleep\b.*?\bdone\b\s*(?:;|&&)?\s*/gs;
 /** These describe the image, and would break the host's toolchain. */
-const imageVariable = /^(?:PATH|HOME|VIRTUAL_ENV|JAVA_HOME|DEBIAN_FRONTEND|(?:PIP|POETRY|UV|CGO)_\w+|GO[A-Z\d]+)$/;
+const imageVariable =
+  /^(?:PATH|HOME|VIRTUAL_ENV|JAVA_HOME|DEBIAN_FRONTEND|(?:PIP|POETRY|UV|CGO)_\w+|GO(?:OS|ARCH|ARM|AMD64|ROOT|PATH|BIN|(?:MOD)?CACHE|TMPDIR|FLAGS|PROXY|SUMDB|PRIVATE|WORK|TOOLCHAIN|111MODULE))$/;
 const configFile = /^(?!.*(?:\*|lock|pyproject)).*\.(?:ya?ml|toml|properties|conf|ini|env)$/;
 const systemProgram = /^\/(?:usr\/(?:local\/)?)?bin\/(?=(?:(?:ba)?sh|env|node|java|python[\d.]*)$)/;
+
+function quoteWord(word: string): string {
+  if (!isPrivate(word)) return quoteForPosix(word);
+  const shape = replaceTokens(word, 'x');
+  return quoteForPosix(shape) === shape ? word : `'${word.replaceAll("'", "'\\''")}'`;
+}
 
 function toScript(words: readonly string[]): string {
   const shell = words.findIndex(
     (word, index) => /(?:^|\/)(?:ba|a)?sh$/.test(word) && /^-\w*c$/.test(words[index + 1] ?? ''),
   );
-  const script = shell < 0 ? words.map(quoteForPosix).join(' ') : (words[shell + 2] ?? '');
+  const script = shell < 0 ? words.map(quoteWord).join(' ') : (words[shell + 2] ?? '');
   return script.replace(waitLoop, '').trim().replace(wrapper, '');
 }
 
@@ -43,17 +51,8 @@ export function draftCommand(container: Container, network: Network, host: Draft
   const mapper = new AddressMapper(container, network);
   const workFolder = toHostPath(workdir, mounts);
   const cwd = workFolder !== undefined && host.readFile.list?.(workFolder) ? workFolder : build?.context;
-  const env: Record<string, string> = {};
-  for (const [variable, value] of container.env) {
-    if (imageVariable.test(variable)) continue;
-    const isPath = /^\/\w/.test(value) && /(?:PATH|FILE|DIR|CONFIG|LOCATION)$/i.test(variable);
-    const path = isPath ? toHostPath(value, mounts) : undefined;
-    if (isPath && path === undefined && /\.\w+$|DIR=/.test(`${variable}=${value}`))
-      host.mark(draftTexts.containerPath(name, value));
-    if (!/^[A-Za-z_]\w*$/.test(variable)) host.mark(draftTexts.variableName(name, variable));
-    else if (path === undefined) env[variable] = mapper.map(variable, value);
-    else env[variable] = `\${folder}/${posix.normalize(host.relativePath(path))}`;
-  }
+  const env = draftEnv(container, mapper, host);
+  const fileNames = new Set<string>();
   const mapPath = (word: string) => {
     const path = toHostPath(posix.resolve(workdir, word), mounts);
     if (path === undefined && word.startsWith('/')) host.mark(draftTexts.containerPath(name, word));
@@ -61,21 +60,27 @@ export function draftCommand(container: Container, network: Network, host: Draft
     if (readText(path, host)?.startsWith('#!') || word.endsWith('.sh'))
       host.mark(draftTexts.script(name, host.relativePath(path)));
     const local = relative(cwd, path).replaceAll(sep, '/');
-    return local === word ? word : `./${local}`;
+    return local === word ? word : (findPrivateRoot(local) ?? `./${local}`);
   };
   let previous = '';
+  let position = 0;
   const run = toScript(container.words).replace(/(?:"[^"]*"|'[^']*'|[^\s;&|])+/g, (word) => {
     const [, prefix = '', quote = '', value = ''] = /^(-*[\w.-]+=)?(["']?)(.*?)\2$/s.exec(word) ?? [];
     const option = (prefix || (previous.startsWith('-') ? previous : '')).replace(/^-+|=$/g, '');
+    const isFirstOperand = position++ === 1;
     previous = prefix ? '' : word;
     if (systemProgram.test(word)) return word.replace(systemProgram, '');
-    const isPath = /^(?:\.{0,2}\/[\w./*-]+|[\w./*-]+\.(?:jar|[cm]?js|ts|py|sh|dll|ya?ml|json|toml))$/.test(value);
+    const isPath = /^(?:\.{0,2}\/[\w./*-]+|[\w./*-]+\.(?:jar|[cm]?js|ts|py|sh|dll|ya?ml|json|toml))$/.test(
+      replaceTokens(value, 'x'),
+    );
+    const isFile = cwd !== undefined && readText(join(cwd, value), host) !== undefined;
+    if (isFile || (isPath && isFirstOperand)) fileNames.add(value);
     if (isPath && value !== '/dev/null') return prefix + quote + mapPath(value) + quote;
-    if (ports.includes(value)) return prefix + mapper.map('PORT', value);
+    if (ports.has(host.values.reveal(value))) return prefix + mapper.map('PORT', value);
     // A shell variable has been mapped in the environment, and another option is not a value.
     if (/^\$\w+$|^-[\w-]+$/.test(value)) return word;
     if (/^[\w.]*:?\$\{?\w+(?::-\d+)?\}?$/.test(value)) return word.replace('${', () => '$${');
-    return prefix + quote + mapper.map(option, conceal(option, value, false)) + quote;
+    return prefix + quote + mapper.map(option, value) + quote;
   });
   const hosts = [...network.roles].flatMap(([other, role]) =>
     role === 'process' || role === 'job' ? [] : other.hosts,
@@ -95,13 +100,14 @@ export function draftCommand(container: Container, network: Network, host: Draft
     .map((folder) => `$PWD/${relative(cwd ?? folder, folder).replaceAll(sep, '/')}:`)
     .join('');
   if (run === '') host.mark(draftTexts.noCommand(name));
-  const settings = Object.entries({ ...env, run });
-  const namesWith = (text: string) => settings.flatMap(([key, value]) => (value.includes(text) ? key : [])).join(', ');
-  if (namesWith(secretPlaceholder)) host.mark(draftTexts.secrets(name, namesWith(secretPlaceholder)));
-  if (namesWith(removedAddress)) host.mark(draftTexts.addresses(name, namesWith(removedAddress)));
-  const [fixedPort] = mapper.ownPort === undefined ? ports : [];
-  const otherPorts = ports.filter((port) => port !== (fixedPort ?? mapper.ownPort));
-  if (otherPorts.length > 0) host.mark(draftTexts.ports(name, otherPorts.join(', ')));
+  markSettings(name, { ...env, run }, fileNames, host);
+  if (mapper.shortened.size > 0) host.mark(draftTexts.shortened(name, [...mapper.shortened].join(', ')));
+  for (const file of container.secretFiles) host.mark(draftTexts.secretFile(name, host.relativePath(file)));
+  const unmappedPorts = [...new Set([...ports].flatMap(([port, shown]) => (port === mapper.ownPort ? [] : shown)))];
+  const fixedPort =
+    mapper.ownPort === undefined && !isPrivate(unmappedPorts[0] ?? '') ? unmappedPorts.shift() : undefined;
+  if (unmappedPorts.length > 10) unmappedPorts.splice(9, unmappedPorts.length - 10, '…');
+  if (unmappedPorts.length > 0) host.mark(draftTexts.ports(name, unmappedPorts.join(', ')));
   const folder = cwd === undefined ? '.' : host.relativePath(cwd);
   return {
     run: (searchPath && `export PATH="${searchPath}$PATH"; `) + (run || unknownCommand),
@@ -109,4 +115,46 @@ export function draftCommand(container: Container, network: Network, host: Draft
     ...(fixedPort !== undefined && { port: Number(fixedPort) }),
     ...(Object.keys(env).length > 0 && { env }),
   };
+}
+
+function draftEnv(container: Container, mapper: AddressMapper, host: DraftHost): Record<string, string> {
+  const name = toName(container.name);
+  const env: Record<string, string> = {};
+  for (const [variable, value] of container.env) {
+    if (imageVariable.test(variable)) {
+      if (container.build?.env.get(variable) !== value) host.mark(draftTexts.imageVariable(name, variable));
+      continue;
+    }
+    const revealed = host.values.reveal(value);
+    const isPath = /^\/\w/.test(revealed) && /(?:PATH|FILE|DIR|CONFIG|LOCATION)$/i.test(variable);
+    const path = isPath ? toHostPath(value, container.mounts) : undefined;
+    const isFileOrFolder =
+      /\.\w+$|DIR=/.test(`${variable}=${revealed}`) || toHostPath(revealed, container.mounts) !== undefined;
+    if (isPath && path === undefined && isFileOrFolder) host.mark(draftTexts.containerPath(name, value));
+    if (!/^[A-Za-z_]\w*$/.test(variable)) host.mark(draftTexts.variableName(name, variable));
+    else if (path === undefined) env[variable] = mapper.map(variable, value);
+    else env[variable] = findPrivateRoot(path) ?? `\${folder}/${posix.normalize(host.relativePath(path))}`;
+  }
+  return env;
+}
+
+/** Marks the mapped values that the user must check. `fileNames` are known not to be hosts. */
+function markSettings(
+  name: string,
+  settings: Readonly<Record<string, string>>,
+  fileNames: ReadonlySet<string>,
+  host: DraftHost,
+): void {
+  const entries = Object.entries(settings);
+  const removed = entries.flatMap(([key, value]) => (value.includes(removedAddress) ? key : []));
+  if (removed.length > 0) host.mark(draftTexts.addresses(name, removed.join(', ')));
+  const doubtful = entries.flatMap(([key, value]) => {
+    const words = findPossibleHosts(value).filter((word) => !fileNames.has(word));
+    return words.length > 0 ? `${key}: ${[...new Set(words)].join(' ')}` : [];
+  });
+  if (doubtful.length > 0) host.mark(draftTexts.possibleHosts(name, doubtful.join(', ')));
+  for (const { value, template } of host.values.find(settings.run ?? ''))
+    if (/[\s"']/.test(value)) host.mark(draftTexts.oneWord(name, template));
+  for (const [key, value] of entries)
+    if (replaceTokens(value, '\0').includes('$\0')) host.mark(draftTexts.dollar(name, key));
 }

@@ -1,235 +1,158 @@
-// Reads a compose file as the Compose specification describes it. All host paths in the result are absolute.
+// Describes the containers that a Compose project starts.
 
-import { basename, dirname, resolve } from 'node:path';
-import { parseDocument, visit } from 'yaml';
-import type { LocalText } from '../../../common/model/text.js';
-import type { ReadFile } from '../../../common/yaml/read-file.js';
+import { basename, posix } from 'node:path';
+import type { Variables } from '../env-file.js';
+import { ComposeProject } from './compose-project.js';
+import { ComposeError, isMapping, type Mapping, toList, toMapping, toText } from './compose-yaml.js';
 import { type Image, type Mount, readDockerfile } from './dockerfile.js';
+import { type DraftHost, readText } from './host.js';
+import { isPrivate, type PrivateValues } from './private-values.js';
 import { draftTexts } from './texts.js';
-import { conceal, interpolate, parseEnvFile, splitWords, type VariableLookup, type Variables } from './variables.js';
+import type { VariableSources } from './variables.js';
+import { splitComposeCommand } from './words.js';
 
-export interface DraftHost {
-  /** Takes absolute paths. */
-  readonly readFile: ReadFile;
-  readonly shell: Readonly<Record<string, string | undefined>>;
-  /** Formats an absolute path for the draft, relative to its folder. */
-  relativePath(path: string): string;
-  /** Adds an item to the draft's `todo` list. */
-  mark(text: LocalText): void;
-}
-
+/** The revealed fields may hold private values as text, so they must not be written. The others hold tokens. */
 export interface Container {
   readonly name: string;
-  /** The names under which other containers reach it. */
+  /** The names under which other containers reach it. Revealed. */
   readonly hosts: readonly string[];
-  /** The image name without its tag. For a container with `build`, the base image. */
+  /** The image name without its tag. For a container with `build`, the base image. Revealed. */
   readonly image: string;
+  readonly shownImage: string;
   readonly build: Image | null;
   readonly env: Variables;
   /** The entrypoint followed by the command. */
   readonly words: readonly string[];
   readonly workdir: string;
   readonly mounts: readonly Mount[];
-  readonly ports: readonly string[];
-  readonly publishedPorts: readonly string[];
-  /** The condition for each container in `depends_on`. */
+  readonly ports: Ports;
+  readonly publishedPorts: Ports;
+  /** The condition for each container in `depends_on`. Revealed. */
   readonly dependsOn: Variables;
-  readonly hasProfile: boolean;
+  readonly replicas: string;
+  /** The host files of its `secrets`. */
+  readonly secretFiles: readonly string[];
+  /** The keys that affect the container, but have no counterpart in a draft. */
+  readonly ignoredKeys: readonly string[];
 }
 
-/** The compose file cannot be used at all. */
-export class ComposeError extends Error {
-  readonly text: LocalText;
+/** Maps each revealed port to the text that a draft may show for it. */
+type Ports = ReadonlyMap<string, string>;
 
-  constructor(text: LocalText) {
-    super(text.en);
-    this.text = text;
-  }
-}
+const unsupportedKeys = ['volumes_from', 'extra_hosts', 'external_links', 'network_mode', 'post_start', 'pre_stop'];
 
-type Mapping = Readonly<Record<string, unknown>>;
-/** One definition of a service. `extends` and an override file add more of them. */
-type Layer = { readonly keys: Mapping; readonly folder: string };
-
-const isMapping = (value: unknown): value is Mapping =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-const toMapping = (value: unknown): Mapping => (isMapping(value) ? value : {});
-const toList = (value: unknown): unknown[] => [value ?? []].flat();
-/** Expands the short syntax of a key, in which a string stands for `{key: string}`. */
-const toLongSyntax = (value: unknown, key: string): Mapping => (isMapping(value) ? value : { [key]: value });
-
-export function readText(path: string, host: DraftHost): string | undefined {
-  const file = host.readFile(path);
-  return 'text' in file ? file.text : undefined;
-}
-
-export class ComposeReader {
-  readonly #host: DraftHost;
-  readonly #path: string;
-  readonly #unset = new Set<string>();
-  #dotEnv: Variables = new Map();
-
-  constructor(path: string, host: DraftHost) {
-    this.#path = path;
-    this.#host = host;
-  }
-
-  /** @throws ComposeError */
-  read(): Container[] {
-    this.#dotEnv = this.#readEnvFile(resolve(this.#path, '../.env'), false);
-    const override = this.#path.replace(/(?<=[/\\](?:docker-)?compose)(?=\.ya?ml$)/, '.override');
-    const hasOverride = override !== this.#path && readText(override, this.#host) !== undefined;
-    const files = [...this.#withIncludes(this.#path, []), ...(hasOverride ? [override] : [])];
-    const names = new Set(files.flatMap((file) => Object.keys(toMapping(this.#parse(file).services))));
-    if (names.size === 0) throw new ComposeError(draftTexts.notCompose(basename(this.#path)));
-    const containers = [...names].map((name) => {
-      const layers = files.flatMap((file) => this.#findLayers(file, name, []));
-      return this.#readContainer(name, layers);
+/** `path` is absolute. @throws ComposeError */
+export function readContainers(path: string, host: DraftHost, sources: VariableSources): Container[] {
+  const { model, profiles } = new ComposeProject(path, host, sources).read();
+  const services = Object.entries(toMapping(model.services)).map(([name, keys]) => ({ name, keys: toMapping(keys) }));
+  if (services.length === 0) throw new ComposeError(draftTexts.notCompose(basename(path)));
+  const isActive = (profile: unknown) =>
+    profiles.includes('*') || profiles.includes(host.values.reveal(toText(profile)));
+  const inactive = services.filter(
+    ({ keys }) => toList(keys.profiles).length > 0 && !toList(keys.profiles).some(isActive),
+  );
+  if (inactive.length > 0) host.mark(draftTexts.profiles(inactive.map(({ name }) => name).join(', ')));
+  return services
+    .filter((service) => !inactive.includes(service))
+    .flatMap(({ name, keys }) => {
+      if (host.values.reveal(readReplicas(keys)) !== '0') return readContainer(name, keys, model, host);
+      host.mark(draftTexts.noReplicas(name));
+      return [];
     });
-    if (this.#unset.size > 0) this.#host.mark(draftTexts.unset([...this.#unset].join(', ')));
-    return containers;
-  }
+}
 
-  #parse(path: string): Mapping {
-    const text = readText(path, this.#host);
-    if (text === undefined) this.#host.mark(draftTexts.missingFile(this.#host.relativePath(path)));
-    const document = parseDocument(text ?? '', { merge: true, logLevel: 'silent' });
-    // Keep `1.10` and `0900` as they are written.
-    visit(document, {
-      Scalar: (_, node) => {
-        if (['number', 'boolean'].includes(typeof node.value)) node.value = node.source;
-      },
-    });
-    // The parser's message quotes the source, which may contain a secret.
-    const [error] = document.errors;
-    if (error) throw new ComposeError(draftTexts.invalidYaml(basename(path), error.linePos?.[0].line ?? 1));
-    try {
-      return toMapping(document.toJS({ maxAliasCount: 10_000 }));
-    } catch {
-      throw new ComposeError(draftTexts.invalidAlias(basename(path)));
-    }
-  }
+const readReplicas = ({ deploy, scale }: Mapping) => toText(toMapping(deploy).replicas ?? scale) || '1';
+const withoutTag = (image: string) => image.replace(/@.*|:[^/]*$/, '');
 
-  #withIncludes(path: string, parents: readonly string[]): string[] {
-    if (parents.includes(path)) return [];
-    const included = toList(this.#parse(path).include).flatMap((item) => toList(toLongSyntax(item, 'path').path));
-    const paths = included.map((name) => resolve(path, '..', this.#text(name)));
-    return [...paths.flatMap((other) => this.#withIncludes(other, [...parents, path])), path];
-  }
+function withoutUnset(variables: unknown): Variables {
+  return new Map(
+    Object.entries(toMapping(variables)).flatMap(([name, value]) => (typeof value === 'string' ? [[name, value]] : [])),
+  );
+}
 
-  #findLayers(path: string, name: string, visited: readonly string[]): Layer[] {
-    const keys = toMapping(this.#parse(path).services)[name];
-    const id = `${path}:${name}`;
-    if (!isMapping(keys) || visited.includes(id)) return [];
-    const { file, service } = toLongSyntax(keys.extends, 'service');
-    const basePath = file ? resolve(path, '..', this.#text(file)) : path;
-    const base = service ? this.#findLayers(basePath, this.#text(service), [...visited, id]) : [];
-    return [...base, { keys, folder: dirname(path) }];
-  }
-
-  readonly #lookup: VariableLookup = (name, isRequired) => {
-    if (name === 'PWD') return dirname(this.#path);
-    const own = Object.hasOwn(this.#host.shell, name) ? this.#host.shell[name] : undefined;
-    const value = own === undefined ? this.#dotEnv.get(name) : conceal(name, own, true);
-    if (value === undefined && isRequired) this.#unset.add(name);
-    return value;
+function readContainer(name: string, service: Mapping, model: Mapping, host: DraftHost): Container {
+  const reveal = (value: unknown) => host.values.reveal(toText(value));
+  const build = readBuild(name, toMapping(service.build), host);
+  const readFiles = (key: string) =>
+    Object.entries(toMapping(service[key])).map(([target, source]) => ({
+      source: toText(toMapping(toMapping(model[key])[reveal(source)]).file),
+      target,
+    }));
+  const volumes = [...withoutUnset(service.volumes)].map(([target, source]) => ({ source, target }));
+  const aliases = Object.values(toMapping(service.networks)).flatMap((network) => toList(toMapping(network).aliases));
+  const links = Object.values(toMapping(model.services))
+    .flatMap((other) => toList(toMapping(other).links))
+    .map((link) => reveal(link).split(':'))
+    .flatMap(([target, alias]) => (target === name ? (alias ?? []) : []));
+  const ports = toList(service.ports).map((item) =>
+    isMapping(item) ? `${toText(item.published)}:${toText(item.target)}` : toText(item),
+  );
+  const linked = toList(service.links).map((link) => [reveal(link).replace(/:.*/, ''), {}] as const);
+  const dependencies = [...linked, ...Object.entries(toMapping(service.depends_on))];
+  // An entrypoint in the compose file also discards the image's command.
+  const entrypoint = readWords(service.entrypoint);
+  const command = readWords(service.command) ?? (entrypoint ? [] : build?.command) ?? [];
+  const image = build?.base ?? toText(service.image);
+  return {
+    name,
+    hosts: [name, service.container_name, service.hostname, ...aliases, ...links].map(reveal),
+    image: withoutTag(reveal(image)),
+    shownImage: withoutTag(image),
+    build,
+    env: withoutUnset({
+      ...Object.fromEntries(build?.env ?? []),
+      ...toMapping(service.fileVariables),
+      ...toMapping(service.environment),
+    }),
+    words: [...(entrypoint ?? build?.entrypoint ?? []), ...command],
+    workdir: posix.resolve('/', toText(service.working_dir) || (build?.workdir ?? '/')),
+    mounts: [...(build?.mounts ?? []), ...volumes, ...readFiles('secrets'), ...readFiles('configs')].filter(
+      ({ source }) => source !== '',
+    ),
+    ports: readPorts([...ports, ...toList(service.expose).map(toText), ...(build?.ports ?? [])], -1, host.values),
+    publishedPorts: readPorts(ports, -2, host.values),
+    dependsOn: new Map(dependencies.map(([other, options]) => [other, reveal(toMapping(options).condition)])),
+    replicas: readReplicas(service),
+    secretFiles: readFiles('secrets').flatMap(({ source }) => source || []),
+    ignoredKeys: [
+      ...unsupportedKeys.filter((key) => key in service),
+      ...['secrets', 'configs'].filter((key) => readFiles(key).some(({ source }) => source === '')),
+    ],
   };
+}
 
-  #text(value: unknown): string {
-    return typeof value === 'string' ? interpolate(value, this.#lookup) : '';
-  }
+function readWords(command: unknown): string[] | undefined {
+  if (Array.isArray(command)) return command.map(toText);
+  return typeof command === 'string' ? splitComposeCommand(command) : undefined;
+}
 
-  /** A fresh clone often has only a sample of the env file. */
-  #readEnvFile(path: string, isRequired: boolean, isRaw = false): Variables {
-    const host = this.#host;
-    const candidates = ['', '.example', '.sample', '.template', '.dist'].map((ending) => path + ending);
-    const found = candidates.find((candidate) => readText(candidate, host) !== undefined);
-    if (found === undefined && isRequired) host.mark(draftTexts.missingFile(host.relativePath(path)));
-    if (found === undefined) return new Map();
-    if (found !== path) host.mark(draftTexts.sampleFile(host.relativePath(found)));
-    return parseEnvFile(readText(found, host) ?? '', this.#lookup, isRaw);
-  }
+function readBuild(name: string, build: Mapping, host: DraftHost): Image | null {
+  const context = toText(build.context);
+  if (context === '') return null;
+  const path = host.values.resolvePath(context, toText(build.dockerfile) || 'Dockerfile');
+  const text = toText(build.dockerfile_inline) || readText(path, host);
+  if (text === undefined) host.mark(draftTexts.missingFile(host.relativePath(path)));
+  return readDockerfile(
+    text ?? '',
+    { name, context, args: withoutUnset(build.args), target: toText(build.target) },
+    host,
+  );
+}
 
-  /** Reads a mapping, or a list of `NAME=value`. A name without a value takes it from the shell or from `.env`. */
-  #readVariables(value: unknown): [string, string][] {
-    const splitItem = (item: unknown) => this.#text(item).split(/=(.*)/s);
-    const pairs = isMapping(value)
-      ? Object.entries(value).map(([name, text]) => [name, text === null ? undefined : this.#text(text)])
-      : toList(value).map(splitItem);
-    return pairs.flatMap(([name = '', text = this.#lookup(name, false)]) =>
-      text === undefined ? [] : [[name, conceal(name, text, false)] as [string, string]],
-    );
+/** Reads one field of each `HOST:PUBLISHED:TARGET/PROTOCOL`, and expands ranges. */
+function readPorts(items: readonly string[], field: number, values: PrivateValues): Ports {
+  const ports = new Map<string, string>();
+  for (const item of items) {
+    const range =
+      values
+        .reveal(item)
+        .replace(/\/\w+$/, '')
+        .split(':')
+        .at(field) ?? '';
+    const [, first, last = first] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(range) ?? [];
+    const source = values.excerpt(item, range) ?? item;
+    for (let port = Number(first); port <= Number(last); port++)
+      ports.set(String(port), isPrivate(source) ? source : String(port));
   }
-
-  #readBuild(name: string, layers: readonly Layer[]): Image | null {
-    const builds = layers.flatMap(({ keys, folder }) =>
-      keys.build ? [{ keys: toLongSyntax(keys.build, 'context'), folder }] : [],
-    );
-    const origin = builds.findLast(({ keys }) => keys.context) ?? builds[0];
-    if (!origin) return null;
-    const build: Mapping = Object.assign({}, ...builds.map(({ keys }) => keys));
-    const location = this.#text(build.context);
-    if (/:\/\/|^git@/.test(location)) return null;
-    const context = resolve(origin.folder, location);
-    const path = resolve(context, this.#text(build.dockerfile) || 'Dockerfile');
-    const text = this.#text(build.dockerfile_inline) || readText(path, this.#host);
-    if (text === undefined) this.#host.mark(draftTexts.missingFile(this.#host.relativePath(path)));
-    const args = new Map(builds.flatMap(({ keys }) => this.#readVariables(keys.args)));
-    return readDockerfile(text ?? '', { name, context, args, target: this.#text(build.target) }, this.#host.readFile);
-  }
-
-  #readContainer(name: string, layers: readonly Layer[]): Container {
-    const last = (key: string) => layers.findLast(({ keys }) => key in keys)?.keys[key] ?? undefined;
-    const all = (key: string) =>
-      layers.flatMap(({ keys, folder }) => toList(keys[key]).map((item) => ({ item, folder })));
-    const texts = (key: string) => all(key).map(({ item }) => this.#text(item));
-    const words = (key: string) => {
-      const value = last(key);
-      if (Array.isArray(value)) return value.map((word) => this.#text(word));
-      return value === undefined ? undefined : splitWords(this.#text(value));
-    };
-    const build = this.#readBuild(name, layers);
-    const fileVariables = all('env_file').flatMap(({ item, folder }) => {
-      const { path, required, format } = toLongSyntax(item, 'path');
-      return [...this.#readEnvFile(resolve(folder, this.#text(path)), required !== 'false', format === 'raw')];
-    });
-    const ownVariables = layers.flatMap(({ keys }) => this.#readVariables(keys.environment));
-    const volumes = all('volumes').flatMap(({ item, folder }): Mount[] => {
-      const parts = isMapping(item) ? [item.source, item.target].map((part) => this.#text(part)) : [];
-      const [source = '', target] = isMapping(item) ? parts : this.#text(item).split(/(?<!^[A-Za-z](?=:\\)):/);
-      const isBind = toMapping(item).type === 'bind' || /^\.|[/\\]/.test(source);
-      return isBind && target ? [{ source: resolve(folder, source), target: target.replace(/(?<=.)\/$/, '') }] : [];
-    });
-    const ports = all('ports').map(({ item }) =>
-      isMapping(item)
-        ? [this.#text(item.published), this.#text(item.target)]
-        : this.#text(item)
-            .replace(/\/\w+$/, '')
-            .split(':'),
-    );
-    const ownPorts = [...ports.map((parts) => parts.at(-1) ?? ''), ...texts('expose'), ...(build?.ports ?? [])];
-    const aliases = all('networks').flatMap(({ item }) =>
-      Object.values(toMapping(item)).flatMap((network) => toList(toMapping(network).aliases)),
-    );
-    const dependencies = all('depends_on').flatMap(({ item }) =>
-      Object.entries(isMapping(item) ? item : { [this.#text(item)]: {} }),
-    );
-    // An entrypoint in the compose file also discards the image's command.
-    const entrypoint = words('entrypoint');
-    const command = words('command') ?? (entrypoint ? [] : build?.command) ?? [];
-    return {
-      name,
-      hosts: [name, ...[last('container_name'), last('hostname'), ...aliases].map((host) => this.#text(host))],
-      image: (build?.base ?? this.#text(last('image'))).replace(/@.*|:[^/]*$/, ''),
-      build,
-      env: new Map([...(build?.env ?? []), ...fileVariables, ...ownVariables]),
-      words: [...(entrypoint ?? build?.entrypoint ?? []), ...command],
-      workdir: this.#text(last('working_dir')) || (build?.workdir ?? '/'),
-      mounts: [...(build?.mounts ?? []), ...volumes],
-      ports: [...new Set(ownPorts.filter((port) => /^\d+$/.test(port)))],
-      publishedPorts: ports.flatMap((parts) => parts.at(-2) ?? []),
-      dependsOn: new Map(dependencies.map(([other, options]) => [other, this.#text(toMapping(options).condition)])),
-      hasProfile: texts('profiles').length > 0,
-    };
-  }
+  return ports;
 }

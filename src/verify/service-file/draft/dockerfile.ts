@@ -3,7 +3,10 @@
 import { dirname, join, posix, resolve } from 'node:path';
 import { parseJson } from '../../../common/model/json.js';
 import type { ReadFile } from '../../../common/yaml/read-file.js';
-import { conceal, hasSecret, interpolate, splitWords, type Variables } from './variables.js';
+import { interpolate, type Variables } from '../env-file.js';
+import type { DraftHost } from './host.js';
+import { replaceTokens } from './private-values.js';
+import { splitWords } from './words.js';
 
 /** A path in the container (`target`), and the file or folder on the host that it corresponds to. */
 export interface Mount {
@@ -42,7 +45,7 @@ export function toHostPath(path: string, mounts: readonly Mount[]): string | und
   return mount && join(mount.source, path.slice(mount.target.length));
 }
 
-export function readDockerfile(text: string, options: BuildOptions, readFile: ReadFile): Image {
+export function readDockerfile(text: string, options: BuildOptions, { readFile, values }: DraftHost): Image {
   const { context, target } = options;
   const empty: Image = {
     context,
@@ -56,7 +59,8 @@ export function readDockerfile(text: string, options: BuildOptions, readFile: Re
     buildSteps: [],
   };
   const stages: { readonly name: string; readonly image: Image }[] = [];
-  const findStage = (id: string) => stages.find(({ name }, index) => [name, String(index)].includes(id))?.image;
+  const findStage = (id: string) =>
+    stages.find(({ name }, index) => [name, String(index)].includes(values.reveal(id).toLowerCase()))?.image;
   const args = new Map<string, string>();
   const lines = text.replace(/^\s*#.*\n/gm, '').replace(/\\[ \t]*\n/g, ' ');
   let image = structuredClone(empty);
@@ -68,16 +72,15 @@ export function readDockerfile(text: string, options: BuildOptions, readFile: Re
     const [first = ''] = operands;
     const instruction = keyword.toUpperCase();
     if (instruction === 'FROM') {
-      image = structuredClone(findStage(first.toLowerCase()) ?? { ...empty, base: first });
+      image = structuredClone(findStage(first) ?? { ...empty, base: first });
       stages.push({ name: operands[2]?.toLowerCase() ?? '', image });
       hasOwnCommand = false;
     } else if (instruction === 'ARG') {
       for (const [name = '', fallback = args.get(name)] of words.map((word) => word.split(/=(.*)/s)))
-        args.set(name, conceal(name, options.args.get(name) ?? fallback ?? '', false));
+        args.set(name, options.args.get(name) ?? fallback ?? '');
     } else if (instruction === 'ENV') {
       const pairs = first.includes('=') ? words : [`${first}=${words.slice(1).join(' ')}`];
-      for (const [name = '', value = ''] of pairs.map((pair) => pair.split(/=(.*)/s)))
-        image.env.set(name, conceal(name, value, false));
+      for (const [name = '', value = ''] of pairs.map((pair) => pair.split(/=(.*)/s))) image.env.set(name, value);
     } else if (instruction === 'WORKDIR') image.workdir = posix.resolve(image.workdir, first);
     else if (instruction === 'EXPOSE') image.ports.push(...words.map((port) => port.replace('/tcp', '')));
     else if (instruction === 'CMD') {
@@ -89,11 +92,11 @@ export function readDockerfile(text: string, options: BuildOptions, readFile: Re
     } else if (instruction === 'RUN') addBuildSteps(image, expanded, options.name);
     else if (instruction === 'COPY' || instruction === 'ADD') {
       const from = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
-      const stage = from === undefined ? undefined : findStage(from.toLowerCase());
+      const stage = from === undefined ? undefined : findStage(from);
       if (from === undefined || stage) addCopy(image, operands, stage, readFile);
     }
   }
-  return (target ? findStage(target.toLowerCase()) : undefined) ?? image;
+  return (target ? findStage(target) : undefined) ?? image;
 }
 
 function parseExecForm(source: string): string[] | undefined {
@@ -110,11 +113,10 @@ function addBuildSteps(image: Image, script: string, name: string): void {
       const binary = join(image.context, 'bin', name);
       image.mounts.push({ source: binary, target: posix.resolve(image.workdir, goBuild[1].replaceAll('"', '')) });
       const packages = splitWords(step.replace(/\s-o[ =]\S+/, '')).filter((word) =>
-        /^[\w./*]*[./][\w./*-]*$/.test(word),
+        /^[\w./*]*[./][\w./*-]*$/.test(replaceTokens(word, './')),
       );
       image.buildSteps.push(['go build -o', `bin/${name}`, ...packages].join(' '));
-    } else if (buildTool.test(step) && !hasSecret(step) && !/:\/\/|\bconfig\b/.test(step))
-      image.buildSteps.push(step.replace(/\s+/g, ' '));
+    } else if (buildTool.test(step) && !/:\/\/|\bconfig\b/.test(step)) image.buildSteps.push(step.replace(/\s+/g, ' '));
   }
 }
 

@@ -5,9 +5,13 @@ import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { addDatabase, defaultDatabase, type Network, toName } from './addresses.js';
 import { type DraftCommand, draftCommand, unknownCommand } from './command.js';
-import { ComposeReader, type Container, type DraftHost, readText } from './compose.js';
+import { type Container, readContainers } from './compose.js';
+import { mapTexts } from './compose-yaml.js';
+import { createDraftHost, type DraftFiles, type DraftHost, readText } from './host.js';
+import { isPrivate } from './private-values.js';
 import { findInitScripts, findMigrations, findRole, findTopics, type Role } from './roles.js';
 import { draftTexts } from './texts.js';
+import { VariableSources } from './variables.js';
 
 export interface Draft {
   readonly text: string;
@@ -23,12 +27,16 @@ const databaseReference = /(?<!\$)\$\{databases\.([\w-]+)\./g;
 const findDatabase = (command: DraftCommand) => [...JSON.stringify(command).matchAll(databaseReference)][0]?.[1];
 
 /** `path` is absolute. @throws ComposeError */
-export function draftService(path: string, files: Omit<DraftHost, 'mark'>, lang: Language): Draft {
+export function draftService(path: string, files: DraftFiles, lang: Language): Draft {
   const marks = new Set<string>();
-  const host: DraftHost = { ...files, mark: (text) => marks.add(escapeControlChars(text[lang])) };
-  const containers = sortByDependencies(new ComposeReader(path, host).read());
+  const host: DraftHost = createDraftHost(files, (text) =>
+    marks.add(escapeControlChars(host.values.toReferences(text[lang]))),
+  );
+  const { values } = host;
+  const sources = new VariableSources(host);
+  const containers = sortByDependencies(readContainers(path, host, sources));
   const roles = new Map(containers.map((container) => [container, findRole(container, containers, host)]));
-  const network: Network = { roles, databases: [], stubs: new Set(), reached: new Set() };
+  const network: Network = { roles, values, databases: [], stubs: new Set(), reached: new Set() };
   const withRole = (role: Role) => containers.filter((container) => roles.get(container) === role);
   const processes = draftProcesses(withRole('process'), network, host);
   const setup = draftSetup(withRole('postgres'), withRole('job'), network, host);
@@ -37,9 +45,12 @@ export function draftService(path: string, files: Omit<DraftHost, 'mark'>, lang:
     .filter((container) => network.reached.has(container))
     .map(({ name }) => [toName(name), { run: 'redis-server --port ${port} --dir $TMPDIR', helper: true }]);
   const unusedHelpers = withRole('redis').filter((container) => !network.reached.has(container));
-  for (const { name, image } of [...withRole('unsupported'), ...unusedHelpers])
-    if (!network.stubs.has(toName(name))) host.mark(draftTexts.unsupported(name, image));
+  for (const { name, shownImage } of [...withRole('unsupported'), ...unusedHelpers])
+    if (!network.stubs.has(toName(name))) host.mark(draftTexts.unsupported(name, shownImage));
   if (network.stubs.size > 0) host.mark(draftTexts.stubs([...network.stubs].join(', ')));
+  for (const { name, ignoredKeys } of [...withRole('process'), ...withRole('job'), ...withRole('postgres')])
+    if (ignoredKeys.length > 0) host.mark(draftTexts.ignoredKeys(name, ignoredKeys.join(', ')));
+  const envFiles = sources.listEnvFiles(JSON.stringify([setup, [...processes]]));
   host.mark(draftTexts.input);
 
   const { databases } = network;
@@ -53,6 +64,7 @@ export function draftService(path: string, files: Omit<DraftHost, 'mark'>, lang:
     withRole('postgres').length > 0 || /\$\{(?:postgres|databases)\./.test(JSON.stringify([...processes]));
   const service = {
     todo: [...marks],
+    ...(Object.keys(envFiles).length > 0 && { 'env-files': envFiles }),
     ...(hasSeveral ? { databases: Object.fromEntries(databases.map(({ key }) => [key, stepsFor(key)])) } : stepsFor()),
     ...(!hasPostgres && { postgres: 'none' }),
     ...(topics.size > 0 && {
@@ -62,10 +74,12 @@ export function draftService(path: string, files: Omit<DraftHost, 'mark'>, lang:
     processes: Object.fromEntries([...helpers, ...processes]),
     input: [],
   };
-  const yaml = stringify(service, { lineWidth: 0, aliasDuplicateObjects: false });
+  const withReferences = mapTexts(service, (text) => values.toReferences(text));
+  const yaml = stringify(withReferences, { lineWidth: 0, aliasDuplicateObjects: false });
   const tools = withRole('tool').map(({ name }) => name);
   const header = [
     draftTexts.header(host.relativePath(path)),
+    draftTexts.literals,
     ...(tools.length > 0 ? [draftTexts.tools(tools.join(', '))] : []),
   ];
   return {
@@ -98,10 +112,10 @@ function draftProcesses(
   for (const container of containers) {
     const name = toName(container.name);
     const command = draftCommand(container, network, host);
-    const { build, dependsOn, hasProfile } = container;
+    const { build, dependsOn, replicas } = container;
     if (build)
       host.mark(draftTexts.build(name, host.relativePath(build.context), [...new Set(build.buildSteps)].join(' && ')));
-    if (hasProfile) host.mark(draftTexts.profile(name));
+    if (host.values.reveal(replicas) !== '1') host.mark(draftTexts.replicas(name, replicas));
     if (command.port !== undefined && [...processes.values()].some(({ port }) => port === command.port)) {
       host.mark(draftTexts.ports(name, String(command.port)));
       delete command.port;
@@ -121,8 +135,8 @@ function draftProcesses(
   if (processes.size > 0) return processes;
   host.mark(draftTexts.noProcess);
   const keys = [...network.roles].flatMap(([{ publishedPorts }, role]) =>
-    ['postgres', 'kafka'].includes(role) && publishedPorts.length > 0
-      ? `"${role}: {port: ${publishedPorts.join(' | ')}}"`
+    ['postgres', 'kafka'].includes(role) && publishedPorts.size > 0
+      ? `"${role}: {port: ${[...publishedPorts.values()].join(' | ')}}"`
       : [],
   );
   if (keys.length > 0) host.mark(draftTexts.fixedPorts(['"isolate: true"', ...keys].join(', ')));
@@ -153,7 +167,10 @@ function draftSetup(
     const paths = findInitScripts(server, host);
     const used = network.databases.filter((database) => database.server === server);
     if (paths.length === 0 && used.length > 0) return [];
-    const own = used.find(({ name }) => name === defaultDatabase(server)) ?? used[0] ?? addDatabase(network, server);
+    const own =
+      used.find(({ name }) => name === host.values.reveal(defaultDatabase(server))) ??
+      used[0] ??
+      addDatabase(network, server, server.name);
     return paths.map((path) => ({ database: own.key, path }));
   });
   const initItems = scripts.flatMap(({ database, path }) => {
@@ -162,5 +179,9 @@ function draftSetup(
     if (switchesDatabase) host.mark(draftTexts.severalDatabases(host.relativePath(path)));
     return switchesDatabase ? [] : { database, step: host.relativePath(path) };
   });
-  return [...initItems, ...jobItems];
+  return [...initItems, ...jobItems].filter(({ step }) => {
+    const isPrivatePath = typeof step === 'string' && isPrivate(step);
+    if (isPrivatePath) host.mark(draftTexts.privateSetup(step));
+    return !isPrivatePath;
+  });
 }

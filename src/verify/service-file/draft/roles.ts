@@ -1,10 +1,12 @@
 // Recognizes what each container is, and what it sets up on the servers.
 
 import { join, posix } from 'node:path';
-import { type Container, type DraftHost, readText } from './compose.js';
+import { interpolate } from '../env-file.js';
+import type { Container } from './compose.js';
 import { toHostPath } from './dockerfile.js';
+import { type DraftHost, readText } from './host.js';
 import { draftTexts } from './texts.js';
-import { interpolate, splitWords } from './variables.js';
+import { splitWords } from './words.js';
 
 /** A `job` prepares a server and exits. A `tool` only observes or supports one. */
 export type Role = 'postgres' | 'kafka' | 'redis' | 'process' | 'job' | 'tool' | 'unsupported';
@@ -36,12 +38,12 @@ export function findRole(container: Container, all: readonly Container[], host: 
   const isAwaited = all.some(({ dependsOn }) => dependsOn.get(name) === 'service_completed_successfully');
   const server = serverImages.find(([pattern]) => pattern.test(image))?.[1];
   if (server) {
-    const script = readScripts(container, host);
-    const isBroker = [...env.keys()].some((key) => key.includes('LISTENERS')) && ports.length > 0;
+    const script = host.values.reveal(readScripts(container, host));
+    const isBroker = [...env.keys()].some((key) => key.includes('LISTENERS')) && ports.size > 0;
     const isClient = clientCommand.test(script) && !serverCommand.test(script) && !isBroker;
     return isAwaited || isClient || (jobName.test(name) && words.length > 0) ? 'job' : server;
   }
-  if (isAwaited || (jobName.test(`${name} ${image}`.replace(' ', '-')) && ports.length === 0)) return 'job';
+  if (isAwaited || (jobName.test(`${name} ${image}`.replace(' ', '-')) && ports.size === 0)) return 'job';
   const isIdle = /(?:sleep infinity|tail -f \/dev\/null)$/.test(words.join(' '));
   if (toolImage.test(image) || isIdle) return 'tool';
   // A stock image such as `node` can run the sources from a volume.
@@ -53,12 +55,14 @@ export function findRole(container: Container, all: readonly Container[], host: 
 /** Returns the number of partitions for each topic that the containers create. */
 export function findTopics(containers: readonly Container[], host: DraftHost): Map<string, number> {
   const variables = containers.flatMap(({ env }) => [...env]);
-  const fallback = Number(variables.find(([name]) => /^KAFKA_(?:CFG_)?NUM_PARTITIONS$/.test(name))?.[1]) || 1;
-  if (fallback > 1) host.mark(draftTexts.defaultPartitions(fallback));
+  const declared = variables.find(([name]) => /^KAFKA_(?:CFG_)?NUM_PARTITIONS$/.test(name))?.[1] ?? '';
+  const hasSeveral = Number(host.values.reveal(declared)) > 1;
+  if (hasSeveral) host.mark(draftTexts.defaultPartitions(declared));
+  const fallback = hasSeveral ? declared : '1';
   const topics = new Map<string, number>();
   for (const container of containers) {
-    const add = (topic: string, partitions: string | undefined) => {
-      if (/^[\w.-]+$/.test(topic) && /^\d*$/.test(partitions ?? '')) topics.set(topic, Number(partitions) || fallback);
+    const add = (topic: string, partitions = fallback) => {
+      if (/^[\w.-]+$/.test(topic) && /^\d*$/.test(partitions)) topics.set(topic, Number(partitions) || 1);
       else host.mark(draftTexts.unknownTopics(container.name));
     };
     for (const item of container.env.get('KAFKA_CREATE_TOPICS')?.match(/[^,\s]+/g) ?? []) {
@@ -109,18 +113,20 @@ function inlineFunctions(script: string): string {
 /** Returns the SQL files that PostgreSQL's image runs at its first start, in order. */
 export function findInitScripts({ mounts }: Container, host: DraftHost): string[] {
   const scripts = mounts
-    .filter(({ target }) => target.startsWith('/docker-entrypoint-initdb.d'))
+    .filter(({ target }) => /^\/+docker-entrypoint-initdb\.d/.test(host.values.reveal(target)))
     .flatMap(({ source, target }) => {
       const folder = host.readFile.list?.(source);
       if (!folder || !('names' in folder)) return [{ source, target }];
       const names = folder.names.filter((name) => /\.(?:sh|sql(?:\.\w+)?)$/.test(name));
       return names.map((name) => ({ source: join(source, name), target: `${target}/${name}` }));
     })
+    // A mounted file hides the file with the same name in a mounted folder or in the image.
+    .filter(({ source, target }) => toHostPath(target, mounts) === source)
     .sort((one, other) => (one.target < other.target ? -1 : 1));
   return scripts.flatMap(({ source }) => {
     const path = host.relativePath(source);
     if (readText(source, host) === undefined) host.mark(draftTexts.missingFile(path));
-    else if (source.endsWith('.sql')) return source;
+    else if (host.values.reveal(source).endsWith('.sql')) return source;
     else host.mark(draftTexts.initScript(path));
     return [];
   });
@@ -132,6 +138,8 @@ export function findMigrations({ mounts }: Container, host: DraftHost): string[]
     .map(({ source }) => source)
     .filter((source) => {
       const folder = host.readFile.list?.(source);
-      return (folder && 'names' in folder ? folder.names : [source]).some((name) => name.endsWith('.sql'));
+      return (folder && 'names' in folder ? folder.names : [source]).some((name) =>
+        host.values.reveal(name).endsWith('.sql'),
+      );
     });
 }

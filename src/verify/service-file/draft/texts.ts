@@ -54,9 +54,53 @@ export const draftTexts = {
     en: `If ${name} reads server addresses from ${path}, override them in "env" or "files".`,
     ru: `Если ${name} берёт адреса серверов из ${path}, переопределите их в "env" или "files".`,
   }),
-  secrets: (name: string, variables: string) => ({
-    en: `Possible secrets of ${name} were not copied (${variables}). If the placeholder does not work, write a test value or \${env.NAME}.`,
-    ru: `Возможные секреты ${name} не скопированы (${variables}). Если плейсхолдер не подходит, укажите тестовое значение или \${env.NAME}.`,
+  literals: {
+    en: 'Values written in compose files and Dockerfiles are copied, even secrets.',
+    ru: 'Значения из compose-файлов и Dockerfile скопированы как есть, даже секреты.',
+  },
+  references: (sources: readonly { readonly path: string | null; readonly names: readonly string[] }[]) => {
+    const list = (from: string, shell: string) =>
+      sources.map(({ path, names }) => `${[...new Set(names)].join(', ')} ${from} ${path ?? shell}`).join('; ');
+    return {
+      en: `Confirm that none of these variables names a real server or gives access to one. When verify starts, it reads ${list('from', 'your shell')}.`,
+      ru: `Убедитесь, что эти переменные не указывают на настоящий сервер и не дают к нему доступа. При запуске verify прочитает ${list('из', 'вашего окружения')}.`,
+    };
+  },
+  otherValues: (templates: string) => ({
+    en: `Replace ${templates} with test values. verify reads the env files without the compose file, and gets other values than Compose.`,
+    ru: `Замените ${templates} тестовыми значениями. verify читает env-файлы без compose-файла и получит не те значения, что Compose.`,
+  }),
+  shortened: (name: string, settings: string) => ({
+    en: `Complete the addresses of ${name} (${settings}). Parts that come from an env file or the shell, such as a path or options, were left out.`,
+    ru: `Допишите адреса ${name} (${settings}). Части из env-файла или окружения, например путь или параметры, не скопированы.`,
+  }),
+  possibleHosts: (name: string, settings: string) => ({
+    en: `Check whether these values of ${name} are outside hosts (${settings}). Replace each host with a stub or a helper.`,
+    ru: `Проверьте, нет ли среди значений ${name} внешних хостов (${settings}). Замените каждый хост заглушкой или вспомогательным процессом.`,
+  }),
+  oneWord: (name: string, template: string) => ({
+    en: `Check ${template} in the command of ${name}. It contains spaces or quotes, and verify passes it as one word.`,
+    ru: `Проверьте ${template} в команде ${name}. В значении есть пробелы или кавычки, а verify передаст его одним словом.`,
+  }),
+  dollar: (name: string, setting: string) => ({
+    en: `Write a test value for ${setting} of ${name}. A reference cannot follow a "$".`,
+    ru: `Укажите тестовое значение ${setting} для ${name}. Ссылка не может стоять сразу после "$".`,
+  }),
+  secretFile: (name: string, path: string) => ({
+    en: `If ${name} reads the secret ${path}, pass it that path, and confirm that the file names no real server.`,
+    ru: `Если ${name} читает секрет ${path}, передайте ему этот путь и убедитесь, что файл не указывает на настоящий сервер.`,
+  }),
+  privateSetup: (path: string) => ({
+    en: `Add ${path} to "setup", and write out its path. "setup" does not expand variables in paths.`,
+    ru: `Добавьте ${path} в "setup", записав путь полностью. В путях "setup" переменные не подставляются.`,
+  }),
+  privateVolume: (volume: string) => ({
+    en: `The volume ${volume} was not read. If it holds sources or SQL, add its folder to "cwd" or "setup".`,
+    ru: `Том ${volume} не прочитан. Если в нём исходники или SQL, добавьте его папку в "cwd" или "setup".`,
+  }),
+  imageVariable: (name: string, variable: string) => ({
+    en: `If ${name} needs ${variable} outside its container, add it to "env".`,
+    ru: `Если переменная ${variable} нужна ${name} и вне контейнера, добавьте её в "env".`,
   }),
   addresses: (name: string, variables: string) => ({
     en: `Outside addresses of ${name} were removed (${variables}). Point them to a stub or a helper if they are needed.`,
@@ -78,9 +122,45 @@ export const draftTexts = {
     en: `Pass ${variable} to ${name} in another way. A shell does not accept that variable name.`,
     ru: `Передайте ${variable} в ${name} другим способом. Shell не принимает такое имя переменной.`,
   }),
-  profile: (name: string) => ({
-    en: `Compose starts ${name} only with a profile. Remove the process if it is not part of the service.`,
-    ru: `Compose запускает ${name} только с профилем. Удалите процесс, если он не относится к сервису.`,
+  profiles: (names: string) => ({
+    en: `Services of inactive profiles were left out (${names}). If you need them, set COMPOSE_PROFILES and draft again.`,
+    ru: `Сервисы неактивных профилей пропущены (${names}). Если они нужны, задайте COMPOSE_PROFILES и создайте черновик заново.`,
+  }),
+  noReplicas: (name: string) => ({
+    en: `${name} has no replicas, and was left out. Add it if it is part of the service.`,
+    ru: `У ${name} ноль реплик, поэтому он пропущен. Добавьте его, если он относится к сервису.`,
+  }),
+  replicas: (name: string, count: string) => ({
+    en: `Compose runs ${count} instances of ${name}. verify runs one, and a second in some schedules. Repeat the process under another name if you need more.`,
+    ru: `Compose запускает несколько инстансов ${name} (${count}), а verify — один и в некоторых прогонах второй. Если нужно больше, повторите процесс под другим именем.`,
+  }),
+  ignoredKeys: (name: string, keys: string) => ({
+    en: `Check whether ${name} works without these Compose keys, which were not carried over (${keys}).`,
+    ru: `Проверьте, работает ли ${name} без этих ключей Compose: они не перенесены (${keys}).`,
+  }),
+  otherFiles: (variable: string) => ({
+    en: `${variable} is set, but was ignored. Add what the service needs from the files that it names.`,
+    ru: `Переменная ${variable} задана, но не учтена. Добавьте то, что нужно сервису из указанных в ней файлов.`,
+  }),
+  severalDocuments: (path: string) => ({
+    en: `Only the first YAML document of ${path} was read. Add what the service needs from the others.`,
+    ru: `Из ${path} прочитан только первый YAML-документ. Добавьте то, что нужно сервису из остальных.`,
+  }),
+  missingBase: (name: string) => ({
+    en: `"extends" names ${name}, which is missing or extends itself. Fix it, and draft again.`,
+    ru: `В "extends" указан ${name}, но его нет или он расширяет сам себя. Исправьте это и создайте черновик заново.`,
+  }),
+  unquoted: (value: string) => ({
+    en: `Check the value ${value}. It was read as written, but Compose reformats it because it has no quotes.`,
+    ru: `Проверьте значение ${value}. Оно прочитано как есть, но без кавычек Compose меняет его формат.`,
+  }),
+  invalidEnvFile: (path: string, line: number) => ({
+    en: `${path} was not read, because line ${line} is not NAME=value, or has an unclosed quote. Fix it, and draft again.`,
+    ru: `Файл ${path} не прочитан: строка ${line} не имеет вида NAME=value, или в ней не закрыта кавычка. Исправьте её и создайте черновик заново.`,
+  }),
+  incomplete: (path: string, names: string) => ({
+    en: `Check the values in ${path} that use an unset variable, which is read as empty (${names}). Single quotes keep a "$" as it is.`,
+    ru: `Проверьте в ${path} значения с незаданной переменной: она читается как пустая (${names}). В одинарных кавычках "$" остаётся как есть.`,
   }),
   unsupported: (name: string, image: string) => ({
     en: `verify does not provide ${name}${name === image ? '' : ` (${image})`}. If it is needed, add it as a process, a helper or a stub.`,
@@ -103,10 +183,10 @@ export const draftTexts = {
     ru: `Разделите ${path} по командам \\connect и добавьте каждую часть в "setup" её базы.`,
   }),
   unknownTopics: (name: string) => ({
-    en: `Add the topics that ${name} creates to "topics". Its script computes their names or partitions.`,
-    ru: `Добавьте в "topics" топики, которые создаёт ${name}. Его скрипт вычисляет их имена или число партиций.`,
+    en: `Add the topics that ${name} creates to "topics". Their names or partitions come from variables or a script.`,
+    ru: `Добавьте в "topics" топики, которые создаёт ${name}. Их имена или число партиций берутся из переменных или скрипта.`,
   }),
-  defaultPartitions: (count: number) => ({
+  defaultPartitions: (count: string) => ({
     en: `The broker creates topics with ${count} partitions, and verify with one. List your topics in "topics".`,
     ru: `Брокер создаёт топики с числом партиций ${count}, а verify — с одной. Перечислите свои топики в "topics".`,
   }),

@@ -1,89 +1,121 @@
-// Compose variables: interpolation and env files. Secrets are replaced here, so no later stage can write one.
+// Reads the shell and the env files for a draft. Their values leave this module only as tokens.
 
-export type Variables = ReadonlyMap<string, string>;
-export type VariableLookup = (name: string, isRequired: boolean) => string | undefined;
+import { basename, dirname } from 'node:path';
+import { type EnvFileScope, parseEnvFile, type Variables } from '../env-file.js';
+import { escapeTemplate } from '../template.js';
+import { type DraftHost, readText } from './host.js';
+import { replaceTokens } from './private-values.js';
+import { draftTexts } from './texts.js';
 
-export const secretPlaceholder = 'not-copied';
-
-const secretName =
-  /PASS|PWD|SECRET|TOKEN|CREDENTIAL|SALT|PEPPER|JAAS|PRIVATE|SIGNATURE|LICENSE|KEYS?(?:_ID|_BASE(?:64)?)?$|(?:^|_)(?:AUTH|AUTHORIZATION|PW|PIN|PAT)$/i;
-/** The variable describes a secret instead of holding one, as in TOKEN_TTL. */
-const settingName = /_(?:TTL|EXPIR[A-Z_]+|TIMEOUT|LENGTH|ENABLED|ALGORITHM|TOPIC|MINUTES|SECONDS|DAYS|HOURS)$/i;
-const identifierName = /(?:DB|DATABASE|NAME|HOST|TOPICS?|GROUP(?:_?ID)?|IMAGE|TAG|VERSION|DIR)$/i;
-/** An address is rewritten as a whole later, without its credentials. */
-const addressValue = /^[\w+:]+:\/\/\S+$|^(?:[\w.-]*:\d+,? ?)+$|^\d+(?:\.\d+){3}$|\b(?:host|server)=/i;
-const plainWord = /^(?:[A-Z]{0,20}|[A-Z]?[a-z]{1,20}(?:[A-Z][a-z]{2,20})*|v?\d{1,7}[a-z]{0,2})$/;
-const randomText = /(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{20}|-----BEGIN/i;
-const embeddedSecret = /(?:pass|pwd|secret|token|key)\w*["']?\s*[=:]|\bBearer\s/i;
-
-/** Whether the text consists of ordinary words and small numbers, like a topic name or a duration. */
-export const isPlain = (text: string): boolean => text.split(/[-_.,:/ ]/).every((word) => plainWord.test(word));
-
-/** Whether the text contains something like a key or `password=`. */
-export const hasSecret = (text: string): boolean => randomText.test(text) || embeddedSecret.test(text);
-
-/** Replaces a secret with the placeholder. A private value, from an env file or the shell, must also look harmless. */
-export function conceal(name: string, value: string, isPrivate: boolean): string {
-  if (/^(?:|true|false)$/i.test(value) || addressValue.test(value)) return value;
-  if (secretName.test(name) && !settingName.test(name)) return secretPlaceholder;
-  const isDoubtful = isPrivate && !isPlain(value) && !identifierName.test(name);
-  return isDoubtful || (isPrivate && hasSecret(value)) ? secretPlaceholder : value;
+interface ReadEnvFile {
+  /** Its key in `env-files`. */
+  readonly name: string;
+  readonly path: string;
+  readonly text: string;
 }
 
-/** Expands `$NAME`, `${NAME}`, `$$` and the nested forms with `-`, `+` and `?`, each with or without a colon. */
-export function interpolate(text: string, lookup: VariableLookup): string {
-  const reference = /\$(?:\$|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-+?]|(?=\})))/.exec(text);
-  if (!reference) return text;
-  const [opening, bareName, bracedName, operator = ''] = reference;
-  const before = text.slice(0, reference.index);
-  const after = text.slice(reference.index + opening.length);
-  if (bracedName === undefined)
-    return before + (bareName ? (lookup(bareName, true) ?? '') : '$') + interpolate(after, lookup);
-  const end = findClosingBrace(after);
-  if (end < 0) return text;
-  const value = lookup(bracedName, !/[-+]/.test(operator));
-  const isSet = value !== undefined && (value !== '' || !operator.startsWith(':'));
-  const alternative = () => conceal(bracedName, interpolate(after.slice(0, end), lookup), false);
-  let result = value ?? '';
-  if (operator.endsWith('+')) result = isSet ? interpolate(after.slice(0, end), lookup) : '';
-  else if (operator.endsWith('-') && !isSet) result = alternative();
-  return before + result + interpolate(after.slice(end + 1), lookup);
-}
+/** A fresh clone often has only a sample of the env file. */
+const sampleEndings = ['.example', '.sample', '.template', '.dist'];
 
-function findClosingBrace(text: string): number {
-  let depth = 0;
-  for (const { 0: brace, index } of text.matchAll(/[{}]/g)) {
-    depth += brace === '{' ? 1 : -1;
-    if (depth < 0) return index;
+export class VariableSources {
+  readonly #host: DraftHost;
+  readonly #files: ReadEnvFile[] = [];
+
+  constructor(host: DraftHost) {
+    this.#host = host;
   }
-  return -1;
-}
 
-const assignment =
-  /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*(?:$|[=:][ \t]*(?:'((?:\\'|[^'])*)'|"((?:\\[\s\S]|[^"\\])*)"|(.*)))/gm;
-const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
+  readonly #readShell = (name: string) => (Object.hasOwn(this.#host.shell, name) ? this.#host.shell[name] : undefined);
 
-/** Parses an env file. A value can refer to the variables of `lookup`, and to earlier lines. */
-export function parseEnvFile(text: string, lookup: VariableLookup, isRaw = false): Variables {
-  const variables = new Map<string, string>();
-  const expand = (value: string) =>
-    interpolate(value, (name, isRequired) => lookup(name, isRequired && !variables.has(name)) ?? variables.get(name));
-  for (const [line, name = '', literal, quoted, bare] of text.matchAll(assignment)) {
-    let value: string | undefined;
-    if (isRaw) value = line.slice(line.indexOf('=') + 1);
-    else if (literal !== undefined) value = literal.replaceAll("\\'", "'");
-    else if (quoted !== undefined) value = expand(quoted.replace(/\\(.)/g, (_, letter) => escapes[letter] ?? letter));
-    else if (bare !== undefined) value = expand(bare.replace(/\s#.*/, '').trim());
-    else value = lookup(name, false);
-    if (value !== undefined) variables.set(name, conceal(name, value, true));
+  fromShell(name: string): string | undefined {
+    const value = this.#readShell(name);
+    return value === undefined ? undefined : this.#host.values.conceal(value, `\${env.${name}}`);
   }
-  return variables;
-}
 
-/** Splits a command into words as a shell does, without expanding anything. */
-export function splitWords(command: string): string[] {
-  const words = command.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+/gs) ?? [];
-  const unquote = (_: string, quoted?: string, literal?: string, escaped?: string) =>
-    quoted?.replace(/\\(["\\])/g, '$1') ?? literal ?? escaped ?? '';
-  return words.map((word) => word.replace(/"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)/gs, unquote));
+  readEnvFile(wantedPath: string, isRequired: boolean, scope: EnvFileScope): Variables {
+    const host = this.#host;
+    const candidates = [wantedPath, ...sampleEndings.map((ending) => wantedPath + ending)];
+    const path = candidates.find((candidate) => readText(candidate, host) !== undefined);
+    if (path === undefined && isRequired) host.mark(draftTexts.missingFile(host.relativePath(wantedPath)));
+    if (path === undefined) return new Map();
+    if (path !== wantedPath) host.mark(draftTexts.sampleFile(host.relativePath(path)));
+    const text = readText(path, host) ?? '';
+    const outer = (name: string) => {
+      const value = scope.outer(name);
+      return value && host.values.reveal(value);
+    };
+    const earlier = new Map([...scope.earlier].map(([name, value]) => [name, host.values.reveal(value)]));
+    const file = parseEnvFile(text, { ...scope, outer, earlier });
+    if ('invalidLine' in file) {
+      host.mark(draftTexts.invalidEnvFile(host.relativePath(path), file.invalidLine));
+      return new Map();
+    }
+    // The name of the unset variable is not shown: it may be the part of a password after a `$`.
+    if (file.incomplete.length > 0)
+      host.mark(draftTexts.incomplete(host.relativePath(path), file.incomplete.join(', ')));
+    const prefix = `env-files.${this.#register(path, text)}`;
+    return new Map(
+      [...file.variables].map(([name, value]) => [name, host.values.conceal(value, `\${${prefix}.${name}}`)]),
+    );
+  }
+
+  #register(path: string, text: string): string {
+    const known = this.#files.find((file) => file.path === path);
+    if (known) return known.name;
+    const shown = replaceTokens(this.#host.relativePath(path), '');
+    const toKey = (segment: string) =>
+      segment
+        .match(/[A-Za-z\d]+/g)
+        ?.filter((word) => word !== 'env')
+        .join('-')
+        .slice(0, 60);
+    const stem = toKey(basename(shown)) || toKey(basename(dirname(shown))) || 'main';
+    const name = this.#files.some((file) => file.name === stem) ? `${stem}_${this.#files.length + 1}` : stem;
+    this.#files.push({ name, path, text });
+    return name;
+  }
+
+  /** Returns the `env-files` that the text of a draft needs, and marks its references. */
+  listEnvFiles(draft: string): Record<string, string> {
+    const { values, mark, relativePath } = this.#host;
+    const used = [...new Set(values.find(draft))];
+    const namesWith = (prefix: string) =>
+      used.flatMap(({ template }) =>
+        template.startsWith(`\${${prefix}.`) ? template.slice(prefix.length + 3, -1) : [],
+      );
+    const allValues = this.#readAsVerify(this.#files);
+    let files = this.#files;
+    for (const file of this.#files.toReversed()) {
+      const others = files.filter((other) => other !== file);
+      const without = this.#readAsVerify(others);
+      const needed = [...used, ...others.flatMap(({ path }) => values.find(path))];
+      const isUnused = namesWith(`env-files.${file.name}`).length === 0;
+      if (isUnused && needed.every(({ template }) => without.get(template) === allValues.get(template))) files = others;
+    }
+    const sources = [
+      ...files.map(({ name, path }) => ({ path: relativePath(path), names: namesWith(`env-files.${name}`) })),
+      { path: null, names: namesWith('env') },
+    ].filter(({ names }) => names.length > 0);
+    if (sources.length > 0) mark(draftTexts.references(sources));
+    const changed = used.filter(
+      ({ template, value }) => template.startsWith('${env-files.') && allValues.get(template) !== value,
+    );
+    if (changed.length > 0)
+      mark(draftTexts.otherValues([...new Set(changed.map(({ template }) => template))].join(', ')));
+    return Object.fromEntries(files.map(({ name, path }) => [name, escapeTemplate(relativePath(path))]));
+  }
+
+  /** `verify` does not know the compose file, which can change what a line of an env file means. */
+  #readAsVerify(files: readonly ReadEnvFile[]): Variables {
+    const earlier = new Map<string, string>();
+    const byTemplate = new Map<string, string>();
+    for (const file of files) {
+      const parsed = parseEnvFile(file.text, { outer: this.#readShell, earlier });
+      for (const [name, value] of 'variables' in parsed ? parsed.variables : []) {
+        earlier.set(name, value);
+        byTemplate.set(`\${env-files.${file.name}.${name}}`, value);
+      }
+    }
+    return byTemplate;
+  }
 }
