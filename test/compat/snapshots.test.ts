@@ -90,7 +90,7 @@ describe.each(releases)('the stored output of release %s', (release, digest) => 
   /** `duplicate-900` is a scenario as written, and `duplicate-900.no-inbox` is one with a variant. */
   const names = readdirSync(pathOf(`${release}/results`)).map((file) => file.replace(/\.json$/, ''));
 
-  // The first release has many scenarios, so `npm test` runs only one, with its variants. CI runs them all.
+  // The first release has many scenarios, so all but one, with its variants, have the tag `slow`.
   const isQuick = (name: string) => release !== 'v0.1.0' || name.startsWith('lesson-duplicate-900');
 
   withSlowRows(test, { except: names.filter(isQuick) }).each(names)('%s', async (name) => {

@@ -6,7 +6,7 @@ import { draft, draftAndResolve } from './draft-support.js';
 const api = (keys: string) => `services:\n  api: {build: ., ${keys}}\n`;
 
 test('a process gets the values that Compose gives it', async () => {
-  const compose = `name: shop\n${api(`env_file: [a.env, b.env], environment: {GROUP_ID: '\${COMPOSE_PROJECT_NAME}-billing',
+  const compose = `name: Shop\n${api(`env_file: [a.env, b.env], environment: {GROUP_ID: '\${COMPOSE_PROJECT_NAME}-billing',
     GOODS: y, PARTITION_KEY: id, MODE: fast, DROPPED: null, FLAG: x, MASK: 010, ON: True}`)}`;
   const files = {
     'a.env': 'PREFIX=shop\nDROPPED=yes\nCRON=*/5 * * * *\nLEASE=PT30S\nPATTERN="a\\d"\n',

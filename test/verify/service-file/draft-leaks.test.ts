@@ -43,6 +43,11 @@ test('the path of an env file can be private', async () => {
   expect(await draftAndResolve('services: {api: {build: ., env_file: $STAGE.env}}', files)).toEqual({ A: 'a' });
 });
 
+test('a path can leave a private folder', async () => {
+  const files = { '.env': 'DIR=a/b', 'a/app.env': 'A=a' };
+  expect(await draftAndResolve('services: {api: {build: ., env_file: $DIR/../app.env}}', files)).toEqual({ A: 'a' });
+});
+
 test('lists no env file that the draft does not need', async () => {
   const service = await draft('services: {api: {build: ., env_file: app.env}}', {
     '.env': 'C=c',

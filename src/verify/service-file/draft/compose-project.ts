@@ -66,11 +66,8 @@ export class ComposeProject {
       folder,
     );
     const declaredName = paths.map((path) => toText(parseCompose(path, host).root.name)).findLast(Boolean) ?? '';
-    const projectName =
-      this.#interpolate(declaredName, variables) ||
-      basename(folder)
-        .toLowerCase()
-        .replace(/^[^a-z\d]+|[^\w-]/g, '');
+    const rawName = this.#interpolate(declaredName, variables) || basename(folder);
+    const projectName = isPrivate(rawName) ? rawName : rawName.toLowerCase().replace(/^[^a-z\d]+|[^\w-]/g, '');
     const lookup: Lookup = (name) => variables(name) ?? (name === 'COMPOSE_PROJECT_NAME' ? projectName : undefined);
     const model = this.#load(paths, { folder, lookup }, []);
     for (const name of ['COMPOSE_FILE', 'COMPOSE_ENV_FILES']) if (lookup(name)) host.mark(draftTexts.otherFiles(name));
@@ -142,7 +139,7 @@ export class ComposeProject {
   #include(item: Mapping, parent: Scope, parents: readonly string[]): Mapping {
     const resolveAll = (paths: unknown) => toList(paths).map((path) => this.#resolve(parent.folder, path));
     const paths = resolveAll(item.path);
-    const [folder = this.#host.values.parentFolder(paths[0] ?? this.#path)] = resolveAll(item.project_directory);
+    const [folder = this.#host.values.resolvePath(paths[0] ?? this.#path, '..')] = resolveAll(item.project_directory);
     return this.#load(
       paths,
       { folder, lookup: this.#addEnvFiles(parent.lookup, folder, resolveAll(item.env_file)) },
@@ -163,7 +160,7 @@ export class ComposeProject {
     const { file, service } = toLongSyntax(own.extends, 'service');
     if (!service) return own;
     const path = file ? this.#resolve(scope.folder, file) : undefined;
-    const baseScope = path ? { ...scope, folder: values.parentFolder(path) } : scope;
+    const baseScope = path ? { ...scope, folder: values.resolvePath(path, '..') } : scope;
     const base = this.#extend(path ? this.#parse(path, scope) : document, toText(service), baseScope, [...visited, id]);
     return merge(base, own, pathsBelow(pathsBelow(document.replaced, 'services'), key));
   }

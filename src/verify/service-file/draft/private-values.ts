@@ -1,7 +1,7 @@
 // A value from an env file or the shell is private. It travels through all stages of a draft as an opaque token, and
 // ends as a reference. A stage may `reveal` a text to decide something, but must write only the text with its tokens.
 
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { isAbsolute, resolve } from 'node:path';
 
 export interface PrivateValue {
   readonly value: string;
@@ -59,16 +59,14 @@ export class PrivateValues {
   }
 
   resolvePath(folder: string, path: string): string {
-    return resolve(folder, !isAbsolute(path) && isAbsolute(this.reveal(path)) ? rootMark + path : path);
+    if (!isAbsolute(path) && isAbsolute(this.reveal(path))) return this.resolvePath(folder, rootMark + path);
+    const resolved = resolve(folder, path);
+    const exact = resolve(folder, path.replace(/(?<=^|\/)\.\.(?=\/|$)/g, this.conceal('..', '..')));
+    // `..` removes a whole token, which may hold several segments.
+    return this.revealPath(resolved) === this.revealPath(exact) ? resolved : exact;
   }
 
   revealPath(path: string): string {
     return resolve(this.reveal(findPrivateRoot(path) ?? path));
-  }
-
-  /** Like `dirname`, but the last segment may be a token that holds several segments. */
-  parentFolder(path: string): string {
-    const isPlain = this.revealPath(dirname(path)) === dirname(this.revealPath(path));
-    return isPlain ? dirname(path) : join(path, this.conceal('..', '..'));
   }
 }
