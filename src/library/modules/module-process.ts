@@ -83,7 +83,8 @@ export class ModuleProcess extends Process {
   }
 
   #isQueued(pending: PendingCall): boolean {
-    const { instance, waitingCalls } = present(this.#state, `life of ${this.name}`);
+    const { instance, waitingCalls, work } = present(this.#state, `life of ${this.name}`);
+    if (work.holdsBack(pending)) return true;
     const earlier = [...waitingCalls.keys(), ...instance.calls.slice(0, instance.calls.indexOf(pending))];
     return isQueuedBehind(
       pending.signal.call,
@@ -192,6 +193,7 @@ export class ModuleProcess extends Process {
     const pause = until && new PauseCounter(until);
     const hasUnit = work.isBusy && work.hasStarted;
     this.isPaused = false;
+    work.busyLoop.wake();
     return this.#continueUnit(state, { plan, pause, passTime: this.passTime, hasUnit, operations: 0 });
   }
 

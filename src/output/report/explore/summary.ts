@@ -9,6 +9,7 @@ import { isUnsupported } from '../../../simulator/explore/free-run/script.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
 import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
 import type { Step } from '../../../simulator/scenario/scenario.js';
+import { stopText } from '../../stored/problems/stop.js';
 import type { Wording } from '../../wording/wordings.js';
 import { refusalSentence } from '../errors/failures.js';
 import { stepText } from '../listing/step-text.js';
@@ -18,7 +19,8 @@ import { hasUncaughtError, uncaughtVerdict } from './uncaught.js';
 import { isGuaranteed, violatedInSchedules, violatedInvariants, violatedOnlyAsWritten } from './verdict.js';
 
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
-export function verdictText(exploration: Exploration, { exploration: wording, evidence, language }: Wording): string {
+export function verdictText(exploration: Exploration, allWording: Wording): string {
+  const { exploration: wording, evidence, language } = allWording;
   const { base, ends, omittedSteps, unavoidable, stateless } = exploration;
   const skippedStepList = listSteps(omittedSteps.filter(isUnsupported), exploration);
   const skippedTexts = skippedStepList === '' ? [] : [wording.skippedSteps(skippedStepList)];
@@ -32,7 +34,7 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
   const onlyUnavoidable = unavoidable.violated.filter((name) => !violated.includes(name));
   return [
     ...(hasUncaughtError(exploration) ? [uncaughtVerdict[language]] : []),
-    ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, wording)),
+    ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, allWording)),
     ...writtenTexts(exploration, wording),
     ...(hidesViolation && actorsExitCode !== '' ? [actorsExitCode] : []),
     ...(onlyUnavoidable.length > 0 ? [wording.unavoidable(onlyUnavoidable.join(', '))] : []),
@@ -124,7 +126,8 @@ function actorsMissingFaults({ actors, bound }: Exploration): string[] {
   return actors.flatMap(({ name, missesFaults }) => (missesFaults && bound.maxFaults > 0 ? name : []));
 }
 
-function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wording['exploration']): string[] {
+function resultTexts(exploration: Exploration, wording: Wording): string[] {
+  const { outcome, hints: hintTexts } = wording.exploration;
   const { ends, complete, expected, notGuaranteed } = exploration;
   const violated = violatedInvariants(exploration).join(', ');
   if (violated !== '' && violatedInSchedules(exploration).length === 0) return [outcome.violatedAsWritten];
@@ -144,7 +147,8 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
   }
   if (exploration.refused.size > 0) return [outcome.refused];
   const { coverage } = exploration;
-  const whyIncomplete = exploration.hitStateLimit ? outcome.tooManyStates : outcome.incomplete;
+  const whyIncomplete =
+    describeLimit(exploration, wording) ?? (exploration.hitStateLimit ? outcome.tooManyStates : outcome.incomplete);
   const budgetHint = complete ? [] : [whyIncomplete];
   const isUndecided = coverage.invariants.some(({ undecided }) => undecided);
   if (exercisedNothing(coverage)) return isUndecided ? budgetHint : [outcome.nothingExercised, ...budgetHint];
@@ -244,6 +248,10 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
   return sentences;
 }
 
+function describeLimit({ exceededLimit }: Exploration, wording: Wording): string | undefined {
+  return exceededLimit && wording.exploration.outcome.exceededLimit(stopText(exceededLimit, wording));
+}
+
 /** Describes the bound of the search and how much of it was covered. */
 export function coverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
   const {
@@ -286,6 +294,8 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   if (statelessSentences) sentences.push(...statelessSentences);
   else sentences.push(describeSearch(format(schedules), format(states), format(runCount), format(queries)));
   if (hitStateLimit) sentences.push(texts.stateLimitReached(formatCount(limits.explore.states, language)));
+  const limit = describeLimit(exploration, wording);
+  if (limit) sentences.push(limit);
   if (complete && hasFaults && untriggeredFaults.length > 0)
     sentences.push(texts.inapplicableFaults(untriggeredFaults.join(', ')));
   const refusals = [...refused.keys()].map((key) => refusalSentence({ refusal: EngineRefusal.fromKey(key) }, wording));

@@ -16,7 +16,7 @@ export function evaluateExploration(exploration: Exploration): ExplorationVerdic
   const hasUnknownEnds = exploration.refused.size > 0 || Boolean(exploration.stateless?.divergence);
   // A module's schedule that never ends may be an endless loop.
   const mayLoop = exploration.endless > 0 && exploration.scenario.processes.some(({ module }) => module);
-  if (!hasViolation && (testedNothing || hasUnknownEnds || mayLoop)) return 'inconclusive';
+  if (!hasViolation && (testedNothing || hasUnknownEnds || mayLoop || exploration.exceededLimit)) return 'inconclusive';
   if (expected === null) return 'as-expected';
   if (expected === 'breaks') return hasViolation ? 'as-expected' : 'not-as-expected';
   const hasUndeclared = violatedOnlyAsWritten(exploration).some(({ isDeclared }) => !isDeclared);
