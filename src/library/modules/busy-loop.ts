@@ -5,8 +5,8 @@ import { limits } from '../../common/base/limits.js';
 import type { SentSql } from '../../common/model/sql.js';
 import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
 import { SqlCall } from '../../simulator/engine/operations/sql-call.js';
+import type { ProcessWorld } from '../../simulator/engine/participants/process-ports.js';
 import { isProgress } from '../../simulator/engine/recovery.js';
-import type { World } from '../../simulator/engine/world/world.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 
 /** Counts the statements that one process repeats with the same parameters and result, while nothing new happens. */
@@ -17,7 +17,7 @@ export class BusyLoopDetector {
   #totalRepeats = 0;
 
   constructor(
-    readonly world: World,
+    readonly world: ProcessWorld,
     /** See `ExplorableModule.busySites`. */
     readonly busySites: Set<number>,
   ) {}

@@ -28,18 +28,37 @@ export function momentLines(
   const shownUnits = unitsToShow(events, unitOf, shownCounts.units);
   const writer = new MomentWriter(began.actor, headingEvents, format);
   const hiddenEvents: TraceEvent[] = [];
+  const repeats = findExcessRepeats(events);
   let isHiding = false;
   for (const moment of moments) {
     const unit = unitOf(moment.event);
     if (unit !== null) isHiding = !shownUnits.has(unit);
     const isHiddenPositionChange = isHiding && moment.event.kind === 'position-moved';
-    if (unit !== null && isHiding) hiddenEvents.push(moment.event);
+    if ((unit !== null && isHiding) || repeats.has(moment.event)) hiddenEvents.push(moment.event);
     else if (!isHiddenPositionChange) writer.add(moment, unit);
   }
   const { total, list } = countOutcomes(hiddenEvents, format.words.outcome);
   const hiddenSummary =
     total > 0 ? format.wording.furtherRecords(total, list) : format.wording.furtherOperations(hiddenEvents.length);
   return [...writer.finish(), ...(hiddenEvents.length > 0 ? format.item(hiddenSummary).map(format.paint.quiet) : [])];
+}
+
+/** A module's own loop is a single unit of work, however often it polls. Returns the idle polls after the first few. */
+function findExcessRepeats(events: readonly TraceEvent[]): Set<TraceEvent> {
+  const counts = new Map<string, number>();
+  const repeats = new Set<TraceEvent>();
+  for (const event of events) {
+    if (event.kind !== 'operation' || !event.source || !event.sql || event.fault) {
+      counts.clear();
+      continue;
+    }
+    const key = JSON.stringify([event.actor, event.sql, event.result, event.error]);
+    if (!counts.has(key)) for (const other of counts.keys()) counts.set(other, 0);
+    const count = (counts.get(key) ?? 0) + 1;
+    counts.set(key, count);
+    if (count > shownCounts.units) repeats.add(event);
+  }
+  return repeats;
 }
 
 /** Renders a single operation while its step is still in progress. */

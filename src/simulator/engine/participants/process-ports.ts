@@ -30,6 +30,8 @@ export interface ProcessWorld extends ParticipantWorld {
   advance(milliseconds: number): Promise<void>;
   newId(): string;
   readonly slots: Slots;
+  /** See `ModuleRuntime`. */
+  readonly modules: { isSearching: boolean } | null;
 }
 
 /** The state behind a program's ports. A Kafka client that the program does not need is null. */
