@@ -80,3 +80,7 @@ export function exercisedNothing({ invariants }: SearchCoverage): boolean {
   const declared = invariants.filter(({ isDeclared }) => isDeclared);
   return declared.length > 0 && declared.every(({ isExercised }) => !isExercised);
 }
+
+export function hasUndecided({ invariants }: SearchCoverage): boolean {
+  return invariants.some(({ undecided }) => undecided);
+}

@@ -157,6 +157,10 @@ export class InvariantMonitor {
     });
   }
 
+  checks(name: InvariantName): boolean {
+    return this.#invariantStates.some(({ invariant }) => invariant.name === name);
+  }
+
   /** `end` means that only the final state counts, and that the invariant does not wait for work. */
   checkTimeOf(name: string): CheckTime | 'end' {
     const invariant = this.#invariantStates.find((entry) => entry.invariant.name === name)?.invariant;

@@ -170,6 +170,8 @@ export interface ExternalHandlerPort {
 
 /** What only inline code needs. */
 interface InlineCodePort {
+  /** Whether an invariant checks that a record's outcome precedes its offset commit. */
+  readonly checksCommitOrder?: boolean;
   /** Reports the line that runs next; null for what the program does on its own. */
   atLine(line: number | null): void;
   /** Reports a `fail` line, or else the parameter that a command lacks. */

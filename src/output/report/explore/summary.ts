@@ -3,7 +3,7 @@ import { SHUTDOWN } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { EngineRefusal } from '../../../servers/postgres/database.js';
-import { exercisedNothing } from '../../../simulator/explore/coverage.js';
+import { exercisedNothing, hasUndecided } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { isUnsupported } from '../../../simulator/explore/free-run/script.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
@@ -108,7 +108,6 @@ export function hasCoverageGaps(exploration: Exploration): boolean {
     actorsMissingFaults(exploration),
     groupMemberNames(exploration),
     replicatedTopics(exploration),
-    exploration.coverage.invariants.filter(({ undecided }) => undecided),
   ];
   const hasUncoveredPart = uncoveredParts.some(({ length }) => length > 0);
   return hasUncoveredPart || stateless?.onlyOneEvent === true || exploration.written?.failsOtherwise === true;
@@ -150,8 +149,8 @@ function resultTexts(exploration: Exploration, wording: Wording): string[] {
   const whyIncomplete =
     describeLimit(exploration, wording) ?? (exploration.hitStateLimit ? outcome.tooManyStates : outcome.incomplete);
   const budgetHint = complete ? [] : [whyIncomplete];
-  const isUndecided = coverage.invariants.some(({ undecided }) => undecided);
-  if (exercisedNothing(coverage)) return isUndecided ? budgetHint : [outcome.nothingExercised, ...budgetHint];
+  if (hasUndecided(coverage)) return budgetHint;
+  if (exercisedNothing(coverage)) return [outcome.nothingExercised, ...budgetHint];
   if (coverage.ranNoWrite) return [outcome.noWriteRan, ...budgetHint];
   if (coverage.invariants.every(({ isDeclared }) => !isDeclared)) {
     const hasCheckedDrain = coverage.invariants.some(({ isExercised }) => isExercised);

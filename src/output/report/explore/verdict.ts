@@ -1,4 +1,4 @@
-import { exercisedNothing } from '../../../simulator/explore/coverage.js';
+import { exercisedNothing, hasUndecided } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
 import { hasUncaughtError } from './uncaught.js';
@@ -13,7 +13,8 @@ export function evaluateExploration(exploration: Exploration): ExplorationVerdic
   if (hasUncaughtError(exploration)) return 'not-as-expected';
   const hasViolation = violatedInvariants(exploration).length > 0;
   const testedNothing = ends.length === 0 || exercisedNothing(coverage) || coverage.ranNoWrite;
-  const hasUnknownEnds = exploration.refused.size > 0 || Boolean(exploration.stateless?.divergence);
+  const hasUnknownEnds =
+    exploration.refused.size > 0 || Boolean(exploration.stateless?.divergence) || hasUndecided(coverage);
   // A module's schedule that never ends may be an endless loop.
   const mayLoop = exploration.endless > 0 && exploration.scenario.processes.some(({ module }) => module);
   if (!hasViolation && (testedNothing || hasUnknownEnds || mayLoop || exploration.exceededLimit)) return 'inconclusive';
@@ -27,7 +28,7 @@ export function evaluateExploration(exploration: Exploration): ExplorationVerdic
 /** Whether a search without a violation tested enough to say that the invariants hold. */
 export function isConclusive({ complete, coverage }: Exploration): boolean {
   const isExercised = coverage.invariants.some(({ isDeclared, isExercised }) => isDeclared && isExercised);
-  return complete && isExercised && !coverage.ranNoWrite;
+  return complete && isExercised && !coverage.ranNoWrite && !hasUndecided(coverage);
 }
 
 /** The invariants that a schedule or the written steps violate. For a correct variant, only the guaranteed ones count. */

@@ -289,6 +289,7 @@ export class Process extends Participant<ProcessIncarnation> {
     return {
       ...createPorts({ name, world, topic: spec.topic }, incarnation, send),
       inline: {
+        checksCommitOrder: world.recorder.monitor.checks('contiguous-checkpoint'),
         atLine: (line) => {
           incarnation.codeLine = line;
           incarnation.startsLine = line !== null;

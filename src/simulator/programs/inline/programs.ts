@@ -38,16 +38,24 @@ async function handleRecord(ports: Ports, code: Code, memory: Memory): Promise<W
   if (!record) return 'idle';
   const { topic, partition, offset } = record;
   let hasConcluded = false;
+  let endsBranch = false;
   const isDeadLettered = () => ports.deadLetters !== undefined && execution.sentTo.has(ports.deadLetters.topic);
   const concludeAsDone = () => ports.conclude(record, isDeadLettered() ? 'rejected' : 'applied');
   const commitOffset = async (isLast: boolean) => {
-    hasConcluded = isLast;
-    if (isLast) concludeAsDone();
+    hasConcluded = isLast || endsBranch;
+    if (hasConcluded) concludeAsDone();
     await consumer.commitOffset(topic, partition, offset + 1).catch(() => {});
   };
   const fields = recordFields(record);
   const identify = () => ports.inline?.identifyRecord(record) ?? null;
   const execution: CodeExecution = new CodeExecution(ports, { fields, record, commitOffset, identify });
+  // Otherwise the outcome follows a commit inside an `if`, as it does in stored traces.
+  if (ports.inline?.checksCommitOrder) {
+    const lastInstructions = [code.main, ...code.errorSections.map(({ body }) => body)].flatMap(listLastInstructions);
+    execution.onInstruction = (instruction) => {
+      endsBranch = lastInstructions.includes(instruction);
+    };
+  }
   const error = await execution.run(code);
   memory.busyPasses = execution.sentTo.has(topic) ? memory.busyPasses + 1 : 0;
   if (error && !hasConcluded) ports.conclude(record, 'unknown', error);
@@ -58,6 +66,12 @@ async function handleRecord(ports: Ports, code: Code, memory: Memory): Promise<W
     // The partition was reassigned. Its new owner continues from the committed offset.
   }
   return 'handled';
+}
+
+/** The instructions that can end a block, one for each branch of its final `if`. */
+function listLastInstructions(body: readonly Instruction[]): Instruction[] {
+  const last = body.at(-1);
+  return last?.kind === 'if' ? [last.ifRowBody, last.ifNoRowBody].flatMap(listLastInstructions) : body.slice(-1);
 }
 
 export function recordFields({ value, key, partition, offset }: ConsumedRecord): Values {
