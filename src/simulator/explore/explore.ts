@@ -170,7 +170,7 @@ export async function explore(
   const { bound, signal, onShorten, onGraph, findsStall, ignoresErrors } = options;
   const limiter = new SearchLimiter(server, options);
   const { checkTime } = limiter;
-  const setup = { ...prepareSetup(await planRecovery(base, server)), tracksErrors: !ignoresErrors, checkTime };
+  const setup = { ...prepareSetup(await planRecovery(base, server, options)), tracksErrors: !ignoresErrors, checkTime };
   const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
   const hasNewTraits = watchSqlTraits(setup.scenario);
   const explorer = await Explorer.open(setup, cachingServer, bound);

@@ -15,7 +15,7 @@ import { KafkaLosses } from './free-run/kafka-losses.js';
 import { prepareSetup, selectedBranch } from './free-run/setup.js';
 import type { FaultBound } from './search/bound.js';
 import type { ExternalHandlers } from './stateless/program-setup.js';
-import { type LimitOptions, RunOverdue } from './search/search-limits.js';
+import { createTimeCheck, type LimitOptions, RunOverdue } from './search/search-limits.js';
 import { runSchedule } from './stateless/shorten.js';
 
 /** The limits that the user chose. A default limit excludes no written fault. */
@@ -103,16 +103,14 @@ async function runWritten(
 ): Promise<WrittenRun | null> {
   const { scenario, variant } = base;
   const losses = new KafkaLosses(false);
-  let isAbandoned = false;
+  const checkTime = createTimeCheck(isOverdue);
   try {
     const run = await runBranch(scenario, selectedBranch({ ...base, variant: null }), server, {
       variant: variant ?? undefined,
       chooseSteps,
       onEvent: (event, world) => {
         losses.observe(event, world);
-        if (isAbandoned || !isOverdue?.()) return;
-        isAbandoned = true;
-        throw new RunOverdue();
+        checkTime();
       },
     });
     const violations = run.invariants.filter(({ verdict }) => verdict === 'violated');

@@ -60,7 +60,10 @@ describe('a limit ends a search with a partial report', { tags: 'slow' }, () => 
       for (let id = 0; id < 100 && hasFailed === needsError; id++, slowQueries++) await pool.query(`SELECT ${id}`);
     };
     const options = { programs: { relay }, faults: ['error'], budget: { milliseconds: 5000 }, postgres } as const;
-    const { verdict, complete } = await exploreScenario({ yaml: yaml.replace(/ {2}- W1.*\n/, '') }, options);
+    // A query without `when` needs one more run before the search.
+    const query = '{ name: empty, message: has rows, sql: SELECT * FROM outbox }';
+    const withoutRows = yaml.replace(/ {2}- W1.*\n/, '').replace('drained', query);
+    const { verdict, complete } = await exploreScenario({ yaml: withoutRows }, options);
     expect({ verdict, complete, slowQueries }).toEqual({ verdict: 'inconclusive', complete: false, slowQueries: 7 });
   });
 

@@ -14,6 +14,16 @@ export class RunOverdue extends Error {
   override readonly name = 'RunOverdue';
 }
 
+/** Returns a function to call at each event. It throws `RunOverdue` only once, so that the run can still be closed. */
+export function createTimeCheck(isOverdue: LimitOptions['isOverdue']): () => void {
+  let hasThrown = false;
+  return () => {
+    if (hasThrown || !isOverdue?.()) return;
+    hasThrown = true;
+    throw new RunOverdue();
+  };
+}
+
 /** Ends a search in the middle of a schedule, and keeps what it has found. */
 export class SearchLimiter {
   /** Whether a schedule was abandoned. */
@@ -27,12 +37,7 @@ export class SearchLimiter {
     readonly options: LimitOptions,
   ) {}
 
-  /** @throws RunOverdue, but only once, so that the abandoned run can still be closed. */
-  readonly checkTime = (): void => {
-    if (!this.#isSearching || this.isInterrupted || !this.options.isOverdue?.()) return;
-    this.isInterrupted = true;
-    throw new RunOverdue();
-  };
+  readonly checkTime = createTimeCheck(() => this.#isSearching && this.options.isOverdue?.() === true);
 
   /** PostgreSQL's own check runs only during a query, and a search may get all its replies from the cache. */
   checkMemory(): void {

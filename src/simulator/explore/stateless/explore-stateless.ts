@@ -33,7 +33,7 @@ export async function exploreStateless(
   const programs = adaptHandlers(base.scenario, options.programs);
   const limiter = new SearchLimiter(server, options);
   const setup = {
-    ...setupWithPrograms(await planRecovery(base, server), programs),
+    ...setupWithPrograms(await planRecovery(base, server, options), programs),
     tracksErrors: !ignoresErrors,
     checkTime: limiter.checkTime,
   };
