@@ -11,7 +11,11 @@ import { selectedBranch } from './free-run/setup.js';
 import { createTimeCheck, type LimitOptions, RunOverdue } from './search/search-limits.js';
 
 /** Decides how long the work that is missing at the end of a schedule may take, and which queries wait for it. */
-export async function planRecovery(base: BaseScenario, server: DatabaseServer, { isOverdue }: LimitOptions = {}): Promise<BaseScenario> {
+export async function planRecovery(
+  base: BaseScenario,
+  server: DatabaseServer,
+  { isOverdue }: LimitOptions = {},
+): Promise<BaseScenario> {
   const branch = selectedBranch(base);
   const scriptedMilliseconds = branch.steps.reduce(
     (sum, step) => sum + (step.action === 'advance' ? step.milliseconds : 0),
@@ -25,7 +29,12 @@ export async function planRecovery(base: BaseScenario, server: DatabaseServer, {
 }
 
 /** Names the custom invariants without `when` that the fault-free script violates at some point and satisfies at the end. */
-async function findWaitingQueries(base: BaseScenario, branch: BranchSpec, server: DatabaseServer, checkTime: () => void): Promise<string[]> {
+async function findWaitingQueries(
+  base: BaseScenario,
+  branch: BranchSpec,
+  server: DatabaseServer,
+  checkTime: () => void,
+): Promise<string[]> {
   const undeclared = branch.customInvariants.filter(({ when }) => !when);
   if (undeclared.length === 0) return [];
   const { byVariant: _byVariant, recoveryMilliseconds: _recovery, ...script } = branch;
@@ -36,7 +45,10 @@ async function findWaitingQueries(base: BaseScenario, branch: BranchSpec, server
     steps: branch.steps.map((step) => ({ ...step, faults: [] })),
   };
   try {
-    const { trace } = await runBranch(base.scenario, observedBranch, server, { variant: base.variant ?? undefined, onEvent: checkTime });
+    const { trace } = await runBranch(base.scenario, observedBranch, server, {
+      variant: base.variant ?? undefined,
+      onEvent: checkTime,
+    });
     return undeclared.flatMap(({ name }) => {
       const results = eventsOf(trace, 'query-answered').filter(({ invariant }) => invariant === name);
       return results.some(({ rows }) => rows.length > 0) && results.at(-1)?.rows.length === 0 ? name : [];

@@ -14,8 +14,8 @@ import { type Counterexample, toScenario } from './counterexample/counterexample
 import { KafkaLosses } from './free-run/kafka-losses.js';
 import { prepareSetup, selectedBranch } from './free-run/setup.js';
 import type { FaultBound } from './search/bound.js';
-import type { ExternalHandlers } from './stateless/program-setup.js';
 import { createTimeCheck, type LimitOptions, RunOverdue } from './search/search-limits.js';
+import type { ExternalHandlers } from './stateless/program-setup.js';
 import { runSchedule } from './stateless/shorten.js';
 
 /** The limits that the user chose. A default limit excludes no written fault. */

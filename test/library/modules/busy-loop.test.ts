@@ -18,7 +18,8 @@ describe('a poller that never sleeps', { tags: 'slow' }, () => {
   });
 
   test('the report of a run shows only its first idle polls', () => {
-    const command = 'bin/inbox-sim.js run test/bench/lease/lease.yaml --module test/library/modules/busy-relay.mjs --lang en';
+    const command =
+      'bin/inbox-sim.js run test/bench/lease/lease.yaml --module test/library/modules/busy-relay.mjs --lang en';
     const options = { cwd: new URL('../../..', import.meta.url), encoding: 'utf8', timeout: 120_000 } as const;
     expect(execFileSync(process.execPath, command.split(' '), options).match(/no rows changed/g)).toHaveLength(4);
   });

@@ -9,7 +9,8 @@ const collections = 3;
 const unmapMilliseconds = 50;
 
 async function releaseMemory(): Promise<void> {
-  const [{ setFlagsFromString }, { runInNewContext }] = await Promise.all([import('node:v8'), import('node:vm')]);
+  const { setFlagsFromString } = await import('node:v8');
+  const { runInNewContext } = await import('node:vm');
   // The flag affects only new contexts.
   setFlagsFromString('--expose-gc');
   const collectGarbage: () => void = runInNewContext('gc');

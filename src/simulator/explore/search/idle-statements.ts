@@ -24,8 +24,8 @@ export class IdleStatements {
   /** Call it for each new edge. Removes the moves that are now known to be redundant. */
   observe(from: Node, move: Move, to: Node): void {
     if (hasOnlyModuleStatements(from) && changesOnlyMover(from, to)) this.#origins.set(to, from);
-    const origin = move.action === IMPLICIT_COMMIT && this.#origins.get(from);
-    if (!origin || !origin.edges?.every((edge) => edge.to && isIdleStatement(origin, edge.to))) return;
+    const origin = move.action === IMPLICIT_COMMIT ? this.#origins.get(from) : undefined;
+    if (!origin?.edges?.every((edge) => edge.to && isIdleStatement(origin, edge.to))) return;
     for (const { to: paused } of origin.edges) {
       if (!paused?.edges) continue;
       for (const edge of paused.edges) edge.pruned ||= !edge.to;
