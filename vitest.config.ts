@@ -24,6 +24,7 @@ const slowest = [
   'verify/relays-and-restarts',
   'verify/two-databases',
   'package/templates',
+  'package/modules',
   'browser/search',
 ];
 

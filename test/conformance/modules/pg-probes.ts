@@ -146,6 +146,7 @@ function drawSettings(random: Random): Probe {
     ['application_name', { application_name: "anna's worker" }],
     ['application_name', { options: '-c application_name=w1' }],
     ['work_mem', { options: '-c work_mem=2MB' }],
+    ['app.tenant', { options: '-c app.tenant=a' }],
     ['statement_timeout', { statement_timeout: 60_000 }],
     ['work_mem', { database: 'missing' }],
   ]);

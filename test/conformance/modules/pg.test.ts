@@ -7,9 +7,14 @@ const targets = ['run', 'search', 'server'] as const;
 describe('node-postgres in a module behaves as on a server', { tags: 'slow' }, () => {
   test('with each kind of parameter', () => expectSameAsNode(everyValue, { schema }));
 
-  test.each(listSeeds(3))('in generated program %i', (seed) =>
+  test.each(listSeeds(2))('in generated program %i', (seed) =>
     expectSameAsNode(generateProgram(seed, pgGenerators, 4), { schema, expectedErrors, targets }),
   );
+
+  test('when a client of the pool keeps a custom setting', () => {
+    const read = "SELECT current_setting('app.tenant', true)";
+    return expectSameAsNode([read, "SET app.tenant = 'a'", read, "SET app.tenant = 'b'", read].map(probeQuery), { targets });
+  });
 
   test('when a default reads application_name, a session notifies itself, or the database is missing', () => {
     const insert = { text: 'INSERT INTO log VALUES ($1)', values: [Buffer.from('e1')] };

@@ -1,0 +1,93 @@
+// Runs real libraries as modules, in projects whose version of pg differs from ours.
+
+import { cpSync } from 'node:fs';
+import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { codeBlocks, readText } from '../../project/docs/pages.js';
+import { installFlags } from '../../support/npm.js';
+import { User } from './user.js';
+
+const commonPackages = 'pg@8.16.3 drizzle-orm@0.44.2 vitest@4';
+const libraries = 'kysely@0.28 knex@3 pg-boss@10 pino@9 winston@3 nanoid@5 uuid@9 kafkajs@2';
+
+const installCommands = {
+  npm: `npm install ${installFlags} ${commonPackages} ${libraries}`,
+  pnpm: `npx --yes --prefer-offline pnpm@10 add --prefer-offline ${commonPackages}`,
+};
+const projectOf = (manager: string) => new User(`${inject('emptyProject')} with ${manager}`);
+
+beforeAll(async () => {
+  const installs = Object.entries(installCommands).map(([manager, command]) => {
+    const user = projectOf(manager);
+    cpSync(new URL('modules', import.meta.url), user.cwd, { recursive: true });
+    user.write('package.json', '{ "type": "module" }');
+    return user.run(`${command} "${inject('tarball').path}"`);
+  });
+  await Promise.all(installs);
+}, 10 * 60_000);
+
+/** The output must be one JSON document, whatever the module logs. */
+async function explore(user: User, args: string, env = '') {
+  const { code, out, err } = await user.attempt(`${env} inbox-sim explore ${args} --format json`);
+  expect(out, err).not.toBe('');
+  const { complete, ends } = JSON.parse(out);
+  const violated = ends.flatMap((end: { violated: string[] }) => end.violated);
+  return code === 0 ? { code, complete, violated } : { code, violated };
+}
+
+const passed = { code: 0, complete: true, violated: [] };
+const paidTwice = { code: 1, violated: ['once-per-fact'] };
+
+describe.each(Object.keys(installCommands))("with %s, the pool comes from the project's pg", (manager) => {
+  const user = projectOf(manager);
+
+  test('on the command line', async () => {
+    expect(await explore(user, 'payments.yaml --module own-pg.mjs')).toEqual(passed);
+    expect(await explore(user, 'payments.yaml --module drizzle.mjs', 'BUG=1')).toEqual(paidTwice);
+  });
+
+  test('in vitest', async () => {
+    user.write('own-pg.test.js', user.read('own-pg-cases.mjs'));
+    const report = JSON.parse(await user.run('vitest run own-pg --reporter=json --test-timeout=180000'));
+    expect(report).toMatchObject({ success: true, numPassedTests: 3 });
+  });
+});
+
+describe('in an npm project', () => {
+  const user = projectOf('npm');
+
+  test('Kysely, Knex, loggers and id generators work in vitest', async () => {
+    user.write('libraries.test.js', user.read('library-cases.mjs'));
+    const report = JSON.parse(await user.run('vitest run libraries --reporter=json --test-timeout=180000'));
+    expect(report).toMatchObject({ success: true, numPassedTests: 5 });
+  });
+
+  test('loggers and id generators work on the command line', async () => {
+    expect(await explore(user, 'payments.yaml --module utilities.mjs')).toEqual(passed);
+    const { code, out, err } = await user.attempt('inbox-sim run payments.yaml --module utilities.mjs --format json');
+    const result = { code, trace: typeof JSON.parse(out), logLines: err.match(/"trace /g)?.length };
+    expect(result).toEqual({ code: 0, trace: 'object', logLines: 2 });
+  });
+
+  test("the manual's pg-boss worker needs its idempotency key", async () => {
+    const examples = codeBlocks(readText('docs/reference/testing/modules.md'), 'js');
+    const worker = examples.find((example) => example.includes('new PgBoss')) ?? '';
+    user.write('queue.sql', await user.run('node queue-schema.mjs'));
+    user.write('worker.mjs', worker);
+    user.write('no-key.mjs', worker.replace(', { key: job.id }', ''));
+    await user.run('inbox-sim run emails.yaml --module worker.mjs');
+    const { code, out } = await user.attempt('inbox-sim run emails.yaml --module no-key.mjs');
+    expect({ code, out }).toEqual({ code: 1, out: expect.stringMatching(/effect-once is violated/) });
+  });
+
+  test('a function that wraps another package gets the pg of that package, unless it has its own too', async () => {
+    cpSync(user.path('node_modules/pg'), user.path('billing/node_modules/pg'), { recursive: true });
+    user.write('billing/index.mjs', user.read('own-pg.mjs'));
+    const wrapper = `import * as inner from './billing/index.mjs';
+      export const billing = (context) => inner.billing(context);`;
+    user.write('wrapper.mjs', wrapper);
+    await user.run('inbox-sim run payments.yaml --module wrapper.mjs');
+    user.write('wrapper.mjs', `import 'pg'; ${wrapper}`);
+    const { code, err } = await user.attempt('inbox-sim run payments.yaml --module wrapper.mjs');
+    expect({ code, err }).toEqual({ code: 3, err: expect.stringContaining('has several copies of the package pg') });
+  });
+});
