@@ -11,9 +11,18 @@ describe('node-postgres in a module behaves as on a server', { tags: 'slow' }, (
     expectSameAsNode(generateProgram(seed, pgGenerators, 4), { schema, expectedErrors, targets }),
   );
 
-  test('when a client of the pool keeps a custom setting', () => {
-    const read = "SELECT current_setting('app.tenant', true)";
-    return expectSameAsNode([read, "SET app.tenant = 'a'", read, "SET app.tenant = 'b'", read].map(probeQuery), { targets });
+  test.each(['public', 'module_probes'])('with a custom setting that starts like a table of %s', (prefix) => {
+    const name = `${prefix}.tenant`;
+    const read = `SELECT current_setting('${name}', true)`;
+    const queries = [
+      `SET ${name} = 'a'`,
+      read,
+      `SET LOCAL ${name} = 'b'; ${read}`,
+      `SHOW ${name}`,
+      `RESET ${name}`,
+      read,
+    ];
+    return expectSameAsNode(queries.map(probeQuery), { targets });
   });
 
   test('when a default reads application_name, a session notifies itself, or the database is missing', () => {

@@ -8,6 +8,7 @@ import { isName } from '../sql/defined-tables.js';
 import type { Token } from '../sql/lexer.js';
 import { identifier } from '../sql/quote.js';
 import type { Edit } from '../sql/rewritten-sql.js';
+import { settingAt } from '../sql/setting-changes.js';
 import { isOperator, isWord, type StatementTokens } from '../sql/split.js';
 import { replaceCatalogValues } from './catalog-edits.js';
 import type { SchemaMap } from './schema-map.js';
@@ -32,7 +33,7 @@ export function replaceQualifiers(commands: readonly SqlCommand[], scope: NameSc
       if (!isName(token) || isOperator(tokens[index - 1], '.')) return [];
       const builtInSchema = scope.own.builtInNamesakes.get(functionNameAt(tokens, index));
       if (builtInSchema) return [toEdit(token, `${builtInSchema}.${token.text}`)];
-      if (!isOperator(tokens[index + 1], '.')) return [];
+      if (!isOperator(tokens[index + 1], '.') || startsSettingName(tokens, index)) return [];
       const target = resolveAt(tokens, index, scope);
       if (!target) return [];
       const { schema, qualifier, name, isKnown } = target;
@@ -47,6 +48,12 @@ export function replaceQualifiers(commands: readonly SqlCommand[], scope: NameSc
     });
     return [...edits, ...replaceCatalogValues(command, scope.own)];
   });
+}
+
+/** In `SET app.tenant`, `app` is neither a schema nor a database. */
+function startsSettingName(tokens: readonly Token[], index: number): boolean {
+  const isShown = index === 1 && isWord(tokens[0], 'show');
+  return isShown || settingAt(tokens, index - 1) === index || settingAt(tokens, index - 2) === index;
 }
 
 /** In an invariant, `database.table` wins over `schema.table`. */

@@ -50,6 +50,8 @@ function isInterruption({ kind }: Query): boolean {
 export class BackingServer {
   readonly #definedDatabases: DefinedDatabase[] = [];
   readonly #sessions = new Map<string, Session>();
+  /** By session key. The LISTEN of a baseline has no scope, but must reopen the same kind of session. */
+  readonly #scopes = new Map<string, Query['scope']>();
   /** Whether rows may contain values from counters: sequences, generated UUIDs, transaction ids. */
   hasCounters = false;
   traits: SqlTraits = { observesSessions: false, locksTables: false };
@@ -168,6 +170,7 @@ export class BackingServer {
   /** Runs a query. The server must be in `state`. */
   async run(query: Query, state: ServerState): Promise<QueryResult> {
     const { open } = state;
+    this.#scopes.set(query.session, query.scope);
     const inspectionBefore = state.conflicts && (await this.server.inspect([]));
     // The route to this state may have repeated earlier notifications.
     this.#takeDeliveries();
@@ -271,7 +274,7 @@ export class BackingServer {
     return session.close();
   }
 
-  #sessionOf({ session: key, database, scope }: Query): Session {
+  #sessionOf({ session: key, database, scope = this.#scopes.get(key) }: Query): Session {
     const open = (target: Database) =>
       scope === 'driver' ? target.driverSession(nameOfKey(key)) : target.session(nameOfKey(key), scope);
     const session = this.#sessions.get(key) ?? open(this.database(database));
