@@ -6,6 +6,7 @@ import type { Operation } from '../../../common/model/names.js';
 import type { UninjectedError } from '../free-run/error-tracker.js';
 import type { Move } from '../free-run/move.js';
 import type { RecoveryRound } from '../free-run/work-log.js';
+import { countsAsFault } from './bound.js';
 
 export interface Edge {
   readonly move: Move;
@@ -129,7 +130,7 @@ export function violatedWithoutFaults(states: readonly State[]): Map<State, Read
   for (const state of states) {
     let reachable = state.violated && state.violated.length > 0 ? new Set(state.violated) : null;
     for (const { move, to } of state.edges ?? []) {
-      if (!to || move.fault !== null) continue;
+      if (!to || countsAsFault(move)) continue;
       for (const invariant of violationsByState.get(to) ?? empty) {
         reachable ??= new Set();
         reachable.add(invariant);
@@ -169,19 +170,25 @@ export function buildFaultMatrix(
   const faultFreeViolations = new Set([...present(violated.get(root), 'root'), ...knownViolations]);
   const byOperation = new Map<string, FaultResults>();
   const byCallSite = new Map<string, FaultResults>();
-  const add = (cells: Map<string, FaultResults>, key: string, move: Move, to: State) => {
-    const results = cells.get(key) ?? { move, violated: new Set(), isIncomplete: false };
-    for (const invariant of violated.get(to) ?? []) results.violated.add(invariant);
-    results.isIncomplete ||= !to.done;
+  const add = (cells: Map<string, FaultResults>, key: string, move: Move, to: State | null) => {
+    const results = cells.get(key) ?? { move, violated: new Set(), isIncomplete: false, wasTried: false };
+    for (const invariant of (to && violated.get(to)) ?? []) results.violated.add(invariant);
+    results.isIncomplete ||= !to?.done;
+    results.wasTried ||= to !== null;
     cells.set(key, results);
   };
   const reachedWithoutFaults = new Set([root]);
+  /** Whether some schedule without faults is unexplored. Any operation may occur there. */
+  let isPartial = false;
   for (const state of states.toReversed()) {
     if (!reachedWithoutFaults.has(state)) continue;
-    for (const { move, to } of state.edges ?? []) {
-      if (!to) continue;
-      if (move.fault === null) reachedWithoutFaults.add(to);
-      else {
+    isPartial ||= state.edges === null && !state.done;
+    for (const { move, to, pruned } of state.edges ?? []) {
+      if (move.isEarly || (!to && pruned)) continue;
+      if (move.fault === null) {
+        if (to) reachedWithoutFaults.add(to);
+        else isPartial = true;
+      } else {
         const key = `${move.site?.operation ?? move.action} ${move.fault}`;
         add(byOperation, key, move, to);
         const code = findCode(move);
@@ -193,6 +200,11 @@ export function buildFaultMatrix(
       }
     }
   }
+  for (const cells of [byOperation, byCallSite])
+    for (const [key, results] of cells) {
+      results.isIncomplete ||= isPartial;
+      if (!results.wasTried) cells.delete(key);
+    }
   return {
     byOperation: [...byOperation.values()].map((results) => toCell(results, faultFreeViolations)),
     byCallSite: [...byCallSite.values()].map((results) => {
@@ -216,6 +228,7 @@ interface FaultResults {
   readonly move: Move;
   readonly violated: Set<string>;
   isIncomplete: boolean;
+  wasTried: boolean;
 }
 
 function toCell({ move, violated, isIncomplete }: FaultResults, faultFreeViolations: ReadonlySet<string>): Cell {
