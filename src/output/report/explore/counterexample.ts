@@ -16,6 +16,7 @@ import { operationName } from '../narration/reply.js';
 import { findViolatingStep } from '../run-report/verdicts.js';
 import { findSharedReaders } from './assumptions.js';
 import { describeBugPattern, findHandlerBugs } from './bug-patterns.js';
+import { worksBeforeRestart } from './drain.js';
 import { numberedOperation } from './matrix.js';
 import { describeModuleShutdown, nameWithSource, shutsDownOnlyModules, slowStepText } from './modules.js';
 import { violatedInvariants } from './verdict.js';
@@ -35,14 +36,15 @@ export function shortestTitle(
   { exploration }: Wording,
 ): string {
   if (isWritten) return exploration.written.title(steps.length);
-  return faults === 0 && hasCrash(run)
+  return faults === 0 && hasCrash(run, steps)
     ? exploration.shortestWithCrash(steps.length)
     : exploration.shortest(faults, steps.length);
 }
 
 /** Whether a process crashed. The search does not count a scenario's `crash` step as a fault, but a reader would. */
-function hasCrash({ trace }: Counterexample['run']): boolean {
-  return eventsOf(trace, 'process').some(({ state }) => state === 'crashed');
+function hasCrash({ trace }: Counterexample['run'], steps: Counterexample['schedule']['steps']): boolean {
+  const crashes = eventsOf(trace, 'process').filter(({ state }) => state === 'crashed');
+  return crashes.length > steps.filter((step) => 'isStandby' in step).length;
 }
 
 /** Summarizes the schedule's steps. Omits those that the engine appends, such as the drain. */
@@ -75,6 +77,7 @@ export function summarizeSteps(
     .filter(({ began }) => began.line !== null)
     .map((step, index) => {
       const scheduled = schedule.steps[index];
+      if (scheduled && 'isStandby' in scheduled) return summarizeStandby(scheduled.crash, language);
       const stepNumber = scheduled && 'step' in scheduled ? scheduled.step + 1 : null;
       const site = stepNumber === null ? undefined : sites.find((candidate) => candidate.step?.number === stepNumber);
       const label = site ? numberedOperation(site, sites) : null;
@@ -96,6 +99,14 @@ export function summarizeSteps(
         faults: isShutdown(scheduled) ? [describeShutdown(step.began.actor ?? '')] : faults,
       };
     });
+}
+
+function summarizeStandby(name: string, language: Language): StepSummary {
+  const heading = {
+    en: `${name} reads nothing, and later takes over at the committed offset`,
+    ru: `${name} ничего не читает и позже начнёт с закоммиченного offset`,
+  };
+  return { heading: heading[language], operations: '', faults: [] };
 }
 
 /** This report shows no listing, so a pause names its line in the scenario file, as the fault table does. */
@@ -125,7 +136,7 @@ export function violationTexts(example: Counterexample, result: Exploration, wor
   const counted = [...result.ends.flatMap((end) => end.violated), ...violatedInvariants(result)];
   const skipsRestart =
     eventsOf(run.trace, 'still-asleep').length > 0 || example.scenario.processes.some(isModulePoller);
-  const afterSteps = skipsRestart ? '' : exploration.afterRestart;
+  const afterSteps = skipsRestart || worksBeforeRestart(run.trace) ? '' : exploration.afterRestart;
   const describeWhen = (step: number) => (step > schedule.steps.length ? afterSteps : wording.atStep(step));
   const findings = run.invariants
     .filter(({ name, verdict }) => verdict === 'violated' && counted.includes(name))
@@ -141,7 +152,7 @@ export function violationTexts(example: Counterexample, result: Exploration, wor
     escapeControlChars(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
   );
   const handlerBugs = findHandlerBugs(run).map(({ kind }) => describeBugPattern(kind, 'mistake', wording));
-  const faultFreeNote = hasCrash(run) ? exploration.scenarioCrashSuffices : exploration.noFault;
+  const faultFreeNote = hasCrash(run, schedule.steps) ? exploration.scenarioCrashSuffices : exploration.noFault;
   const unwaitedQueries = run.branch.customInvariants
     .filter(({ name, when }) => !when && violated.includes(name))
     .map(({ name }) => name);

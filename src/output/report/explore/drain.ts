@@ -11,26 +11,48 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Wording } from '../../wording/wordings.js';
 import { describeModuleDrain, nameWithSource } from './modules.js';
 
-/** Says what happens after the steps of a counterexample, and then lists the units of work that change something there. */
+const continuedText = { en: 'Then the running processes continue.', ru: 'Потом живые процессы продолжают работу.' };
+
+/** Live processes first continue with what they have in memory. Without a restart, all events are in `after`. */
+function splitDrain(trace: readonly TraceEvent[]) {
+  const start = trace.findIndex(({ kind }) => kind === 'drain-began');
+  const drain = start < 0 ? [] : trace.slice(start);
+  const restart = Math.max(
+    0,
+    drain.findIndex((event) => event.kind === 'process' && event.state === 'started'),
+  );
+  return { drain, before: drain.slice(0, restart), after: drain.slice(restart) };
+}
+
+export function worksBeforeRestart(trace: readonly TraceEvent[]): boolean {
+  return listEffectiveUnits(splitDrain(trace).before).length > 0;
+}
+
+/** For each phase after the steps of a counterexample: a sentence, and then the units of work that change something. */
 export function drainTexts(
   { run: { trace }, scenario }: Counterexample,
   { exploration }: Wording,
   language: Language,
-): string[] {
-  const start = trace.findIndex(({ kind }) => kind === 'drain-began');
-  if (start < 0) return [];
-  const drain = trace.slice(start);
+): string[][] {
+  const { drain, before, after } = splitDrain(trace);
+  if (drain.length === 0) return [];
   const milliseconds = measureRecovery(trace);
   const duration = milliseconds === 0 ? null : durationText(milliseconds, language);
   const sleepers = eventsOf(drain, 'still-asleep').map(({ actor }) => actor);
   const usualText = duration === null ? exploration.drained : exploration.recovered(duration);
   const restartText = describeModuleDrain(scenario, duration)?.[language] ?? usualText;
-  const units = listEffectiveUnits(drain).map(describeUnit);
-  const omittedCount = units.length - limits.report.drainUnits;
+  const describePhase = (sentence: string, events: readonly TraceEvent[]) => {
+    const units = listEffectiveUnits(events).map(describeUnit);
+    const omittedCount = units.length - limits.report.drainUnits;
+    return [
+      sentence,
+      ...units.slice(0, limits.report.drainUnits),
+      ...(omittedCount > 0 ? [exploration.furtherUnits(omittedCount)] : []),
+    ];
+  };
   return [
-    sleepers.length > 0 ? exploration.asleep(sleepers.join(', '), duration) : restartText,
-    ...units.slice(0, limits.report.drainUnits),
-    ...(omittedCount > 0 ? [exploration.furtherUnits(omittedCount)] : []),
+    ...(worksBeforeRestart(trace) ? [describePhase(continuedText[language], before)] : []),
+    describePhase(sleepers.length > 0 ? exploration.asleep(sleepers.join(', '), duration) : restartText, after),
   ];
 }
 

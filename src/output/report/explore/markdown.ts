@@ -51,7 +51,7 @@ function counterexampleParts({ name, exploration, replay }: NamedExploration, la
     `### ${escapeMarkdown(`${name}: ${shortestTitle(counterexample, wording)}`)}`,
     renderSteps(summarizeSteps(counterexample, exploration, wording, lang)),
     ...[
-      ...drainTexts(counterexample, wording, lang),
+      ...drainTexts(counterexample, wording, lang).flat(),
       ...violationTexts(counterexample, exploration, wording),
       ...assumptionTexts(counterexample, exploration, wording),
     ].map(escapeMarkdown),

@@ -172,9 +172,10 @@ function counterexampleLines(
     '',
     ...wrapParagraph(hasSeveralVariants ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
     ...steps,
-    ...drainTexts(counterexample, wording, context.lang).flatMap((text, index) =>
-      index === 0 ? wrapParagraph(text, 3, columns) : wrapHanging(text, 5, columns).map(paint.quiet),
-    ),
+    ...drainTexts(counterexample, wording, context.lang).flatMap(([sentence = '', ...units]) => [
+      ...wrapParagraph(sentence, 3, columns),
+      ...units.flatMap((unit) => wrapHanging(unit, 5, columns).map(paint.quiet)),
+    ]),
     ...violationTexts(counterexample, exploration, wording).flatMap((text) =>
       wrapHanging(text, 3, columns).map(paint.bad),
     ),

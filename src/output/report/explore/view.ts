@@ -53,7 +53,7 @@ export function explorationView(name: string, exploration: Exploration, lang: La
       title: shortestTitle(counterexample, wording),
       steps: summarizeSteps(counterexample, exploration, wording, lang),
       findings: [
-        ...drainTexts(counterexample, wording, lang),
+        ...drainTexts(counterexample, wording, lang).flat(),
         ...violationTexts(counterexample, exploration, wording),
         ...assumptionTexts(counterexample, exploration, wording),
       ],

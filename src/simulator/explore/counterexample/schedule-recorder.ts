@@ -85,6 +85,7 @@ export class ScheduleRecorder {
     else if (milliseconds) this.#add({ yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true });
     else if (action === 'step' || action === 'advance') this.#add({ step: present(run.nextStep(actor), 'next step') });
     else if (action === 'restart') this.#add({ restart: actor });
+    else if (action === 'stand-by') this.#add({ crash: actor, isStandby: true });
     else if (action === 'redeliver') {
       const { partition, offset } = present(run.statusOf(actor).failedRecord, 'failed record');
       this.#add({ yaml: `${actor}: { seek: { partition: ${partition}, offset: ${offset} } }` });

@@ -10,6 +10,7 @@ interface Path {
 }
 
 const faultCost = 1_000_000;
+const standbyCost = 200_000;
 const overlapCost = 50_000;
 const switchCost = 1000;
 
@@ -56,6 +57,7 @@ function moveCost(move: Move, previous: Move | undefined): number {
   if (switchesParticipant) cost += switchCost;
   if (switchesParticipant && isImplicitCommit) cost += overlapCost;
   if (move.fault !== null || move.isEarly) cost += faultCost;
+  if (move.action === 'stand-by') cost += standbyCost;
   return cost;
 }
 

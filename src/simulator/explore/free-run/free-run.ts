@@ -36,6 +36,7 @@ import {
   touchedRows,
 } from './run-state.js';
 import type { Script } from './script.js';
+import { findSharingReaders } from './standby.js';
 import type { TimeDependence } from './time-use.js';
 
 /** What the participants of a free run do. */
@@ -92,6 +93,8 @@ export class FreeRun {
   readonly #replies = new RepliesSeen();
   /** The last unit of work in which each participant read or wrote rows. */
   readonly #lastUnitWithRows = new Map<string, number>();
+  readonly #sharingReaders: ReadonlyMap<string, string>;
+  readonly #standbys = new Set<string>();
   #settledEventCount = 0;
 
   constructor(
@@ -116,6 +119,7 @@ export class FreeRun {
       if (moduleLoop) this.moduleLoops.set(name, moduleLoop);
       this.#processLoops.set(name, moduleLoop ?? new ProcessLoop(...parameters));
     }
+    this.#sharingReaders = findSharingReaders(world.recorder.monitor.world, this.processes);
     // The queries that check a commit are part of the move that made it.
     const checkSessions = world.options.branch.customInvariants
       .filter(({ when }) => when === 'always')
@@ -183,12 +187,15 @@ export class FreeRun {
     }
     const loop = this.#loopOf(name);
     const { choices, awaitsTimer = false } = this.moduleLoops.get(name) ?? {};
-    const next = choices?.[0]?.action ?? nextActionOf(loop.process);
+    const isStandby = this.#standbys.has(name);
+    const group = isStandby ? undefined : this.#sharingReaders.get(name);
+    const next = isStandby ? null : (choices?.[0]?.action ?? nextActionOf(loop.process));
     const mayFetch = next === 'fetch' || choices?.at(-1)?.action === 'fetch';
     return {
       fingerprint: [loop.fingerprint, commonFingerprint],
       next,
       isWaiting: loop.process.state === 'waiting',
+      ...(group && { standby: { group, isUnused: loop.process.state === 'ready' && !this.#replies.hasPolled(name) } }),
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
       ...(choices && { awaitsTimer, ...(choices.length > 0 && { choices }) }),
       occurrence: choices ? 1 : this.#replies.count(name, loop.process.unit, next) + 1,
@@ -217,6 +224,7 @@ export class FreeRun {
     else if (action === 'end') this.clock.end();
     else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
     else if (action === 'restart') await (this.#actorLoops.get(actor) ?? this.#loopOf(actor)).restart();
+    else if (action === 'stand-by') await this.#standBy(actor);
     else if (action === 'redeliver') this.#loopOf(actor).redeliver();
     else if (this.#actorLoops.has(actor)) await this.#actorLoops.get(actor)?.commit();
     else await this.#loopOf(actor).sendNextOperation(fault, move.choice);
@@ -321,6 +329,11 @@ export class FreeRun {
 
   #loopOf(name: string): ProcessLoop {
     return present(this.#processLoops.get(name), `process ${name}`);
+  }
+
+  async #standBy(name: string): Promise<void> {
+    this.#standbys.add(name);
+    await this.#loopOf(name).process.end('crashed');
   }
 
   async #advanceLate(milliseconds: number): Promise<void> {

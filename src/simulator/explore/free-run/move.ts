@@ -10,15 +10,15 @@ export type MoveAction = Operation | 'step' | 'restart' | 'arrival' | 'advance' 
 /**
  * An action that is offered only when nothing but the clock can move. `redeliver` redelivers a process's failed record,
  * and `end` ends the schedule even though moves remain. `late-advance` continues a finished schedule; see `late-work.ts`.
- * `tick` moves the clock to the next timer of a module.
+ * `tick` moves the clock to the next timer of a module. `stand-by` is also offered while unused instances can move; see `standby.ts`.
  */
-export type OptionalAction = 'redeliver' | 'end' | 'late-advance' | 'tick';
+export type OptionalAction = 'redeliver' | 'end' | 'late-advance' | 'tick' | 'stand-by';
 
 /** The name of the participant that performs `advance` and `end`. It is not a valid name in a scenario. */
 export const clockName = '(clock)';
 
 export function isOptional({ action }: Move): boolean {
-  return action === 'redeliver' || action === 'end' || action === 'late-advance' || action === 'tick';
+  return ['redeliver', 'end', 'late-advance', 'tick', 'stand-by'].includes(action);
 }
 
 /** An actor's step that faults can hit. */

@@ -10,6 +10,7 @@ import type { UninjectedError } from './error-tracker.js';
 import type { MoveAction, OptionalAction, StepFaultPoint } from './move.js';
 import type { LogEnds, Position } from './positions.js';
 import type { Script } from './script.js';
+import type { StandbyState } from './standby.js';
 import type { TimeDependence } from './time-use.js';
 
 /** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
@@ -43,6 +44,8 @@ export interface LocalState {
   readonly awaitsTimer?: boolean;
   /** An extra move that is offered when nothing but the clock can move. */
   readonly atRest?: OptionalAction;
+  /** Present for a process that shares a partition with another one, until it stands by. */
+  readonly standby?: StandbyState;
   /** Whether a process waits for a reply. It is implied by `fingerprint`. */
   readonly isWaiting?: boolean;
   /** Present if `next` is a step that faults can hit. */

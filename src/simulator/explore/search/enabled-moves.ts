@@ -8,20 +8,56 @@ import { type FaultBound, type FaultsUsed, withFaults } from './bound.js';
 const tick: Move = { actor: clockName, action: 'tick', fault: null };
 const earlyTick: Move = { ...tick, isEarly: true };
 
+const standBy = ({ name }: { readonly name: string }): Move => ({ actor: name, action: 'stand-by', fault: null });
+
+function listSharingReaders(
+  participants: readonly ParticipantSessions[],
+  locals: readonly { readonly state: LocalState }[],
+) {
+  return participants.flatMap(({ name }, index) => {
+    const standby = locals[index]?.state.standby;
+    return standby ? { name, ...standby } : [];
+  });
+}
+
 export class EnabledMoves {
   readonly #moveLists = new Map<string, readonly Move[]>();
 
   constructor(readonly bound: FaultBound) {}
 
-  /** The enabled moves in the current state of `run`. */
+  /**
+   * The enabled moves in the current state of `run`. An instance stands by only at the start, because a search with
+   * partial-order reduction may never reach a state in which only that instance can move.
+   */
   inRun(run: FreeRun, faultsUsed: FaultsUsed): Move[] {
     const { participants, shared } = run;
     const locals = participants.map(({ name }) => ({ state: run.localStateOf(name) }));
-    return this.list(participants, locals, shared, faultsUsed);
+    const moves = this.#listWork(participants, locals, shared, faultsUsed);
+    const isAtStart = moves.length > 0 && run.moves.every(({ action }) => action === 'stand-by');
+    if (!isAtStart) return moves;
+    const readers = listSharingReaders(participants, locals);
+    const later = readers.filter((reader) => readers.find(({ group }) => group === reader.group) !== reader);
+    return [...moves, ...later.map(standBy)];
   }
 
   /** The enabled moves in a fixed order, including those with a fault that the bound still allows. */
   list(
+    participants: readonly ParticipantSessions[],
+    locals: readonly { readonly state: LocalState }[],
+    shared: SharedState,
+    faultsUsed: FaultsUsed,
+  ): Move[] {
+    const moves = this.#listWork(participants, locals, shared, faultsUsed);
+    if (!locals.some(({ state }) => state.standby?.isUnused)) return moves;
+    // Standing by earlier would lead to the same ends, through more states.
+    const readers = listSharingReaders(participants, locals);
+    const movers = new Set(moves.flatMap(({ actor }) => (actor === clockName ? [] : actor)));
+    const hasIdlePeer = (group: string) => readers.some((peer) => peer.group === group && !movers.has(peer.name));
+    const spare = readers.filter(({ name, group, isUnused }) => isUnused && movers.has(name) && hasIdlePeer(group));
+    return spare.length === movers.size ? [...moves, ...spare.map(standBy)] : moves;
+  }
+
+  #listWork(
     participants: readonly ParticipantSessions[],
     locals: readonly { readonly state: LocalState }[],
     shared: SharedState,

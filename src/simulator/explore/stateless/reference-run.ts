@@ -30,7 +30,8 @@ export async function violatedByReference(
   try {
     for (const [index, move] of moves.entries()) {
       const next = moves.slice(index + 1).find(({ actor }) => actor === move.actor);
-      if (isOptional(move)) await reference.takeWhenQuiescent(move);
+      if (move.action === 'stand-by') await reference.takeIfEnabled(move);
+      else if (isOptional(move)) await reference.takeWhenQuiescent(move);
       else if (programs.has(move.actor)) await reference.follow(move, next);
       else await reference.takeIfEnabled(move);
     }

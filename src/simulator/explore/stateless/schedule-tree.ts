@@ -105,15 +105,17 @@ export class ScheduleTree {
     distance: number,
   ): TreeEdge | null {
     const awake = awakeMoves(node);
-    const faultFree = turnOrder.flatMap((name) => awake.filter(({ actor, fault }) => actor === name && fault === null));
+    const work = awake.filter((other) => other.fault === null && !isStandby(other));
+    const faultFree = turnOrder.flatMap((name) => work.filter(({ actor }) => actor === name));
     const move = awake.find((candidate) => guidedMove && isSameMove(candidate, guidedMove)) ?? faultFree[0];
     const edge = move ? this.getOrAddEdge(node, move) : null;
     // After a fault, the bound may rule out faults in other participants, so a fault-free move must run here too.
     const faultFreeMove = faultFree.find(({ actor }) => actor === move?.actor) ?? faultFree[0];
     const mover = faultFreeMove?.actor;
     // Race detection never finds optional moves or their alternatives, so queue them all.
-    const queuesAll = !mover || node.moves.some(isOptional);
+    const queuesAll = !mover || node.moves.some((other) => isOptional(other) && !isStandby(other));
     this.#enqueue(node, ({ actor }) => queuesAll || actor === mover || actor === move?.actor, distance);
+    this.#enqueue(node, isStandby, distance);
     return edge;
   }
 
@@ -127,7 +129,10 @@ export class ScheduleTree {
     // Race detection cannot find a move that this move disabled.
     const disabled = from.moves.filter(
       (otherMove) =>
-        otherMove.actor !== move.actor && !otherMove.fault && !to.moves.some((other) => isSameMove(otherMove, other)),
+        otherMove.actor !== move.actor &&
+        !otherMove.fault &&
+        !isStandby(otherMove) &&
+        !to.moves.some((other) => isSameMove(otherMove, other)),
     );
     this.#enqueue(from, ({ actor }) => disabled.some((disabledMove) => disabledMove.actor === actor), distance);
   }
@@ -177,6 +182,10 @@ function newNode(parent: TreeEdge | null): TreeNode {
 
 function measuredMoves(edges: readonly TreeEdge[]): MeasuredMove[] {
   return edges.flatMap(({ move, footprint }) => (footprint ? { move, footprint } : []));
+}
+
+function isStandby({ action }: Move): boolean {
+  return action === 'stand-by';
 }
 
 function awakeMoves({ moves, sleepSet }: TreeNode): Move[] {

@@ -34,7 +34,8 @@ export type ScheduledStep = {
     }
   /** `isShutdown` marks a graceful shutdown that the search injected as a fault. */
   | { readonly restart: string; readonly isShutdown?: true }
-  | { readonly crash: string }
+  /** `isStandby` marks an instance that a search keeps down until the drain. */
+  | { readonly crash: string; readonly isStandby?: true }
   /** Any step as YAML. `faults` replace those in its text. `isLateAdvance` marks the time that a search let pass for late work. */
   | {
       readonly yaml: string;
