@@ -18,3 +18,22 @@ test('the fault list wraps when the operation name cannot', () => {
     '  commit-transaction  ok',
   ]);
 });
+
+test("a module's long labels take one line each, below the name of their file", () => {
+  const labels = [
+    'fetch',
+    'transactional-outbox.repository.ts:120 BEGIN',
+    'typeorm/PostgresQueryRunner.js:184 SELECT version',
+    'transactional-outbox.repository.ts:131 UPDATE transactional_outbox_messages',
+  ];
+  const rows = [{ cells: ['operation', 'error'] }, ...labels.map((label) => ({ cells: [label, 'ok'] }))];
+  expect(renderTextTable(fitMatrix(rows, 0, 36), 0, 36)).toEqual([
+    '  operation                    error',
+    '  fetch                        ok',
+    '  transactional-out…sitory.ts',
+    '  :120 BEGIN                   ok',
+    '  :131 UPDATE trans…_messages  ok',
+    '  typeorm/PostgresQ…Runner.js',
+    '  :184 SELECT version          ok',
+  ]);
+});

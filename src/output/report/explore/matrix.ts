@@ -6,6 +6,7 @@ import type { CallSite, Cell } from '../../../simulator/explore/search/state-gra
 import type { UntestedLine } from '../../../simulator/explore/untested-lines.js';
 import type { Wording } from '../../wording/wordings.js';
 import { listUntestedLines } from './coverage.js';
+import { fitSourceRows } from './source-rows.js';
 
 /** The fault matrix: which invariants a single fault on each operation can violate. */
 export interface Matrix {
@@ -122,14 +123,16 @@ export function buildFootnotes({ invariants, notes }: Matrix, { exploration }: W
 }
 
 /**
- * Fits the matrix to the width by wrapping the fault names first. If that is not enough, a dot marks the start of each
- * row, because a wrapped name such as `INSERT orders` looks like two rows.
+ * Fits the matrix to the width by wrapping the fault names first, and then by shortening a module's labels. If that is
+ * not enough, a dot marks the start of each row, because a wrapped name such as `INSERT orders` looks like two rows.
  */
 export function fitMatrix(rows: readonly GridRow[], indent: number, columns: number): readonly GridRow[] {
   const [heading, ...body] = rows;
   if (!heading || tableFits(rows, indent, columns)) return rows;
   const narrowHeading = { ...heading, cells: heading.cells.map((cell) => cell.replace('-', '-\n')) };
   if (tableFits([narrowHeading, ...body], indent, columns)) return [narrowHeading, ...body];
+  const shortened = fitSourceRows([narrowHeading, ...body], indent, columns);
+  if (shortened) return shortened;
   const namesCanWrap = body.some(({ cells }) => cells[0]?.includes(' '));
   return namesCanWrap ? [narrowHeading, ...body.map((row) => ({ ...row, sign: '·' }))] : rows;
 }
