@@ -24,7 +24,12 @@ let stuckChecks = 0;
 
 function removeSignalHandlers(): void {
   const session = new Session();
-  const expression = "for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.removeAllListeners(signal)";
+  // During a turn, the methods of `process` reach only the module's own listeners.
+  const expression = `for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
+    process.removeAllListeners(signal);
+    const { listeners, removeListener } = Object.getPrototypeOf(process);
+    for (const listener of listeners.call(process, signal)) removeListener.call(process, signal, listener);
+  }`;
   session.connectToMainThread();
   session.post('Runtime.evaluate', { expression }, () => session.disconnect());
 }
