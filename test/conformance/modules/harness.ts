@@ -7,7 +7,7 @@ import { seededRandom } from '../../../src/common/base/random.js';
 import { exploreScenario, type ProgramContext, runScenario } from '../../../src/index.js';
 import { sharedServer } from '../../support/embedded-server.js';
 
-export type ProbeContext = Pick<ProgramContext, 'pool' | 'connectionString'>;
+type ProbeContext = Pick<ProgramContext, 'pool' | 'connectionString'>;
 
 /** A piece of a program. What it returns or throws is compared, so that must not depend on real time. */
 export interface Probe {
@@ -21,7 +21,7 @@ export type Random = (count: number) => number;
 export type ProbeGenerator = (random: Random) => Probe;
 
 /** `search` goes through the reply cache, and `server` uses `--postgres URL`. */
-export type Target = 'run' | 'search' | 'server';
+type Target = 'run' | 'search' | 'server';
 
 export interface ComparisonOptions {
   readonly schema?: string;
