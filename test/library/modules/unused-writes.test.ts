@@ -48,6 +48,7 @@ test.each([
   ['await db("a").where({ id })\n.update({ n }); return tx.insertInto("a")', ['update()', 'insertInto()']],
   ['query("SELECT 1 FROM a FOR UPDATE SKIP LOCKED")', []],
   ['log("insert into a failed, cannot send(it)"); // query("DELETE FROM a")', []],
+  ['await knex("a").del(); await knex("b").truncate()', ['del()', 'truncate()']],
   ['cache.delete(id); resend(id)', []],
   ['class { static sql = "DELETE FROM a"; send(record) {} }', []],
 ])('the writes in %j are %j', (source, labels) => {

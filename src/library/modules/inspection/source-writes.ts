@@ -20,7 +20,7 @@ const sqlWrites = [
 const contextCall = /(?<![\w$])(?<!(?:function|async)\s)(send|effect)\((?![^()]*\)\s*\{)/g;
 /** A chain of calls whose result is awaited or returned, which leaves out `cache.delete(id)`. */
 const ormCall =
-  /\b(?:await|return)\s+(?:[\w$]+(?:\([^()]*\))?\s*\.)+?((?:insert|update|upsert|delete|create)(?:Into|Table|From|Many)?|save|destroy|increment|decrement)\(/g;
+  /\b(?:await|return)\s+(?:[\w$]+(?:\([^()]*\))?\s*\.)+?((?:insert|update|upsert|delete|create)(?:Into|Table|From|Many)?|save|del|truncate|destroy|increment|decrement)\(/g;
 /** A class may set a field before the search starts. */
 const fieldAssignment = /(?:^|[\n;{])\s*(?:static\s+|this\.)?#?[\w$]+\s*=\s*$/;
 const fieldAssignmentChars = 80;

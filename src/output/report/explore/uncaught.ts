@@ -13,8 +13,8 @@ export interface ReportedUncaught extends UncaughtExample {
 export const uncaughtTitle: LocalText = { en: 'Uncaught error', ru: 'Необработанная ошибка' };
 
 export const uncaughtVerdict: LocalText = {
-  en: 'An uncaught error crashes a module. The search restarted it and went on.',
-  ru: 'Модуль падает из-за необработанной ошибки. Перебор продолжился после его перезапуска.',
+  en: 'An uncaught error crashes a module. The search restarted it and went on. The tables below show only the invariants.',
+  ru: 'Модуль падает из-за необработанной ошибки. Перебор продолжился после его перезапуска. Таблицы ниже учитывают только инварианты.',
 };
 
 const faultsBeforeLabel: LocalText = { en: 'Faults before that:', ru: 'Сбои перед этим:' };
