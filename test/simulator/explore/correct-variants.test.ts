@@ -124,8 +124,8 @@ const holds = (count: bigint): ScheduleCount => ({ violated: [], count });
 
 /** Every correct variant. */
 const correct: readonly Correct[] = [
-  { variant: 'inbox', world: tickets, ends: [[holds(605n)], [holds(98_024n)]] },
-  { variant: 'park-unreadable', world: parking, ends: [[holds(605n)], [holds(98_024n)]] },
+  { variant: 'inbox', world: tickets, ends: [[holds(605n)], [holds(100_638n)]] },
+  { variant: 'park-unreadable', world: parking, ends: [[holds(605n)], [holds(100_638n)]] },
   { variant: 'after-ack', world: relays, ends: [[holds(43n)], [holds(46_008n)]] },
   { variant: 'xmin', world: relays, ends: [[holds(43n)], [holds(46_008n)]] },
   { variant: 'claim', world: relays, ends: [[holds(71n)], [holds(1_587_746n)]] },
@@ -137,11 +137,11 @@ const correct: readonly Correct[] = [
     // A rollback undoes nothing outside the database, so a consumer that charges there charges again.
     ends: [
       [holds(525n), { violated: ['effect-once'], count: 80n }],
-      [holds(76_520n), { violated: ['effect-once'], count: 21_054n }],
+      [holds(78_600n), { violated: ['effect-once'], count: 21_588n }],
     ],
   },
-  { variant: 'processed-events', world: stock, ends: [[holds(605n)], [holds(98_024n)]] },
-  { variant: 'select-then-insert', world: stock, ends: [[holds(801n)], [holds(408_480n)]] },
+  { variant: 'processed-events', world: stock, ends: [[holds(605n)], [holds(100_638n)]] },
+  { variant: 'select-then-insert', world: stock, ends: [[holds(801n)], [holds(417_610n)]] },
 ];
 
 describe('a correct variant holds in every schedule with one fault of any kind', () => {

@@ -36,8 +36,8 @@ export class EnabledMoves {
     const isAtStart = moves.length > 0 && run.moves.every(({ action }) => action === 'stand-by');
     if (!isAtStart) return moves;
     const readers = listSharingReaders(participants, locals);
-    const later = readers.filter((reader) => readers.find(({ group }) => group === reader.group) !== reader);
-    return [...moves, ...later.map(standBy)];
+    const spare = readers.filter((reader) => readers.some((peer) => peer !== reader && peer.group === reader.group));
+    return [...moves, ...spare.map(standBy)];
   }
 
   /** The enabled moves in a fixed order, including those with a fault that the bound still allows. */

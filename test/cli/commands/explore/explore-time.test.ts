@@ -78,7 +78,7 @@ test('the no-inbox counterexample has two rows, and is not followed by a table o
 }, async () => {
   const { code, out } = await cli(['explore', 'duplicate-900', '--variant', 'no-inbox']);
   expect(code).toBe(0);
-  expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){5} +✗ event-ticket-900 has 2 rows in history.history_events/);
+  expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){6} +✗ event-ticket-900 has 2 rows in history.history_events/);
   expect(out).toContain('An invariant is violated even without an injected fault');
   expect(out).not.toContain('masked');
 });

@@ -168,7 +168,7 @@ describe('an exploration', () => {
       4n,
     ],
     ['one consumer, one fault of every kind', oneEvent, 1, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 }, 41n],
-    ['two consumers of one event, no fault', oneEvent, 2, noFaults, 332n],
+    ['two consumers of one event, no fault', oneEvent, 2, noFaults, 334n],
   ] as const)(
     'matches an exhaustive run of all schedules on PostgreSQL: %s',
     async (_, world, processes, bound, count) => {
