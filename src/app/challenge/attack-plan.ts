@@ -2,13 +2,15 @@
 
 import { present } from '../../common/base/assert.js';
 import type { Run } from '../../simulator/engine/run.js';
+import { Backlog } from '../../simulator/explore/conditions/backlog.js';
+import { runOutage } from '../../simulator/explore/conditions/outage.js';
+import { runReplays } from '../../simulator/explore/conditions/replay.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import type { BranchSpec } from '../../simulator/scenario/scenario.js';
 import type { AttackRecord } from './attack-record.js';
 import type { Attacker, AttackPart } from './attacker.js';
-import { Backlog } from './conditions/backlog.js';
-import { runOutage } from './conditions/outage.js';
-import { runReplays } from './conditions/replay.js';
+import { listEditable } from './feedback/loss.js';
+import { listCodeProcesses } from './feedback/passes.js';
 import { planSearches } from './searches.js';
 
 /** A run that one part makes and later parts wait for. It stays null unless it passes. */
@@ -66,8 +68,11 @@ function planBranch({ challenge, edited }: AttackRecord, branch: BranchSpec): Br
 /** The long backlog comes last: measuring a batch takes dynamic SQL, after which PostgreSQL has to restart. */
 function planConditions({ challenge }: AttackRecord): AttackPart[] {
   const { outages, backlog: backlogFields, replay } = challenge;
-  const createBacklog = (base: BaseScenario, attacker: Attacker) =>
-    new Backlog(base, challenge, attacker.server, () => attacker.shouldContinue());
+  const createBacklog = (base: BaseScenario, attacker: Attacker) => {
+    const editable = listEditable(listCodeProcesses(base.scenario), challenge);
+    const pollers = editable.filter(({ role }) => role === 'poller').map(({ name }) => name);
+    return new Backlog(base, challenge, pollers, attacker.server, () => attacker.shouldContinue());
+  };
   const shortRun = new SharedRun();
   const outageParts = outages.map(
     (target): AttackPart =>

@@ -9,13 +9,13 @@ import { withBlockingLocks } from '../../servers/postgres/sql/nonblocking-locks.
 import { findConcurrencyLesson } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
 import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
+import { chooseBacklogLength } from '../../simulator/explore/conditions/replay.js';
 import type { LoadedScenario } from '../load.js';
 import { planAttack } from './attack-plan.js';
 import { type AttackOptions, AttackRecord } from './attack-record.js';
 import type { AttackResult } from './attack-result.js';
 import { Attacker, type Setback } from './attacker.js';
 import { openTransactionRemark, StudentCodeError } from './code-errors.js';
-import { chooseBacklogLength } from './conditions/replay.js';
 import { applyPartTexts, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { describeCoverage } from './feedback/win.js';
 import { runInOrder } from './run-in-order.js';

@@ -55,6 +55,15 @@ export const limits = {
     /** Units of work for each row and record. A process that needs more makes work for itself. */
     unitsPerItem: 25,
   },
+  conditions: {
+    /** The inputs that get derived searches of their own. */
+    inputs: 4,
+    pauseMilliseconds: 25 * 3_600_000,
+    /** This pause changes the minute, the second and the millisecond. */
+    unevenPauseMilliseconds: 61_001,
+    /** The number of pauses that end between two intervals of the code. */
+    shorterPauses: 3,
+  },
   /** A challenge's outage ends at either limit. */
   outage: { attempts: 20, milliseconds: 3_600_000 },
   /** A challenge's replay returns no record later than this after its first delivery. */

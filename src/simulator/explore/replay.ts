@@ -1,10 +1,12 @@
 import { platform } from '#platform';
 import { limits } from '../../common/base/limits.js';
 import { toCurrentName } from '../scenario/former-names.js';
+import type { Derivation } from '../scenario/generate/derivation.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { Schedule } from '../scenario/generate/schedule.js';
 import { computeReplayHash, hashChars } from '../scenario/replay-hash.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { deriveScenario } from './conditions/derive.js';
 import { type Counterexample, scheduleToYaml } from './counterexample/counterexample.js';
 import { rewordedLessons } from './reworded-lessons.js';
 
@@ -23,11 +25,13 @@ interface TokenPayload
   readonly needsModule?: true;
   /** Set if `processes` counts the instances of each inline program. */
   readonly byCode?: true;
+  /** Set if the schedule belongs to a scenario that a condition derived. The other keys describe that scenario. */
+  readonly origin?: Derivation & Pick<BaseScenario, 'branch' | 'variant' | 'recovery'>;
 }
 
 /** Encodes a schedule for `run --replay`. The token is valid only while the scenario's setup and steps are unchanged. */
 export function encodeReplayToken(
-  { source, scenario, branch, variant, processes, instances, partitions, asWritten, recovery }: BaseScenario,
+  { source, scenario, branch, variant, processes, instances, partitions, asWritten, recovery, origin }: BaseScenario,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
   needsProgram = false,
 ): string {
@@ -44,9 +48,20 @@ export function encodeReplayToken(
     ...(recovery && { recovery }),
     ...(hasModule(scenario) && { needsModule: true }),
     ...((hasInlineCode || hasModule(scenario)) && (processes > 1 || instances) && { byCode: true }),
+    ...(origin && { origin: packOrigin(origin) }),
   };
+  const file = origin?.base ?? { source, scenario };
   const packed = platform.deflate(JSON.stringify(payload));
-  return [version, computeReplayHash(source, scenario), packed].join('.');
+  return [version, computeReplayHash(file.source, file.scenario), packed].join('.');
+}
+
+function packOrigin({ base: { branch, variant, recovery }, derivation }: NonNullable<BaseScenario['origin']>) {
+  return { ...derivation, branch, variant, recovery };
+}
+
+function unpackOrigin(source: string, scenario: Scenario, origin: NonNullable<TokenPayload['origin']>): BaseScenario {
+  const { branch, variant, recovery, ...derivation } = origin;
+  return deriveScenario({ source, scenario, branch, variant, recovery, processes: 1 }, derivation);
 }
 
 function hasModule({ processes }: Scenario): boolean {
@@ -74,16 +89,14 @@ export function applyReplayToken(
   const payload = unpack(packed);
   // A lesson that has gained branches keeps its original steps in the first one.
   const firstBranch = scenario.branches[0]?.name ?? null;
-  const branch = payload?.branch ?? (isReworded ? firstBranch : null);
+  const branch = (payload?.origin ?? payload)?.branch ?? (isReworded ? firstBranch : null);
   if (!payload || !scenario.branches.some(({ name }) => name === branch)) return { problem: 'no-token' };
   if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
   if (payload.needsModule && !hasModule(scenario)) return { problem: 'needs-module' };
   const { variant, processes, instances, partitions, violates, recovery } = payload;
   try {
     const base = {
-      source,
-      scenario,
-      branch,
+      ...(payload.origin ? unpackOrigin(source, scenario, payload.origin) : { source, scenario, branch }),
       variant,
       processes,
       instances: instances && new Map(instances),

@@ -20,6 +20,7 @@ import type {
   TopicSpec,
 } from './setup.js';
 import type { StepAction } from './steps/registry.js';
+import type { SurvivesItem } from './survives.js';
 
 /** A loaded, valid scenario: every name in it is resolved. Line numbers start at 1. */
 export interface Scenario {
@@ -33,6 +34,7 @@ export interface Scenario {
   readonly intro?: LocalText;
   readonly teaches: LocalText | null;
   readonly challenge?: Challenge;
+  readonly survives?: readonly SurvivesItem[];
   readonly databases: readonly DatabaseSpec[];
   readonly topics: readonly TopicSpec[];
   readonly events: readonly EventSpec[];

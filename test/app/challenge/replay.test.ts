@@ -2,12 +2,12 @@
 
 import { afterAll, describe, expect, test } from 'vitest';
 import { type AttackResult, attack } from '../../../src/app/challenge/attack.js';
-import { chooseBacklogLength } from '../../../src/app/challenge/conditions/replay.js';
 import { applyPartTexts, type PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { solutionTexts } from '../../../src/app/challenge/soundness.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
+import { chooseBacklogLength } from '../../../src/simulator/explore/conditions/replay.js';
 import { fetchedRecords } from '../../../src/simulator/trace/fetched-records.js';
 import { play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';

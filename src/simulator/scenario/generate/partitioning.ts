@@ -2,9 +2,15 @@
 import type { Document, Node, YAMLMap } from 'yaml';
 import { asMap } from './step-node.js';
 
-/** Gives every topic this many partitions, and spreads its records over them. */
-export function spreadRecords(root: YAMLMap, partitions: number, document: Document<Node>): void {
-  for (const { value } of asMap(root.get('topics')).items) {
+/** Gives these topics, or else all, this many partitions, and spreads their records over them. */
+export function spreadRecords(
+  root: YAMLMap,
+  partitions: number,
+  document: Document<Node>,
+  topics?: readonly string[],
+): void {
+  for (const { key, value } of asMap(root.get('topics')).items) {
+    if (topics && !topics.includes(String(key))) continue;
     asMap(value).set('partitions', document.createNode(partitions));
     asMap(value).set('spread', document.createNode(true));
   }

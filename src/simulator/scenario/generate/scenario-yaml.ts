@@ -15,10 +15,12 @@ import {
   retainedOptions,
   switchVariant,
 } from '../../programs/resolve-variant.js';
+import { topicsOf } from '../../trace/world-event.js';
 import { invalidStatementCodes, listDeclaredErrors } from '../declared-errors.js';
 import { invariantNameOf } from '../expand/shared-setup.js';
 import type { Scenario } from '../scenario.js';
 import type { ProcessSpec, SchemaFile } from '../setup.js';
+import type { Derivation, PartitionSplit } from './derivation.js';
 import { expandedSteps } from './expanded-steps.js';
 import { joinInstances, overrideKeys, splitInstances } from './instance-entries.js';
 import { type InstanceCounts, nameExtraInstances } from './instances.js';
@@ -50,6 +52,9 @@ export interface BaseScenario extends InstanceCounts {
   readonly groupActors?: ReadonlyMap<string, string>;
   /** Spreads the records of each topic over this many partitions, and deals those to the instances of each consumer. */
   readonly partitions?: number | undefined;
+  readonly split?: PartitionSplit | undefined;
+  /** Set if a condition derived this scenario from the user's. */
+  readonly origin?: { readonly base: BaseScenario; readonly derivation: Derivation };
   /** The `recovery` to set, and the custom invariants that get `when: eventually`. Null removes the author's key. Replay tokens store these keys. */
   readonly recovery?: { readonly milliseconds: number; readonly eventually: readonly string[] } | null | undefined;
 }
@@ -96,6 +101,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
     addActor(guestName, { database: base.guest, group: base.guestGroup });
   for (const [group, name] of base.groupActors ?? []) addActor(name, { group });
   if (base.partitions) spreadRecords(root, base.partitions, document);
+  if (base.split) spreadRecords(root, base.split.partitions, document, base.split.spreadTopics);
   const expectsDrain = [script.end.violates].flat().includes('drained');
   const addsDrain = !base.asWritten || expectsDrain;
   for (const key of setupKeys) {
@@ -236,14 +242,18 @@ function setProcesses(
         .map((name) => document.createPair(name, asMap(processes.get(spec.name)).clone())),
     );
     const instances = [...specs.flatMap(({ name }) => pairByName.get(name) ?? []), ...extraInstances];
-    if (consumer && base.partitions)
-      assignPartitions(
-        instances.map(({ value }) => asMap(value)),
-        base.partitions,
-        document,
-      );
+    const entries = instances.map(({ value }) => asMap(value));
+    const partitions = base.split?.process === process ? base.split.partitions : base.partitions;
+    if (consumer && partitions) assignPartitions(entries, partitions, document);
+    else if (readsSpreadTopic(consumer?.group, base)) for (const entry of entries) entry.delete('partitions');
     return instanceOf ? joinInstances(instanceOf, instances) : instances;
   });
+}
+
+/** Such a consumer must also read the added partitions. */
+function readsSpreadTopic(group: string | undefined, { scenario, split }: BaseScenario): boolean {
+  const topics = scenario.branches[0]?.groups.filter(({ name }) => name === group).flatMap(topicsOf) ?? [];
+  return topics.some((topic) => split?.spreadTopics.includes(topic));
 }
 
 /** The variant called `name` if the process's program has it; otherwise the configured one. */

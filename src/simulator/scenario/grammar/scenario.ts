@@ -31,6 +31,7 @@ import {
   trueOrFalse,
 } from '../../../common/yaml/rules.js';
 import { CHECK_TIMES } from '../../invariants/custom-invariant.js';
+import { CONDITIONS } from '../survives.js';
 import { challenge } from './challenge.js';
 import { config } from './config.js';
 import { invariantName, orDataInvariant } from './data-invariant.js';
@@ -218,6 +219,12 @@ export const scenario = mapping({
   processes: optional(entries(actorName, process)),
   actors: optional(entries(actorName, actor)),
   invariants: optional(invariants),
+  survives: optional(
+    described(
+      'The conditions that "explore" and a fix challenge test in addition to faults: "all", or a list.',
+      oneOrMore(oneOf(enumValueCode, ['all', ...CONDITIONS])),
+    ),
+  ),
   recovery: optional(
     described('How much time the processes get after the last step to finish missing work, such as 1d.', duration),
   ),

@@ -74,6 +74,7 @@ export class Linker {
       hasTitle: parsed.title !== undefined,
       ...(parsed.intro && { intro: toLocalText(parsed.intro) }),
       teaches: parsed.teaches ? toLocalText(parsed.teaches) : null,
+      ...(parsed.survives && { survives: parsed.survives.map(({ value }) => value) }),
       databases,
       topics: symbols.topics,
       events: symbols.events,

@@ -1,7 +1,7 @@
 import { parseJson, stringifyJson } from '../../../common/model/json.js';
-import { numberPlaceholder } from '../../../simulator/scenario/challenge.js';
-import type { FirstInput } from '../../../simulator/scenario/first-input.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
+import { numberPlaceholder } from '../../scenario/challenge.js';
+import type { FirstInput } from '../../scenario/first-input.js';
+import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 
 const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
 

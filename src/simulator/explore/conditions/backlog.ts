@@ -5,23 +5,21 @@ import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { ExpectationChecker } from '../../../simulator/engine/expectations/expectation-checker.js';
-import { FaultPlan } from '../../../simulator/engine/operations/fault-plan.js';
-import type { Process } from '../../../simulator/engine/participants/process.js';
-import { Recorder } from '../../../simulator/engine/recorder.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import { StepRunner } from '../../../simulator/engine/step-runner.js';
-import { runUnits } from '../../../simulator/engine/steps/run-process.js';
-import { World } from '../../../simulator/engine/world/world.js';
-import { listProcessInstructions } from '../../../simulator/programs/inline/programs.js';
-import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
-import { type FirstInput, findFirstInput } from '../../../simulator/scenario/first-input.js';
-import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
-import { listEditable } from '../feedback/loss.js';
-import { listCodeProcesses } from '../feedback/passes.js';
+import { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
+import { FaultPlan } from '../../engine/operations/fault-plan.js';
+import type { Process } from '../../engine/participants/process.js';
+import { Recorder } from '../../engine/recorder.js';
+import type { Run } from '../../engine/run.js';
+import { StepRunner } from '../../engine/step-runner.js';
+import { runUnits } from '../../engine/steps/run-process.js';
+import { World } from '../../engine/world/world.js';
+import { listProcessInstructions } from '../../programs/inline/programs.js';
+import type { FixChallenge } from '../../scenario/challenge.js';
+import { type FirstInput, findFirstInput } from '../../scenario/first-input.js';
+import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
+import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { eventsOf } from '../../trace/steps.js';
 import { buildBulkStatement } from './bulk-requests.js';
 import { copyInput } from './copy-input.js';
 import { loadScript, runScript, type SingleRun, writeScript } from './single-run.js';
@@ -41,13 +39,13 @@ export class Backlog {
   constructor(
     readonly base: BaseScenario,
     readonly challenge: FixChallenge,
+    pollers: readonly string[],
     readonly server: DatabaseServer,
     /** Called between steps. False stops the measurement. */
     readonly shouldContinue: () => Promise<boolean>,
   ) {
     this.#input = present(findFirstInput(base.scenario), 'input');
-    const editable = listEditable(listCodeProcesses(base.scenario), challenge);
-    this.#pollers = editable.filter(({ role }) => role === 'poller').map(({ name }) => name);
+    this.#pollers = pollers;
   }
 
   runShort(): Promise<SingleRun> {

@@ -5,15 +5,15 @@ import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import { scenarioStart } from '../../../common/base/time.js';
 import { declaredName } from '../../../common/model/instance-name.js';
-import type { Run } from '../../../simulator/engine/run.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import { groupLogs } from '../../../simulator/invariants/read-offsets.js';
-import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
+import type { Run } from '../../engine/run.js';
+import type { World } from '../../engine/world/world.js';
+import { groupLogs } from '../../invariants/read-offsets.js';
+import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
+import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { fetchedRecords } from '../../trace/fetched-records.js';
+import { eventsOf } from '../../trace/steps.js';
 import { listWorkers, type ScriptAction } from './single-run.js';
 
 /** The most time to spare for a new input that takes longer to deliver than the first ones did. */

@@ -4,8 +4,8 @@
 import type { SentSql } from '../../../common/model/sql.js';
 import { literal } from '../../../servers/postgres/sql/quote.js';
 import { replaceTokens } from '../../../servers/postgres/sql/replace-tokens.js';
-import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { eventsOf } from '../../trace/steps.js';
 
 /** Extends the numbered requests in `trace` to `count`. Returns null if their statements follow no such pattern. */
 export function buildBulkStatement(trace: readonly TraceEvent[], endpoint: string, count: number): string | null {

@@ -4,15 +4,15 @@ import { assert, present } from '../../../common/base/assert.js';
 import { formatDuration } from '../../../common/base/time.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { type Run, runBranch } from '../../../simulator/engine/run.js';
-import type { World } from '../../../simulator/engine/world/world.js';
-import { programOf } from '../../../simulator/programs/registry.js';
-import { type BaseScenario, generateScenarioYaml } from '../../../simulator/scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import { loadScenario } from '../../../simulator/scenario/load.js';
-import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
-import type { ProcessSpec } from '../../../simulator/scenario/setup.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
+import { type Run, runBranch } from '../../engine/run.js';
+import type { World } from '../../engine/world/world.js';
+import { programOf } from '../../programs/registry.js';
+import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
+import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import { loadScenario } from '../../scenario/load.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { ProcessSpec } from '../../scenario/setup.js';
+import { eventsOf } from '../../trace/steps.js';
 
 export interface SingleRun {
   readonly run: Run;

@@ -1,0 +1,79 @@
+// Decides whether the two instances of a consumer can get different records.
+
+import type { LocalText } from '../../../common/model/text.js';
+import type { PartitionSplit } from '../../scenario/generate/derivation.js';
+import type { BranchSpec } from '../../scenario/scenario.js';
+import type { TopicSpec } from '../../scenario/setup.js';
+import { topicsOf } from '../../trace/world-event.js';
+import type { Workload } from './inputs.js';
+import type { Racer } from './racers.js';
+
+export const explainOrder = (topics: string, invariant: string): LocalText => ({
+  en: `The records of ${topics} were not spread over partitions, because ${invariant} depends on their order.`,
+  ru: `Записи ${topics} не распределялись по партициям: ${invariant} зависит от их порядка.`,
+});
+
+const explainFixedLayout = (topic: string): LocalText => ({
+  en: `The records of ${topic} were not spread, because the scenario sets its partitions or starting offsets.`,
+  ru: `Записи ${topic} не распределялись по партициям: сценарий сам задаёт партиции или начальные offset.`,
+});
+
+const describeAdded = (topic: string): LocalText => ({
+  en: `This needed a second partition of ${topic}, which the scenario does not have. Records with the same key would share one.`,
+  ru: `Для этого понадобилась вторая партиция ${topic}, которой в сценарии нет. Записи с одним ключом попали бы в одну.`,
+});
+
+export interface SplitPlan {
+  /** Null if all records stay in one partition, or the scenario assigns the partitions itself. */
+  readonly split: PartitionSplit | null;
+  /** For a failure: the partitions that were added. */
+  readonly situation: readonly LocalText[];
+  /** For a pass: the topics that were not spread. */
+  readonly notes: readonly LocalText[];
+}
+
+export function listReadTopics({ scenario, branch }: Workload, { spec }: Racer): TopicSpec[] {
+  const names = branch.groups.filter(({ name }) => name === spec.consumer?.group).flatMap(topicsOf);
+  return scenario.topics.filter(({ name }) => names.includes(name));
+}
+
+export function planSplit(workload: Workload, racer: Racer): SplitPlan {
+  const topics = listReadTopics(workload, racer);
+  const reasons = topics.map((topic) => findReasonToKeep(workload, topic));
+  const spread = topics.filter((_, index) => !reasons[index]);
+  const declaredCount = Math.max(0, ...topics.map(({ partitions }) => partitions));
+  const partitions = spread.length > 0 ? Math.max(declaredCount, 2) : declaredCount;
+  const readsAll = (racer.spec.consumer?.partitions?.length ?? declaredCount) >= declaredCount;
+  const split = { process: racer.name, partitions, spreadTopics: spread.map(({ name }) => name) };
+  return {
+    split: partitions > 1 && readsAll ? split : null,
+    situation: spread.flatMap((topic) => (topic.partitions === 1 ? describeAdded(topic.name) : [])),
+    notes: reasons.flatMap((reason) => reason ?? []),
+  };
+}
+
+function findReasonToKeep({ scenario, branch }: Workload, topic: TopicSpec): LocalText | null {
+  const invariant = findOrderInvariant(branch, topic.name);
+  if (invariant) return explainOrder(topic.name, invariant);
+  const groups = branch.groups.filter((group) => topicsOf(group).includes(topic.name));
+  const isRead = (group: string | undefined) => groups.some(({ name }) => name === group);
+  const isFixed =
+    groups.some(({ reset, committed }) => reset !== 'earliest' || committed.some(({ offset }) => offset > 0)) ||
+    scenario.actors.some(({ consumer }) => isRead(consumer?.group)) ||
+    scenario.processes.some(
+      ({ consumer }) =>
+        isRead(consumer?.group) && (consumer?.partitions?.length ?? topic.partitions) < topic.partitions,
+    ) ||
+    topic.records?.some(({ partition }) => partition !== null) ||
+    branch.steps.some((step) => step.action === 'produce' && step.record.topic === topic.name && step.record.partition);
+  return isFixed ? explainFixedLayout(topic.name) : null;
+}
+
+/** Without a version, the last record of a row decides what its copy must hold. */
+function findOrderInvariant({ invariants, dataInvariants }: BranchSpec, topic: string): string | undefined {
+  const copy = dataInvariants.find(
+    (spec) =>
+      spec.kind === 'copy-matches-source' && !spec.version && ('table' in spec.source || spec.source.topic === topic),
+  );
+  return copy?.name ?? invariants.find((name) => name === 'key-order');
+}

@@ -1,0 +1,133 @@
+// Time passes once, between any two operations: before a retry, between the inputs, or while another instance works.
+
+import { limits } from '../../../common/base/limits.js';
+import type { LocalText } from '../../../common/model/text.js';
+import { findSqlIntervals, mayProgressWithTime } from '../../scenario/clock-use.js';
+import type { Derivation } from '../../scenario/generate/derivation.js';
+import { describeRepeat } from './duplicates.js';
+import { findCopyGap } from './gaps.js';
+import { identify } from './identity.js';
+import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
+import { pauseStep } from './pause-step.js';
+import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.js';
+import { listSamples, noteInputLimit } from './samples.js';
+import { performSearch, type SearchSpec } from './search-trial.js';
+import type { ConditionPlan, PlanContext, Prerequisite, Trial, TrialContext, TrialOutcome } from './trial.js';
+import { listLastMovers } from './turn-order.js';
+
+const texts = {
+  noClock: { en: 'nothing reads the clock', ru: 'код не зависит от времени' },
+  tested: { en: 'up to 25 hours at any point', ru: 'до 25 часов в любом месте' },
+  withRaces: { en: 'also with two instances', ru: 'в том числе с двумя экземплярами' },
+};
+
+/** One search, before its pause is added. */
+interface PausedWork {
+  readonly inputs: readonly Input[];
+  readonly maxFaults: number;
+  /** An input to send again at the end. */
+  readonly repeated?: Input | undefined;
+  readonly racer?: Racer;
+}
+
+export function planPauses(plan: PlanContext): ConditionPlan {
+  const { workload, conditions } = plan;
+  const { inputs } = workload;
+  const samples = inputs.length > 0 ? listSamples(workload) : [{ input: undefined, inputs }];
+  const mayRepeat = conditions.includes('duplicates') && !findCopyGap(workload);
+  const toRepeat = (input: Input | undefined) =>
+    mayRepeat && input && identify(workload, input) !== null ? input : undefined;
+  const retries = samples.map(({ input, inputs: sampled }) => ({
+    inputs: sampled,
+    maxFaults: 1,
+    // Kafka retries a record, but only its client retries a request.
+    repeated: input && 'request' in input ? toRepeat(input) : undefined,
+  }));
+  const races = (conditions.includes('races') ? listRacers(plan) : []).flatMap((racer): PausedWork[] => {
+    if (!racer.isEndpoint) return samples.map((sample) => ({ inputs: sample.inputs, maxFaults: 0, racer }));
+    return samples
+      .filter(({ input }) => input && isRequestTo(racer, input) && toRepeat(input))
+      .map((sample) => ({ inputs: sample.inputs, maxFaults: 0, racer, repeated: sample.input }));
+  });
+  const racesOfAll = (conditions.includes('races') && inputs.length > 1 ? listRacers(plan) : []).map((racer) => ({
+    inputs: inputs.slice(0, 2),
+    maxFaults: 0,
+    racer,
+  }));
+  const betweenInputs = { inputs, maxFaults: 0, repeated: toRepeat(inputs[0]) };
+  const works: PausedWork[] = [betweenInputs, ...retries, ...races, ...racesOfAll];
+  const searchIds = works.map((work) => JSON.stringify([derive(workload, work), work.maxFaults]));
+  const trials = works
+    .filter((_, index) => searchIds.indexOf(searchIds[index] ?? '') === index)
+    .map(
+      (work, index): Trial => ({
+        id: String(index),
+        tested: null,
+        needs: listNeeds(work),
+        perform: (context) => searchWithPauses(plan, work, context),
+      }),
+    );
+  return { kind: 'trials', trials, notes: noteInputLimit(workload) };
+}
+
+function listNeeds({ maxFaults, repeated, racer }: PausedWork): Prerequisite[] {
+  const needs: Prerequisite[] = [];
+  if (maxFaults > 0) needs.push('faults');
+  if (repeated) needs.push('duplicates');
+  if (racer) needs.push('races');
+  return needs;
+}
+
+async function searchWithPauses(plan: PlanContext, work: PausedWork, context: TrialContext): Promise<TrialOutcome> {
+  const { workload } = plan;
+  if (!mayProgressWithTime(workload.scenario, workload.branch)) return { kind: 'held', tested: texts.noClock };
+  for (const milliseconds of listDurations(workload, work)) {
+    const spec = toSpec(workload, work, milliseconds);
+    const isSample = work.inputs.length < workload.inputs.length;
+    const fallback = isSample && toSpec(workload, { ...work, inputs: workload.inputs }, milliseconds);
+    const outcome = await performSearch(plan, { ...spec, ...(fallback && { fallback }) }, context);
+    if (outcome.kind !== 'held') return outcome;
+  }
+  return { kind: 'held', tested: work.racer ? texts.withRaces : texts.tested };
+}
+
+/**
+ * The longest pause outlasts every interval in the code, but a bug may need one to expire while a longer one does not.
+ * And it leaves the minutes and seconds as they were, which a retry could put into a key.
+ */
+function listDurations({ scenario, branch }: Workload, { maxFaults }: PausedWork): number[] {
+  const { pauseMilliseconds, unevenPauseMilliseconds, shorterPauses } = limits.conditions;
+  const intervals = [...new Set(findSqlIntervals(scenario, branch))]
+    .filter((interval) => interval > 0 && interval < pauseMilliseconds)
+    .toSorted((one, other) => one - other);
+  const between = intervals.slice(0, -1).map((interval) => interval + 1000);
+  return [pauseMilliseconds, ...between.slice(0, shorterPauses), ...(maxFaults > 0 ? [unevenPauseMilliseconds] : [])];
+}
+
+function derive(workload: Workload, { inputs, repeated, racer }: PausedWork): Derivation {
+  const sent = repeated ? [...inputs, repeatOf(repeated)] : inputs;
+  return racer ? deriveRace(workload, racer, sent) : { steps: toSteps(workload, sent) };
+}
+
+function toSpec(workload: Workload, work: PausedWork, milliseconds: number): SearchSpec {
+  const { maxFaults, repeated, racer } = work;
+  const derivation = derive(workload, work);
+  return {
+    derivation: { ...derivation, steps: [...derivation.steps, pauseStep(milliseconds)] },
+    situation: [
+      ...(racer ? [describeRace(racer)] : []),
+      ...(repeated ? [describeRepeat(workload, repeated)] : []),
+      describePause(milliseconds),
+    ],
+    controls: [{ derivation: { steps: toSteps(workload, work.inputs) } }],
+    maxFaults,
+    runsLast: listLastMovers(workload.scenario, racer?.spec),
+  };
+}
+
+function describePause(milliseconds: number): LocalText {
+  if (milliseconds === limits.conditions.pauseMilliseconds)
+    return { en: 'There was a pause of 25 hours.', ru: 'Была пауза в 25 часов.' };
+  const seconds = Math.round(milliseconds / 1000);
+  return { en: `There was a pause of ${seconds} s.`, ru: `Была пауза в ${seconds} с.` };
+}

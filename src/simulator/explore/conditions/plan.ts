@@ -1,0 +1,39 @@
+// The planner that `explore` and the grader share. It turns each condition into trials, and runs nothing.
+
+import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
+import type { Condition } from '../../scenario/survives.js';
+import { planDuplicates } from './duplicates.js';
+import { readWorkload } from './inputs.js';
+import { planPauses } from './pauses.js';
+import { planRaces } from './races.js';
+import type { ConditionPlan, Gap, PlanContext, PlanOverrides } from './trial.js';
+
+/** In the order in which they run: cheap ones first, and each after its prerequisites. */
+const planners: readonly (readonly [Condition, (context: PlanContext) => ConditionPlan])[] = [
+  ['duplicates', planDuplicates],
+  ['races', planRaces],
+  ['pauses', planPauses],
+];
+
+const noProcesses: Gap = {
+  kind: 'untested',
+  why: {
+    en: 'The scenario has only scripted steps. Write the code as a process.',
+    ru: 'В сценарии есть только заданные шаги. Опишите код как процесс.',
+  },
+};
+
+/** `base` must come from `planRecovery`, because the derived scenarios lack the steps that it looks at. */
+export function planConditions(
+  base: BaseScenario,
+  conditions: readonly Condition[],
+  overrides: PlanOverrides = {},
+): Map<Condition, ConditionPlan> {
+  const context = { base, workload: readWorkload(base), conditions, overrides };
+  const hasProcesses = base.scenario.processes.length > 0;
+  return new Map(
+    planners
+      .filter(([condition]) => conditions.includes(condition))
+      .map(([condition, plan]) => [condition, hasProcesses ? plan(context) : noProcesses]),
+  );
+}

@@ -1,0 +1,140 @@
+// Each program in turn gets a second instance. The searches inject no faults, which keeps them small.
+
+import { declaredName } from '../../../common/model/instance-name.js';
+import type { LocalText } from '../../../common/model/text.js';
+import { describeRepeat } from './duplicates.js';
+import { hasScriptedReader } from './gaps.js';
+import { identify, inventCopy } from './identity.js';
+import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
+import { explainOrder, listReadTopics, planSplit } from './partition-split.js';
+import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.js';
+import { listSamples, noteInputLimit, selectInputs } from './samples.js';
+import { createSearchTrial, type SearchSpec } from './search-trial.js';
+import type { ConditionPlan, PlanContext, Trial } from './trial.js';
+import { listLastMovers } from './turn-order.js';
+
+const texts = {
+  noRacer: { en: 'Every program runs as one instance.', ru: 'Каждая программа работает в одном экземпляре.' },
+  singletons: (names: string) => ({ en: `Only one instance: ${names}.`, ru: `Только один экземпляр: ${names}.` }),
+  tested: (names: string) => ({
+    en: `two instances of ${names}, without faults`,
+    ru: `по два экземпляра ${names}, без сбоев`,
+  }),
+  sameRecords: {
+    en: 'Both read the same partition, as they can during a rebalance.',
+    ru: 'Оба читали одну партицию: так бывает при ребалансировке.',
+  },
+  copied: {
+    en: 'The second input is a copy of the first, with a new identity.',
+    ru: 'Второй запрос или запись — копия первых с новым идентификатором.',
+  },
+  needsSecondInput: (name: string) => ({
+    en: `${name} has only one input, and a copy of it fails even without a race. Add a second input.`,
+    ru: `У ${name} только один запрос или запись, а копия приводит к нарушению и без гонки. Добавьте второй запрос или запись.`,
+  }),
+  repeatIsNew: (name: string) => ({
+    en: `The same request to ${name} did not race, because it has no identity.`,
+    ru: `Гонка одинаковых запросов к ${name} не проверена: у запроса нет идентификатора.`,
+  }),
+};
+
+interface RaceSearch extends Partial<Pick<Trial, 'needs' | 'isExtra'>> {
+  readonly id: string;
+  readonly spec: SearchSpec;
+}
+
+export function planRaces(plan: PlanContext): ConditionPlan {
+  const { workload } = plan;
+  const racers = listRacers(plan);
+  if (racers.length === 0) return { kind: 'not-applicable', why: texts.noRacer };
+  const tested = texts.tested(racers.map(({ name }) => name).join(', '));
+  const trials = racers.flatMap((racer) =>
+    [...planSameInput(workload, racer), ...planDifferentInputs(workload, racer)].map(({ id, spec, ...details }) =>
+      createSearchTrial(plan, { id: `${racer.name} ${id}`, tested, needs: [], ...details }, spec),
+    ),
+  );
+  const singletons = workload.scenario.processes
+    .filter(({ name }) => !racers.some(({ instances }) => instances.includes(name)))
+    .map(declaredName);
+  const notes = [
+    ...(singletons.length > 0 ? [texts.singletons(singletons.join(', '))] : []),
+    ...racers.flatMap((racer) => planSplit(workload, racer).notes),
+    ...noteInputLimit(workload),
+  ];
+  return { kind: 'trials', trials, notes };
+}
+
+function toRace(workload: Workload, racer: Racer, inputs: readonly Input[], ...situation: LocalText[]): SearchSpec {
+  return {
+    derivation: deriveRace(workload, racer, inputs),
+    situation: [describeRace(racer), ...situation],
+    controls: [{ derivation: { steps: toSteps(workload, inputs) } }],
+    maxFaults: 0,
+    runsLast: listLastMovers(workload.scenario, racer.spec),
+  };
+}
+
+/** Two pollers choose their rows themselves, so one search covers the same and different inputs. */
+function planSameInput(workload: Workload, racer: Racer): RaceSearch[] {
+  const { inputs } = workload;
+  if (racer.spec.consumer) return [{ id: 'same', spec: toRace(workload, racer, inputs, texts.sameRecords) }];
+  if (!racer.isEndpoint || hasScriptedReader(workload)) return [];
+  const samples = listSamples(workload).filter(({ input }) => isRequestTo(racer, input));
+  return samples.map(({ input, inputs: sampled }, index) => {
+    const isExactRepeat = identify(workload, input) !== null;
+    const toSpec = (sent: readonly Input[]): SearchSpec => {
+      const withRepeat = sent.toSpliced(sent.indexOf(input) + 1, 0, repeatOf(input));
+      const control = isExactRepeat
+        ? { derivation: { steps: toSteps(workload, sent) } }
+        : { derivation: { steps: toSteps(workload, withRepeat) }, explain: () => texts.repeatIsNew(racer.name) };
+      return { ...toRace(workload, racer, withRepeat, describeRepeat(workload, input)), controls: [control] };
+    };
+    const spec = { ...toSpec(sampled), fallback: toSpec(inputs) };
+    return { id: `same ${index}`, spec, needs: ['duplicates'], isExtra: !isExactRepeat };
+  });
+}
+
+function planDifferentInputs(workload: Workload, racer: Racer): RaceSearch[] {
+  const { inputs } = workload;
+  const { split, situation } = planSplit(workload, racer);
+  if (racer.spec.consumer && !split) return [];
+  const toSpec = (sent: readonly Input[], failedCopy?: LocalText): SearchSpec => {
+    const race = toRace(workload, racer, sent, ...situation, ...(failedCopy ? [texts.copied] : []));
+    const steps = toSteps(workload, sent);
+    const inOrder = { derivation: { steps }, ...(failedCopy && { explain: () => failedCopy }) };
+    if (!split) return { ...race, controls: [inOrder] };
+    // Only a run shows whether a custom query depends on the order of the records.
+    const explain = (violated: readonly string[]) => {
+      const isCustom = (invariant: string) => workload.branch.customInvariants.some(({ name }) => name === invariant);
+      return violated.every(isCustom) ? explainOrder(split.spreadTopics.join(', '), violated.join(', ')) : null;
+    };
+    const reordered = split.spreadTopics.length > 0 ? [{ derivation: { steps, split }, explain }] : [];
+    return { ...race, derivation: { ...race.derivation, split }, controls: [inOrder, ...reordered] };
+  };
+  const ownInputs = listOwnInputs(workload, racer);
+  const [onlyInput] = ownInputs.length === 1 && !hasScriptedReader(workload) ? ownInputs : [];
+  const searches: RaceSearch[] = [{ id: 'different', spec: toSpec(inputs), isExtra: split !== null }];
+  if (onlyInput) {
+    const sent = [...inputs, inventCopy(workload, onlyInput, 1)];
+    searches.push({ id: 'copy', spec: toSpec(sent, texts.needsSecondInput(racer.name)), isExtra: true });
+  }
+  if (!racer.isEndpoint && !split) return searches;
+  // The instances take turns, so an input meets only its neighbors unless those between them are left out.
+  for (const [index, first] of ownInputs.entries()) {
+    for (const [distance, second] of ownInputs.slice(index + 2).entries()) {
+      const sent = [...inputs.slice(0, inputs.indexOf(first) + 1), second];
+      searches.push({ id: `pair ${index} ${distance}`, spec: { ...toSpec(sent), fallback: null } });
+    }
+  }
+  return searches;
+}
+
+/** The inputs that go straight to the program, or else those that reach it through other programs. */
+function listOwnInputs(workload: Workload, racer: Racer): Input[] {
+  const topics = listReadTopics(workload, racer).map(({ name }) => name);
+  const inputs = selectInputs(workload);
+  const direct = inputs.filter((input) =>
+    'record' in input ? topics.includes(input.record.topic) : isRequestTo(racer, input),
+  );
+  return direct.length > 0 || racer.isEndpoint ? direct : inputs;
+}

@@ -1,0 +1,88 @@
+// A trial that is one small search. A failure counts only if the same inputs pass without the condition.
+
+import { listUncaughtErrors } from '../../../common/model/program-module.js';
+import type { LocalText } from '../../../common/model/text.js';
+import type { Derivation } from '../../scenario/generate/derivation.js';
+import { listInvariants } from '../../scenario/scenario.js';
+import { hasUndecided } from '../coverage.js';
+import type { Exploration } from '../explore.js';
+import { deriveScenario } from './derive.js';
+import type { PlanContext, Trial, TrialBound, TrialContext, TrialFailure, TrialOutcome } from './trial.js';
+
+const texts = {
+  needsOtherSteps: (invariants: string) => ({
+    en: `The inputs violate ${invariants} even without this condition, if the other steps, such as "advance", are left out.`,
+    ru: `Без остальных шагов, например "advance", ${invariants} нарушается и без этого условия.`,
+  }),
+  nothingChecked: {
+    en: 'No invariant had anything to check.',
+    ru: 'Ни одному инварианту нечего было проверять.',
+  },
+};
+
+/** A search without the condition, but with something else that we changed. */
+export interface Control {
+  readonly derivation: Derivation;
+  /** Says what to do if it fails. Null means that the failure still counts. */
+  readonly explain?: (violated: readonly string[]) => LocalText | null;
+}
+
+export interface SearchSpec extends TrialBound {
+  readonly derivation: Derivation;
+  readonly situation: readonly LocalText[];
+  readonly controls: readonly Control[];
+  /** Set if the search has only some of the inputs. If they need the others, this search replaces it, or null drops it. */
+  readonly fallback?: SearchSpec | null;
+}
+
+export function createSearchTrial(plan: PlanContext, details: Omit<Trial, 'perform'>, spec: SearchSpec): Trial {
+  return { ...details, perform: (context) => performSearch(plan, spec, context) };
+}
+
+export async function performSearch(plan: PlanContext, spec: SearchSpec, context: TrialContext): Promise<TrialOutcome> {
+  const outcome = await searchWithControls(plan, spec, context);
+  const needsOtherInputs = outcome.kind === 'excused' || outcome.kind === 'untested';
+  if (!needsOtherInputs || spec.fallback === undefined) return outcome;
+  return spec.fallback ? performSearch(plan, spec.fallback, context) : { kind: 'held' };
+}
+
+async function searchWithControls(plan: PlanContext, spec: SearchSpec, context: TrialContext): Promise<TrialOutcome> {
+  const { maxFaults, runsLast, situation } = spec;
+  const search = (derivation: Derivation) =>
+    context.search(deriveScenario(plan.base, derivation), { maxFaults, runsLast });
+  const knownErrors = listUncaughtErrors(plan.base.scenario.processes).map(({ id }) => id);
+  const exploration = await search(spec.derivation);
+  const violated = listViolated(exploration);
+  const counterexample = exploration.counterexample ?? exploration.stall ?? null;
+  const failure: TrialFailure = { base: exploration.base, counterexample, violated, situation, exploration };
+  if (violated.length === 0) {
+    const hasNewError = [...exploration.crashPaths.keys()].some((id) => !knownErrors.includes(id));
+    return hasNewError || exploration.stall ? { kind: 'failed', failure } : judgePass(plan, exploration);
+  }
+  for (const { derivation, explain } of spec.controls) {
+    const control = await search(derivation);
+    const violatedAnyway = listViolated(control);
+    if (violatedAnyway.length === 0) {
+      if (control.complete) continue;
+      return { kind: 'incomplete', exploration: control };
+    }
+    const why = explain ? explain(violatedAnyway) : texts.needsOtherSteps(violatedAnyway.join(', '));
+    if (why) return { kind: 'excused', why, failure };
+  }
+  return { kind: 'failed', failure };
+}
+
+function judgePass({ workload }: PlanContext, exploration: Exploration): TrialOutcome {
+  const { complete, coverage } = exploration;
+  if (!complete || hasUndecided(coverage)) return { kind: 'incomplete', exploration };
+  // A derived scenario also declares `drained`.
+  const declared = listInvariants(workload.branch);
+  const isChecked = coverage.invariants.some(({ name, isExercised }) => isExercised && declared.includes(name));
+  return isChecked ? { kind: 'held' } : { kind: 'untested', why: texts.nothingChecked };
+}
+
+/** Leaves out the invariants that a correct built-in variant does not guarantee. */
+export function listViolated({ ends, expected, notGuaranteed }: Exploration): string[] {
+  const exempt: readonly string[] = expected === 'holds' ? notGuaranteed : [];
+  return [...new Set(ends.flatMap(({ violated }) => violated))].filter((name) => !exempt.includes(name));
+}

@@ -1,0 +1,90 @@
+// A condition is tested by a few small trials. A trial is a search or some single runs, of a scenario that is derived
+// from the user's.
+
+import type { LocalText } from '../../../common/model/text.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import type { Run } from '../../engine/run.js';
+import type { OutageTarget } from '../../scenario/challenge.js';
+import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
+import type { Condition } from '../../scenario/survives.js';
+import type { Counterexample } from '../counterexample/counterexample.js';
+import type { Exploration } from '../explore.js';
+import type { Workload } from './inputs.js';
+
+/** What a challenge's own keys set. Each one replaces what the planner would derive. */
+export interface PlanOverrides {
+  readonly outages?: readonly OutageTarget[] | undefined;
+  readonly backlog?: Readonly<Record<string, string>> | undefined;
+  readonly replay?: Readonly<Record<string, string>> | undefined;
+  /** The pollers whose batch a backlog must exceed. The default is all. */
+  readonly pollers?: readonly string[] | undefined;
+}
+
+export interface PlanContext {
+  /** The user's scenario, after `planRecovery`. */
+  readonly base: BaseScenario;
+  readonly workload: Workload;
+  readonly conditions: readonly Condition[];
+  readonly overrides: PlanOverrides;
+}
+
+export interface TrialBound {
+  readonly maxFaults: number;
+  readonly runsLast: readonly string[];
+}
+
+export interface TrialContext {
+  readonly server: DatabaseServer;
+  readonly signal: AbortSignal;
+  /** Searches with the caller's fault kinds and budget. It should end soon after the first violation. */
+  search(base: BaseScenario, bound: TrialBound): Promise<Exploration>;
+  /** Called between the steps of long work. False stops the trial. */
+  shouldContinue(): Promise<boolean>;
+}
+
+export interface TrialFailure {
+  /** The derived scenario. With the counterexample, it gives a replay token for the user's file. */
+  readonly base: BaseScenario;
+  /** Null after a module's uncaught error, or if a limit prevented a rerun. */
+  readonly counterexample: Counterexample | null;
+  readonly violated: readonly string[];
+  /** The sentences that say what the trial did. */
+  readonly situation: readonly LocalText[];
+  /** Absent for a single run. */
+  readonly exploration?: Exploration;
+}
+
+export type TrialOutcome =
+  /** `tested` adds what was known only at run time to the trial's own phrase. `note` says what was left out. */
+  | { readonly kind: 'held'; readonly tested?: LocalText; readonly note?: LocalText }
+  | { readonly kind: 'failed'; readonly failure: TrialFailure }
+  /** The code also fails without the condition, because of something that we invented. `why` says what to add. */
+  | { readonly kind: 'excused'; readonly why: LocalText; readonly failure: TrialFailure }
+  | { readonly kind: 'incomplete'; readonly exploration?: Exploration; readonly run?: Run }
+  | Gap;
+
+/** Why nothing was tested, as a sentence. */
+export interface Gap {
+  readonly kind: 'not-applicable' | 'untested';
+  readonly why: LocalText;
+}
+
+/** `faults` stands for the ordinary search. */
+export type Prerequisite = Condition | 'faults';
+
+export interface Trial {
+  /** Unique within a condition. It depends on the inputs and the setup, but not on the code or the schemas. */
+  readonly id: string;
+  /** A short phrase for the checklist, such as "two instances of billing". Several trials may share one. */
+  readonly tested: LocalText | null;
+  /** If one of these has failed, the trial would only find the same bug again. */
+  readonly needs: readonly Prerequisite[];
+  /** Whether the condition counts as tested even if this trial is excused. */
+  readonly isExtra?: boolean;
+  perform(context: TrialContext): Promise<TrialOutcome>;
+}
+
+/** The trials of one condition, cheap ones first. `notes` are sentences about what they leave out. */
+export type ConditionPlan =
+  | { readonly kind: 'trials'; readonly trials: readonly Trial[]; readonly notes: readonly LocalText[] }
+  | Gap;
