@@ -1,6 +1,7 @@
 import { defaultSearchFaults } from '../common/model/fault.js';
 import { escapeControlChars } from '../common/text/visible.js';
 import { findSimilarNames } from '../common/yaml/nearest.js';
+import type { CheckedExploration } from '../output/report/explore/checked.js';
 import { violatedInSchedules, violatedInvariants } from '../output/report/explore/verdict.js';
 import { isInlineProgram } from '../output/report/narration/inline-program.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
@@ -20,6 +21,7 @@ import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.
 import { withBranchCode } from '../simulator/scenario/scenario.js';
 import { cliMessages } from './cli-messages.js';
 import { UsageError } from './errors.js';
+import type { ConditionOptions } from './explore-conditions.js';
 import type { LoadedScenario } from './load.js';
 import { checkVariant } from './variants.js';
 
@@ -69,6 +71,18 @@ export async function exploreAfterWrittenSteps(
   const needsExample = violatedInvariants(exploration).length > 0 && violatedInSchedules(exploration).length === 0;
   if (!needsExample || options.signal.aborted) return exploration;
   return { ...exploration, counterexample: await toWrittenExample(base, server, options.programs) };
+}
+
+/** Adds the checklist, if the scenario's `survives` or the `thorough` option asks for conditions. */
+export async function exploreConditions(
+  ordinary: Exploration,
+  server: DatabaseServer,
+  options: ConditionOptions,
+): Promise<CheckedExploration> {
+  if (!options.thorough && !ordinary.base.scenario.survives?.length) return ordinary;
+  const { buildConditionResults } = await import('./explore-conditions.js');
+  const checking = buildConditionResults(ordinary, server, options);
+  return { ...ordinary, checklist: await withOriginalLineNumbers(checking, ordinary.base, server) };
 }
 
 /**

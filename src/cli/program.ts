@@ -251,6 +251,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .summary(help.explore.about)
     .description(`${help.explore.about}\n\n${help.explore.details}`)
     .argument('<scenario>', help.shared.scenario)
+    .option('--thorough', help.explore.thorough)
     .option('--variant <name>', help.explore.variant)
     .option('--against <name>', help.explore.against)
     .addOption(moduleOption())

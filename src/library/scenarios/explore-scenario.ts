@@ -8,6 +8,7 @@ import type { LoadedScenario } from '../../app/load.js';
 import { enableYielding } from '../../common/base/event-loop.js';
 import { SEARCH_FAULTS } from '../../common/model/fault.js';
 import { escapeMultiline } from '../../common/text/visible.js';
+import { listFailures } from '../../output/report/explore/checked.js';
 import { type ExplorationWithToken, explorationDocument } from '../../output/report/explore/json.js';
 import { renderExploration } from '../../output/report/explore/text.js';
 import { withReplays } from '../../output/report/explore/uncaught.js';
@@ -15,6 +16,7 @@ import { isConclusive, violatedInvariants } from '../../output/report/explore/ve
 import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
 import {
   arrayCheck,
+  checkBoolean,
   checkOptions,
   choiceCheck,
   integerCheck,
@@ -33,6 +35,7 @@ import { withPrograms } from './with-programs.js';
 
 const checks: OptionChecks<ExploreOptions> = {
   variant: scenarioChecks.variant,
+  thorough: checkBoolean,
   branch: stringCheck('the name of a branch'),
   faults: arrayCheck(`an array with any of ${SEARCH_FAULTS.join(', ')}`, choiceCheck(SEARCH_FAULTS)),
   maxFaults: integerCheck(0, exploreBounds.faults),
@@ -60,8 +63,9 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
     const found = await search(loaded, options);
     const uncaught = withReplays(found.uncaught ?? [], toReplayCall);
     const result = toResult({ ...found, uncaught }, loaded.warnings);
-    if (uncaught.length === 0) return result;
-    const failure = toModuleFailure(uncaught.map(({ error }) => error));
+    const crashes = [...uncaught, ...listFailures(found.exploration).flatMap((failed) => failed.uncaught)];
+    if (crashes.length === 0) return result;
+    const failure = toModuleFailure(crashes.map(({ error }) => error));
     // A test runner's summary may show only the first line.
     const [headline, details] = failure.message.split('\n');
     throw new ModuleStopped(`${headline}\n${details}\n\n${result.text}`, failure);
@@ -77,9 +81,12 @@ async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<
       throw explainError(explainModuleFailure(error, 'en', toReplayCall), name, 'en');
     }),
   );
-  const canReplay = result.token !== null && target !== inlineName;
-  const replay = canReplay ? suggestCommand(`run ${pathArgument(target)} --replay ${result.token}`, options) : null;
-  return { ...result, replay: options.programs && result.token !== null ? toReplayCall(result.token) : replay };
+  const toReplay = ({ token }: { readonly token: string | null }) => {
+    if (token === null) return null;
+    if (options.programs) return toReplayCall(token);
+    return target === inlineName ? null : suggestCommand(`run ${pathArgument(target)} --replay ${token}`, options);
+  };
+  return { ...result, replay: toReplay(result), failureReplays: listFailures(result.exploration).map(toReplay) };
 }
 
 /** The command line cannot name the functions that a caller has passed. */
@@ -89,16 +96,23 @@ function toReplayCall(token: string): string {
 
 /** Converts the counts to numbers, because neither `JSON.stringify` nor a Jest worker can serialize a `bigint`. */
 function toResult(result: ExplorationWithToken, warnings: string): ExplorationResult {
-  const { scenario, variant, bound, complete, schedules, ends, unavoidable, skippedSteps, counterexample } =
+  const { scenario, variant, bound, complete, schedules, ends, unavoidable, skippedSteps, counterexample, conditions } =
     explorationDocument(result);
   const { exploration } = result;
   // The command exits with 0 if no program could prevent a violation. But `run` fails, so the invariant did not hold.
   const failedInRun = (exploration.written?.violations ?? []).flatMap(({ invariant, isDeclared, excuse }) =>
     isDeclared || excuse === 'excluded-fault' ? [] : invariant,
   );
-  const violated = [...new Set([...violatedInvariants(exploration), ...failedInRun])];
+  const failures = listFailures(exploration);
+  const violated = [
+    ...new Set([
+      ...violatedInvariants(exploration),
+      ...failedInRun,
+      ...failures.flatMap((failure) => failure.violated),
+    ]),
+  ];
   let verdict: 'violated' | 'held' | 'inconclusive' = 'inconclusive';
-  if (violated.length > 0) verdict = 'violated';
+  if (violated.length + failures.length > 0) verdict = 'violated';
   else if (isConclusive(exploration)) verdict = 'held';
   return {
     verdict,
@@ -111,7 +125,8 @@ function toResult(result: ExplorationWithToken, warnings: string): ExplorationRe
     ends: ends.map((end) => ({ violated: end.violated, count: Number(end.count) })),
     unavoidable: { schedules: Number(unavoidable.schedules), violated: unavoidable.violated },
     skippedSteps,
-    counterexample,
+    counterexample: counterexample ?? conditions?.find((item) => item.counterexample)?.counterexample ?? null,
+    ...(conditions && { conditions }),
     text: renderExploration([result], { columns: 80, color: 0, lang: 'en' }),
     notes: escapeMultiline(warnings),
   };

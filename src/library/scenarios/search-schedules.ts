@@ -1,4 +1,5 @@
-import { exploreAfterWrittenSteps, exploredName, resolveBound } from '../../app/explore.js';
+import { exploreAfterWrittenSteps, exploreConditions, exploredName, resolveBound } from '../../app/explore.js';
+import type { TrialProgress } from '../../app/explore-conditions.js';
 import { type Budget, defaultBudget, defaultStatelessBudget } from '../../app/explore-defaults.js';
 import { yieldIfDue } from '../../common/base/event-loop.js';
 import { limits } from '../../common/base/limits.js';
@@ -23,13 +24,15 @@ export interface SearchSettings extends ChosenBound {
   /** Set if the search runs on a real server, which cannot restore a saved state. */
   readonly postgres?: string | undefined;
   readonly programs?: ExternalHandlers;
+  readonly thorough?: boolean | undefined;
+  /** A number of schedules applies to each search, and a duration to all of them together. */
   readonly budget?: Budget | undefined;
   /** The number of random schedules to run instead of a systematic search. */
   readonly sample?: number;
   readonly seed?: number;
   /** Aborting ends the search with a partial result. */
   readonly signal: AbortSignal;
-  readonly onProgress?: (progress: Progress, milliseconds: number, budget: Budget) => void;
+  readonly onProgress?: (progress: Progress, milliseconds: number, budget: Budget, trial?: TrialProgress) => void;
   readonly onShorten?: () => void;
   readonly onFirstCounterexample?: ExploreOptions['onFirstCounterexample'];
 }
@@ -57,13 +60,14 @@ export async function searchSchedules(
   const fallbackBudget = isStateless ? defaultStatelessBudget : defaultBudget;
   const budget = sampleSize === undefined ? (settings.budget ?? fallbackBudget) : { schedules: sampleSize };
   const startedAt = nodeHost.milliseconds();
-  const shouldStop = async (progress: Progress) => {
-    onProgress?.(progress, nodeHost.milliseconds() - startedAt, budget);
+  let trial: TrialProgress | undefined;
+  const stopAt = (limit: Budget) => async (progress: Progress) => {
+    onProgress?.(progress, nodeHost.milliseconds() - startedAt, limit, trial);
     await yieldIfDue();
     if (signal.aborted) return true;
-    return 'schedules' in budget
-      ? progress.executedSchedules >= budget.schedules
-      : nodeHost.milliseconds() - startedAt >= budget.milliseconds;
+    return 'schedules' in limit
+      ? progress.executedSchedules >= limit.schedules
+      : nodeHost.milliseconds() - startedAt >= limit.milliseconds;
   };
   const bound = resolveBound(settings);
   const chooser = sampleSize === undefined ? undefined : createSeededChooser(seed);
@@ -77,7 +81,7 @@ export async function searchSchedules(
     isOverdue,
     endsAtLimit: true,
     bound,
-    shouldStop,
+    shouldStop: stopAt(budget),
     chooser,
     signal,
     programs,
@@ -98,12 +102,23 @@ export async function searchSchedules(
     encodeReplayToken(example.isWritten ? toWrittenBase(base) : exploration.base, example, programs.size > 0);
   const commands = [...new Set([...programs.values()].map(({ command }) => escapeControlChars(command)))].join(', ');
   const allInvariantsHold = exploration.ends.every(({ violated }) => violated.length === 0);
+  const uncaught = await listUncaughtExamples(exploration, server);
+  const checked = await exploreConditions(exploration, server, {
+    ...options,
+    search,
+    thorough: settings.thorough,
+    // Only the ordinary search is sampled.
+    shouldStop: stopAt(settings.budget ?? fallbackBudget),
+    onTrial: (next) => {
+      trial = next;
+    },
+  });
   return {
     name: commands || exploredName(base),
-    exploration,
+    exploration: checked,
     token: counterexample && encode(counterexample),
     errorTokens: exploration.errors.map(({ example }) => encode(example)),
-    uncaught: await listUncaughtExamples(exploration, server),
+    uncaught,
     warnings: allInvariantsHold ? [...bugPatterns] : [],
   };
 }

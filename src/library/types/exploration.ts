@@ -1,9 +1,12 @@
 import type { SearchFault } from '../../common/model/fault.js';
+import type { Condition } from '../../simulator/scenario/survives.js';
 import type { ScenarioOptions } from './scenario.js';
 
 /** The options and their defaults match the flags of `inbox-sim explore`. */
 export interface ExploreOptions
   extends Pick<ScenarioOptions, 'variant' | 'programs' | 'statementTimeout' | 'memoryLimit' | 'postgres' | 'signal'> {
+  /** Tests every condition, as `survives: all` does. Default: only those that the scenario lists. */
+  readonly thorough?: boolean | undefined;
   /** Default: the first branch. */
   readonly branch?: string | undefined;
   /** The kinds of fault to inject; `[]` for none. Default: all except delays. */
@@ -14,7 +17,10 @@ export interface ExploreOptions
   readonly crashes?: number | undefined;
   /** The minimum number of concurrent instances of a process. Default: 1. */
   readonly processes?: number | undefined;
-  /** When to stop an unfinished search. Default: 10,000 schedules, or one minute with `postgres`. */
+  /**
+   * When to stop an unfinished search. Default: 10,000 schedules, or one minute with `postgres`. With conditions, a
+   * number of schedules applies to each search, and a duration to all of them together.
+   */
   readonly budget?: { readonly schedules: number } | { readonly milliseconds: number } | undefined;
 }
 
@@ -26,8 +32,8 @@ export interface ExplorationResult {
    */
   readonly verdict: 'held' | 'violated' | 'inconclusive';
   /**
-   * The invariants that a schedule or the written steps violate. One that a correct built-in variant does not guarantee is
-   * listed only if it makes `run` fail.
+   * The invariants that a schedule, a condition or the written steps violate. One that a correct built-in variant does
+   * not guarantee is listed only if it makes `run` fail.
    */
   readonly violated: readonly string[];
   readonly scenario: { readonly id: string; readonly hash: string; readonly branch: string | null };
@@ -49,7 +55,10 @@ export interface ExplorationResult {
   readonly unavoidable: { readonly schedules: number; readonly violated: readonly string[] };
   /** The scenario steps that no schedule runs. */
   readonly skippedSteps: readonly string[];
-  /** The shortest violating schedule that was found, or else the written steps if they violate an invariant. */
+  /**
+   * The shortest violating schedule that was found, or else the written steps if they violate an invariant, or else the
+   * counterexample of the first failed condition.
+   */
   readonly counterexample: {
     readonly violated: readonly string[];
     readonly faults: number;
@@ -60,6 +69,19 @@ export interface ExplorationResult {
     /** A scenario that reproduces the violation. Pass it to `runScenario()` as `{ yaml }`. */
     readonly scenario: string;
   } | null;
+  /** Present with `survives` or `thorough`. The counts above and `complete` describe only the ordinary search. */
+  readonly conditions?: readonly {
+    readonly condition: Condition;
+    readonly status: 'held' | 'failed' | 'not-applicable' | 'untested' | 'incomplete';
+    /** What held. The wording of this, `notes` and `cause` may change between releases. */
+    readonly tested: readonly string[];
+    /** What happened in a failure, or else what was not tested and why. */
+    readonly notes: readonly string[];
+    readonly violated: readonly string[];
+    /** The explanation of a failure, if its cause is known. */
+    readonly cause: string | null;
+    readonly counterexample: ExplorationResult['counterexample'];
+  }[];
   /** The English report, which also says what was not tested. Its wording may change between releases. */
   readonly text: string;
   /** The warnings about the scenario; empty if there are none. */

@@ -9,6 +9,7 @@ import { parseInteger } from '../../flag-parsers.js';
 
 export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, ProgramFlags {
   readonly postgres?: string;
+  readonly thorough?: boolean;
   readonly variant?: string;
   readonly against?: string;
   readonly branch?: string;

@@ -8,6 +8,7 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import { unlessAborted } from '../../../library/abort.js';
 import { searchSchedules } from '../../../library/scenarios/search-schedules.js';
 import { pathArgument, suggestCommand } from '../../../library/suggest-command.js';
+import { findFirstExample, listFailures } from '../../../output/report/explore/checked.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
 import { firstCounterexampleLines, renderExploration } from '../../../output/report/explore/text.js';
@@ -35,7 +36,7 @@ import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import type { ExploreFlags } from './explore-flags.js';
-import { progressText } from './progress-text.js';
+import { progressText, trialProgressText } from './progress-text.js';
 
 /** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
 export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {
@@ -86,8 +87,8 @@ async function exploreAndReport(
         signal.aborted || saveOutput ? null : pagerPrompt(flags, lang),
       );
     await output.finish();
-    const failing = results.find(({ exploration }) => exploration.counterexample) ?? variantResult;
-    if (saveOutput) await saveCounterexample(failing.exploration, saveOutput, command);
+    const [example] = results.flatMap(({ exploration }) => findFirstExample(exploration) ?? []);
+    if (saveOutput) await saveCounterexample(example, saveOutput, command);
     return signal.aborted
       ? (signal.reason as number)
       : exitCodeFor(results.map(({ exploration }) => evaluateExploration(exploration)));
@@ -112,8 +113,10 @@ async function exploreVariant(
     ...flags,
     programs,
     signal: interruptSignal(),
-    onProgress: (progress, milliseconds, budget) =>
-      status.update(() => progressText(progress, milliseconds, budget, lang)),
+    onProgress: (progress, milliseconds, budget, trial) =>
+      status.update(() =>
+        trial ? trialProgressText(trial, progress, lang) : progressText(progress, milliseconds, budget, lang),
+      ),
     onFirstCounterexample: hasStatusLine() ? pinCounterexample : undefined,
     onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
   })
@@ -128,6 +131,9 @@ async function exploreVariant(
     ...result,
     replay: counterexample && suggestReplay(counterexample, result.token),
     uncaught: withReplays(result.uncaught ?? [], toCommand),
+    failureReplays: listFailures(result.exploration).map(({ counterexample: example, token }) =>
+      example ? suggestReplay(example, token) : token && toCommand(token),
+    ),
     errorReplays: errors.map(({ example }, index) => suggestReplay(example, result.errorTokens?.[index])),
   };
 }
@@ -145,7 +151,7 @@ function suggestRunCommand(args: string, { scenario }: Counterexample, flags: Ex
 }
 
 async function saveCounterexample(
-  { counterexample }: Exploration,
+  counterexample: Counterexample | undefined,
   output: Output,
   { flags, lang }: ScenarioCommand<ExploreFlags>,
 ): Promise<void> {

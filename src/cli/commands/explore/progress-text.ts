@@ -1,3 +1,4 @@
+import type { TrialProgress } from '../../../app/explore-conditions.js';
 import type { Budget } from '../../../app/explore-defaults.js';
 import type { Language } from '../../../common/model/text.js';
 import { formatCount } from '../../../output/report/explore/summary.js';
@@ -18,4 +19,13 @@ export function progressText(progress: Progress, milliseconds: number, budget: B
   const text = texts.stateless.progress(executed, queued === null ? null : format(queued), foundViolation);
   if ('schedules' in budget) return text;
   return `${texts.stateless.seconds(Math.floor(milliseconds / 1000), Math.ceil(budget.milliseconds / 1000))}, ${text}`;
+}
+
+export function trialProgressText(
+  { condition, number, count }: TrialProgress,
+  { executedSchedules }: Progress,
+  lang: Language,
+): string {
+  const texts = wordings[lang].exploration.conditions;
+  return texts.progress(condition, number, count, executedSchedules > 0 ? formatCount(executedSchedules, lang) : null);
 }

@@ -7,6 +7,7 @@ import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { UntestedLine } from '../../../simulator/explore/untested-lines.js';
 import { sqlMayReadClock } from '../../../simulator/scenario/clock-use.js';
 import type { Wording } from '../../wording/wordings.js';
+import { type CheckedExploration, listFailures } from './checked.js';
 import { moduleAssumptionTexts } from './modules.js';
 import { violatedInvariants } from './verdict.js';
 
@@ -17,8 +18,8 @@ export function listUntestedLines(exploration: Exploration): readonly UntestedLi
   return isPass(exploration) ? exploration.coverage.untestedLines : [];
 }
 
-function isPass(exploration: Exploration): boolean {
-  return exploration.ends.length > 0 && violatedInvariants(exploration).length === 0;
+function isPass(exploration: CheckedExploration): boolean {
+  return exploration.ends.length > 0 && violatedInvariants(exploration).length + listFailures(exploration).length === 0;
 }
 
 /** One sentence for each reason why lines of this severity were not tested. */
@@ -34,7 +35,7 @@ export function untestedTexts(
   });
 }
 
-export function passCoverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
+export function passCoverageTexts(exploration: CheckedExploration, wording: Wording, language: Language): string[] {
   const texts = wording.exploration.coverage;
   const { coverage, complete } = exploration;
   if (!isPass(exploration)) return [];
@@ -86,7 +87,7 @@ function cannotSeePendingWork({ coverage, scenario }: Exploration): boolean {
 }
 
 /** Picks the change that is most likely to reveal a bug. */
-function suggestOption(exploration: Exploration, options: Texts['options']): string | null {
+function suggestOption(exploration: CheckedExploration, options: Texts['options']): string | null {
   const { base, bound, branch, coverage, fired, time } = exploration;
   const programs = coverage.programs.filter(({ isScalable }) => isScalable);
   const mayNeedTime = time === null && sqlMayReadClock(base.scenario, branch);

@@ -7,12 +7,17 @@ import type { UninjectedError } from '../../../simulator/explore/free-run/error-
 import type { CallSite, UnavoidableViolations } from '../../../simulator/explore/search/state-graph.js';
 import type { WrittenResult } from '../../../simulator/explore/written-steps.js';
 import type { BugPattern, BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
+import type { Condition } from '../../../simulator/scenario/survives.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
+import { wordings } from '../../wording/wordings.js';
 import { stepText } from '../listing/step-text.js';
 import { findHandlerBugs } from './bug-patterns.js';
+import type { CheckedCondition } from './checked.js';
+import { listNotes } from './checklist.js';
 import { listModuleAssumptions } from './modules.js';
 import type { NamedExploration } from './text.js';
+import type { ReportedUncaught } from './uncaught.js';
 
 interface CellDocument {
   readonly operation: Operation;
@@ -20,6 +25,21 @@ interface CellDocument {
   readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
   readonly violated: readonly string[];
   readonly heldSoFar?: true;
+}
+
+/** The sentences are in English, and their wording may change between releases. */
+interface ConditionDocument {
+  readonly condition: Condition;
+  readonly status: CheckedCondition['status'];
+  /** What held. */
+  readonly tested: readonly string[];
+  /** What happened in a failure, or else what was not tested and why. */
+  readonly notes: readonly string[];
+  readonly violated: readonly string[];
+  /** The explanation of a failure, if its cause is known. */
+  readonly cause: string | null;
+  readonly counterexample: VariantDocument['counterexample'];
+  readonly uncaughtErrors?: NonNullable<VariantDocument['uncaughtErrors']>;
 }
 
 /** The exploration result of one variant. Counts are integers and may exceed the exact range of a double. */
@@ -57,6 +77,8 @@ interface VariantDocument {
     readonly mistakes?: readonly BugPattern[];
     readonly programFailure?: ProgramFailed | null;
   } | null;
+  /** Present with `survives` or `--thorough`. The other keys describe only the ordinary search. */
+  readonly conditions?: readonly ConditionDocument[];
   readonly coverage: SearchCoverage;
   /** What a pass relies on; present only with a module. */
   readonly assumptions?: readonly string[];
@@ -141,26 +163,11 @@ function variantDocument({
     skippedSteps: exploration.omittedSteps.map((step) => stepText(step, exploration.scenario.events)),
     matrix: cells,
     callSites: exploration.callSites,
-    counterexample: counterexample && {
-      violated: counterexample.violated,
-      faults: counterexample.faults,
-      steps: stepTexts(counterexample),
-      token: token ?? '',
-      scenario: counterexample.text,
-      ...externalHandlerFields(counterexample),
-    },
+    counterexample: counterexampleDocument(counterexample, token),
+    ...(exploration.checklist && { conditions: exploration.checklist.conditions.map(conditionDocument) }),
     coverage: exploration.coverage,
     ...(assumptions.length > 0 && { assumptions }),
-    ...(uncaught.length > 0 && {
-      uncaughtErrors: uncaught.map(({ error: { process, location, message, fix }, schedule }) => ({
-        process,
-        location,
-        message,
-        fix: fix.en,
-        faults: schedule?.faults ?? [],
-        token: schedule?.token ?? null,
-      })),
-    }),
+    ...(uncaught.length > 0 && { uncaughtErrors: uncaughtDocuments(uncaught) }),
     writtenSteps: exploration.written ?? null,
     errors: exploration.errors.map(({ error, example }, index) => ({
       ...error,
@@ -171,6 +178,44 @@ function variantDocument({
     })),
     ...(exploration.stateless && { stateless: { ...exploration.stateless, warnings } }),
   };
+}
+
+function conditionDocument(result: CheckedCondition): ConditionDocument {
+  const { condition, status, tested, failure } = result;
+  return {
+    condition,
+    status,
+    tested: tested.map(({ en }) => en),
+    notes: failure?.situation.map(({ en }) => en) ?? listNotes(result, wordings.en),
+    violated: failure?.violated ?? [],
+    cause: failure?.cause?.en ?? null,
+    counterexample: failure ? counterexampleDocument(failure.counterexample, failure.token) : null,
+    ...(failure?.uncaught.length ? { uncaughtErrors: uncaughtDocuments(failure.uncaught) } : {}),
+  };
+}
+
+function counterexampleDocument(counterexample: Exploration['counterexample'], token: string | null) {
+  return (
+    counterexample && {
+      violated: counterexample.violated,
+      faults: counterexample.faults,
+      steps: stepTexts(counterexample),
+      token: token ?? '',
+      scenario: counterexample.text,
+      ...externalHandlerFields(counterexample),
+    }
+  );
+}
+
+function uncaughtDocuments(uncaught: readonly ReportedUncaught[]) {
+  return uncaught.map(({ error: { process, location, message, fix }, schedule }) => ({
+    process,
+    location,
+    message,
+    fix: fix.en,
+    faults: schedule?.faults ?? [],
+    token: schedule?.token ?? null,
+  }));
 }
 
 function externalHandlerFields({ scenario, run }: NonNullable<Exploration['counterexample']>) {

@@ -14,18 +14,27 @@ import type { Wording } from '../../wording/wordings.js';
 import { refusalSentence } from '../errors/failures.js';
 import { stepText } from '../listing/step-text.js';
 import { isInlineProgram } from '../narration/inline-program.js';
+import { type CheckedExploration, listFailures, listOpenConditions } from './checked.js';
+import { describeObstacle, failedConditionTexts } from './checklist.js';
 import { describeUndecided, shutsDownOnlyModules } from './modules.js';
 import { hasUncaughtError, uncaughtVerdict } from './uncaught.js';
-import { isGuaranteed, violatedInSchedules, violatedInvariants, violatedOnlyAsWritten } from './verdict.js';
+import {
+  isGuaranteed,
+  isSearchConclusive,
+  violatedInSchedules,
+  violatedInvariants,
+  violatedOnlyAsWritten,
+} from './verdict.js';
 
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
-export function verdictText(exploration: Exploration, allWording: Wording): string {
+export function verdictText(exploration: CheckedExploration, allWording: Wording): string {
   const { exploration: wording, evidence, language } = allWording;
   const { base, ends, omittedSteps, unavoidable, stateless } = exploration;
   const skippedStepList = listSteps(omittedSteps.filter(isUnsupported), exploration);
   const skippedTexts = skippedStepList === '' ? [] : [wording.skippedSteps(skippedStepList)];
   const violated = violatedInvariants(exploration);
-  if (ends.length === 0 && violated.length === 0) return [wording.nothingExplored, ...skippedTexts].join(' ');
+  if (ends.length === 0 && violated.length === 0 && listFailures(exploration).length === 0)
+    return [wording.nothingExplored, ...skippedTexts].join(' ');
   const otherBranches = base.scenario.branches.flatMap(({ name }) =>
     name === null || name === base.branch ? [] : name,
   );
@@ -34,7 +43,10 @@ export function verdictText(exploration: Exploration, allWording: Wording): stri
   const onlyUnavoidable = unavoidable.violated.filter((name) => !violated.includes(name));
   return [
     ...(hasUncaughtError(exploration) ? [uncaughtVerdict[language]] : []),
-    ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, allWording)),
+    ...(conditionTexts(exploration, allWording) ??
+      externalHandlerTexts(exploration, wording) ??
+      resultTexts(exploration, allWording)),
+    ...failedConditionTexts(exploration, allWording),
     ...writtenTexts(exploration, wording),
     ...(hidesViolation && actorsExitCode !== '' ? [actorsExitCode] : []),
     ...(onlyUnavoidable.length > 0 ? [wording.unavoidable(onlyUnavoidable.join(', '))] : []),
@@ -50,6 +62,19 @@ export function verdictText(exploration: Exploration, allWording: Wording): stri
     ...(violated.length === 0 ? coverageCaveats(exploration, wording) : []),
     ...(otherBranches.length > 0 ? [wording.otherBranches(otherBranches.join(', '))] : []),
   ].join(' ');
+}
+
+/** Replaces the result of an ordinary search that passed, if a condition failed or is open. Otherwise returns null. */
+function conditionTexts(exploration: CheckedExploration, wording: Wording): string[] | null {
+  const { outcome, conditions: texts } = wording.exploration;
+  if (violatedInvariants(exploration).length > 0) return null;
+  if (listFailures(exploration).length > 0)
+    return [exploration.expected === 'breaks' ? outcome.violatedAsExpected : outcome.violatedAsWritten];
+  const open = listOpenConditions(exploration);
+  if (open.length === 0 || !isSearchConclusive(exploration)) return null;
+  if (exploration.checklist?.wasStopped) return [texts.inconclusive, texts.stopped];
+  const needsBudget = open.some((result) => result.unfinished && !describeObstacle(result, wording));
+  return [texts.inconclusive, ...(needsBudget ? [outcome.incomplete] : [])];
 }
 
 function listSteps(steps: readonly Step[], { scenario }: Exploration): string {
@@ -87,9 +112,12 @@ function hasExcusedViolation({ written }: Exploration): boolean {
 }
 
 /** Says what a search that found no violation did not check. */
-function coverageCaveats(exploration: Exploration, wording: Wording['exploration']): string[] {
+function coverageCaveats(exploration: CheckedExploration, wording: Wording['exploration']): string[] {
   const { stateless } = exploration;
   const caveats: string[] = [];
+  const untested = listUntestedConditions(exploration);
+  if (untested.length > 0 && listFailures(exploration).length === 0)
+    caveats.push(wording.conditions.partlyTested(untested.join(', ')));
   const actorsWithoutFaults = actorsMissingFaults(exploration);
   if (actorsWithoutFaults.length > 0) caveats.push(wording.withoutFaults(actorsWithoutFaults.join(', ')));
   const groupMembers = groupMemberNames(exploration);
@@ -111,6 +139,10 @@ export function hasCoverageGaps(exploration: Exploration): boolean {
   ];
   const hasUncoveredPart = uncoveredParts.some(({ length }) => length > 0);
   return hasUncoveredPart || stateless?.onlyOneEvent === true || exploration.written?.failsOtherwise === true;
+}
+
+function listUntestedConditions({ checklist }: CheckedExploration): string[] {
+  return checklist?.conditions.flatMap(({ condition, status }) => (status === 'untested' ? condition : [])) ?? [];
 }
 
 function groupMemberNames({ actors }: Exploration): string[] {
@@ -252,7 +284,7 @@ function describeLimit({ exceededLimit }: Exploration, wording: Wording): string
 }
 
 /** Describes the bound of the search and how much of it was covered. */
-export function coverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
+export function coverageTexts(exploration: CheckedExploration, wording: Wording, language: Language): string[] {
   const {
     bound,
     complete,
@@ -283,6 +315,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   );
   const refusedCount = [...refused.values()].reduce((sum, count) => sum + count, 0);
   const sentences = [hasFaults ? texts.bound(bound.maxFaults, namedFaults.join(', '), crashLimit) : texts.noFaults];
+  if (exploration.checklist) sentences.unshift(texts.conditions.statistics);
   if (bound.maxFaults > 0) sentences.push(...recoveryTexts(exploration, wording));
   if (fired.includes(SHUTDOWN) && !shutsDownOnlyModules(exploration.scenario)) sentences.push(texts.shutdown.meaning);
   if (replacedSteps !== '') sentences.push(texts.replacedSteps(replacedSteps));

@@ -11,6 +11,8 @@ import { type Wording, wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/external-handler.js';
 import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
+import { type CheckedExploration, listFailures } from './checked.js';
+import { buildChecklist, summarizeFailure } from './checklist.js';
 import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { passCoverageTexts, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
@@ -24,11 +26,13 @@ import { evaluateExploration, violatedInvariants } from './verdict.js';
 /** An exploration, named after its variant or else its scenario. */
 export interface NamedExploration {
   readonly name: string;
-  readonly exploration: Exploration;
+  readonly exploration: CheckedExploration;
   /** The command that replays the counterexample, if there is one. */
   readonly replay: string | null;
   /** The commands that replay the schedules in `exploration.errors`. */
   readonly errorReplays?: readonly string[];
+  /** The command that replays each failed condition. */
+  readonly failureReplays?: readonly (string | null)[];
   readonly uncaught?: readonly ReportedUncaught[];
   /** Bug patterns detected in an external handler that violated no invariant. */
   readonly warnings?: readonly BugPatternKind[];
@@ -58,6 +62,7 @@ export function renderExploration(explorations: readonly NamedExploration[], opt
     ]),
     ...explorations.flatMap((exploration) => counterexampleLines(exploration, hasSeveralVariants, context)),
     ...explorations.flatMap((exploration) => uncaughtLines(exploration, context)),
+    ...explorations.flatMap((exploration) => failureLines(exploration, hasSeveralVariants, context)),
     ...explorations.flatMap((exploration) => errorLines(exploration, hasSeveralVariants, context)),
     ...matrixLines(explorations, context),
     ...explorations.flatMap((exploration) => statisticsLines(exploration, hasSeveralVariants, context)),
@@ -65,13 +70,12 @@ export function renderExploration(explorations: readonly NamedExploration[], opt
   return `${lines.join('\n')}\n`;
 }
 
-function resultLines(
-  { name, exploration, warnings = [] }: NamedExploration,
-  { wording, paint, columns, lang }: Context,
-): string[] {
+function resultLines({ name, exploration, warnings = [] }: NamedExploration, context: Context): string[] {
+  const { wording, paint, columns, lang } = context;
   return [
     ...wrapParagraph(formatHeading(exploration, name, lang), 0, columns).map(paint.heading),
     ...wrapParagraph(verdictText(exploration, wording), 0, columns).map(verdictPaint(exploration, paint)),
+    ...checklistLines(exploration, context),
     ...untestedTexts(exploration, 'warning', wording).flatMap((text) =>
       wrapParagraph(text, 3, columns).map(paint.warning),
     ),
@@ -82,6 +86,23 @@ function resultLines(
       wrapParagraph(describeBugPattern(kind, 'warning', wording), 0, columns).map(paint.warning),
     ),
   ];
+}
+
+function checklistLines(exploration: CheckedExploration, { wording, paint, columns }: Context): string[] {
+  const rows = buildChecklist(exploration, wording);
+  const paints = {
+    held: paint.good,
+    failed: paint.bad,
+    'not-applicable': paint.quiet,
+    untested: paint.warning,
+    incomplete: paint.warning,
+  };
+  const nameWidth = Math.max(0, ...rows.map(({ name }) => name.length));
+  return rows.flatMap(({ name, status, mark, text }) => {
+    const label = ` ${mark} ${name.padEnd(nameWidth)}  `;
+    const [first = '', ...rest] = wrapParagraph(text, label.length, columns);
+    return [paints[status](label) + first.trimStart(), ...rest];
+  });
 }
 
 /** Exit code 0 is not green if it hides a violation that is not a deliberate bug, or if no invariant was declared. */
@@ -172,10 +193,7 @@ function counterexampleLines(
     '',
     ...wrapParagraph(hasSeveralVariants ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
     ...steps,
-    ...drainTexts(counterexample, wording, context.lang).flatMap(([sentence = '', ...units]) => [
-      ...wrapParagraph(sentence, 3, columns),
-      ...units.flatMap((unit) => wrapHanging(unit, 5, columns).map(paint.quiet)),
-    ]),
+    ...drainLines(drainTexts(counterexample, wording, context.lang), context),
     ...violationTexts(counterexample, exploration, wording).flatMap((text) =>
       wrapHanging(text, 3, columns).map(paint.bad),
     ),
@@ -185,6 +203,35 @@ function counterexampleLines(
     ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${escapeControlChars(line)}`)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];
+}
+
+function failureLines(
+  { name, exploration, failureReplays = [] }: NamedExploration,
+  hasSeveralVariants: boolean,
+  context: Context,
+): string[] {
+  const { wording, paint, columns } = context;
+  return listFailures(exploration).flatMap((failure, index) => {
+    const { title, situation, steps, drain, findings, cause, advice } = summarizeFailure(failure, exploration, wording);
+    return [
+      '',
+      ...wrapParagraph(hasSeveralVariants ? `${name}: ${title}` : title, 0, columns).map(paint.heading),
+      ...wrapParagraph(situation, 3, columns),
+      ...findings.flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
+      ...cause.flatMap((text) => wrapParagraph(text, 3, columns)),
+      ...stepLines(steps, context),
+      ...drainLines(drain, context),
+      ...advice.flatMap((text) => wrapParagraph(text, 3, columns).map(paint.warning)),
+      ...(failureReplays[index] ? [`${wording.exploration.replay} ${failureReplays[index]}`] : []),
+    ];
+  });
+}
+
+function drainLines(phases: readonly (readonly string[])[], { paint, columns }: Context): string[] {
+  return phases.flatMap(([sentence = '', ...units]) => [
+    ...wrapParagraph(sentence, 3, columns),
+    ...units.flatMap((unit) => wrapHanging(unit, 5, columns).map(paint.quiet)),
+  ]);
 }
 
 /** The counterexample of a search that is still running. */

@@ -3,7 +3,7 @@
 import { describeUncaught, listUncaughtErrors } from '../../../common/model/program-module.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { UncaughtExample } from '../../../simulator/explore/counterexample/failed-module.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { CheckedExploration } from './checked.js';
 
 export interface ReportedUncaught extends UncaughtExample {
   /** The command that replays the schedule. */
@@ -19,8 +19,8 @@ export const uncaughtVerdict: LocalText = {
 
 const faultsBeforeLabel: LocalText = { en: 'Faults before that:', ru: 'Сбои перед этим:' };
 
-export function hasUncaughtError({ scenario }: Exploration): boolean {
-  return listUncaughtErrors(scenario.processes).length > 0;
+export function hasUncaughtError({ scenario, checklist }: CheckedExploration): boolean {
+  return checklist?.hadUncaughtError ?? listUncaughtErrors(scenario.processes).length > 0;
 }
 
 export function withReplays(

@@ -1,6 +1,7 @@
 import { exercisedNothing, hasUndecided } from '../../../simulator/explore/coverage.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
+import { type CheckedExploration, listFailures, listOpenConditions } from './checked.js';
 import { hasUncaughtError } from './uncaught.js';
 
 /**
@@ -8,7 +9,20 @@ import { hasUncaughtError } from './uncaught.js';
  */
 export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusive';
 
-export function evaluateExploration(exploration: Exploration): ExplorationVerdict {
+export function evaluateExploration(exploration: CheckedExploration): ExplorationVerdict {
+  const verdict = evaluateSearch(exploration);
+  if (!exploration.checklist || hasUncaughtError(exploration)) return verdict;
+  const failures = listFailures(exploration);
+  if (failures.length > 0) {
+    const isDeliberate = exploration.expected === 'breaks' && failures.every(({ uncaught }) => uncaught.length === 0);
+    return isDeliberate ? 'as-expected' : 'not-as-expected';
+  }
+  const isSettled = exploration.expected === 'breaks' ? verdict === 'as-expected' : verdict === 'not-as-expected';
+  const isOpen = !exploration.complete || listOpenConditions(exploration).length > 0;
+  return isOpen && !isSettled ? 'inconclusive' : verdict;
+}
+
+function evaluateSearch(exploration: Exploration): ExplorationVerdict {
   const { ends, expected, coverage } = exploration;
   if (hasUncaughtError(exploration)) return 'not-as-expected';
   const hasViolation = violatedInvariants(exploration).length > 0;
@@ -26,7 +40,12 @@ export function evaluateExploration(exploration: Exploration): ExplorationVerdic
 }
 
 /** Whether a search without a violation tested enough to say that the invariants hold. */
-export function isConclusive({ complete, coverage }: Exploration): boolean {
+export function isConclusive(exploration: CheckedExploration): boolean {
+  return isSearchConclusive(exploration) && listOpenConditions(exploration).length === 0;
+}
+
+/** Like {@link isConclusive}, without the conditions. */
+export function isSearchConclusive({ complete, coverage }: Exploration): boolean {
   const isExercised = coverage.invariants.some(({ isDeclared, isExercised }) => isDeclared && isExercised);
   return complete && isExercised && !coverage.ranNoWrite && !hasUndecided(coverage);
 }

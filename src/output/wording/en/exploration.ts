@@ -1,3 +1,4 @@
+import { conditions } from './conditions.js';
 import { pluralize } from './pluralize.js';
 import { statelessSearch } from './stateless-search.js';
 
@@ -86,6 +87,7 @@ export const exploration = {
       `The step after line ${line} runs for a duplicate too; to skip it, use RETURNING with "as" and "each".`,
   },
   stateless: statelessSearch,
+  conditions,
   nothingExplored: 'Nothing was explored.',
 
   statistics: 'Statistics',

@@ -73,6 +73,7 @@ export const help = {
     details:
       'explore runs the written steps once. Then it tries every interleaving of the operations, and injects faults at every point. One interleaving with its faults is called a schedule. The simulated clock moves in "advance" steps, and when work is missing that starts later.',
     variant: 'explore another variant of the built-in program',
+    thorough: 'also test duplicates, races, pauses, outages, replay and backlog, as "survives: all" does',
     against: 'explore this variant too and compare the two',
     branch: 'the branch to explore, by number or name (default: the first)',
     faults: (defaults: string) => `faults to inject: all, none or a comma-separated list (default: ${defaults})`,

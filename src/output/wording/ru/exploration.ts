@@ -1,4 +1,5 @@
 import type * as en from '../en/exploration.js';
+import { conditions } from './conditions.js';
 import { pluralize } from './pluralize.js';
 import { statelessSearch } from './stateless-search.js';
 
@@ -80,6 +81,7 @@ export const exploration = {
       `Шаг после строки ${line} выполняется и для дубля; чтобы его пропустить, нужен RETURNING с "as" и "each".`,
   },
   stateless: statelessSearch,
+  conditions,
   nothingExplored: 'Ничего не проверено.',
 
   statistics: 'Статистика',

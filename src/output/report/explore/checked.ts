@@ -1,0 +1,61 @@
+// An exploration together with the results of its conditions.
+
+import type { LocalText } from '../../../common/model/text.js';
+import type { ConditionResult } from '../../../simulator/explore/conditions/checklist.js';
+import type { TrialFailure } from '../../../simulator/explore/conditions/trial.js';
+import type { UncaughtExample } from '../../../simulator/explore/counterexample/failed-module.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
+import { CONDITIONS, type Condition } from '../../../simulator/scenario/survives.js';
+
+export interface ConditionFailure extends TrialFailure {
+  readonly condition: Condition;
+  /** Replays the counterexample with the user's file. */
+  readonly token: string | null;
+  readonly cause: LocalText | null;
+  /** The errors that crash a module only under this condition. */
+  readonly uncaught: readonly UncaughtExample[];
+}
+
+export interface CheckedCondition extends ConditionResult {
+  readonly failure?: ConditionFailure;
+}
+
+export interface Checklist {
+  readonly conditions: readonly CheckedCondition[];
+  /** Whether an option asked for all conditions, whatever `survives` says. */
+  readonly isThorough: boolean;
+  readonly wasStopped: boolean;
+  /** Whether a module crashed in the ordinary search. The module itself also remembers the later crashes. */
+  readonly hadUncaughtError: boolean;
+}
+
+/** Everything but `checklist` describes the ordinary search. */
+export interface CheckedExploration extends Exploration {
+  readonly checklist?: Checklist;
+}
+
+export function listFailures({ checklist }: CheckedExploration): ConditionFailure[] {
+  return checklist?.conditions.flatMap(({ failure }) => failure ?? []) ?? [];
+}
+
+/** The conditions that prevent a pass although they did not fail. */
+export function listOpenConditions({ checklist }: CheckedExploration): CheckedCondition[] {
+  return (checklist?.conditions ?? []).filter(
+    ({ status, isListed }) => status === 'incomplete' || (status === 'untested' && isListed),
+  );
+}
+
+/** The conditions that nobody asked for. Scripted actors alone have no code to test. */
+export function listUnrequested({ checklist, scenario }: CheckedExploration): Condition[] {
+  if (scenario.processes.length === 0) return [];
+  return CONDITIONS.filter((name) => !checklist?.conditions.some(({ condition }) => condition === name));
+}
+
+export function hasHeld({ checklist }: CheckedExploration, name: Condition): boolean {
+  return checklist?.conditions.some(({ condition, status }) => condition === name && status === 'held') === true;
+}
+
+/** The counterexample that a report shows first. */
+export function findFirstExample(exploration: CheckedExploration): Exploration['counterexample'] {
+  return [exploration, ...listFailures(exploration)].find((result) => result.counterexample)?.counterexample ?? null;
+}

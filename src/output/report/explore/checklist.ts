@@ -1,0 +1,153 @@
+// The checklist of conditions, and the account of each one that failed, for every format.
+
+import { findInstanceSpec } from '../../../common/model/instance-name.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
+import { hasUndecided } from '../../../simulator/explore/coverage.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { stopText } from '../../stored/problems/stop.js';
+import type { Wording } from '../../wording/wordings.js';
+import { assumptionTexts } from './assumptions.js';
+import { type CheckedCondition, type CheckedExploration, type ConditionFailure, listFailures } from './checked.js';
+import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
+import { drainTexts } from './drain.js';
+import { uncaughtTexts } from './uncaught.js';
+import { isSearchConclusive, violatedInvariants } from './verdict.js';
+
+type Status = CheckedCondition['status'];
+
+export interface ChecklistRow {
+  readonly name: string;
+  readonly status: Status;
+  readonly mark: string;
+  /** The status in words, with the details. */
+  readonly text: string;
+}
+
+export interface FailureSummary {
+  readonly title: string;
+  readonly situation: string;
+  readonly steps: readonly StepSummary[];
+  readonly drain: readonly (readonly string[])[];
+  readonly findings: readonly string[];
+  readonly cause: readonly string[];
+  /** What the failure assumes, and how to exclude it. */
+  readonly advice: readonly string[];
+}
+
+const marks: Record<Status, string> = { held: '✓', failed: '✗', 'not-applicable': '-', untested: '?', incomplete: '?' };
+
+/** The first row is the ordinary search. */
+export function buildChecklist(exploration: CheckedExploration, wording: Wording): ChecklistRow[] {
+  if (!exploration.checklist) return [];
+  const { language } = wording;
+  const texts = wording.exploration.conditions;
+  const toRow = (name: string, status: Status, details: readonly string[], notes: readonly string[] = []) => {
+    const result = details.length > 0 ? `${texts.status[status]}: ${details.join('; ')}` : texts.status[status];
+    const text = notes.length > 0 ? `${result}. ${notes.join(' ')}` : result;
+    return { name, status, mark: marks[status], text: escapeControlChars(text) };
+  };
+  const rows = exploration.checklist.conditions.map((result) => {
+    const { condition, status, tested, failure } = result;
+    if (failure) return toRow(condition, status, [failure.violated.join(', ') || texts.otherFailure]);
+    const details = status === 'held' ? tested.map((phrase) => phrase[language]) : [];
+    return toRow(condition, status, details, listNotes(result, wording));
+  });
+  return [toRow('faults', ...summarizeSearch(exploration, wording)), ...rows];
+}
+
+function summarizeSearch(exploration: CheckedExploration, wording: Wording): [Status, string[]] {
+  const texts = wording.exploration.conditions;
+  const violated = violatedInvariants(exploration).join(', ');
+  if (violated !== '' || exploration.checklist?.hadUncaughtError) return ['failed', [violated || texts.otherFailure]];
+  if (isSearchConclusive(exploration)) return ['held', [texts.bound(exploration.bound.maxFaults)]];
+  return [exploration.complete ? 'untested' : 'incomplete', []];
+}
+
+export function listNotes(result: CheckedCondition, wording: Wording): string[] {
+  const obstacle = describeObstacle(result, wording);
+  return [...(obstacle ? [obstacle] : []), ...result.notes.map((note) => note[wording.language])];
+}
+
+/** Why a condition did not finish; null if it did, or if only the budget or the user stopped it. */
+export function describeObstacle({ unfinished }: CheckedCondition, wording: Wording): string | null {
+  const { outcome, endless, conditions } = wording.exploration;
+  const { exploration, run } = unfinished ?? {};
+  const limit = exploration?.exceededLimit ?? (run && eventsOf(run.trace, 'run-stopped')[0]);
+  if (limit) return outcome.exceededLimit(stopText(limit, wording));
+  if (!exploration) return null;
+  if (exploration.hitStateLimit) return outcome.tooManyStates;
+  if (exploration.endless > 0) return endless(exploration.endless);
+  if (exploration.refused.size > 0) return conditions.refused;
+  if (exploration.stateless?.divergence) return wording.exploration.stateless.notDeterministic;
+  return hasUndecided(exploration.coverage) ? conditions.undecided : null;
+}
+
+export function summarizeFailure(
+  failure: ConditionFailure,
+  ordinary: CheckedExploration,
+  wording: Wording,
+): FailureSummary {
+  const { language } = wording;
+  const texts = wording.exploration.conditions;
+  const { condition, counterexample, cause } = failure;
+  const crashes = failure.uncaught.map((example) => `✗ ${uncaughtTexts(example, language).join(' ')}`);
+  const common = {
+    title: texts.failureTitle(condition),
+    situation: failure.situation.map((sentence) => sentence[language]).join(' '),
+    cause: cause ? [`${texts.why} ${cause[language]}`] : [],
+  };
+  const exclusion = describeExclusion(failure, ordinary, wording);
+  if (!counterexample) {
+    const findings = crashes.length > 0 ? crashes : [wording.exploration.inPage.notFound];
+    return { ...common, steps: [], drain: [], findings, advice: [exclusion] };
+  }
+  const search = describeSearch(failure, counterexample, ordinary);
+  return {
+    ...common,
+    steps: summarizeSteps(counterexample, search, wording, language),
+    drain: drainTexts(counterexample, wording, language),
+    findings: [
+      ...violationTexts(counterexample, search, wording).filter((text) => text !== wording.exploration.noFault),
+      ...crashes,
+    ],
+    // The situation already says if two consumers shared a partition.
+    advice: [...(counterexample.faults > 0 ? assumptionTexts(counterexample, search, wording) : []), exclusion],
+  };
+}
+
+/** The search behind a failure, with the line numbers of the user's file. A single run has no search of its own. */
+function describeSearch(failure: ConditionFailure, { scenario }: Counterexample, ordinary: Exploration): Exploration {
+  const names = scenario.processes.map(({ name }) => name);
+  const findOriginal = (name: string) => findInstanceSpec(name, ordinary.base.scenario.processes)?.name ?? name;
+  const codeSites = ordinary.codeSites.map((site) => ({
+    ...site,
+    instances: names.filter((name) => site.instances.includes(findOriginal(name))),
+  }));
+  return { ...(failure.exploration ?? ordinary), codeSites, ends: [{ violated: failure.violated, count: 1n }] };
+}
+
+function describeExclusion(
+  { condition, base }: ConditionFailure,
+  { checklist }: CheckedExploration,
+  wording: Wording,
+): string {
+  const texts = wording.exploration.conditions;
+  // A condition that is listed by name must be testable.
+  const others = (checklist?.conditions ?? [])
+    .filter((result) => result.condition !== condition)
+    .map((result) => result.condition);
+  const [racer] = base.origin?.derivation.instances?.[0] ?? [];
+  return [
+    ...(racer ? [texts.singleInstance(racer)] : []),
+    others.length > 0 ? texts.exclude(condition, others.join(', ')) : texts.removeKey(condition),
+    ...(checklist?.isThorough ? [texts.overridden] : []),
+  ].join(' ');
+}
+
+/** The sentences of the verdict that name the failed conditions. */
+export function failedConditionTexts(exploration: CheckedExploration, wording: Wording): string[] {
+  const names = listFailures(exploration).map(({ condition }) => condition);
+  return names.length === 0 ? [] : [wording.exploration.conditions.failed(names.join(', '))];
+}

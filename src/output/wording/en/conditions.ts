@@ -1,0 +1,32 @@
+import { pluralize } from './pluralize.js';
+
+/** The checklist of `explore`. */
+export const conditions = {
+  status: {
+    held: 'held',
+    failed: 'failed',
+    'not-applicable': 'does not apply',
+    untested: 'could not be tested',
+    incomplete: 'did not finish',
+  },
+  bound: (faults: number): string =>
+    faults === 0 ? 'every order of operations, without faults' : `up to ${pluralize(faults, 'fault')} at any point`,
+  otherFailure: 'the program crashes',
+  refused: 'The embedded PostgreSQL could not run some schedules.',
+  undecided: 'An invariant could not be decided.',
+  failed: (names: string) => `The code does not survive: ${names}.`,
+  inconclusive: 'Inconclusive: no violations so far, but not everything was tested.',
+  stopped: 'The search was stopped.',
+  partlyTested: (names: string) => `Could not be tested: ${names}.`,
+  failureTitle: (condition: string) => `Counterexample for ${condition}`,
+  why: 'Why:',
+  singleInstance: (name: string) => `If ${name} never runs twice at once, give it "instances: 1".`,
+  exclude: (condition: string, others: string) => `To exclude ${condition}, write "survives: [${others}]".`,
+  removeKey: (condition: string) => `To exclude ${condition}, remove "survives".`,
+  overridden: '--thorough overrides that list.',
+  unrequested: (names: string) => `Not tested: ${names}.`,
+  testThem: 'Test them:',
+  progress: (condition: string, number: number, count: number, schedules: string | null) =>
+    `Testing ${condition}, ${number} of ${count}${schedules ? `; schedules run: ${schedules}` : ''}`,
+  statistics: 'These statistics cover only the "faults" line of the checklist.',
+};

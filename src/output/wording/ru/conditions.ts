@@ -1,0 +1,30 @@
+import type { conditions as english } from '../en/conditions.js';
+
+export const conditions = {
+  status: {
+    held: 'выдержано',
+    failed: 'нарушение',
+    'not-applicable': 'неприменимо',
+    untested: 'не удалось проверить',
+    incomplete: 'проверка не закончена',
+  },
+  bound: (faults) => (faults === 0 ? 'любой порядок операций, без сбоев' : `сбои в любом месте, не больше ${faults}`),
+  otherFailure: 'программа падает',
+  refused: 'Встроенный PostgreSQL не смог выполнить часть расписаний.',
+  undecided: 'Один из инвариантов проверить не удалось.',
+  failed: (names) => `Код не выдерживает: ${names}.`,
+  inconclusive: 'Вердикта нет: нарушений пока не найдено, но проверено не всё.',
+  stopped: 'Перебор остановлен.',
+  partlyTested: (names) => `Не удалось проверить: ${names}.`,
+  failureTitle: (condition) => `Контрпример для ${condition}`,
+  why: 'Причина:',
+  singleInstance: (name) => `Если ${name} всегда работает один, укажите для него "instances: 1".`,
+  exclude: (condition, others) => `Чтобы исключить ${condition}, напишите "survives: [${others}]".`,
+  removeKey: (condition) => `Чтобы исключить ${condition}, уберите "survives".`,
+  overridden: 'С --thorough этот список не действует.',
+  unrequested: (names) => `Не проверялись: ${names}.`,
+  testThem: 'Проверить их:',
+  progress: (condition, number, count, schedules) =>
+    `Проверка ${condition}, ${number} из ${count}${schedules ? `; расписаний: ${schedules}` : ''}`,
+  statistics: 'Эта статистика относится только к строке "faults" в списке условий.',
+} satisfies typeof english;
