@@ -7,7 +7,7 @@ import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
 import { listSamples, noteInputLimit, selectInputs } from './samples.js';
 import { createSearchTrial, type SearchSpec } from './search-trial.js';
 import type { ConditionPlan, PlanContext } from './trial.js';
-import { listLastMovers } from './turn-order.js';
+import { finishWorkFirst, interleaveWithNeighbors, receiveInputsFirst } from './turn-order.js';
 
 const texts = {
   noInput: { en: 'The scenario has no requests or records.', ru: 'В сценарии нет ни запросов, ни записей.' },
@@ -38,17 +38,19 @@ export function planDuplicates(plan: PlanContext): ConditionPlan {
     situation: [describeRepeat(workload, input)],
     controls: [{ derivation: { steps: toSteps(workload, sent) } }],
     maxFaults,
-    runsLast: listLastMovers(scenario),
+    runsLast: interleaveWithNeighbors(scenario),
   });
   const initialCount = inputs.filter(({ source }) => source === 'initial').length;
   const repeats = selectInputs(workload)
     .filter(hasIdentity)
     .flatMap((input) => {
       const index = inputs.indexOf(input);
-      const positions = new Set([Math.max(index + 1, initialCount), inputs.length]);
-      return [...positions].map((position) => {
-        const details = { id: `${index} at ${position}`, tested: texts.repeated, needs: [] };
-        return createSearchTrial(plan, details, toSpec(inputs, input, position, 0));
+      const atOnce = { position: Math.max(index + 1, initialCount), runsLast: receiveInputsFirst(scenario) };
+      const later = { position: inputs.length, runsLast: finishWorkFirst(scenario) };
+      const timings = JSON.stringify(atOnce) === JSON.stringify(later) ? { later } : { atOnce, later };
+      return Object.entries(timings).map(([timing, { position, runsLast }]) => {
+        const details = { id: `${index} ${timing}`, tested: texts.repeated, needs: [] };
+        return createSearchTrial(plan, details, { ...toSpec(inputs, input, position, 0), runsLast });
       });
     });
   // The ordinary search already redelivers a record after a fault.

@@ -2,13 +2,15 @@
 
 import type { LocalText } from '../../../common/model/text.js';
 import type { PartitionSplit } from '../../scenario/generate/derivation.js';
+import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { BranchSpec } from '../../scenario/scenario.js';
 import type { TopicSpec } from '../../scenario/setup.js';
 import { topicsOf } from '../../trace/world-event.js';
 import type { Workload } from './inputs.js';
 import type { Racer } from './racers.js';
+import type { Control } from './search-trial.js';
 
-export const explainOrder = (topics: string, invariant: string): LocalText => ({
+const explainOrder = (topics: string, invariant: string): LocalText => ({
   en: `The records of ${topics} were not spread over partitions, because ${invariant} depends on their order.`,
   ru: `Записи ${topics} не распределялись по партициям: ${invariant} зависит от их порядка.`,
 });
@@ -50,6 +52,21 @@ export function planSplit(workload: Workload, racer: Racer): SplitPlan {
     situation: spread.flatMap((topic) => (topic.partitions === 1 ? describeAdded(topic.name) : [])),
     notes: reasons.flatMap((reason) => reason ?? []),
   };
+}
+
+/** Only a search with one instance shows whether a custom query depends on the order of the records. */
+export function listOrderControls(
+  { branch }: Workload,
+  steps: readonly ScheduledStep[],
+  split: PartitionSplit | undefined,
+): Control[] {
+  const customNames = branch.customInvariants.map(({ name }) => name);
+  if (!split || split.spreadTopics.length === 0 || customNames.length === 0) return [];
+  const explain = (violated: readonly string[]) =>
+    violated.every((name) => customNames.includes(name))
+      ? explainOrder(split.spreadTopics.join(', '), violated.join(', '))
+      : null;
+  return [{ derivation: { steps, split }, explain }];
 }
 
 function findReasonToKeep({ scenario, branch }: Workload, topic: TopicSpec): LocalText | null {

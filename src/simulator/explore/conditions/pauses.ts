@@ -8,12 +8,13 @@ import { describeRepeat } from './duplicates.js';
 import { findCopyGap } from './gaps.js';
 import { identify } from './identity.js';
 import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
+import { listOrderControls, planSplit } from './partition-split.js';
 import { pauseStep } from './pause-step.js';
 import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.js';
 import { listSamples, noteInputLimit } from './samples.js';
 import { performSearch, type SearchSpec } from './search-trial.js';
 import type { ConditionPlan, PlanContext, Prerequisite, Trial, TrialContext, TrialOutcome } from './trial.js';
-import { listLastMovers } from './turn-order.js';
+import { finishWorkFirst, interleaveInstances, receiveInputsFirst } from './turn-order.js';
 
 const texts = {
   noClock: { en: 'nothing reads the clock', ru: 'код не зависит от времени' },
@@ -28,35 +29,15 @@ interface PausedWork {
   /** An input to send again at the end. */
   readonly repeated?: Input | undefined;
   readonly racer?: Racer;
+  /** Gives the racer's instances different partitions, if the scenario allows that. */
+  readonly isSplit?: true;
+  readonly runsLast: readonly string[];
 }
 
 export function planPauses(plan: PlanContext): ConditionPlan {
-  const { workload, conditions } = plan;
-  const { inputs } = workload;
-  const samples = inputs.length > 0 ? listSamples(workload) : [{ input: undefined, inputs }];
-  const mayRepeat = conditions.includes('duplicates') && !findCopyGap(workload);
-  const toRepeat = (input: Input | undefined) =>
-    mayRepeat && input && identify(workload, input) !== null ? input : undefined;
-  const retries = samples.map(({ input, inputs: sampled }) => ({
-    inputs: sampled,
-    maxFaults: 1,
-    // Kafka retries a record, but only its client retries a request.
-    repeated: input && 'request' in input ? toRepeat(input) : undefined,
-  }));
-  const races = (conditions.includes('races') ? listRacers(plan) : []).flatMap((racer): PausedWork[] => {
-    if (!racer.isEndpoint) return samples.map((sample) => ({ inputs: sample.inputs, maxFaults: 0, racer }));
-    return samples
-      .filter(({ input }) => input && isRequestTo(racer, input) && toRepeat(input))
-      .map((sample) => ({ inputs: sample.inputs, maxFaults: 0, racer, repeated: sample.input }));
-  });
-  const racesOfAll = (conditions.includes('races') && inputs.length > 1 ? listRacers(plan) : []).map((racer) => ({
-    inputs: inputs.slice(0, 2),
-    maxFaults: 0,
-    racer,
-  }));
-  const betweenInputs = { inputs, maxFaults: 0, repeated: toRepeat(inputs[0]) };
-  const works: PausedWork[] = [betweenInputs, ...retries, ...races, ...racesOfAll];
-  const searchIds = works.map((work) => JSON.stringify([derive(workload, work), work.maxFaults]));
+  const { workload } = plan;
+  const works = listWork(plan);
+  const searchIds = works.map((work) => JSON.stringify([derive(workload, work), work.maxFaults, work.runsLast]));
   const trials = works
     .filter((_, index) => searchIds.indexOf(searchIds[index] ?? '') === index)
     .map(
@@ -64,10 +45,43 @@ export function planPauses(plan: PlanContext): ConditionPlan {
         id: String(index),
         tested: null,
         needs: listNeeds(work),
+        isExtra: work.isSplit === true,
         perform: (context) => searchWithPauses(plan, work, context),
       }),
     );
   return { kind: 'trials', trials, notes: noteInputLimit(workload) };
+}
+
+function listWork(plan: PlanContext): PausedWork[] {
+  const { workload, conditions } = plan;
+  const { inputs, scenario } = workload;
+  const samples = inputs.length > 0 ? listSamples(workload) : [{ input: undefined, inputs }];
+  const mayRepeat = conditions.includes('duplicates') && !findCopyGap(workload);
+  const toRepeat = (input: Input | undefined) =>
+    mayRepeat && input && identify(workload, input) !== null ? input : undefined;
+  const withoutFaults = [finishWorkFirst(scenario), receiveInputsFirst(scenario)].map((runsLast) => ({
+    inputs,
+    maxFaults: 0,
+    repeated: toRepeat(inputs[0]),
+    runsLast,
+  }));
+  const retries = samples.map(({ input, inputs: sampled }) => ({
+    inputs: sampled,
+    maxFaults: 1,
+    // Kafka retries a record, but only its client retries a request.
+    repeated: input && 'request' in input ? toRepeat(input) : undefined,
+    runsLast: receiveInputsFirst(scenario),
+  }));
+  const races = (conditions.includes('races') ? listRacers(plan) : []).flatMap((racer): PausedWork[] => {
+    const race = { maxFaults: 0, racer, runsLast: interleaveInstances(scenario, racer.spec) };
+    const onSameInput = samples.flatMap(({ input, inputs: sampled }) => {
+      if (!racer.isEndpoint) return { ...race, inputs: sampled };
+      return input && isRequestTo(racer, input) && toRepeat(input) ? { ...race, inputs: sampled, repeated: input } : [];
+    });
+    if (inputs.length < 2) return onSameInput;
+    return [...onSameInput, { ...race, inputs: inputs.slice(0, 2), isSplit: true }];
+  });
+  return [...withoutFaults, ...retries, ...races];
 }
 
 function listNeeds({ maxFaults, repeated, racer }: PausedWork): Prerequisite[] {
@@ -104,24 +118,28 @@ function listDurations({ scenario, branch }: Workload, { maxFaults }: PausedWork
   return [pauseMilliseconds, ...between.slice(0, shorterPauses), ...(maxFaults > 0 ? [unevenPauseMilliseconds] : [])];
 }
 
-function derive(workload: Workload, { inputs, repeated, racer }: PausedWork): Derivation {
+function derive(workload: Workload, { inputs, repeated, racer, isSplit }: PausedWork): Derivation {
   const sent = repeated ? [...inputs, repeatOf(repeated)] : inputs;
-  return racer ? deriveRace(workload, racer, sent) : { steps: toSteps(workload, sent) };
+  if (!racer) return { steps: toSteps(workload, sent) };
+  const split = isSplit && planSplit(workload, racer).split;
+  return { ...deriveRace(workload, racer, sent), ...(split && { split }) };
 }
 
 function toSpec(workload: Workload, work: PausedWork, milliseconds: number): SearchSpec {
-  const { maxFaults, repeated, racer } = work;
+  const { maxFaults, repeated, racer, runsLast } = work;
+  const steps = toSteps(workload, work.inputs);
   const derivation = derive(workload, work);
   return {
     derivation: { ...derivation, steps: [...derivation.steps, pauseStep(milliseconds)] },
     situation: [
       ...(racer ? [describeRace(racer)] : []),
+      ...(racer && derivation.split ? planSplit(workload, racer).situation : []),
       ...(repeated ? [describeRepeat(workload, repeated)] : []),
       describePause(milliseconds),
     ],
-    controls: [{ derivation: { steps: toSteps(workload, work.inputs) } }],
+    controls: [{ derivation: { steps } }, ...listOrderControls(workload, steps, derivation.split)],
     maxFaults,
-    runsLast: listLastMovers(workload.scenario, racer?.spec),
+    runsLast,
   };
 }
 

@@ -6,12 +6,12 @@ import { describeRepeat } from './duplicates.js';
 import { hasScriptedReader } from './gaps.js';
 import { identify, inventCopy } from './identity.js';
 import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
-import { explainOrder, listReadTopics, planSplit } from './partition-split.js';
+import { listOrderControls, listReadTopics, planSplit } from './partition-split.js';
 import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.js';
 import { listSamples, noteInputLimit, selectInputs } from './samples.js';
 import { createSearchTrial, type SearchSpec } from './search-trial.js';
 import type { ConditionPlan, PlanContext, Trial } from './trial.js';
-import { listLastMovers } from './turn-order.js';
+import { interleaveWithNeighbors } from './turn-order.js';
 
 const texts = {
   noRacer: { en: 'Every program runs as one instance.', ru: 'Каждая программа работает в одном экземпляре.' },
@@ -70,7 +70,7 @@ function toRace(workload: Workload, racer: Racer, inputs: readonly Input[], ...s
     situation: [describeRace(racer), ...situation],
     controls: [{ derivation: { steps: toSteps(workload, inputs) } }],
     maxFaults: 0,
-    runsLast: listLastMovers(workload.scenario, racer.spec),
+    runsLast: interleaveWithNeighbors(workload.scenario, racer.spec),
   };
 }
 
@@ -103,12 +103,7 @@ function planDifferentInputs(workload: Workload, racer: Racer): RaceSearch[] {
     const steps = toSteps(workload, sent);
     const inOrder = { derivation: { steps }, ...(failedCopy && { explain: () => failedCopy }) };
     if (!split) return { ...race, controls: [inOrder] };
-    // Only a run shows whether a custom query depends on the order of the records.
-    const explain = (violated: readonly string[]) => {
-      const isCustom = (invariant: string) => workload.branch.customInvariants.some(({ name }) => name === invariant);
-      return violated.every(isCustom) ? explainOrder(split.spreadTopics.join(', '), violated.join(', ')) : null;
-    };
-    const reordered = split.spreadTopics.length > 0 ? [{ derivation: { steps, split }, explain }] : [];
+    const reordered = listOrderControls(workload, steps, split);
     return { ...race, derivation: { ...race.derivation, split }, controls: [inOrder, ...reordered] };
   };
   const ownInputs = listOwnInputs(workload, racer);

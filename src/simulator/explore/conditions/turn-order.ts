@@ -1,13 +1,38 @@
-// Processes without a common database meet only in Kafka, where a reader that runs later sees the same records. So a
-// derived search does not interleave them.
+// A derived search stays small because some processes move only when no other can. These functions name them.
 
+import { declaredName } from '../../../common/model/instance-name.js';
+import { programOf } from '../../programs/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
 
-/** The processes that wait for all others while `subject` is tested. The default is the one that gets the inputs. */
-export function listLastMovers({ processes }: Scenario, subject?: ProcessSpec): string[] {
+function listNames({ processes }: Scenario, isLast: (spec: ProcessSpec) => unknown): string[] {
+  return [...new Set(processes.filter(isLast).map(declaredName))];
+}
+
+/**
+ * Interleaves `subject` with everything that shares its database. Consumers elsewhere meet it only in Kafka, where a
+ * later reader sees the same records. The default subject is the process that gets the inputs.
+ */
+export function interleaveWithNeighbors(scenario: Scenario, subject?: ProcessSpec): string[] {
+  const { processes } = scenario;
   const { database, consumer } = subject ?? processes.find((spec) => !spec.consumer) ?? processes[0] ?? {};
-  const isLast = (spec: ProcessSpec) =>
-    consumer ? spec.database === database : spec.consumer !== null && spec.database !== database;
-  return [...new Set(processes.filter(isLast).map(({ name, instanceOf }) => instanceOf ?? name))];
+  return listNames(scenario, (spec) =>
+    consumer ? spec.database === database : spec.consumer && spec.database !== database,
+  );
+}
+
+/** All inputs arrive before a poller or a consumer works. */
+export function receiveInputsFirst(scenario: Scenario): string[] {
+  return listNames(scenario, (spec) => !programOf(spec).request);
+}
+
+/** Pollers and consumers finish their work before an endpoint goes on. A record can wait in Kafka instead. */
+export function finishWorkFirst(scenario: Scenario): string[] {
+  const endpoints = listNames(scenario, (spec) => programOf(spec).request);
+  return endpoints.length > 0 ? endpoints : listNames(scenario, ({ consumer }) => consumer);
+}
+
+/** Interleaves the instances of `subject` only with each other. */
+export function interleaveInstances(scenario: Scenario, subject: ProcessSpec): string[] {
+  return programOf(subject).request ? receiveInputsFirst(scenario) : [declaredName(subject)];
 }
