@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { PlaygroundRunResult } from '../../src/app/playground/play.js';
 import type { Edit, RunSpec } from '../../src/app/playground/run-spec.js';
+import type { PageCourse } from '../../src/output/json-trace/page-data.js';
 import type { UrlState } from '../../src/page/player/use-address.js';
 import { type Draft, Drafts } from '../../src/page/playground/state/drafts.js';
 import { textOf } from '../../src/page/playground/state/run-set.js';
@@ -39,15 +40,18 @@ function newTab(address: UrlState = {}) {
       entries.splice(0, isNew ? 0 : 1, { address: Object.fromEntries(kept), state });
     },
   };
-  const load = async () => {
+  const load = async (courseId?: string) => {
+    const course = courseId === undefined ? {} : { course: { id: courseId } as PageCourse };
     const lab = { source: lesson.source, assets: '', variants, asWritten: true };
-    const store = new PlaygroundStore({ traces: [simulate(lesson).trace], lang: 'en', lab }, tab, async (spec) =>
-      simulate(spec),
+    const store = new PlaygroundStore(
+      { traces: [simulate(lesson).trace], lang: 'en', lab, ...course },
+      tab,
+      async (spec) => simulate(spec),
     );
     await store.open();
     return store;
   };
-  return { load, back: () => entries.shift() };
+  return { load, storage: tab.storage(), back: () => entries.shift() };
 }
 
 function type(store: PlaygroundStore, text: string) {
@@ -199,4 +203,14 @@ it('preserves a text that the user overwrites completely', () => {
   const drafts = new Drafts('key', memory());
   ['a\nb\nc\nd', 'a\nb\nc\nde', 'x', 'xy'].reduce<Draft | null>((last, text) => drafts.save(text, last), null);
   expect(drafts.list().map(({ text }) => text)).toEqual(['xy', 'a\nb\nc\nde']);
+});
+
+it('keeps the drafts of two courses apart, and opens those of an earlier release in both', async () => {
+  const { load, storage } = newTab();
+  storage.setItem('inbox-sim:texts:demo', '[{"id":1,"text":"earlier"}]');
+  const textsIn = async (course: string) => (await load(course)).drafts.list().map(({ text }) => text);
+  (await load('one')).drafts.save('new', null);
+  expect([await textsIn('one'), await textsIn('two')]).toEqual([['new', 'earlier'], ['earlier']]);
+  (await load('two')).drafts.remove(1);
+  expect([await textsIn('one'), await textsIn('two')]).toEqual([['new', 'earlier'], []]);
 });

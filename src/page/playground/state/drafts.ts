@@ -18,11 +18,15 @@ export class Drafts {
   constructor(
     private readonly key: string,
     private readonly storage: () => Pick<Storage, 'getItem' | 'setItem'>,
+    /** Supplies the drafts until the first write to `key`. */
+    private readonly fallbackKey = key,
   ) {}
 
   list(): readonly Draft[] {
     try {
-      const stored: Draft[] = JSON.parse(this.storage().getItem(this.key) ?? '[]');
+      const stored: Draft[] = JSON.parse(
+        this.storage().getItem(this.key) ?? this.storage().getItem(this.fallbackKey) ?? '[]',
+      );
       const valid = stored.filter(({ id, text }) => Number.isInteger(id) && typeof text === 'string');
       if (this.isStored) this.current = valid;
       else this.addFromOtherTabs(valid);

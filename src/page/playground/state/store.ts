@@ -65,7 +65,9 @@ export class PlaygroundStore {
   ) {
     const scenario = data.traces[0]?.scenario;
     this.embeddedRuns = storedRuns(data);
-    this.drafts = new Drafts(`inbox-sim:texts:${scenario?.id}`, tab.storage);
+    // Courses on one host share the storage. Earlier releases stored every draft without its course.
+    const lessonKey = `inbox-sim:texts:${scenario?.id}`;
+    this.drafts = new Drafts(data.course ? `${lessonKey}:${data.course.id}` : lessonKey, tab.storage, lessonKey);
     this.state = this.initialStateAt({});
   }
 
