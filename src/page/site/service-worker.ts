@@ -1,9 +1,9 @@
 // Keeps a site working offline. Assets are served from the cache; pages are served from it only if the network fails.
 
-import { type OfflineFiles, serviceWorkerAddress } from '../../output/report/html/offline.js';
+import { type OfflineVersion, serviceWorkerAddress } from '../../output/report/html/offline.js';
 
 /** The site build prepends this constant to the bundle. */
-declare const OFFLINE_FILES: OfflineFiles;
+declare const OFFLINE_FILES: OfflineVersion;
 
 // TypeScript cannot load the types of a service worker together with the DOM's.
 type Handler<Fields = unknown> = (event: Fields & { waitUntil(work: Promise<unknown>): void }) => void;
@@ -18,13 +18,16 @@ declare const self: {
   onfetch: Handler<{ request: Request; respondWith(response: Promise<Response>): void }>;
 };
 
-const { release, pagesAhead } = OFFLINE_FILES;
+const { release, version, published } = OFFLINE_FILES;
 const { scope } = self.registration;
 const assets = OFFLINE_FILES.assets.map((path) => scope + path);
 const pages = OFFLINE_FILES.pages.map((path) => scope + path);
+const requiredFiles = [...assets, ...OFFLINE_FILES.pagesAhead.map((path) => scope + path)];
 // All sites of a host share one list of caches.
 const cachePrefix = `inbox-sim ${scope} `;
-const cacheName = cachePrefix + release;
+const cacheName = `${cachePrefix}${release} ${version}`;
+/** A cache with this entry belongs to an unfinished update, and no worker serves from it. */
+const unfinishedMark = `${scope}inbox-sim-unfinished`;
 const downloads = new Map<string, Promise<unknown>>();
 let isRetired = false;
 
@@ -37,7 +40,7 @@ const takeoverRetryMilliseconds = 5000;
 
 self.oninstall = (event) => event.waitUntil(prepareCache().then(takeOver));
 
-self.onactivate = (event) => event.waitUntil(removeEarlierReleases().then(() => self.clients.claim()));
+self.onactivate = (event) => event.waitUntil(removeOtherVersions().then(() => self.clients.claim()));
 
 self.onmessage = (event) =>
   event.waitUntil(
@@ -64,7 +67,7 @@ self.onfetch = (event) => {
   } else if (request.mode === 'navigate') {
     const page = pageAt(request.url);
     if (page) event.respondWith(networkFirst(page, download(page, 'no-cache')));
-    event.waitUntil(retireIfSiteIsGone());
+    event.waitUntil(updateOrRetire().catch(() => {}));
   }
 };
 
@@ -96,7 +99,7 @@ async function networkFirst(page: string, networkResponse: Promise<Response>): P
  */
 async function precacheSite(openPage: string | undefined): Promise<boolean> {
   let isComplete = true;
-  for (const address of [...(openPage ? [openPage] : []), ...assets, ...pagesAhead.map((path) => scope + path)]) {
+  for (const address of [...(openPage ? [openPage] : []), ...requiredFiles]) {
     await downloads.get(address);
     if (await readCache(address)) continue;
     if (isRetired) return false;
@@ -110,15 +113,13 @@ async function precacheSite(openPage: string | undefined): Promise<boolean> {
 }
 
 /**
- * Caches a download. Returns false if the network or the storage fails, or if the response is not this release's file.
+ * Caches a download. Returns false if the network or the storage fails, or if the response is not this version's file.
  */
 function store(address: string, download: Promise<Response>): Promise<boolean> {
   const result = download
     .then(async (response) => {
       const body = await response.blob();
-      // Some hosts return their home page for every unknown URL.
-      const isOwnResponse = pages.includes(address) ? await isOwnPage(body) : !body.type.startsWith('text/html');
-      if (response.status !== 200 || !isOwnResponse || isRetired) return false;
+      if (response.status !== 200 || !(await isOwnFile(address, body)) || isRetired) return false;
       const headers = new Headers(response.headers);
       headers.delete('Vary');
       await (await caches.open(cacheName)).put(address, new Response(body, { headers }));
@@ -130,39 +131,82 @@ function store(address: string, download: Promise<Response>): Promise<boolean> {
   return result;
 }
 
-async function isOwnPage(body: Blob): Promise<boolean> {
+async function isOwnFile(address: string, body: Blob): Promise<boolean> {
+  const path = address.slice(scope.length);
+  // Some hosts return their home page for every unknown URL, and some decompress a file, which makes it larger.
+  if (assets.includes(address)) return !body.type.startsWith('text/html') && body.size >= (published?.sizes[path] ?? 0);
   const html = await body.text();
+  const revision = published?.revisions[path];
   // A lesson page refers to the playground's directory, and the index page refers to its script.
-  return [release, ...OFFLINE_FILES.assets].some((path) => html.includes(path));
+  return (revision ? [revision] : [release, ...OFFLINE_FILES.assets]).some((text) => html.includes(text));
 }
 
-async function earlierCaches(): Promise<string[]> {
+async function otherCaches(): Promise<string[]> {
   return (await caches.keys()).filter((name) => name.startsWith(cachePrefix) && name !== cacheName);
 }
 
-async function removeEarlierReleases(): Promise<void> {
-  for (const name of await earlierCaches()) await caches.delete(name);
-}
-
-/** Stores a new release before it replaces an earlier one, so that the user always has one offline. */
-async function prepareCache(): Promise<void> {
-  const cache = await caches.open(cacheName);
-  // Delete cached pages even within a release, because another `open` may serve a different scenario at the same URL.
-  for (const { url } of await cache.keys()) if (!assets.includes(url)) await cache.delete(url);
-  if ((await earlierCaches()).length === 0 || (await precacheSite(undefined))) return;
-  // If the network is gone, this fails the installation, and the browser tries again on a later visit.
-  await fetch(serviceWorkerAddress, { cache: 'no-cache' });
+async function removeOtherVersions(): Promise<void> {
+  for (const name of await otherCaches()) await caches.delete(name);
 }
 
 /**
- * Unregisters this worker if its script is gone, for example because another program took over the port. The browser
- * would otherwise keep it.
+ * Stores this version beside the earlier one. If a file is missing, the installation fails: the earlier worker stays,
+ * and the next visit continues the download.
  */
-async function retireIfSiteIsGone(): Promise<void> {
-  const response = await fetch(serviceWorkerAddress, { cache: 'no-cache' }).catch(() => null);
-  if (!response || response.status >= 500 || busyStatuses.includes(response.status)) return;
-  if ((await response.text()).includes('OFFLINE_FILES')) return;
+async function prepareCache(): Promise<void> {
+  const isNew = !(await caches.has(cacheName));
+  const cache = await caches.open(cacheName);
+  if (self.registration.active) {
+    if (isNew) await cache.put(unfinishedMark, new Response());
+    await copyUnchangedFiles();
+    await precacheSite(undefined);
+    for (const address of requiredFiles) if (!(await readCache(address))) throw new Error(`Cannot store ${address}`);
+  }
+  await cache.delete(unfinishedMark);
+}
+
+async function copyUnchangedFiles(): Promise<void> {
+  for (const name of await otherCaches()) {
+    // A page without a revision may be outdated, because another `open` may serve a different scenario at its URL.
+    for (const address of published ? requiredFiles : assets) {
+      const earlier = await caches.match(address, { cacheName: name });
+      if (earlier && !(await readCache(address))) await store(address, Promise.resolve(earlier));
+    }
+    if (await caches.match(unfinishedMark, { cacheName: name })) await caches.delete(name);
+  }
+}
+
+/**
+ * Installs a new version, or unregisters this worker if its script is gone, for example because another program took
+ * over the port. The browser would otherwise keep it. Rejects if the host does not answer.
+ */
+async function updateOrRetire(): Promise<void> {
+  const { status, text } = await askHost(serviceWorkerAddress);
+  if (text.includes('OFFLINE_FILES')) {
+    if (!text.includes(version)) await self.registration.update();
+    return;
+  }
+  if (status >= 500 || busyStatuses.includes(status)) return;
+  if (published && !(await isScriptRemoved(status))) return;
   isRetired = true;
+  await removeOtherVersions();
   await caches.delete(cacheName);
   await self.registration.unregister();
+}
+
+/** Tells a removed script from a host that refuses requests, asks for a login, or is empty during an upload. */
+async function isScriptRemoved(status: number): Promise<boolean> {
+  const index = await askHost('index.html');
+  if (index.status !== 200) return false;
+  if (status === 404 || status === 410) return true;
+  if (!index.text.includes('data-revision')) return false;
+  // For a missing file, some hosts send 403 or their home page.
+  const missing = await askHost(`missing-${serviceWorkerAddress}`);
+  const script = await askHost(serviceWorkerAddress);
+  return missing.status === status && script.status === status && !script.text.includes('OFFLINE_FILES');
+}
+
+async function askHost(path: string): Promise<{ status: number; text: string }> {
+  const response = await fetch(path, { cache: 'no-cache', signal: AbortSignal.timeout(networkTimeoutMilliseconds) });
+  return { status: response.status, text: await response.text() };
 }

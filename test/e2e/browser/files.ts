@@ -92,7 +92,16 @@ export async function serve(folder: string): Promise<string> {
 
 /** The host compresses nothing and sends no caching headers. It logs the paths, and can drop every connection. */
 export async function startHost(folder: string) {
-  const host = { address: '', isDown: false, isSilent: false, errorStatus: 0, requests: [] as string[] };
+  const host = {
+    address: '',
+    isDown: false,
+    isSilent: false,
+    errorStatus: 0,
+    missingStatus: 404,
+    /** An error status for single files. 0 drops the connection. */
+    failures: new Map<string, number>(),
+    requests: [] as string[],
+  };
   const base = '/school/course/';
   const server = createServer(async (request, response) => {
     const path = new URL(request.url ?? '', 'http://127.0.0.1').pathname.replace(/\/$/, '/index.html');
@@ -100,9 +109,11 @@ export async function startHost(folder: string) {
     if (host.isSilent) return;
     if (host.errorStatus) return void response.writeHead(host.errorStatus).end('Try later');
     host.requests.push(path.slice(base.length));
+    const failure = host.failures.get(path.slice(base.length));
+    if (failure !== undefined) return void (failure ? response.writeHead(failure).end('No') : response.destroy());
     const body = path.startsWith(base) && (await readFile(join(folder, path.slice(base.length))).catch(() => null));
     if (body) response.writeHead(200, { 'content-type': types[extname(path)] ?? 'application/octet-stream' }).end(body);
-    else response.writeHead(404).end();
+    else response.writeHead(host.missingStatus).end();
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => server.close().closeAllConnections());

@@ -11,7 +11,8 @@ const lesson = 'duplicate-900.html';
 const foreignPage = '<!doctype html><link rel="icon" href="data:,"><title>Mine</title>';
 const slowly = { timeout: 120_000 };
 
-const cacheNames = (page: Page) => page.evaluate(() => caches.keys());
+const cacheNames = (page: Page) =>
+  page.evaluate(async () => (await caches.keys()).map((name) => name.replace(/ \w{16}$/, '')));
 const workers = (page: Page) =>
   page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map(({ active }) => active?.scriptURL));
 
@@ -70,7 +71,6 @@ it('still works offline if the reader has seen only the index of a new release',
   const page = await loaded(await visit(host.address + lesson));
   await writeSmallSite(folder, 2, 'ru');
   await page.goto(host.address);
-  await page.evaluate('navigator.serviceWorker.ready.then((each) => void each.update())');
   await expect.poll(() => cacheNames(page), slowly).toEqual([`inbox-sim ${host.address} assets/lab-2/`]);
   host.isDown = true;
   await page.goto(host.address + lesson);

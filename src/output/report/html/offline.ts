@@ -16,3 +16,15 @@ export interface OfflineFiles {
   /** The pages to precache. */
   readonly pagesAhead: readonly string[];
 }
+
+export interface OfflineVersion extends OfflineFiles {
+  /** A hash of everything else in the service worker. */
+  readonly version: string;
+  /** Absent under `open`, which makes each page on request. Both tables are keyed by relative URL. */
+  readonly published?: {
+    /** The hash at the end of each page. */
+    readonly revisions: Readonly<Record<string, string | undefined>>;
+    /** The size of each binary asset, in bytes. */
+    readonly sizes: Readonly<Record<string, number | undefined>>;
+  };
+}

@@ -11,10 +11,11 @@ import { renderCourseIndex } from './course-index.js';
 import { lessonUrl } from './course-markup.js';
 import { installSection, packageAddress } from './install-section.js';
 import { plainCode, playgroundCode } from './markup.js';
-import { type OfflineFiles, serviceWorkerAddress } from './offline.js';
+import { serviceWorkerAddress } from './offline.js';
 import { readBundle, renderPage } from './page.js';
+import { type Content, renderServiceWorker, trackRevisions } from './site-version.js';
 
-export type Content = string | Uint8Array;
+export type { Content };
 
 /** Maps the relative path of each file to a function that makes its content. */
 export type Site = ReadonlyMap<string, () => Content | Promise<Content>>;
@@ -52,7 +53,7 @@ export function courseSite(
   runLesson: (lesson: string) => Promise<PlaygroundScenario>,
 ): Site {
   const playground = buildPlayground(assets);
-  const indexCode = sharedCode('course');
+  const indexCode = sharedCode('course', { isStoredOffline: true });
   const lessons = courseEntries(contents).map(({ id, title, challenge }) => ({
     id,
     title,
@@ -80,14 +81,14 @@ export function courseSite(
     renderCourseIndex(contents, lang, plainCode(indexCode.code), pack && installSection(), detectsLanguage),
   );
   const pages = [indexAddress, ...lessons.map(({ address }) => address)];
-  return site.set(serviceWorkerAddress, () =>
-    serviceWorker({
-      release: assets.folder,
-      assets: [indexCode.code.style.address, indexCode.code.script.address, ...playground.addresses],
-      pages,
-      pagesAhead: storesAllLessons ? pages : [indexAddress],
-    }),
-  );
+  const offline = {
+    release: assets.folder,
+    assets: [...indexCode.files.keys(), ...playground.addresses],
+    pages,
+    pagesAhead: storesAllLessons ? pages : [indexAddress],
+  };
+  const makeWorker = storesAllLessons ? trackRevisions(site, offline) : () => renderServiceWorker(offline);
+  return site.set(serviceWorkerAddress, makeWorker);
 }
 
 function describePosition(course: Course, id: string, language: Language): string {
@@ -125,7 +126,7 @@ export function scenarioSite(scenario: PlaygroundScenario, lang: Language, asset
   const offline = { release: assets.folder, assets: addresses, pages: [indexAddress], pagesAhead: [] };
   return files
     .set(indexAddress, () => render(scenario, { lang }))
-    .set(serviceWorkerAddress, () => serviceWorker(offline));
+    .set(serviceWorkerAddress, () => renderServiceWorker(offline));
 }
 
 /** Builds a site with only the player, for traces whose scenario is not available. */
@@ -149,17 +150,16 @@ function buildPlayground({ folder, files }: PlaygroundAssets) {
   };
 }
 
-function serviceWorker(files: OfflineFiles): string {
-  return `const OFFLINE_FILES = ${JSON.stringify(files)};\n${readBundle('lab/service-worker.js')}`;
-}
-
-function sharedCode(bundle: string) {
+function sharedCode(bundle: string, { isStoredOffline = false } = {}) {
   const files = new Map<string, () => Content | Promise<Content>>();
   const add = (name: string) => {
     const text = readBundle(`page/${name}`);
-    files.set(`assets/${name}`, () => text);
     // With the hash, a browser never runs cached code of an earlier release on a new page.
-    return { address: `assets/${name}?${platform.sha256(text).slice(0, 8)}` };
+    const hash = platform.sha256(text).slice(0, 8);
+    // A host ignores the query, so during an upload the service worker could store the old code under the new URL.
+    const path = isStoredOffline ? `assets/${name.replace('.', `-${hash}.`)}` : `assets/${name}`;
+    files.set(path, () => text);
+    return { address: isStoredOffline ? path : `${path}?${hash}` };
   };
   return { files, code: { style: add(`${bundle}.css`), script: add(`${bundle}.js`) } };
 }
