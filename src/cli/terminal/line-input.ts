@@ -1,4 +1,6 @@
 import { createInterface } from 'node:readline';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { pasteGapMilliseconds } from './key-reader.js';
 
 /** Without this timeout, an open pipe that stays empty would hang the command. */
 const firstLineMilliseconds = 3000;
@@ -11,11 +13,19 @@ export class LineInput {
   #waitsForever: boolean;
   #isClosed = false;
   #peeked: string | null = null;
+  #unreadLineCount = 0;
+  #chunkCount = 0;
+  #endsInsideLine = false;
 
-  constructor(stdin: NodeJS.ReadStream) {
+  constructor(private readonly stdin: NodeJS.ReadStream) {
     this.#waitsForever = stdin.isTTY === true;
     const lines = createInterface({ input: stdin });
     this.#lines = lines[Symbol.asyncIterator]();
+    lines.on('line', () => this.#unreadLineCount++);
+    stdin.on('data', (chunk) => {
+      this.#chunkCount++;
+      this.#endsInsideLine = /\P{Cc}$/u.test(String(chunk));
+    });
     this.#close = () => {
       lines.close();
       stdin.destroy();
@@ -36,9 +46,35 @@ export class LineInput {
     const line = this.#lines.next();
     const result = this.#waitsForever ? await line : await Promise.race([line, timeout(firstLineMilliseconds)]);
     this.#waitsForever = true;
+    this.#unreadLineCount--;
     if (result?.done === false) return result.value;
     this.close();
     return null;
+  }
+
+  /** Like {@link next}, but on a terminal adds the lines that were pasted with the first, if `mayStartPaste` agrees. */
+  async nextPaste(mayStartPaste: (line: string) => boolean): Promise<string | null> {
+    const wasTypedAhead = this.#unreadLineCount > 0;
+    const first = await this.next();
+    if (first === null || !this.stdin.isTTY || wasTypedAhead || !mayStartPaste(first)) return first;
+    await this.#awaitPause();
+    const lines = [first];
+    while (!this.#isClosed && (this.#unreadLineCount > 0 || this.#endsInsideLine))
+      lines.push((await this.next()) ?? '');
+    return lines.join('\n');
+  }
+
+  async #awaitPause(): Promise<void> {
+    for (let seenCount = -1; seenCount !== this.#chunkCount; await nextTurn()) {
+      seenCount = this.#chunkCount;
+      await sleep(pasteGapMilliseconds);
+    }
+    if (!this.stdin.readable) return;
+    // In line mode, the terminal withholds a last line that has no line break. Two turns include one read.
+    this.stdin.setRawMode(true);
+    await nextTurn();
+    await nextTurn();
+    this.stdin.setRawMode(false);
   }
 
   close(): void {

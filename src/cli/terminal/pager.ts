@@ -1,9 +1,11 @@
-import { emitKeypressEvents, type Key } from 'node:readline';
+import type { Key } from 'node:readline';
+import { cliMessages } from '../../app/cli-messages.js';
 import type { Language } from '../../common/model/text.js';
 import { createPalette } from '../../common/text/paint.js';
 import { wordings } from '../../output/wording/wordings.js';
 import { exitCodes } from '../exit-codes.js';
 import type { Output } from '../output.js';
+import { holdPaste, KeyReader, setKeyMode } from './key-reader.js';
 import { PromptCancelled } from './prompt-cancelled.js';
 import { detectDisplay, isInCi } from './terminal.js';
 
@@ -82,15 +84,16 @@ export class Pager {
     if (this.#isAtEnd) return true;
     if (this.#shownLineCount === 0) this.#move('next');
     const { stdin } = process;
-    emitKeypressEvents(stdin);
-    stdin.setRawMode(true);
+    setKeyMode(true);
     this.write(this.prompt ?? '');
     return new Promise((resolve, reject) => {
       const stop = () => {
-        stdin.off('keypress', onKeypress).off('end', stop).setRawMode(false).pause();
+        reader.stop();
+        setKeyMode(false);
+        stdin.off('end', stop).pause();
         resolve(this.#isAtEnd);
       };
-      const onKeypress = (text: string | undefined, key: Key) => {
+      const onKey = (text: string | undefined, key: Key) => {
         const action = actionForKey(text, key);
         this.write(clearLine);
         if (key.ctrl && key.name === 'c') reject(new PromptCancelled(exitCodes.interrupted));
@@ -98,7 +101,12 @@ export class Pager {
         if (action === 'quit' || this.#isAtEnd) stop();
         else this.write(this.prompt ?? '');
       };
-      stdin.on('keypress', onKeypress).on('end', stop).resume();
+      const onPaste = (text: string) => {
+        holdPaste(text);
+        this.write(`${clearLine}${cliMessages().prompts.pasteHeld}\n${this.prompt}`);
+      };
+      const reader = new KeyReader({ takesText: false, onKey, onPaste });
+      stdin.on('end', stop).resume();
     });
   }
 

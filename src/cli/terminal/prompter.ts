@@ -1,5 +1,3 @@
-import { createInterface, emitKeypressEvents, type Key } from 'node:readline';
-import { PassThrough } from 'node:stream';
 import { input, select } from '@inquirer/prompts';
 import { cliMessages } from '../../app/cli-messages.js';
 import { present } from '../../common/base/assert.js';
@@ -11,6 +9,7 @@ import { LineInput } from './line-input.js';
 import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
 import { wrapPromptText, wrapSuffix } from './prompt-layout.js';
 import { rowMenu } from './row-menu.js';
+import { isQuitInput, joinLines, lineBreak, type PromptKind, runPrompt } from './run-prompt.js';
 import { detectDisplay } from './terminal.js';
 
 export interface Choice<T> {
@@ -27,7 +26,7 @@ export interface Choice<T> {
 }
 
 /**
- * Asks the user for input on a terminal. Both methods may throw {@link PromptCancelled}, and throw
+ * Asks the user for input on a terminal. All methods may throw {@link PromptCancelled}, and throw
  * {@link PromptDismissed} on Esc or `q`. In text input, `q` counts only as a whole line.
  */
 export interface Prompter {
@@ -35,8 +34,10 @@ export interface Prompter {
   choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null, mark?: string): Promise<T>;
   /** Like `choose`, with a compact menu below a temporary panel. Absent if the prompts never redraw the screen. */
   chooseInRow?<T>(message: string, choices: readonly Choice<T>[], panel: readonly string[]): Promise<T>;
-  /** Reads a line. Asks again as long as `findProblem` returns an error message. */
+  /** Reads a line, and joins pasted ones. Asks again as long as `findProblem` returns an error message. */
   input(message: string, defaultText?: string, findProblem?: (text: string) => string | null): Promise<string>;
+  /** Reads code, prefilled with `text` if the terminal supports editing. Pasted lines keep their line breaks. */
+  editCode(message: string, text?: string): Promise<string>;
 }
 
 export interface TextPrompter extends Prompter {
@@ -55,13 +56,6 @@ export function pipedPrompter(lines: LineInput): TextPrompter {
 }
 
 export const menuLines = 12;
-/** Arrow keys start with Esc too. Node's default wait for the rest, half a second, feels like a hang. */
-const escapeMilliseconds = 100;
-
-/** `й` is the same key in the Russian layout. A terminal in line mode passes Esc on as a character. */
-function isQuitInput(text: string): boolean {
-  return ['q', 'й', '\u001b'].includes(text.trim().toLowerCase());
-}
 
 const menuPrompter: TextPrompter = {
   choose: <T>(message: string, allChoices: readonly Choice<T>[], defaultValue?: T | null, mark?: string) => {
@@ -80,14 +74,15 @@ const menuPrompter: TextPrompter = {
       loop: false,
       ...preselected,
     };
-    return runPrompt((context) => select<T>(config, context), isQuitInput);
+    return runPrompt('menu', (context) => select<T>(config, context));
   },
   chooseInRow: async (message, choices, panel) => {
-    const index = await runPrompt((context) => rowMenu({ message, choices, panel }, context), isQuitInput);
+    const index = await runPrompt('menu', (context) => rowMenu({ message, choices, panel }, context));
     return present(choices[index], 'choice').value;
   },
   input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, { isPrefilled: false }),
   edit: (message, text) => readText(message, text, undefined, { isPrefilled: true }),
+  editCode: (message, text) => readText(message, text, undefined, { isPrefilled: text !== undefined, kind: 'lines' }),
 };
 
 function promptColumns(): number {
@@ -113,52 +108,31 @@ async function readText(
   message: string,
   defaultText: string | undefined,
   findProblem: ((text: string) => string | null) | undefined,
-  { isPrefilled }: { readonly isPrefilled: boolean },
+  { isPrefilled, kind = 'line' }: { readonly isPrefilled: boolean; readonly kind?: PromptKind },
 ): Promise<string> {
   const validate = (text: string) => isQuitInput(text) || (findProblem?.(text) ?? true);
-  const { heading, quiet } = createPalette(detectDisplay(process.stdout, process.env, false).color);
+  const { heading, quiet, code } = createPalette(detectDisplay(process.stdout, process.env, false).color);
   const hint = quiet(`(${cliMessages().prompts.leaveText})`) + (isPrefilled ? '\n' : '');
   // The answer stays on the screen after the message, and would read as part of it without a colon.
   const label = (text: string) => (/[:?]$/.test(text) ? text : `${text}:`);
   const style = {
     message: (text: string, status: string) => (status === 'done' ? heading(label(text)) : `${heading(text)} ${hint}`),
-    answer: (text: string) => styleEcho(label(message), text),
   };
-  const config = { message, validate, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
-  const text = await runPrompt((context) => input({ ...config, prefill: isPrefilled ? 'editable' : 'tab' }, context));
+  const transformer = (text: string, { isFinal }: { isFinal: boolean }) => {
+    if (!isFinal) return text.replaceAll(lineBreak, '↵');
+    const lines = splitAnswer(text);
+    return lines.length > 1 ? ['', ...lines.map(code)].join('\n  ') : styleEcho(label(message), lines.join(''));
+  };
+  const config = { message, validate, transformer, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
+  const prefill = isPrefilled ? 'editable' : 'tab';
+  const text = await runPrompt(kind, (context) => input({ ...config, prefill }, context));
   if (isQuitInput(text)) throw new PromptDismissed();
-  return text;
+  return splitAnswer(text).join('\n');
 }
 
-async function runPrompt<T>(
-  ask: (context: { readonly signal: AbortSignal }) => Promise<T>,
-  isLeaveKey: (character: string) => boolean = () => false,
-): Promise<T> {
-  const { stdin } = process;
-  // After Ctrl-D the prompt never settles, so the event loop would drain and the process would exit silently.
-  const abortController = new AbortController();
-  const close = () => abortController.abort();
-  process.once('beforeExit', close);
-  const context = { signal: abortController.signal, clearPromptOnDone: false };
-  const onKeypress = (character: string | undefined, { name }: Key) => {
-    if (name !== 'escape' && !isLeaveKey(character ?? '')) return;
-    context.clearPromptOnDone = true;
-    abortController.abort(new PromptDismissed());
-  };
-  emitKeypressEvents(stdin, createInterface({ input: new PassThrough(), escapeCodeTimeout: escapeMilliseconds }));
-  try {
-    const answer = ask(context);
-    stdin.on('keypress', onKeypress);
-    return await answer;
-  } catch (error) {
-    if (abortController.signal.reason instanceof PromptDismissed) throw abortController.signal.reason;
-    if (error instanceof Error && error.name === 'ExitPromptError') throw new PromptCancelled(exitCodes.interrupted);
-    if (error instanceof Error && error.name === 'AbortPromptError') throw new PromptCancelled(exitCodes.success);
-    throw error;
-  } finally {
-    process.off('beforeExit', close);
-    stdin.off('keypress', onKeypress);
-  }
+function splitAnswer(text: string): string[] {
+  const lines = text.split(lineBreak);
+  return lines.slice(0, lines.findLastIndex(Boolean) + 1);
 }
 
 class LinePrompter implements TextPrompter {
@@ -181,6 +155,7 @@ class LinePrompter implements TextPrompter {
       enabledChoices.findIndex(({ value }) => value === defaultValue),
     );
     const answer = await this.#read(
+      'menu',
       [message, ...choiceLines, `q ${leaveMenu}`, numberPrompt(enabledChoices.length)].join('\n'),
       String(defaultIndex + 1),
       (text) => (isChoiceNumber(text) ? null : unavailable),
@@ -191,22 +166,32 @@ class LinePrompter implements TextPrompter {
   }
 
   input(message: string, defaultText = '', findProblem: (text: string) => string | null = () => null): Promise<string> {
-    return this.#read(`${message} (${cliMessages().prompts.leaveLine})`, defaultText, findProblem);
+    return this.#read('line', `${message} (${cliMessages().prompts.leaveLine})`, defaultText, findProblem);
   }
 
   edit(message: string, text: string): Promise<string> {
     return this.input(message, text);
   }
 
-  async #read(message: string, defaultText: string, findProblem: (text: string) => string | null): Promise<string> {
+  editCode(message: string, text = ''): Promise<string> {
+    return this.#read('lines', `${message} (${cliMessages().prompts.leaveLine})`, text, () => null);
+  }
+
+  async #read(
+    kind: PromptKind,
+    message: string,
+    defaultText: string,
+    findProblem: (text: string) => string | null,
+  ): Promise<string> {
     this.#lines ??= new LineInput(process.stdin);
     for (;;) {
       process.stdout.write(`${message}${defaultText === '' ? '' : ` [${defaultText}]`}: `);
-      const line = await this.#lines.next();
+      // Several menu choices may be entered at once, but the lines of pasted code must not act as choices.
+      const line = await this.#lines.nextPaste((first) => kind !== 'menu' || !/^\s*\d*\s*$/.test(first));
       if (this.pipedInput) process.stdout.write(`${escapeControlChars(line ?? '')}\n`);
       if (line === null) throw new PromptCancelled(exitCodes.success);
       if (isQuitInput(line)) throw new PromptDismissed();
-      const text = line.trim() || defaultText;
+      const text = (kind === 'lines' ? line : joinLines(line)).trim() || defaultText;
       const problem = findProblem(text);
       if (problem === null) return text;
       process.stdout.write(`${problem}\n`);

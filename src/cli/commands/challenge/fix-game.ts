@@ -1,3 +1,4 @@
+import type { AttackResult } from '../../../app/challenge/attack.js';
 import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { describeVocabulary } from '../../../app/challenge/fields.js';
@@ -29,6 +30,8 @@ export class FixGame implements Game {
   #isAttacked = false;
   /** The last attack's loss, until the code changes. */
   #loss: Loss | null = null;
+  /** The lines that the last attack pointed at, until the code changes. */
+  #blame: Pick<Loss, 'lines'> | null = null;
 
   constructor(
     private readonly context: GameContext,
@@ -110,15 +113,16 @@ export class FixGame implements Game {
       { value: () => true, name: menu.quit },
     ];
     const offered = choices.filter((choice) => choice !== false);
-    const [attackChoice, firstEditChoice] = offered;
-    const preselected = this.#isAttacked ? firstEditChoice : attackChoice;
+    const [attackChoice, ...editChoices] = offered;
+    const blamedIndex = this.#editableParts.findIndex(({ id }) => blamedLines(this.#blame, id).length > 0);
+    const preselected = this.#isAttacked ? editChoices[Math.max(0, blamedIndex)] : attackChoice;
     return screen.choose(menu.question, offered, preselected?.value);
   }
 
   #renderPart(
     part: ChallengePart,
     text = this.#draft.textOf(part),
-    markedLines = blamedLines(this.#loss, part.id),
+    markedLines = blamedLines(this.#blame, part.id),
   ): string[] {
     return partLines(part, text, this.context.loaded.scenario, this.context.screen.format, markedLines);
   }
@@ -137,6 +141,7 @@ export class FixGame implements Game {
     const result = await attackWithProgress(this.#draft.texts, this.context);
     this.#isAttacked = true;
     this.#loss = result.kind === 'lost' ? result : null;
+    this.#blame = findBlame(result);
     this.isWon = result.kind === 'won';
     await showAttack(result, this.challenge, this.#draft, this.context);
   }
@@ -145,6 +150,7 @@ export class FixGame implements Game {
     this.#draft.change(texts, this.#hints.hasShownSolution);
     this.#isAttacked = false;
     this.#loss = null;
+    this.#blame = null;
   }
 
   #showChanged(parts: readonly ChallengePart[]): undefined {
@@ -170,7 +176,7 @@ export class FixGame implements Game {
 
   async #edit(part: ChallengePart): Promise<undefined> {
     const save = (text: string) => this.#save({ [part.id]: text });
-    const markedLines = blamedLines(this.#loss, part.id);
+    const markedLines = blamedLines(this.#blame, part.id);
     const lastHint = this.#hints.lines(1);
     await new LineEditor(this.context, part, this.#draft.textOf(part), markedLines, lastHint, save).run();
     this.#showChanged([part]);
@@ -199,4 +205,11 @@ export class FixGame implements Game {
     if (await screen.confirm(confirmDiscard, keepChanges, discard))
       this.#replace(Object.fromEntries(this.#editableParts.map(({ id, start }) => [id, start])));
   }
+}
+
+function findBlame(result: AttackResult): Pick<Loss, 'lines'> | null {
+  if (result.kind === 'won') return null;
+  if (result.kind !== 'mistake') return result;
+  const { part, line } = result;
+  return part === null || line === null ? null : { lines: [{ part, line }] };
 }

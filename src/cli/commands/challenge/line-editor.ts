@@ -12,19 +12,20 @@ type LineChoice = number | 'append' | 'done' | 'explain';
 /** A menu-driven editor for one part of a challenge. The first menu lists the lines of the text. */
 export class LineEditor {
   #lines: readonly string[];
-  #cursor = 0;
+  #cursor: number;
 
   constructor(
     private readonly context: GameContext,
     private readonly part: ChallengePart,
     text: string,
-    /** The 1-based lines that caused the last loss. The first change clears them. */
+    /** The 1-based lines that caused the last loss or error. The first change clears them. */
     private markedLines: readonly number[],
     /** Shown while the student types. */
     private readonly hint: readonly string[],
     private readonly onChange: (text: string) => void,
   ) {
     this.#lines = splitLines(text);
+    this.#cursor = (markedLines[0] ?? 1) - 1;
   }
 
   /** @throws PromptCancelled */
@@ -77,21 +78,27 @@ export class LineEditor {
   async #change(index: number): Promise<void> {
     const { screen } = this.context;
     this.#showPosition(this.#lines, index);
-    const typed = await screen.edit(
+    const typed = await screen.editCode(
       screen.texts.editor.line(index + 1),
       normalizeTypography(this.#lines[index] ?? '').trim(),
     );
-    if (typed.trim() !== '') this.#setLines(this.#lines.with(index, normalizeTypography(typed)), index);
+    if (typed.trim() !== '') this.#splice(index, 1, typed);
   }
 
   async #insert(from: number): Promise<void> {
     const { screen } = this.context;
     this.#showPosition(this.#lines.toSpliced(from, 0, '…'), from);
-    for (let index = from; ; index++) {
-      const typed = await screen.edit(screen.texts.editor.newLine(index + 1), '');
+    for (let index = from; ; index = this.#cursor + 1) {
+      const typed = await screen.editCode(screen.texts.editor.newLine(index + 1), '');
       if (typed.trim() === '') return;
-      this.#setLines(this.#lines.toSpliced(index, 0, normalizeTypography(typed)), index);
+      this.#splice(index, 0, typed);
     }
+  }
+
+  /** `typed` has several lines if it was pasted. The cursor moves to the last one. */
+  #splice(index: number, replacedCount: number, typed: string): void {
+    const lines = normalizeTypography(typed).split('\n');
+    this.#setLines(this.#lines.toSpliced(index, replacedCount, ...lines), index + lines.length - 1);
   }
 
   async #move(from: number): Promise<void> {

@@ -83,6 +83,11 @@ export class Screen {
     ]);
   }
 
+  async editCode(question: string, text: string): Promise<string> {
+    await this.flush(rowsAroundMenu);
+    return this.prompter.editCode(question, text);
+  }
+
   async edit(question: string, text: string): Promise<string> {
     await this.flush(rowsAroundMenu);
     return this.prompter.edit(question, text);

@@ -94,7 +94,8 @@ function openInput(vocabulary: readonly string[], plain: boolean): { next(): Pro
   });
   return {
     next: async () => {
-      readline.prompt();
+      // The last line of a paste may be unfinished, so the cursor must stay at its end.
+      readline.prompt(true);
       isAtPrompt = true;
       const { done, value } = await lines.next();
       isAtPrompt = false;

@@ -265,7 +265,7 @@ export class Stepper {
     const [only, ...others] = this.base.scenario.databases.map(({ name }) => ({ value: name, name }));
     if (!only) return;
     const guest = others.length === 0 ? only.value : await this.prompter.choose(whichDatabase, [only, ...others]);
-    const text = await this.prompter.input(query);
+    const text = await this.prompter.editCode(query);
     const result = await runManually({ ...this.base, guest }, [...stepsSoFar, guestStep(text)], this.server);
     if ('problems' in result) writeStderr(`${explainStepFailure(result, this.screen.lang)}\n`);
     else this.screen.showStep(result, stepsSoFar.length + 1);

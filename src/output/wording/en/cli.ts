@@ -133,6 +133,7 @@ export const en = {
     leaveText: 'Esc, or q and Enter, to exit',
     leaveLine: 'q to exit',
     number: (max: number) => `A number from 1 to ${max}`,
+    pasteHeld: 'Only keys work here. Your pasted text will appear in the next text prompt.',
     leaveMenu: 'leave this menu',
     unavailable: 'That option is not available now.',
   },

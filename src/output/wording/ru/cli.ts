@@ -115,6 +115,7 @@ export const ru = {
     leaveText: 'выйти: Esc или q и Enter',
     leaveLine: 'выйти: q',
     number: (max) => `Номер от 1 до ${max}`,
+    pasteHeld: 'Здесь работают только клавиши. Вставленный текст появится в поле ввода.',
     leaveMenu: 'выйти из этого меню',
     unavailable: 'Сейчас это выбрать нельзя.',
   },

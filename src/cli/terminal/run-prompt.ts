@@ -1,0 +1,84 @@
+// Runs an Inquirer prompt. On its own, it would end at the first pasted line break, and drop the other lines.
+
+import { PassThrough } from 'node:stream';
+import { cliMessages } from '../../app/cli-messages.js';
+import { exitCodes } from '../exit-codes.js';
+import { holdPaste, KeyReader, setKeyMode, takeHeldPaste } from './key-reader.js';
+import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
+
+/** Stands for a pasted line break in a prompt's one line. Unicode reserves this code point for internal use. */
+export const lineBreak = '\ufdd0';
+
+export type PromptKind = 'menu' | 'line' | 'lines';
+type Ask<T> = (context: { readonly signal: AbortSignal; readonly input: NodeJS.ReadableStream }) => Promise<T>;
+
+/** `й` is the same key in the Russian layout. A terminal in line mode passes Esc on as a character. */
+export function isQuitInput(text: string): boolean {
+  return ['q', 'й', '\u001b'].includes(text.trim().toLowerCase());
+}
+
+/** @throws PromptCancelled */
+export async function runPrompt<T>(kind: PromptKind, ask: Ask<T>): Promise<T> {
+  for (let isFirst = true; ; isFirst = false) {
+    const result = await runUntilPaste(kind, ask);
+    if (result) return result.answer;
+    if (isFirst) process.stdout.write(`${cliMessages().prompts.pasteHeld}\n`);
+  }
+}
+
+/** Returns null if the user pastes text into a menu. */
+async function runUntilPaste<T>(kind: PromptKind, ask: Ask<T>): Promise<{ answer: T } | null> {
+  const { stdin } = process;
+  // On a TTY, Inquirer ignores the keys that were pressed before it asked. Between lines of code, they are the next line.
+  const input = Object.assign(new PassThrough(), { isTTY: kind !== 'lines', setRawMode: setKeyMode });
+  input.on('pause', () => stdin.pause());
+  // After Ctrl-D the prompt never settles, so the event loop would drain and the process would exit silently.
+  const abortController = new AbortController();
+  const close = () => abortController.abort();
+  process.once('beforeExit', close);
+  const context = { input, signal: abortController.signal, clearPromptOnDone: false };
+  const erase = (reason: PromptDismissed | 'paste') => {
+    context.clearPromptOnDone = true;
+    abortController.abort(reason);
+  };
+  let isShown = !input.isTTY;
+  const paste = (text: string) => {
+    if (kind === 'menu' || !isShown) holdPaste(text);
+    else if (text !== '')
+      input.emit('keypress', kind === 'line' ? joinLines(text) : text.replaceAll('\n', lineBreak), {});
+    if (kind === 'menu') erase('paste');
+  };
+  const reader = new KeyReader({
+    takesText: kind !== 'menu',
+    onPaste: paste,
+    onKey: (text, key) => {
+      input.emit('keypress', text, key);
+      if (key.name === 'escape' || (kind === 'menu' && isQuitInput(text ?? ''))) erase(new PromptDismissed());
+    },
+  });
+  // Immediates run in order, so the prompt appears between this one and the next.
+  setImmediate(() => {
+    if (kind === 'line') reader.holdPending();
+    isShown = true;
+  });
+  try {
+    const answer = ask(context);
+    if (kind !== 'menu') setImmediate(() => paste(takeHeldPaste()));
+    stdin.resume();
+    return { answer: await answer };
+  } catch (error) {
+    const { reason } = abortController.signal;
+    if (reason === 'paste') return null;
+    if (reason instanceof PromptDismissed) throw reason;
+    if (error instanceof Error && error.name === 'ExitPromptError') throw new PromptCancelled(exitCodes.interrupted);
+    if (error instanceof Error && error.name === 'AbortPromptError') throw new PromptCancelled(exitCodes.success);
+    throw error;
+  } finally {
+    process.off('beforeExit', close);
+    reader.stop();
+  }
+}
+
+export function joinLines(text: string): string {
+  return text.split('\n').filter(Boolean).join(' ');
+}
