@@ -95,6 +95,8 @@ const deleteOrUpsert = [
   'commit offset',
 ];
 
+const insertPrice = 'INSERT INTO prices VALUES (:sku, :price, :version) ON CONFLICT DO NOTHING';
+
 const placed = { event_id: 'placed', order_id: 7, sku: 'tea', quantity: 2 };
 const cancelled = { ...placed, event_id: 'cancelled', quantity: -2 };
 const stock: Setup = {
@@ -248,6 +250,26 @@ test.each<[string, Setup, string[], unknown[]]>([
       'end',
     ],
     outliveLease,
+  ],
+  ...[['if no row', insertPrice, 'end'], [insertPrice]].map((insert): [string, Setup, string[], unknown[]] => [
+    `two updates that miss before ${insert.length > 1 ? 'a conditional' : 'an unconditional'} insert`,
+    racing(prices, oldPrice, newPrice),
+    [
+      'UPDATE prices SET price = :price, version = :version WHERE sku = :sku AND version < :version',
+      ...insert,
+      'commit offset',
+    ],
+    runAll,
+  ]),
+  [
+    'an error handler that reopens a finished job',
+    { ...jobs, invariant: { 'once-per-fact': { table: 'store.parcels', fact: 'job_id' } } },
+    [
+      ...[claim, 'if row', 'BEGIN', 'UPDATE jobs SET done = true WHERE id = :id AND NOT done'],
+      ...['if row', 'INSERT INTO parcels VALUES (:id)', 'end', 'COMMIT', 'end'],
+      ...['on any error', 'UPDATE jobs SET done = false, until = NULL WHERE id = :id'],
+    ],
+    [{ run: 'worker-1', fault: { commit: 'lost-reply' } }, { run: 'worker-2' }],
   ],
   ['a call after the lease expired', { ...jobs, invariant: 'effect-once' }, finish('effect ship'), outliveLease],
   [

@@ -3,8 +3,16 @@
 import { explainMissing } from './missing-cause.js';
 import type { Narrator } from './narrator.js';
 import { type Pass, rowCount } from './passes.js';
-import { describeEventWrite, describeResult, describeWrite, explainStaleWrite, findOrigin } from './row-cause.js';
-import { eventOf, findCheck, findFailure, ignoresTables, isQuery, listWrites, type Write } from './writes.js';
+import { findStaleRead } from './related-writes.js';
+import {
+  describeEventWrite,
+  describeResult,
+  describeStaleRead,
+  describeWrite,
+  explainStaleWrite,
+  findOrigin,
+} from './row-cause.js';
+import { eventOf, findCheck, findFailure, ignoresTables, isQuery, listWrites, type Write, writesTo } from './writes.js';
 
 export function explainOutdatedCopy(narrator: Narrator, newestEvent: string, tables: readonly string[]): string[] {
   const writes = listWrites(narrator.passes).filter(
@@ -23,6 +31,8 @@ export function explainOutdatedCopy(narrator: Narrator, newestEvent: string, tab
   const lastWrite = overwrite ?? laterWrites[0] ?? newest;
   const staleWrite = lastWrite && explainStaleWrite(narrator, lastWrite);
   if (staleWrite) return staleWrite;
+  const lostRace = overwrite && !newest ? explainLostRace(narrator, firstAttempt, overwrite) : null;
+  if (lostRace) return lostRace;
   const outcome = newest ? [describeEventWrite(narrator, newest)] : describeAttempt(narrator, firstAttempt);
   // A write for another row's event, such as a cleanup.
   const sideEffect = laterWrites[0] === overwrite ? undefined : laterWrites[0];
@@ -31,6 +41,32 @@ export function explainOutdatedCopy(narrator: Narrator, newestEvent: string, tab
     ...(sideEffect ? [describeEventWrite(narrator, sideEffect)] : []),
     ...(overwrite ? explainOverwrite(narrator, overwrite, [newest, sideEffect]) : []),
   ];
+}
+
+/** Returns null unless another instance wrote the row in the middle of the pass, whose next write then did nothing. */
+function explainLostRace(narrator: Narrator, pass: Pass, rival: Write): string[] | null {
+  const { texts } = narrator;
+  const { table } = rival.change;
+  const emptyWrite = pass.lines.find(
+    (line) => line.endedAt > rival.commit.endedAt && rowCount(line) === 0 && writesTo(line.instruction, table),
+  );
+  if (!emptyWrite || pass.actor === rival.pass.actor) return null;
+  const staleRead = findStaleRead(narrator, pass, emptyWrite);
+  const read =
+    staleRead?.read ??
+    pass.lines.findLast((line) => line.endedAt < rival.commit.endedAt && writesTo(line.instruction, table));
+  if (!read) return null;
+  const ranInBoth = rival.pass.lines.some(
+    ({ instruction, sentAt }) => instruction === read.instruction && sentAt < rival.line.sentAt,
+  );
+  const describeRace =
+    read.sentAt < rival.line.sentAt && emptyWrite.sentAt > rival.line.sentAt
+      ? texts.race.beforeLine
+      : texts.race.beforeCommit;
+  const race = ranInBoth
+    ? [describeRace(narrator.mention(read), narrator.mention(rival.line)), describeEventWrite(narrator, rival)]
+    : describeStaleRead(narrator, pass, staleRead ?? { read, change: rival });
+  return [...race, texts.forEvent(pass.record?.event ?? '', describeResult(narrator, emptyWrite))];
 }
 
 /** Tells what a pass that left the copy unchanged did instead. */

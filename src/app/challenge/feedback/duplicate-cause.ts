@@ -4,7 +4,7 @@ import { recordName } from '../../../common/model/record.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, type Pass, rowCount } from './passes.js';
 import { findStaleRead, listRelatedWrites } from './related-writes.js';
-import { describeResult, explainEmptyLock, explainStaleWrite } from './row-cause.js';
+import { describeResult, describeWrite, explainEmptyLock, explainStaleWrite } from './row-cause.js';
 import {
   findCheck,
   findFailure,
@@ -24,6 +24,8 @@ export function explainDuplicate(narrator: Narrator, first: Write, second: Write
       texts.twiceInOnePass(narrator.mention(first.line), narrator.mention(second.line), event, second.change.table),
     ];
   const [older, newer] = first.pass.startedAt < second.pass.startedAt ? [first, second] : [second, first];
+  const reset = explainReset(narrator, first, second);
+  if (reset) return reset;
   const takeover = explainTakeover(narrator, older) ?? explainTakeover(narrator, newer);
   const race = takeover ?? explainRace(narrator, first, second);
   const sentences = race ?? [
@@ -32,6 +34,46 @@ export function explainDuplicate(narrator: Narrator, first: Write, second: Write
     ...explainSkippedUndo(narrator, first, second),
   ];
   return [...sentences, ...explainSharedRecord(narrator, first.pass, second.pass)];
+}
+
+/**
+ * Returns null unless a later update restored a value that the first attempt had changed along with its write, and that
+ * the second attempt checked. Only that update is marked, because the write and its check did their job.
+ */
+function explainReset(narrator: Narrator, first: Write, second: Write): string[] | null {
+  const check = findCheck(second.pass, second.line.instruction);
+  if (!check) return null;
+  const writes = listRelatedWrites(
+    narrator,
+    second.pass,
+    check,
+    (at) => at >= first.commit.endedAt && at < check.sentAt,
+  );
+  const mark = writes.find(({ commit }) => commit === first.commit);
+  if (!mark) return null;
+  const { table, before, after } = mark.change;
+  const columns = narrator.columnsOf(mark);
+  const restoresValue = ({ change, line, pass }: Write) =>
+    pass.process === narrator.process &&
+    change.table === table &&
+    line.instruction !== mark.line.instruction &&
+    columns.some(
+      (column, index) =>
+        sqlWords(check.instruction).includes(column) &&
+        change.before?.[index] === after?.[index] &&
+        change.after?.[index] === before?.[index] &&
+        before?.[index] !== after?.[index],
+    );
+  const reset = before && after && writes.find(restoresValue);
+  if (!reset) return null;
+  const failure = findFailure(reset.pass);
+  const isInErrorSection = !flatten(narrator.process.code.main).includes(reset.line.instruction);
+  const { secondWrite } = narrator.texts;
+  return [
+    ...(failure && isInErrorSection ? [narrator.withoutMarks().describeFailure(failure)] : []),
+    secondWrite.reset(isInErrorSection, describeWrite(narrator, reset), mark.line.instruction.line),
+    secondWrite.afterReset(narrator.event, second.line.instruction.line, second.change.table),
+  ];
 }
 
 /** Returns null unless a poller, or a pass that had committed a claim of its row, lost that row to another instance. */

@@ -38,6 +38,11 @@ export class Narrator {
     return new Narrator(this.run, harm, this.process, this.allPasses, this.language, this.mentioned);
   }
 
+  /** For lines that are part of the story, but not at fault. */
+  withoutMarks(): Narrator {
+    return new Narrator(this.run, this.harm, this.process, this.allPasses, this.language, new Set());
+  }
+
   /** Returns the line's number, and marks the line. */
   mention({ instruction }: Pick<ExecutedLine, 'instruction'>): number {
     this.mentioned.add(instruction);

@@ -180,6 +180,10 @@ export const challengeFeedback = {
         `the code ended without "commit offset", so ${event} was redelivered after a restart`,
     },
     secondWrite: {
+      reset: (isInErrorSection: boolean, change: string, markLine: number) =>
+        `${isInErrorSection ? 'in the error handler, ' : ''}${change}, which undid the committed change of line ${markLine}`,
+      afterReset: (event: string, line: number, table: string) =>
+        `so ${event} looked unfinished, and line ${line} wrote to ${table} again`,
       afterCleanup: (cleanupLine: number, inboxTable: string, line: number, table: string) =>
         `line ${cleanupLine} had already deleted it from ${inboxTable}, so line ${line} wrote to ${table} again`,
       afterCheck: (result: string, line: number, table: string) =>

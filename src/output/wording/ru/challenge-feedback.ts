@@ -176,6 +176,10 @@ export const challengeFeedback: FeedbackWording = {
         `код завершился без «commit offset», поэтому после перезапуска событие ${event} пришло повторно`,
     },
     secondWrite: {
+      reset: (isInErrorSection, change, markLine) =>
+        `${isInErrorSection ? 'в обработчике ошибок ' : ''}${change} и этим отменил уже закоммиченный результат строки ${markLine}`,
+      afterReset: (event, line, table) =>
+        `поэтому код взялся за ${event} заново, и строка ${line} снова записала данные в ${table}`,
       afterCleanup: (cleanupLine, inboxTable, line, table) =>
         `строка ${cleanupLine} уже удалила его id из ${inboxTable}, и строка ${line} снова записала данные в ${table}`,
       afterCheck: (result, line, table) => `для дубля ${result}, и строка ${line} снова записала данные в ${table}`,
