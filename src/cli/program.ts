@@ -25,7 +25,15 @@ import { definePlay } from './commands/play/play-flags.js';
 import { RUN_FORMATS, type RunFlags, solutionConflicts, splitOperands } from './commands/run/run-flags.js';
 import { defineServe, type ServeFlags } from './commands/serve/serve-flags.js';
 import type { ShowFlags } from './commands/show.js';
-import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
+import {
+  defaultMutantCount,
+  parseFilter,
+  parseMutantBudget,
+  parseRepeat,
+  parseReporter,
+  parseWorkers,
+  type TestFlags,
+} from './commands/test/test-flags.js';
 import { defineVerify, type VerifyFlags } from './commands/verify/verify-flags.js';
 import { programOption, programTimeoutOption } from './external-handler/program-options.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
@@ -210,6 +218,12 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
       .addOption(moduleOption().conflicts(['update', 'prune', 'watch']))
       .addOption(programOption().conflicts(['update', 'prune', 'variant']))
       .addOption(programTimeoutOption())
+      .addOption(new Option('--mutants', help.test.mutants).conflicts(['module', 'program']))
+      .addOption(
+        new Option('--budget <n|duration>', help.test.budget(defaultMutantCount))
+          .argParser(parseMutantBudget)
+          .implies({ mutants: true }),
+      )
       .option('--full-diff', help.test.fullDiff)
       .option('--bail', help.test.bail)
       .option('--repeat <n>', help.test.repeat, parseRepeat, 1)

@@ -1,17 +1,25 @@
 // Lists the solutions that the matrix submits to one challenge.
 
 import type { PartTexts } from '../../src/app/challenge/edited-challenge.js';
+import { listMutants } from '../../src/app/challenge/mutants/mutants.js';
 import { solutionTexts } from '../../src/app/challenge/soundness.js';
 import { present } from '../../src/common/base/assert.js';
 import type { Challenge } from '../../src/simulator/scenario/challenge.js';
 import type { Scenario } from '../../src/simulator/scenario/scenario.js';
-import { mutateCode, mutateSchema } from './mutations.js';
 
 export interface Candidate {
   /** The id of the mutated part, or `borrowed` for code from another challenge. */
   readonly group: string;
   readonly name: string;
   readonly texts: PartTexts;
+}
+
+/** An entry of `correct.yaml`. */
+export interface CorrectMutants {
+  readonly reason: string;
+  readonly challenges: readonly string[];
+  /** Names, by group. */
+  readonly mutants: Readonly<Record<string, readonly string[]>>;
 }
 
 const challengeOf = ({ challenge }: Scenario) => present(challenge, 'challenge');
@@ -27,12 +35,7 @@ export function listCandidates(scenario: Scenario, others: readonly Scenario[]):
 }
 
 function mutateParts(scenario: Scenario): Candidate[] {
-  return challengeOf(scenario).parts.flatMap(({ id, kind, of, solution }) => {
-    if (solution === null) return [];
-    const isHandler = scenario.processes.some(({ name, program }) => name === of && program === 'handler');
-    const mutations = kind === 'code' ? mutateCode(solution, isHandler) : mutateSchema(solution);
-    return mutations.map(({ name, text }) => ({ group: id, name, texts: { [id]: text } }));
-  });
+  return listMutants(scenario).map(({ part: { id }, name, text }) => ({ group: id, name, texts: { [id]: text } }));
 }
 
 /** A solution fits if the target lets the student edit a process of the same name. */

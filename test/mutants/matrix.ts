@@ -8,14 +8,7 @@ import { type LoadedScenario, loadFile } from '../../src/app/load.js';
 import { readScenario } from '../../src/app/scenario-files.js';
 import { root } from '../project/docs/pages.js';
 import { openServer } from '../support/server.js';
-import { type Candidate, listCandidates } from './candidates.js';
-
-interface CorrectMutants {
-  readonly reason: string;
-  readonly challenges: readonly string[];
-  /** Names, by group. */
-  readonly mutants: Readonly<Record<string, readonly string[]>>;
-}
+import { type Candidate, type CorrectMutants, listCandidates } from './candidates.js';
 
 const correct: CorrectMutants[] = parse(readFileSync(new URL('correct.yaml', import.meta.url), 'utf8'));
 const folder = `${root}/scenarios/challenges`;

@@ -1,8 +1,11 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { listMutants } from '../../src/app/challenge/mutants/mutants.js';
+import { type Mutation, mutateCode, mutateCounters, mutateSchema } from '../../src/app/challenge/mutants/mutations.js';
 import { loadFile } from '../../src/app/load.js';
 import { readScenario } from '../../src/app/scenario-files.js';
-import { listCandidates } from './candidates.js';
-import { type Mutation, mutateCode, mutateSchema } from './mutations.js';
+import { type CorrectMutants, listCandidates } from './candidates.js';
 
 const byName = (mutations: readonly Mutation[]) => Object.fromEntries(mutations.map(({ name, text }) => [name, text]));
 const load = (id: string) => loadFile(readScenario(id), 'en').scenario;
@@ -33,8 +36,8 @@ test('a schema loses one statement or one constraint at a time', () => {
     'CREATE UNIQUE INDEX ON a (x);',
     'CREATE TABLE a (x int NOT NULL, PRIMARY KEY (x));',
     'CREATE TABLE a (x int NOT NULL);\nCREATE UNIQUE INDEX ON a (x);',
-    'CREATE TABLE a (x int, PRIMARY KEY (x));\nCREATE UNIQUE INDEX ON a (x);',
     'CREATE TABLE a (x int NOT NULL, PRIMARY KEY (x));\nCREATE INDEX ON a (x);',
+    'CREATE TABLE a (x int, PRIMARY KEY (x));\nCREATE UNIQUE INDEX ON a (x);',
   ]);
 });
 
@@ -46,4 +49,49 @@ test('a challenge borrows only the buggy code that fits it and that no mutation 
     'session-lock of two-billings',
     'session-lock of two-billings, with its schema',
   ]);
+});
+
+test('comments and quoted text are not code', () => {
+  const mutations = mutateCode("UPDATE t -- where :b\n  SET note = 'this  and :a' WHERE id = :a", true);
+  expect(mutations.filter(({ name }) => /^drop|^use :key/.test(name)).map(({ text }) => text)).toEqual([
+    "UPDATE t SET note = 'this  and :a'",
+    "UPDATE t SET note = 'this  and :a' WHERE id = :key",
+  ]);
+});
+
+test('an increment becomes a lost update and an assignment', () => {
+  expect(
+    mutateCounters('UPDATE t SET a = b + 1, n = t.n - :n WHERE id = :id RETURNING n').map(({ text }) => text),
+  ).toEqual([
+    'SELECT max(n) AS old_n FROM t WHERE id = :id\nUPDATE t SET a = b + 1, n = :old_n - :n WHERE id = :id RETURNING n',
+    'UPDATE t SET a = b + 1, n = 0 - :n WHERE id = :id RETURNING n',
+  ]);
+});
+
+test('likely bugs come first', () => {
+  expect(
+    listMutants(load('save-boris'))
+      .slice(0, 4)
+      .map(({ name }) => name),
+  ).toEqual([
+    'delete [BEGIN] and [COMMIT]',
+    'delete [if row] and [end]',
+    'drop ON CONFLICT DO NOTHING from [INSERT INTO inbox]',
+    'add [on any error] with [commit offset]',
+  ]);
+});
+
+test('every mutant that correct.yaml lists is generated', { tags: 'slow' }, () => {
+  const entries: CorrectMutants[] = parse(readFileSync(new URL('correct.yaml', import.meta.url), 'utf8'));
+  for (const id of new Set(entries.flatMap(({ challenges }) => challenges))) {
+    const generated = listMutants(load(id)).map(({ part, name }) => `${part.id} ${name}`);
+    const listed = entries
+      .flatMap(({ challenges, mutants }) => (challenges.includes(id) ? Object.entries(mutants) : []))
+      .filter(([group]) => generated.some((name) => name.startsWith(`${group} `)))
+      .flatMap(([group, names]) => names.map((name) => `${group} ${name}`));
+    expect(
+      listed.filter((name) => !generated.includes(name)),
+      id,
+    ).toEqual([]);
+  }
 });

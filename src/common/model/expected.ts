@@ -148,6 +148,7 @@ export const NAME_KINDS = [
   'outcome',
   enumValueCode,
   'end-of-run',
+  'column',
   'broker-change',
   'broker-error',
   'client-view',

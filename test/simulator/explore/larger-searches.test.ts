@@ -1,11 +1,11 @@
 // More instances, faults or fault kinds must never turn a violation into a complete pass.
 
 import { describe, expect, test } from 'vitest';
+import { mutateCode } from '../../../src/app/challenge/mutants/mutations.js';
 import { seededRandom } from '../../../src/common/base/random.js';
 import { type ExploreOptions, exploreScenario, type Handler, ScenarioError } from '../../../src/index.js';
 import { designs } from '../../library/modules/mutants/designs.js';
 import { search, violated } from '../../library/modules/scenarios.js';
-import { mutateCode } from '../../mutants/mutations.js';
 
 const insert = 'INSERT INTO stored VALUES (:event_id) ON CONFLICT DO NOTHING';
 

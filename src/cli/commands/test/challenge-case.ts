@@ -1,23 +1,44 @@
-import type { Language } from '../../../common/model/text.js';
-import type { CaseResult } from '../../../output/report/reporters/result.js';
+import { applyPartTexts } from '../../../app/challenge/edited-challenge.js';
+import { mutantTexts } from '../../../app/challenge/mutants/texts.js';
+import { solutionTexts, validateChallenge } from '../../../app/challenge/soundness.js';
+import { describeUncheckedTable, findUncheckedTables } from '../../../app/challenge/unchecked-tables.js';
+import type { Language, LocalText } from '../../../common/model/text.js';
+import type { CaseResult, Finding } from '../../../output/report/reporters/result.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { MutantTester } from './mutant-tester.js';
 import type { SuiteEntry } from './suite-files.js';
 
-/** Fails the test if the challenge is solved from the start, or if the author's solution does not solve it. */
+export interface CaseContext {
+  readonly lang: Language;
+  readonly server: DatabaseServer;
+  /** Null without `--mutants`. */
+  readonly mutantTester: MutantTester | null;
+}
+
+/**
+ * Fails the test if the challenge is solved from the start, or if the author's solution does not solve it. Otherwise it
+ * adds the holes of a fix challenge, which do not change the status.
+ */
 export async function withChallengeProblems(
   result: CaseResult,
-  { source, suiteCase }: SuiteEntry & { readonly kind: 'case' },
-  lang: Language,
-  server: DatabaseServer,
+  { source, suiteCase: { scenario } }: SuiteEntry & { readonly kind: 'case' },
+  [starterRun]: readonly Run[],
+  { lang, server, mutantTester }: CaseContext,
 ): Promise<CaseResult> {
-  const { validateChallenge } = await import('../../../app/challenge/soundness.js');
+  const { challenge } = scenario;
   const file = { target: source.target, path: source.path, name: source.file, text: source.lineIndex.text };
-  const flaws = await validateChallenge({ scenario: suiteCase.scenario, file, lang, warnings: '' }, server);
-  if (flaws.length === 0) return result;
-  const findings = flaws.map((flaw) => ({ code: 'challenge', line: null, text: flaw[lang], frame: [] }) as const);
-  return {
-    ...result,
-    status: result.status === 'invalid' ? 'invalid' : 'failed',
-    findings: [...result.findings, ...findings],
-  };
+  const loaded = { scenario, file, lang, warnings: '' };
+  const toFinding = (code: Finding['code'], text: LocalText) => ({ code, line: null, text: text[lang], frame: [] });
+  const flaws = await validateChallenge(loaded, server);
+  const status = flaws.length === 0 || result.status === 'invalid' ? result.status : 'failed';
+  const findings = [...result.findings, ...flaws.map((flaw) => toFinding('challenge', flaw))];
+  if (challenge?.kind !== 'mend') return { ...result, status, findings };
+  if (flaws.length === 0 && starterRun) {
+    const tables = findUncheckedTables(applyPartTexts(loaded, solutionTexts(challenge)).scenario, starterRun.world);
+    findings.push(...tables.map((table) => toFinding('warning', describeUncheckedTable(table))));
+  }
+  if (mutantTester && status === 'passed') return mutantTester.extend({ ...result, findings }, loaded, server);
+  if (mutantTester) findings.push(toFinding('warning', mutantTexts.needsPass));
+  return { ...result, status, findings };
 }

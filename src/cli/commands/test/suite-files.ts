@@ -1,14 +1,15 @@
 import { isAbsolute, relative, resolve } from 'node:path';
+import { mutantTexts } from '../../../app/challenge/mutants/texts.js';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
 import { limits } from '../../../common/base/limits.js';
-import { isWarning } from '../../../common/model/diagnostic.js';
+import { type Diagnostic, isWarning } from '../../../common/model/diagnostic.js';
 import type { Language } from '../../../common/model/text.js';
 import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { includedPrefix } from '../../../output/report/errors/diagnostic-location.js';
-import { diagnosticSentence, spanFrame } from '../../../output/report/errors/diagnostics.js';
+import { diagnosticSentence, diagnosticWordings, spanFrame } from '../../../output/report/errors/diagnostics.js';
 import { LineIndex } from '../../../output/report/errors/line-index.js';
 import type { CaseResult, Finding } from '../../../output/report/reporters/result.js';
 import { wordings } from '../../../output/wording/wordings.js';
@@ -27,6 +28,7 @@ export interface SuiteFile {
   /** The lesson id or the path that `run` takes. */
   readonly target: string;
   readonly lineIndex: LineIndex;
+  readonly warnings: readonly Finding[];
   /** Another file with the same id, as a path for messages. */
   findDuplicate(): string | null;
 }
@@ -51,6 +53,7 @@ export interface Suite {
 export interface CaseSelection extends ProgramFlags {
   readonly variant?: string;
   readonly filter?: RegExp;
+  readonly mutants?: boolean;
 }
 
 /** Loads the cases of the scenarios, in order. @throws UsageError if no case matches the variant and the filter. */
@@ -64,6 +67,9 @@ export function loadSuite(targets: readonly string[], selection: CaseSelection, 
   const selectedEntries = allEntries.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
   if (selectedEntries.length === 0)
     throw new UsageError(cliMessages().noCaseFor(escapeControlChars(filter?.source ?? '')));
+  const hasNoMutants = (entry: SuiteEntry) =>
+    entry.kind === 'case' && entry.suiteCase.scenario.challenge?.kind !== 'mend';
+  if (selection.mutants && selectedEntries.every(hasNoMutants)) throw new UsageError(mutantTexts.needsChallenge[lang]);
   const entries = selection.program ? externalHandlerEntries(selectedEntries, selection) : selectedEntries;
   return { entries, inputs: files.flatMap(({ inputs }) => inputs) };
 }
@@ -102,17 +108,18 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
   const file = path === target ? toDisplayPath(path) : name;
   const referencedPaths = new Set<string>();
   const loaded = parseFile({ path, text }, (path) => referencedPaths.add(path));
+  const toFinding = (diagnostic: Diagnostic): Finding => {
+    const { code, span } = diagnostic;
+    const label = isWarning(code) ? `${diagnosticWordings[lang].warning} ${code}` : code;
+    return {
+      code: isWarning(code) ? 'warning' : 'diagnostic',
+      line: lineIndex.at(span.start).line,
+      text: `${includedPrefix(diagnostic)}${label}: ${diagnosticSentence(diagnostic, lang)}`,
+      frame: spanFrame(lineIndex, span, limits.frameColumns),
+    };
+  };
   if (loaded.kind === 'diagnostics') {
-    const findings = loaded.diagnostics
-      .filter(({ code }) => !isWarning(code))
-      .map(
-        (diagnostic): Finding => ({
-          code: 'diagnostic',
-          line: lineIndex.at(diagnostic.span.start).line,
-          text: `${includedPrefix(diagnostic)}${diagnostic.code}: ${diagnosticSentence(diagnostic, lang)}`,
-          frame: spanFrame(lineIndex, diagnostic.span, limits.frameColumns),
-        }),
-      );
+    const findings = loaded.diagnostics.filter(({ code }) => !isWarning(code)).map(toFinding);
     const inputs = [path, ...referencedPaths];
     return { inputs, entries: invalidFile(file, path, ...findings).entries.map((entry) => ({ ...entry, inputs })) };
   }
@@ -131,7 +138,7 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
     const duplicate = ids.findDuplicate(scenario.id, path);
     return duplicate === undefined ? null : toDisplayPath(duplicate);
   };
-  const source = { file, path, target, lineIndex, findDuplicate };
+  const source = { file, path, target, lineIndex, warnings: loaded.warnings.map(toFinding), findDuplicate };
   const inputs = [...new Set([...scenarioInputPaths({ file: scenarioFile, scenario }), ...referencedPaths])];
   return {
     inputs,

@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import { cliMessages } from '../../../app/cli-messages.js';
 import type { LimitOptions } from '../../../app/limits.js';
+import { parseDuration } from '../../../common/base/time.js';
 import { type ReporterName, SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
 import type { ProgramFlags } from '../../external-handler/program-options.js';
 import { parseInteger } from '../../flag-parsers.js';
@@ -15,6 +16,8 @@ export interface TestFlags extends LimitOptions, ProgramFlags {
   readonly filter?: RegExp;
   readonly variant?: string;
   readonly fullDiff?: boolean;
+  readonly mutants?: boolean;
+  readonly budget?: MutantBudget;
   readonly bail?: boolean;
   readonly repeat: number;
   readonly workers: number;
@@ -33,6 +36,11 @@ export interface ReporterTarget {
   readonly file: string | null;
 }
 
+/** For each challenge. */
+export type MutantBudget = { readonly count: number } | { readonly milliseconds: number };
+
+export const defaultMutantCount = 50;
+const maxMutantMilliseconds = 24 * 60 * 60 * 1000;
 const maxRepetitions = 1000;
 const maxWorkers = 16;
 
@@ -65,6 +73,14 @@ export function parseFilter(text: string): RegExp {
   } catch (error) {
     throw new InvalidArgumentError(cliMessages().usage.regularExpression((error as Error).message));
   }
+}
+
+/** @throws InvalidArgumentError */
+export function parseMutantBudget(text: string): MutantBudget {
+  if (/^[1-9]\d{0,8}$/.test(text)) return { count: Number(text) };
+  const milliseconds = parseDuration(text);
+  if (milliseconds && milliseconds <= maxMutantMilliseconds) return { milliseconds };
+  throw new InvalidArgumentError(cliMessages().usage.mutantBudget);
 }
 
 /** @throws InvalidArgumentError */

@@ -21,7 +21,7 @@ import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, withoutSignalHandlers } from '../../interrupt.js';
 import { isInCi } from '../../terminal/terminal.js';
 import { bugText } from '../../version.js';
-import { withChallengeProblems } from './challenge-case.js';
+import type { CaseContext } from './challenge-case.js';
 import { findObsoleteSnapshots, openSnapshotFile, removeSnapshots } from './snapshot-files.js';
 import { loadSuite, type SuiteEntry, singleLineFrame } from './suite-files.js';
 import { openSuiteOutputs, type SuiteOutputs } from './suite-outputs.js';
@@ -66,6 +66,9 @@ export async function runEntries(
   const isServerShared = flags.postgres !== undefined && servers.length > 1;
   const needsExclusiveServer = (entry: SuiteEntry) =>
     isServerShared && entry.kind === 'case' && usesServerWideState(entry.suiteCase);
+  const mutantTester = flags.mutants
+    ? new (await import('./mutant-tester.js')).MutantTester(signal, flags.budget)
+    : null;
   outputs.begin(entries.length);
   await runInOrder(
     entries,
@@ -73,17 +76,19 @@ export async function runEntries(
     async (entry, server) => {
       if (needsExclusiveServer(entry)) await endAllSessions(servers);
       const start = performance.now();
-      const result = await runEntry(entry, flags, lang, server);
+      const result = withFileWarnings(await runEntry(entry, flags, { lang, server, mutantTester }), entry);
       return { ...result, durationMs: Math.round(performance.now() - start) };
     },
     (result) => {
       results.push(result);
+      mutantTester?.status.clear();
       outputs.caseEnded(result);
       return !(flags.bail && result.status !== 'passed');
     },
     signal,
     needsExclusiveServer,
   );
+  mutantTester?.status.end();
   const notRun = entries.slice(results.length);
   const earlyEnd = notRun.length > 0 ? 'bail' : null;
   const endedBy = signal.aborted ? 'interrupted' : earlyEnd;
@@ -97,12 +102,8 @@ export async function runEntries(
   return summary;
 }
 
-async function runEntry(
-  entry: SuiteEntry,
-  flags: TestFlags,
-  lang: Language,
-  server: DatabaseServer,
-): Promise<CaseResult> {
+async function runEntry(entry: SuiteEntry, flags: TestFlags, context: CaseContext): Promise<CaseResult> {
+  const { lang, server } = context;
   if (entry.kind === 'invalid') return entry.result;
   const { name, file, source, suiteCase } = entry;
   const snapshotFile = openSnapshotFile(source, name, flags);
@@ -116,7 +117,10 @@ async function runEntry(
       execution,
       wordings[lang],
     );
-    if (suiteCase.scenario.challenge && !flags.program) return await withChallengeProblems(result, entry, lang, server);
+    if (suiteCase.scenario.challenge && !flags.program) {
+      const { withChallengeProblems } = await import('./challenge-case.js');
+      return await withChallengeProblems(result, entry, execution.runs, context);
+    }
     return flags.program ? withRunCommand(result, entry, flags, lang) : result;
   } catch (error) {
     const line = (error as { readonly line?: number | null }).line ?? null;
@@ -130,6 +134,13 @@ async function runEntry(
     }));
     return { name, file, status, snapshot: null, findings };
   }
+}
+
+/** A warning of `validate` often explains why a case did not pass. */
+function withFileWarnings(result: CaseResult, entry: SuiteEntry): CaseResult {
+  if (entry.kind === 'invalid' || result.status === 'passed') return result;
+  if (result.findings.every(({ code }) => code === 'snapshot')) return result;
+  return { ...result, findings: [...result.findings, ...entry.source.warnings] };
 }
 
 /** Adds the `run` command that shows the timeline of an external handler's failure. */

@@ -43,8 +43,13 @@ function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, pa
 }
 
 /** Renders the notes of a passed case. For other cases, the notes are printed with the failure. */
-function noteLines({ status, findings }: CaseResult, { paint, columns }: Layout): string[] {
-  return status === 'passed' ? findings.flatMap(({ text }) => wrapParagraph(text, 4, columns).map(paint.warning)) : [];
+function noteLines({ status, findings }: CaseResult, layout: Layout): string[] {
+  if (status !== 'passed') return [];
+  return findings.flatMap(({ code, text }) => {
+    if (code === 'mutant') return ['', ...messageLines(text, 4, layout)];
+    const lines = wrapParagraph(text, 4, layout.columns);
+    return code === 'mutant-totals' ? ['', ...lines] : lines.map(layout.paint.warning);
+  });
 }
 
 export function statusColor(status: CaseStatus, paint: Palette): (text: string) => string {

@@ -1,7 +1,7 @@
 import { escapeMultiline } from '../../../common/text/visible.js';
 import type { Wording } from '../../wording/wordings.js';
 import { type Cause, causeText, groupByCause, postgresFirst } from '../findings/causes.js';
-import type { SuiteReporter } from './reporter.js';
+import { isAdvisory, type SuiteReporter } from './reporter.js';
 import type { CaseResult, Finding } from './result.js';
 
 /**
@@ -24,9 +24,16 @@ export function githubReporter(wording: Wording, toRepositoryPath = (file: strin
         const place = { file: toRepositoryPath(file), line: line === null ? null : String(line) };
         return formatCommand('error', { ...place, title }, causeText(cause, wording));
       });
+      const advisories = results.flatMap(({ file, findings }) =>
+        findings.filter(isAdvisory).map(({ code, line, text }) => {
+          const place = { file: toRepositoryPath(file), line: line === null ? null : String(line) };
+          return formatCommand(code === 'mutant-totals' ? 'notice' : 'warning', place, text);
+        }),
+      );
       const obsoleteMessage = suite.isObsolete + (pruneCommand ? `\n$ ${pruneCommand}` : '');
       return [
         ...errors,
+        ...new Set(advisories),
         ...skipped.map(({ name, file, text }) =>
           formatCommand('warning', { file: toRepositoryPath(file), title: name }, text),
         ),
@@ -63,7 +70,8 @@ function mergeIncluded(causes: readonly CaseCause[]): CaseCause[] {
 function collectCauses(results: readonly CaseResult[]): CaseCause[] {
   const findings = results
     .filter(({ status }) => status !== 'passed')
-    .flatMap((result) => result.findings.map((finding) => ({ ...finding, result })));
+    .flatMap((result) => result.findings.map((finding) => ({ ...finding, result })))
+    .filter((finding) => !isAdvisory(finding));
   const files = new Set(findings.map(({ result }) => result.file));
   return [...files]
     .flatMap((file) => groupByCause(findings.filter(({ result }) => result.file === file)))
@@ -71,7 +79,7 @@ function collectCauses(results: readonly CaseResult[]): CaseCause[] {
 }
 
 function formatCommand(
-  kind: 'error' | 'warning',
+  kind: 'error' | 'warning' | 'notice',
   properties: Readonly<Record<string, string | null>>,
   text: string,
 ): string {

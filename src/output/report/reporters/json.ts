@@ -17,7 +17,7 @@ function suiteDocument({ results, notRun, endedBy, obsolete, pruned, skipped, in
     totals: { ...statusCounts(results), notRun: notRun.length, ...(skipped && { skipped: skipped.length }) },
     endedBy,
     durationMs: totalDurationMs(results),
-    cases: results.map(({ name, file, status, snapshot, durationMs = 0, findings, searches }) => ({
+    cases: results.map(({ name, file, status, snapshot, durationMs = 0, findings, searches, mutants }) => ({
       name,
       file,
       status,
@@ -25,6 +25,7 @@ function suiteDocument({ results, notRun, endedBy, obsolete, pruned, skipped, in
       durationMs,
       findings: findings.map(({ code, line, text, included }) => ({ code, line, text, ...(included && { included }) })),
       ...(searches && { searches }),
+      ...(mutants && { mutants }),
     })),
     notRun: notRun.map(({ name, file }) => ({ name, file })),
     ...(skipped && { skipped }),

@@ -1,6 +1,6 @@
 import { escapeXml } from '../../../common/text/xml.js';
 import type { Wording } from '../../wording/wordings.js';
-import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
+import { isAdvisory, type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
 import type { CaseResult } from './result.js';
 
 /**
@@ -68,7 +68,13 @@ function formatSeconds(milliseconds: number): string {
 
 function renderCase({ name, file, status, durationMs = 0, findings }: CaseResult, words: StatusLabels): string {
   const attributes = { name, classname: file, file, time: formatSeconds(durationMs) };
-  if (status === 'passed') return element('testcase', attributes);
+  if (status === 'passed') {
+    const output = findings
+      .filter(isAdvisory)
+      .map(({ text }) => text)
+      .join('\n\n');
+    return element('testcase', attributes, output ? [`<system-out>${escapeXml(output)}</system-out>`] : []);
+  }
   const kind = status === 'failed' ? 'failure' : 'error';
   const lines = findings.flatMap(({ line, text, frame }) => [
     line === null ? file : `${file}:${line}`,

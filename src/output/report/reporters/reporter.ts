@@ -1,6 +1,6 @@
 import { CASE_STATUSES, type CaseStatus } from '../../../simulator/suite/case-status.js';
 import type { InputEffects } from '../../../verify/model/input-effects.js';
-import type { CaseResult } from './result.js';
+import type { CaseResult, Finding } from './result.js';
 
 /** Reports a suite as it runs. Each method returns the next text to print. */
 export interface SuiteReporter {
@@ -53,4 +53,9 @@ export function worstStatus(results: readonly CaseResult[]): CaseStatus {
 /** Sums the case durations. With several workers, the sum exceeds the elapsed time. */
 export function totalDurationMs(results: readonly CaseResult[]): number {
   return results.reduce((sum, { durationMs = 0 }) => sum + durationMs, 0);
+}
+
+/** Whether the finding never affects the status, and every reporter shows it even for a passed case. */
+export function isAdvisory({ code }: Finding): boolean {
+  return code === 'warning' || code === 'mutant' || code === 'mutant-totals';
 }

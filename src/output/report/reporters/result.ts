@@ -33,6 +33,20 @@ export interface CaseResult {
   readonly durationMs?: number;
   /** Present if `check` graded a fix challenge. */
   readonly searches?: readonly SearchResult[];
+  /** Present if `--mutants` tested a fix challenge. */
+  readonly mutants?: MutantTotals;
+}
+
+export interface MutantTotals {
+  /** A number of mutants or a duration, as `--budget` takes it. */
+  readonly budget: string;
+  readonly total: number;
+  readonly graded: number;
+  readonly won: number;
+  readonly lost: number;
+  /** The mutants that cannot run. */
+  readonly error: number;
+  readonly undecided: number;
 }
 
 export interface Finding extends LinkedFinding<FindingCode> {
@@ -55,6 +69,9 @@ export type FindingCode =
   | 'no-start'
   | 'mistake'
   | 'note'
+  | 'warning'
+  | 'mutant'
+  | 'mutant-totals'
   | keyof VerifyWording['names']
   | 'without-fault'
   | 'unsent-outbox'

@@ -1,6 +1,6 @@
 import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import type { Wording } from '../../wording/wordings.js';
-import type { SuiteReporter } from './reporter.js';
+import { isAdvisory, type SuiteReporter } from './reporter.js';
 
 /** TAP version 14 (https://testanything.org/tap-version-14-specification.html), with findings in YAML blocks. */
 export function tapReporter({ suite }: Wording): SuiteReporter {
@@ -9,7 +9,10 @@ export function tapReporter({ suite }: Wording): SuiteReporter {
     begin: (planned) => `TAP version 14\n1..${planned}\n`,
     caseEnded: ({ name, file, status, findings }) => {
       caseNumber++;
-      if (status === 'passed') return `ok ${caseNumber} - ${escapeName(name)}\n`;
+      if (status === 'passed') {
+        const comments = findings.filter(isAdvisory).map(({ text }) => `${text.replace(/^/gm, '# ')}\n`);
+        return `ok ${caseNumber} - ${escapeName(name)}\n${comments.join('')}`;
+      }
       const details = findings.map(({ code, line, text }) => ({ code, line, text }));
       // JSON is valid YAML, and its escaping keeps a value from ending the block.
       return [

@@ -204,6 +204,7 @@ export const parts = {
     'knob-value': 'value',
     definition: 'definition',
     step: 'step',
+    column: 'column',
     'end-of-run': 'stop point',
     'broker-change': 'broker change',
     'broker-error': 'broker error',

@@ -165,6 +165,8 @@ export const help = {
     prune: 'remove snapshots that belong to no scenario',
     filter: 'run only the cases whose name or file matches a regular expression',
     variant: 'run this variant of the program instead of those listed in the scenarios',
+    mutants: 'weaken the solution of each fix challenge, and show the versions that still win',
+    budget: (count: number) => `limit for --mutants in each challenge: a number or a duration (default: ${count})`,
     fullDiff: 'print snapshot diffs in full',
     bail: 'stop at the first case that does not pass',
     repeat: 'run each case n times; all results must match',

@@ -17,6 +17,7 @@ export const usage = {
   wholeNumber: (min: number, max: number) => `Expected a whole number from ${min} to ${max}.`,
   regularExpression: (reason: string) => `Expected a regular expression. ${reason}.`,
   faults: (kinds: string) => `Expected "all", "none", or a comma-separated list of ${kinds}.`,
+  mutantBudget: 'Expected a number of mutants, such as 200, or a duration of up to 24h, such as 5m.',
   budget: 'Expected a number of schedules, such as 5000, or a duration, such as 30s.',
   locale: 'Expected a locale name, such as en-US or en_US.UTF-8.',
   reporter: (names: string) => `Expected one of ${names}, or one of them with a file: junit:FILE.`,

@@ -191,6 +191,7 @@ export const parts = {
     'knob-value': 'значения',
     definition: 'определения',
     step: 'шага',
+    column: 'столбца',
     'end-of-run': 'точки остановки',
     'broker-change': 'изменения брокера',
     'broker-error': 'ошибки брокера',

@@ -65,6 +65,7 @@ test('the variants of a file share one annotation, ahead of other files', async 
     expect(await annotations(cwd)).toEqual([
       expect.stringMatching(/^::error file=d.yaml,.*title=duplicate-900, duplicate-900\..*says: column "tiket"/),
       '::error file=a.yaml,line=6,title=a: failed::line 6: count: expected 2, found 1',
+      '::warning file=a.yaml,line=4::warning unused-actor: no step is taken by "B"; leave it out',
     ]);
   });
 });

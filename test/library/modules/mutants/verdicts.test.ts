@@ -1,10 +1,10 @@
 // A program must get the same verdicts as inline code and as a module. See docs/development/testing.md.
 
 import { describe, expect, test } from 'vitest';
+import { type Mutation, mutateCode } from '../../../../src/app/challenge/mutants/mutations.js';
 import { seededRandom } from '../../../../src/common/base/random.js';
 import { type ExploreOptions, exploreScenario, ScenarioError } from '../../../../src/index.js';
 import { CodeProblem, parseCode } from '../../../../src/simulator/programs/inline/code.js';
-import { type Mutation, mutateCode } from '../../../mutants/mutations.js';
 import { asModule } from './as-module.js';
 import { type Design, designs } from './designs.js';
 

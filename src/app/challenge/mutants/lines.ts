@@ -1,0 +1,45 @@
+// Splits code and schemas into the units that a mutation changes.
+
+import { codeTokens, isString } from '../../../servers/postgres/sql/code.js';
+import { splitStatements } from '../../../servers/postgres/sql/split.js';
+import { splitInstructions } from '../../../simulator/programs/inline/split.js';
+
+/** An instruction or a statement, on one line and without comments. */
+export interface Line {
+  readonly text: string;
+  /** As long as `text`, with the contents of quotes hidden, so that a pattern matches only code. */
+  readonly masked: string;
+  /** Its first words, numbered if several lines start with them. */
+  readonly label: string;
+}
+
+export function splitCode(code: string): Line[] {
+  return labelLines(splitInstructions(code).map(({ text }) => text));
+}
+
+export function splitSchema(schema: string): Line[] {
+  return labelLines(splitStatements(schema).map(({ start, end }) => `${schema.slice(start, end)};`));
+}
+
+function labelLines(sources: readonly string[]): Line[] {
+  const lines = sources.map(joinTokens);
+  const starts = lines.map(({ text }) => text.split(' ').slice(0, 3).join(' '));
+  return lines.map((line, at) => {
+    const occurrence = starts.slice(0, at + 1).filter((start) => start === starts[at]).length;
+    return { ...line, label: occurrence === 1 ? `[${starts[at]}]` : `[${starts[at]} (${occurrence})]` };
+  });
+}
+
+function joinTokens(source: string): Omit<Line, 'label'> {
+  let text = '';
+  let masked = '';
+  let previousEnd = Number.POSITIVE_INFINITY;
+  for (const token of codeTokens(source)) {
+    const gap = token.start > previousEnd ? ' ' : '';
+    const isQuoted = isString(token) || token.text.startsWith('"');
+    text += gap + token.text;
+    masked += gap + (isQuoted ? "'".repeat(token.text.length) : token.text);
+    previousEnd = token.end;
+  }
+  return { text, masked };
+}

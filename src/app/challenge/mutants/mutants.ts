@@ -1,0 +1,70 @@
+// Grades weakened versions of the author's solution, to find the wrong code that a challenge accepts.
+
+import { present } from '../../../common/base/assert.js';
+import { findDeclared } from '../../../common/model/instance-name.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { CodeProblem, parseCode } from '../../../simulator/programs/inline/code.js';
+import type { CodeRole } from '../../../simulator/programs/inline/commands.js';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { LoadedScenario } from '../../load.js';
+import { type AttackResult, attack } from '../attack.js';
+import { solutionTexts } from '../soundness.js';
+import { splitCode, splitSchema } from './lines.js';
+import { type Mutation, mutateCode, mutateCounters, mutateSchema } from './mutations.js';
+
+export interface Mutant extends Mutation {
+  readonly part: ChallengePart;
+  /** The author's solution, laid out like `text`. */
+  readonly original: string;
+}
+
+export interface GradedMutant extends Mutant {
+  readonly result: AttackResult;
+}
+
+/** Lists the distinct mutants that parse, with the likely bugs first. */
+export function listMutants({ challenge, processes }: Scenario): Mutant[] {
+  const mutants = present(challenge, 'challenge').parts.flatMap((part) => {
+    const { kind, of: owner, solution } = part;
+    if (solution === null) return [];
+    const lines = kind === 'code' ? splitCode(solution) : splitSchema(solution);
+    const original = lines.map(({ text }) => text).join('\n');
+    const role = findDeclared(owner, processes)?.program as CodeRole;
+    const byText = new Map<string, Mutant>();
+    for (const mutation of kind === 'code' ? listCodeMutations(solution, role) : mutateSchema(solution)) {
+      const first = byText.get(mutation.text) ?? mutation;
+      byText.set(mutation.text, { ...first, rank: Math.min(first.rank, mutation.rank), part, original });
+    }
+    byText.delete(original);
+    return [...byText.values()];
+  });
+  return mutants.sort((one, other) => one.rank - other.rank);
+}
+
+function listCodeMutations(code: string, role: CodeRole): Mutation[] {
+  return [...mutateCounters(code), ...mutateCode(code, role === 'handler')].filter(({ text }) => {
+    try {
+      parseCode(text, role);
+      return true;
+    } catch (error) {
+      if (error instanceof CodeProblem) return false;
+      throw error;
+    }
+  });
+}
+
+/** A mutant whose grading `signal` interrupts is left out, like those after it. */
+export async function* gradeMutants(
+  loaded: LoadedScenario,
+  mutants: readonly Mutant[],
+  server: DatabaseServer,
+  signal: AbortSignal,
+): AsyncGenerator<GradedMutant> {
+  const solution = solutionTexts(present(loaded.scenario.challenge, 'challenge'));
+  for (const mutant of mutants) {
+    if (signal.aborted) return;
+    const result = await attack(loaded, { ...solution, [mutant.part.id]: mutant.text }, server, { signal });
+    if (!signal.aborted) yield { ...mutant, result };
+  }
+}

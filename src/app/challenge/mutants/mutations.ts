@@ -1,0 +1,169 @@
+// Derives likely bugs from a correct text. A mutation's name is stable, because test/mutants/correct.yaml refers to it.
+
+import { type Line, splitCode, splitSchema } from './lines.js';
+
+interface Edit {
+  readonly name: string;
+  readonly text: string;
+}
+
+export interface Mutation extends Edit {
+  /** The lower it is, the likelier the mutation is a bug that students write. */
+  readonly rank: number;
+}
+
+const ranks = { missingSafeguard: 0, missingLine: 1, misplacedCommit: 2, wrongValue: 3, oftenHarmless: 4 } as const;
+
+const withRank = (rank: number, edits: readonly Edit[]): Mutation[] => edits.map((edit) => ({ ...edit, rank }));
+
+/** A line after which the outside world can see the work. */
+const commitPoint = /^(?:commit|send|effect|respond)\b/i;
+const parameterPattern = /(?<!:):[a-z_]\w*/gi;
+const blockStart = /^(?:if|for each)\b/i;
+const sectionStart = /^on (?:duplicate|bad data|any error)/i;
+/** Text with balanced parentheses, up to the end of its clause. */
+const clauseBody = String.raw`(?:[^()]|\((?:[^()]|\([^()]*\))*\))*?(?= (?:ORDER|LIMIT|FOR|RETURNING|ON CONFLICT)\b|\)|$)`;
+const codeClauses = [
+  // The lookahead also finds a clause inside another one of its kind.
+  ...['ON CONFLICT', 'WHERE', 'AND', 'ORDER BY', 'RETURNING'].map(
+    (keyword) => new RegExp(`(?=( ${keyword}\\b${clauseBody}))`, 'gi'),
+  ),
+  / LIMIT \d+/gi,
+  / FOR UPDATE(?: SKIP LOCKED)?/gi,
+  / SKIP LOCKED/gi,
+  / ISOLATION LEVEL .*/gi,
+];
+const keyClause = /, (?:PRIMARY KEY|UNIQUE) ?\([^)]*\)| (?:PRIMARY KEY|UNIQUE)\b/gi;
+const columnClauses = [/ NOT NULL/gi, / DEFAULT [\w']+(?:\(\))?/gi, /,? CHECK ?\((?:[^()]|\([^()]*\))*\)/gi];
+
+export function mutateCode(code: string, isHandler: boolean): Mutation[] {
+  const lines = splitCode(code);
+  return [
+    ...withRank(ranks.missingLine, deleteLines(lines)),
+    ...withRank(ranks.missingSafeguard, deletePairs(lines)),
+    ...moveLines(lines),
+    ...withRank(ranks.missingSafeguard, dropClauses(lines, codeClauses)),
+    ...withRank(ranks.wrongValue, negateConditions(lines)),
+    ...withRank(ranks.wrongValue, replaceParameters(lines, isHandler ? [':key', ':offset', ':value'] : [])),
+    ...swallowErrors(lines),
+  ];
+}
+
+export function mutateSchema(schema: string): Mutation[] {
+  const lines = splitSchema(schema);
+  return [
+    ...withRank(ranks.oftenHarmless, deleteLines(lines)),
+    ...withRank(ranks.missingLine, dropClauses(lines, [keyClause])),
+    ...withRank(ranks.oftenHarmless, dropClauses(lines, columnClauses)),
+  ];
+}
+
+/** Turns an atomic increment into a read and a write, which can lose an update, and into a plain assignment. */
+export function mutateCounters(code: string): Mutation[] {
+  const lines = splitCode(code);
+  const edits = lines.flatMap(({ text, masked, label }, at) =>
+    [...masked.matchAll(/(?<=(?: SET|,) ?(\w+) ?= ?)(?:\w+\.)?\1(?= ?[-+])/gi)].flatMap((increment) => {
+      const { 0: oldValue, 1: column, index } = increment;
+      const replaceWith = (value: string) => text.slice(0, index) + value + text.slice(index + oldValue.length);
+      const overwrite = replaceLine(`overwrite ${column} in ${label}`, lines, at, replaceWith('0'));
+      const update = /^UPDATE (.+?) SET .*?( WHERE .*?)?(?: RETURNING .*)?$/di.exec(masked);
+      if (!update?.indices) return overwrite;
+      const [, table, condition] = update.indices.map((range) => (range ? text.slice(...range) : ''));
+      const read = `SELECT max(${column}) AS old_${column} FROM ${table}${condition}`;
+      const readAndWrite = `${read}\n${replaceWith(`:old_${column}`)}`;
+      return [replaceLine(`read ${column} before ${label}`, lines, at, readAndWrite), overwrite];
+    }),
+  );
+  return withRank(ranks.missingSafeguard, edits);
+}
+
+function toEdit(name: string, lines: readonly Pick<Line, 'text'>[]): Edit {
+  return { name, text: lines.map(({ text }) => text).join('\n') };
+}
+
+function replaceLine(name: string, lines: readonly Line[], at: number, text: string): Edit {
+  return toEdit(name, [...lines.slice(0, at), { text }, ...lines.slice(at + 1)]);
+}
+
+function deleteLines(lines: readonly Line[]): Edit[] {
+  return lines.map(({ label }, at) => toEdit(`delete ${label}`, lines.toSpliced(at, 1)));
+}
+
+/** Deletes a transaction or a block, but keeps its body. Either line alone is only a syntax error. */
+function deletePairs(lines: readonly Line[]): Edit[] {
+  const pairs = [
+    [/^BEGIN\b/i, /^COMMIT$/i],
+    [blockStart, /^end$/i],
+  ] as const;
+  return pairs.flatMap(([opening, closing]) => {
+    const open: Line[] = [];
+    return lines.flatMap((last) => {
+      if (opening.test(last.text)) open.push(last);
+      const first = closing.test(last.text) ? open.pop() : undefined;
+      const rest = lines.filter((line) => line !== first && line !== last);
+      return first ? toEdit(`delete ${first.label} and ${last.label}`, rest) : [];
+    });
+  });
+}
+
+function moveLines(lines: readonly Line[]): Mutation[] {
+  return lines.flatMap((line, from) =>
+    lines.flatMap((other, to) => {
+      const name = `move ${line.label} ${to < from ? 'above' : 'below'} ${other.label}`;
+      const rank = commitPoint.test(line.text) ? ranks.misplacedCommit : ranks.oftenHarmless;
+      return from === to ? [] : { ...toEdit(name, lines.toSpliced(from, 1).toSpliced(to, 0, line)), rank };
+    }),
+  );
+}
+
+function dropClauses(lines: readonly Line[], clauses: readonly RegExp[]): Edit[] {
+  return lines.flatMap(({ text, masked, label }, at) =>
+    clauses.flatMap((clause) =>
+      [...masked.matchAll(clause)].map(({ 0: whole, 1: match = whole, index }, count) => {
+        const found = text.slice(index, index + match.length);
+        const name = `drop ${found.replace(/^,? /, '')}${count === 0 ? '' : ` (${count + 1})`} from ${label}`;
+        return replaceLine(name, lines, at, text.slice(0, index) + text.slice(index + found.length));
+      }),
+    ),
+  );
+}
+
+function negateConditions(lines: readonly Line[]): Edit[] {
+  return lines.flatMap(({ text, label }, at) =>
+    /^if /i.test(text) ? replaceLine(`negate ${label}`, lines, at, / no /i.test(text) ? 'if row' : 'if no row') : [],
+  );
+}
+
+/** Replaces each parameter with every other one, which covers wrong deduplication keys and wrong values. */
+function replaceParameters(lines: readonly Line[], unused: readonly string[]): Edit[] {
+  const findParameters = (text: string) => [...new Set(text.match(parameterPattern))];
+  const all = findParameters([...lines.map(({ masked }) => masked), ...unused].join(' '));
+  return lines.flatMap(({ text, masked, label }, at) =>
+    findParameters(masked).flatMap((old) =>
+      all
+        .filter((other) => other !== old)
+        .map((other) => {
+          const changed = text.replace(parameterPattern, (name, index) =>
+            name === old && masked[index] === ':' ? other : name,
+          );
+          return replaceLine(`use ${other} for ${old} in ${label}`, lines, at, changed);
+        }),
+    ),
+  );
+}
+
+/** Ignores errors, or reacts to them with the line that reports success, such as `commit offset`. */
+function swallowErrors(lines: readonly Line[]): Mutation[] {
+  const firstSection = lines.findIndex(({ text }) => sectionStart.test(text));
+  const main = firstSection < 0 ? lines : lines.slice(0, firstSection);
+  const last = main.findLast(({ text }) => !/^(?:end|COMMIT)$/i.test(text));
+  const added = ['on duplicate', 'on bad data', 'on any error'].flatMap((text) => {
+    const empty = { ...toEdit(`add an empty [${text}]`, [...lines, { text }]), rank: ranks.oftenHarmless };
+    const rank = text === 'on any error' ? ranks.missingSafeguard : ranks.oftenHarmless;
+    return last ? [empty, { ...toEdit(`add [${text}] with ${last.label}`, [...lines, { text }, last]), rank }] : empty;
+  });
+  const widened = lines.flatMap(({ text, label }, at) =>
+    sectionStart.test(text) ? replaceLine(`widen ${label} to any error`, lines, at, 'on any error') : [],
+  );
+  return [...added, ...withRank(ranks.missingSafeguard, widened)];
+}

@@ -1,0 +1,86 @@
+import { type GradedMutant, gradeMutants, listMutants } from '../../../app/challenge/mutants/mutants.js';
+import { mutantTexts } from '../../../app/challenge/mutants/texts.js';
+import type { LoadedScenario } from '../../../app/load.js';
+import { limits } from '../../../common/base/limits.js';
+import { formatDuration } from '../../../common/base/time.js';
+import type { Language } from '../../../common/model/text.js';
+import { escapeMultiline } from '../../../common/text/visible.js';
+import type { CaseResult, Finding, MutantTotals } from '../../../output/report/reporters/result.js';
+import { lineDifference } from '../../../output/stored/problems/line-difference.js';
+import { wordings } from '../../../output/wording/wordings.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { StatusLine } from '../../terminal/status-line.js';
+import { defaultMutantCount, type MutantBudget } from './test-flags.js';
+
+/** Grades the mutants of a suite's challenges, with one progress line for all workers. */
+export class MutantTester {
+  readonly status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 10_000, logsOnlyChanges: true });
+  /** A file has a case for each of its variants, but only one solution. */
+  readonly #testedFiles = new Set<string>();
+
+  constructor(
+    readonly signal: AbortSignal,
+    readonly budget: MutantBudget = { count: defaultMutantCount },
+  ) {}
+
+  /** Adds the mutants that did not lose, and the totals. */
+  async extend(result: CaseResult, loaded: LoadedScenario, server: DatabaseServer): Promise<CaseResult> {
+    if (this.#testedFiles.has(result.file)) return result;
+    this.#testedFiles.add(result.file);
+    const { budget } = this;
+    const { lang } = loaded;
+    const mutants = listMutants(loaded.scenario);
+    const planned = 'count' in budget ? mutants.slice(0, budget.count) : mutants;
+    const graded: GradedMutant[] = [];
+    const count = (kind: GradedMutant['result']['kind']) =>
+      graded.filter((mutant) => mutant.result.kind === kind).length;
+    const showProgress = () =>
+      this.status.show(mutantTexts.progress(result.name, graded.length, planned.length, count('won'))[lang]);
+    const deadline = new AbortController();
+    const timer = 'count' in budget ? undefined : setTimeout(() => deadline.abort(), budget.milliseconds);
+    try {
+      showProgress();
+      for await (const mutant of gradeMutants(
+        loaded,
+        planned,
+        server,
+        AbortSignal.any([this.signal, deadline.signal]),
+      )) {
+        graded.push(mutant);
+        showProgress();
+      }
+    } finally {
+      clearTimeout(timer);
+    }
+    const totals = {
+      budget: 'count' in budget ? String(budget.count) : formatDuration(budget.milliseconds),
+      total: mutants.length,
+      graded: graded.length,
+      won: count('won'),
+      lost: count('lost'),
+      error: count('mistake'),
+      undecided: count('undecided'),
+    };
+    const survivors = graded.flatMap((mutant) => describeSurvivor(mutant, lang) ?? []);
+    return { ...result, mutants: totals, findings: [...result.findings, ...survivors, describeTotals(totals, lang)] };
+  }
+}
+
+function describeSurvivor({ part, original, text, result }: GradedMutant, lang: Language): Finding | null {
+  if (result.kind === 'lost' || result.kind === 'mistake') return null;
+  const path = `solution.${part.kind}.${part.of}`;
+  const heading = result.kind === 'won' ? mutantTexts.wins(path) : mutantTexts.undecided(path, result.why);
+  const shownCounts = { ...limits.report, alike: part.kind === 'code' ? 1 : 0 };
+  const lines = lineDifference(original.split('\n'), text ? text.split('\n') : [], wordings[lang], shownCounts);
+  const diff = lines.filter((line, index) => line !== '  ...' || (index > 0 && index < lines.length - 1));
+  return { code: 'mutant', line: null, text: escapeMultiline([heading[lang], ...diff].join('\n')), frame: [] };
+}
+
+function describeTotals(totals: MutantTotals, lang: Language): Finding {
+  const sentences = [
+    mutantTexts.totals(totals),
+    ...(totals.graded < totals.total ? [mutantTexts.raiseBudget(totals.total)] : []),
+    ...(totals.won > 0 ? [mutantTexts.review] : []),
+  ];
+  return { code: 'mutant-totals', line: null, text: sentences.map((text) => text[lang]).join(' '), frame: [] };
+}

@@ -1,0 +1,86 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { cli, inFolder } from '../../../support/cli.js';
+import { writeFiles } from '../../../support/write-files.js';
+
+const seats = `id: seats
+databases:
+  cinema:
+    schema: |
+      CREATE TABLE shows (id text, sold integer);
+      CREATE TABLE tickets (booking text PRIMARY KEY);
+topics:
+  bookings: { partitions: 1 }
+groups:
+  office: { topic: bookings, reset: earliest }
+processes:
+  office:
+    program: handler
+    database: cinema
+    group: office
+    code: |
+      commit offset
+      INSERT INTO tickets VALUES (:booking)
+invariants:
+  - once-per-fact: { table: cinema.tickets, fact: booking, topic: bookings }
+  - drained
+events:
+  anna: { topic: bookings, value: { booking: b-1, id: dune } }
+steps:
+  - web: { produce: anna }
+  - run: office
+challenge:
+  goal: Sell each ticket once.
+  faults: [crash-before]
+  max-faults: 1
+  solution:
+    code:
+      office: |
+        INSERT INTO tickets VALUES (:booking) ON CONFLICT DO NOTHING
+        UPDATE shows SET sold = 1 WHERE id = :id
+        commit offset
+`;
+
+function runTest(cwd: string, flags: readonly string[], text = seats) {
+  writeFiles(cwd, { 'seats.yaml': text });
+  return cli(['test', 'seats.yaml', '--no-snapshots', ...flags], { cwd });
+}
+
+describe('test --mutants', { tags: 'slow', timeout: 120_000 }, () => {
+  test('shows the survivors in every report, and passes', () =>
+    inFolder(async (cwd) => {
+      const names = ['json', 'tap', 'junit', 'github'];
+      const reporters = ['default', ...names.map((name) => `${name}:${name}.out`)].map((name) => `--reporter=${name}`);
+      const { code, out } = await runTest(cwd, ['--mutants', '--budget', '2', ...reporters]);
+      expect(code).toBe(0);
+      expect(out).toMatchSnapshot();
+      const reports = names.map((name) => readFileSync(join(cwd, `${name}.out`), 'utf8'));
+      for (const report of reports) expect(report).toMatch(/cinema\.shows.*\+ UPDATE shows SET sold = 1.*Graded 2 of/s);
+      expect(JSON.parse(reports[0] ?? '').cases[0].mutants).toMatchSnapshot();
+    }));
+
+  test('does not count a mutant that the budget interrupts', () =>
+    inFolder(async (cwd) => {
+      const { code, out } = await runTest(cwd, ['--budget', '1ms', '--lang', 'ru']);
+      expect(code).toBe(0);
+      expect(out).toMatchSnapshot();
+    }));
+
+  test('skips a challenge that fails, and shows the warning that explains the failure', () =>
+    inFolder(async (cwd) => {
+      const text = seats.replace('- drained', '- drained\n  - no-lost-event');
+      const { code, out } = await runTest(cwd, ['--mutants'], text);
+      expect(code).toBe(1);
+      expect(out).toMatchSnapshot();
+    }));
+
+  test.each([
+    ['duplicate-900 --mutants', '--mutants needs a fix challenge'],
+    ['save-boris --budget 0', 'number of mutants'],
+    ['save-boris --mutants --program x', '--program'],
+  ])('refuses %s', async (args, message) => {
+    const { code, err } = await cli(['test', ...args.split(' ')]);
+    expect([code, err.replace(/\s+/g, ' ')]).toEqual([2, expect.stringContaining(message)]);
+  });
+});
