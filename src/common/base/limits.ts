@@ -63,16 +63,27 @@ export const limits = {
     unevenPauseMilliseconds: 61_001,
     /** The number of pauses that end between two intervals of the code. */
     shorterPauses: 3,
+    /** The units of work that each worker gets after an input, if the inputs arrive one at a time. */
+    unitsPerInput: 10,
   },
-  /** A challenge's outage ends at either limit. */
-  outage: { attempts: 20, milliseconds: 3_600_000 },
-  /** A challenge's replay returns no record later than this after its first delivery. */
+  outage: {
+    /** An outage ends at either of these two limits. */
+    attempts: 20,
+    milliseconds: 3_600_000,
+    /** The paths through one program that each get an outage of the same target. */
+    paths: 8,
+    /** The operations that a module sends before the next process has its turn. */
+    operationsPerTurn: 100,
+  },
+  /** A replay returns no record later than this after its first delivery. */
   replayMilliseconds: 25 * 3_600_000,
   backlog: {
     /** The minimum number of inputs. */
     inputs: 25,
     /** A poller that reads more rows at once counts as having no batch limit. */
     batchRows: 1000,
+    /** The time in which a rate-limited worker must finish invented inputs. */
+    recoveryMilliseconds: 30 * 86_400_000,
   },
   explore: {
     /** Failed attempts at one record without an injected fault. More attempts would show nothing new. */

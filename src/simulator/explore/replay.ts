@@ -27,6 +27,8 @@ interface TokenPayload
   readonly byCode?: true;
   /** Set if the schedule belongs to a scenario that a condition derived. The other keys describe that scenario. */
   readonly origin?: Derivation & Pick<BaseScenario, 'branch' | 'variant' | 'recovery'>;
+  /** The schedule begins with this many steps of the derived scenario, such as a backlog. `steps` omits them. */
+  readonly opening?: number;
 }
 
 /** Encodes a schedule for `run --replay`. The token is valid only while the scenario's setup and steps are unchanged. */
@@ -48,7 +50,7 @@ export function encodeReplayToken(
     ...(recovery && { recovery }),
     ...(hasModule(scenario) && { needsModule: true }),
     ...((hasInlineCode || hasModule(scenario)) && (processes > 1 || instances) && { byCode: true }),
-    ...(origin && { origin: packOrigin(origin) }),
+    ...(origin && { origin: packOrigin(origin), ...packOpening(schedule) }),
   };
   const file = origin?.base ?? { source, scenario };
   const packed = platform.deflate(JSON.stringify(payload));
@@ -57,6 +59,17 @@ export function encodeReplayToken(
 
 function packOrigin({ base: { branch, variant, recovery }, derivation }: NonNullable<BaseScenario['origin']>) {
   return { ...derivation, branch, variant, recovery };
+}
+
+function packOpening({ steps }: Schedule) {
+  const firstOther = steps.findIndex((step, index) => JSON.stringify(step) !== JSON.stringify({ step: index }));
+  const opening = firstOther < 0 ? steps.length : firstOther;
+  return opening > 2 && { opening, steps: steps.slice(opening) };
+}
+
+function unpackOpening({ opening = 0, steps, without }: TokenPayload, { branches }: Scenario): Schedule {
+  const openingSteps = branches[0]?.steps.slice(0, opening).map((_, step) => ({ step })) ?? [];
+  return { steps: [...openingSteps, ...steps], without };
 }
 
 function unpackOrigin(source: string, scenario: Scenario, origin: NonNullable<TokenPayload['origin']>): BaseScenario {
@@ -110,7 +123,7 @@ export function applyReplayToken(
     return {
       text: scheduleToYaml(
         base,
-        withCurrentNames(payload, scenario),
+        withCurrentNames(unpackOpening(payload, base.scenario), scenario),
         { violates },
         base.asWritten ? { title, teaches } : undefined,
       ),

@@ -1,4 +1,4 @@
-import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
+import { effectOnRequest, type Fault, isCrash } from '../../../common/model/fault.js';
 import type { ClientView } from '../../trace/event.js';
 import type { ModuleWork } from '../../trace/module-work.js';
 import { eventsOf } from '../../trace/steps.js';
@@ -17,7 +17,11 @@ export type ClientResult =
   | { readonly kind: 'dead' }
   | { readonly kind: 'waiting' };
 
+export type FaultChooser = (call: ServerCall) => Fault | null;
+
 export interface OperationWorld {
+  /** Set during an outage, whose faults depend on what the code sends. */
+  readonly chooseFault?: FaultChooser | null;
   readonly recorder: Recorder;
   readonly inFlight: InFlightMessages;
   readonly lockWaits: LockWaits;
@@ -50,7 +54,8 @@ export async function sendWithFault(
   if (call.connection) world.recorder.sessions?.addOperation(id, call.connection);
   const clientError = call.client.prepare?.();
   const isLocal = !clientError && call.client.sendsNothing?.() === true;
-  const fault = clientError || isLocal ? null : plan.take(call.name, sender.codeLine);
+  const fault =
+    clientError || isLocal ? null : (plan.take(call.name, sender.codeLine) ?? world.chooseFault?.(call) ?? null);
   const operation: PendingOperation = { world, id, sender, call, fault, resume };
   if (clientError) {
     recordOperation(operation, 'at-once', 'not-sent', null, clientError);

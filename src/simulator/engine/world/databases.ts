@@ -131,7 +131,7 @@ function withSeedRows({ rows }: DatabaseSpec, schema: string): string {
 }
 
 /** Lets the SQL after the schema find a table by its bare name. */
-function withSessionPath(schema: string): string {
+export function withSessionPath(schema: string): string {
   return mayUseSchemas(schema) ? `${schema}\n;SET search_path = ${everySchema}` : schema;
 }
 

@@ -10,6 +10,7 @@ import { OBSERVATIONS } from '../../trace/world-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { queryInvariant } from '../expectations/custom-invariants.js';
 import { checkInvariantColumns } from '../expectations/data-invariants.js';
+import type { FaultChooser } from '../operations/send-with-fault.js';
 import { Actor } from '../participants/actor.js';
 import type { ModuleRuntime, RunnableModule } from '../participants/module-runtime.js';
 import { Process } from '../participants/process.js';
@@ -33,6 +34,7 @@ export class World extends Servers {
   readonly processes = new Map<string, Process>();
   /** Null if no process runs a module. */
   modules: ModuleRuntime | null = null;
+  chooseFault: FaultChooser | null = null;
   readonly #actors = new Map<string, Actor>();
 
   private constructor(readonly options: WorldOptions) {

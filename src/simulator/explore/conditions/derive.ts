@@ -1,11 +1,48 @@
-import type { Derivation } from '../../scenario/generate/derivation.js';
+import { assert, present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import { isoInstant, scenarioStart } from '../../../common/base/time.js';
+import { readScalar, withBlocks } from '../../../common/yaml/rewrite.js';
+import { quoteTable } from '../../../servers/postgres/table.js';
+import { withSessionPath } from '../../engine/world/databases.js';
+import type { Copies, Derivation, TableOutage } from '../../scenario/generate/derivation.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
+import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import { inventCopy } from './identity.js';
+import { readWorkload, toStep, type Workload } from './inputs.js';
 import { loadScript, writeScript } from './single-run.js';
+
+export const diskFull = '53100';
 
 /** Generates the scenario that tests a condition. It remembers its origin, so that a token works with the user's file. */
 export function deriveScenario(base: BaseScenario, derivation: Derivation): BaseScenario {
-  const { steps, instances, split } = derivation;
-  const source = writeScript({ ...base, processes: 1, instances: new Map(instances), split }, steps);
+  const { steps, instances, split, admins, copies, outage } = derivation;
+  const plainSource = writeScript(
+    { ...base, processes: 1, instances: new Map(instances), split, groupActors: new Map(admins) },
+    copies ? [...steps, ...listCopies(readWorkload(base), copies)] : steps,
+  );
+  const source = outage ? withFailingTable(plainSource, outage) : plainSource;
   const { scenario } = loadScript(source);
   return { source, scenario, branch: null, variant: null, processes: 1, origin: { base, derivation } };
+}
+
+export function listCopies(workload: Workload, { input, count }: Copies): ScheduledStep[] {
+  // The count may come from a replay token.
+  assert(count <= 2 * limits.backlog.batchRows, 'too many copies');
+  const original = present(workload.inputs[input], 'input');
+  return Array.from({ length: count }, (_, index) => toStep(inventCopy(workload, original, index + 1)));
+}
+
+/** Adds a trigger, which also catches a write by a function or another trigger. A generated scenario has inline schemas. */
+function withFailingTable(source: string, { database, table, after, before }: TableOutage): string {
+  const path = ['databases', database, 'schema'];
+  const schema = readScalar(source, path);
+  const toInstant = (milliseconds: number) => isoInstant(scenarioStart + Number(milliseconds));
+  const trigger = `
+CREATE FUNCTION simulated_outage() RETURNS trigger LANGUAGE plpgsql AS $$
+  BEGIN RAISE EXCEPTION 'the disk is full' USING ERRCODE = '${diskFull}'; END $$;
+CREATE TRIGGER simulated_outage BEFORE INSERT OR UPDATE OR DELETE ON ${quoteTable(table, schema)} FOR EACH ROW
+  WHEN (clock_timestamp() > '${toInstant(after)}' AND clock_timestamp() < '${toInstant(before)}')
+  EXECUTE FUNCTION simulated_outage();
+`;
+  return withBlocks(source, [[path, `${withSessionPath(schema)}\n;${trigger}`]]);
 }

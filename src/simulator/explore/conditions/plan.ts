@@ -6,11 +6,17 @@ import { planDuplicates } from './duplicates.js';
 import { readWorkload } from './inputs.js';
 import { planPauses } from './pauses.js';
 import { planRaces } from './races.js';
+import { planBacklog } from './runs/backlog.js';
+import { planOutages } from './runs/outages.js';
+import { planReplay } from './runs/replay.js';
 import type { ConditionPlan, Gap, PlanContext, PlanOverrides } from './trial.js';
 
 /** In the order in which they run: cheap ones first, and each after its prerequisites. */
 const planners: readonly (readonly [Condition, (context: PlanContext) => ConditionPlan])[] = [
   ['duplicates', planDuplicates],
+  ['outages', planOutages],
+  ['backlog', planBacklog],
+  ['replay', planReplay],
   ['races', planRaces],
   ['pauses', planPauses],
 ];

@@ -40,6 +40,10 @@ export interface TrialContext {
   search(base: BaseScenario, bound: TrialBound): Promise<Exploration>;
   /** Called between the steps of long work. False stops the trial. */
   shouldContinue(): Promise<boolean>;
+  /** Called after each single run. */
+  onRun?(run: Run): void;
+  /** Called for each excused failure, even if the trial goes on with other inputs and holds. */
+  onExcused?(failure: TrialFailure): void;
 }
 
 export interface TrialFailure {

@@ -9,10 +9,29 @@ export interface PartitionSplit {
   readonly spreadTopics: readonly string[];
 }
 
+/** Copies of one of the branch's inputs, by its index, each with a new identity. */
+export interface Copies {
+  readonly input: number;
+  readonly count: number;
+}
+
+/** The table rejects every write between two times, in milliseconds from the start. */
+export interface TableOutage {
+  readonly database: string;
+  readonly table: string;
+  readonly after: number;
+  readonly before: number;
+}
+
 /** How a condition changes the user's scenario. Replay tokens store these keys. */
 export interface Derivation {
   /** They replace the steps of the branch. */
   readonly steps: readonly ScheduledStep[];
   readonly instances?: readonly (readonly [process: string, count: number])[];
   readonly split?: PartitionSplit;
+  /** Their steps follow `steps`. */
+  readonly copies?: Copies;
+  readonly outage?: TableOutage;
+  /** The actors to add, which reset the offsets of their groups. */
+  readonly admins?: readonly (readonly [group: string, name: string])[];
 }

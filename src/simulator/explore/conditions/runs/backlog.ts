@@ -1,0 +1,115 @@
+// Inputs pile up before any poller or consumer runs. A second backlog is longer than the batch of the poller.
+
+import { present } from '../../../../common/base/assert.js';
+import { limits } from '../../../../common/base/limits.js';
+import { explainFailedCopy, findCopyGap } from '../gaps.js';
+import { listIdentityFields } from '../identity.js';
+import type { ConditionPlan, PlanContext, TrialOutcome } from '../trial.js';
+import { findBatchSize } from './batch-size.js';
+import { areCopiesAccepted, type Copier, createConfiguredCopier, listCopiers } from './copies.js';
+import { createRunTrial, type Runner } from './runner.js';
+import type { ScriptRun } from './script.js';
+import { handleOneByOne, listUsefulWaits, listWorkers } from './workers.js';
+
+const { inputs: shortLength } = limits.backlog;
+
+const texts = {
+  noWorker: { en: 'No process consumes or polls.', ru: 'В сценарии нет ни консьюмера, ни поллера.' },
+  tested: (count: number) => ({ en: `${count} inputs at once`, ru: `очередь длиной ${count}` }),
+  rejected: (fields: string) => ({
+    en: `The code ignored or rejected copies of an input with a new ${fields}. If another field must be unique, add a once-per-fact invariant with that field as its "fact". If a stock or a balance runs out, start with a larger one.`,
+    ru: `Код пропустил или отклонил копии запроса или записи с новым ${fields}. Если уникальным должно быть ещё одно поле, добавьте инвариант once-per-fact с этим полем в "fact". Если кончается товар или баланс, увеличьте начальный запас.`,
+  }),
+};
+
+export const describeBacklog = (count: number) => ({
+  en: `This run began with a backlog of ${count} events.`,
+  ru: `В этом прогоне сначала накопилась очередь (событий: ${count}).`,
+});
+
+export function planBacklog(plan: PlanContext): ConditionPlan {
+  const { workload, overrides } = plan;
+  const isConfigured = overrides.backlog !== undefined;
+  if (!isConfigured && listWorkers(workload.scenario).length === 0)
+    return { kind: 'not-applicable', why: texts.noWorker };
+  const gap = !isConfigured && findCopyGap(workload);
+  if (gap) return gap;
+  const details = { tested: null, needs: [], isConfigured };
+  const trials = [
+    createRunTrial(plan, { ...details, id: 'short' }, tryShort),
+    createRunTrial(plan, { ...details, id: 'long', isExtra: true }, tryLong),
+  ];
+  return { kind: 'trials', trials, notes: [] };
+}
+
+function listBacklogCopiers(plan: PlanContext): Copier[] {
+  const { backlog } = plan.overrides;
+  return backlog ? [createConfiguredCopier(plan, backlog)] : listCopiers(plan.workload);
+}
+
+/** One kind of input that can pile up is enough. Another may be a cancellation, or invalid on purpose. */
+async function tryShort(runner: Runner): Promise<TrialOutcome> {
+  const outcomes: TrialOutcome[] = [];
+  for (const copier of listBacklogCopiers(runner.plan)) {
+    const outcome = await tryBacklog(runner, copier, shortLength);
+    if (outcome.kind === 'failed') return outcome;
+    outcomes.push(outcome);
+  }
+  return outcomes.find(({ kind }) => kind === 'held') ?? present(outcomes[0], 'outcome');
+}
+
+async function tryLong(runner: Runner): Promise<TrialOutcome> {
+  const backlog = await findWorkingBacklog(runner);
+  const batch = backlog ? await findBatchSize(runner, backlog.copier, backlog.result.run) : 0;
+  return backlog && batch >= shortLength ? tryBacklog(runner, backlog.copier, batch + 1) : { kind: 'held' };
+}
+
+/** The first of `copiers` whose inputs the code accepts, and handles correctly. */
+export async function findWorkingBacklog(
+  runner: Runner,
+  length: number = shortLength,
+  copiers = listBacklogCopiers(runner.plan),
+): Promise<{ readonly copier: Copier; readonly result: ScriptRun } | null> {
+  for (const copier of copiers) {
+    const result = await runner.runShared(copier.toScript(length));
+    if (!runner.hasFailed(result) && (await isAccepted(runner, copier, result, length))) return { copier, result };
+  }
+  return null;
+}
+
+async function isAccepted(runner: Runner, copier: Copier, { run }: ScriptRun, length: number): Promise<boolean> {
+  if (!copier.input) return true;
+  const plain = await runner.runShared(copier.toScript(0));
+  return areCopiesAccepted(runner.plan.workload, plain.run, run, length - copier.ownCount);
+}
+
+export async function tryBacklog(runner: Runner, copier: Copier, length: number): Promise<TrialOutcome> {
+  const { workload } = runner.plan;
+  const { input, ownCount } = copier;
+  const result = await runner.runShared(copier.toScript(length));
+  const held = runner.pass(result, { tested: texts.tested(length) });
+  if (!input) return runner.hasFailed(result) ? runner.fail(result, [describeBacklog(length)]) : held;
+  if (!runner.hasFailed(result)) {
+    if (await isAccepted(runner, copier, result, length)) return held;
+    return { kind: 'untested', why: texts.rejected(listIdentityFields(workload, input).join(', ') || 'id') };
+  }
+  const plain = await runner.runShared(copier.toScript(0));
+  if (runner.hasFailed(plain)) return runner.excuse(plain);
+  if (await isOnlySlow(runner, result, length)) return held;
+  const runLength = (size: number) => runner.run(copier.toScript(size));
+  // A long backlog is expensive, and is usually just long enough.
+  const isShortest = length > shortLength && !runner.hasFailed(await runLength(length - 1));
+  const shortest = await runner.minimize(isShortest ? length : ownCount + 1, length, result, runLength);
+  const situation = [describeBacklog(shortest.size)];
+  const control = await runner.run(handleOneByOne(workload, shortest.result.script.steps, listUsefulWaits(plain.run)));
+  if (!runner.hasFailed(control)) return runner.fail(shortest.result, situation);
+  return runner.excuse(shortest.result, explainFailedCopy(workload, input, runner.listViolated(control)), situation);
+}
+
+/** The recovery time was chosen for the scenario's own inputs. A rate-limited worker needs it once for each copy. */
+async function isOnlySlow(runner: Runner, { script }: ScriptRun, length: number): Promise<boolean> {
+  const { base } = runner.plan;
+  if (!base.recovery) return false;
+  const milliseconds = Math.min(base.recovery.milliseconds * length, limits.backlog.recoveryMilliseconds);
+  return !runner.hasFailed(await runner.run(script, { ...base, recovery: { ...base.recovery, milliseconds } }));
+}

@@ -1,0 +1,177 @@
+// A run without faults shows what the code writes to, and in which steps. An outage begins before each such step.
+
+import { present } from '../../../../common/base/assert.js';
+import { limits } from '../../../../common/base/limits.js';
+import { scenarioStart } from '../../../../common/base/time.js';
+import type { LocalText } from '../../../../common/model/text.js';
+import type { OutageTarget } from '../../../scenario/challenge.js';
+import { findFirstInput } from '../../../scenario/first-input.js';
+import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
+import type { TraceEvent } from '../../../trace/event.js';
+import { eventsOf } from '../../../trace/steps.js';
+import { toSteps, type Workload } from '../inputs.js';
+import type { ConditionPlan, PlanContext, TrialOutcome } from '../trial.js';
+import { listRejected, type Outage, writeOutageScript } from './outage-script.js';
+import { createRunTrial, type Runner } from './runner.js';
+import { type ScriptRun, toAdvance } from './script.js';
+import { handleOneByOne } from './workers.js';
+import { listWrites, nameTarget, type Write } from './writes.js';
+
+const { attempts: maxAttempts, milliseconds: outageMilliseconds } = limits.outage;
+const evenWaits: readonly number[] = Array(maxAttempts).fill(outageMilliseconds / maxAttempts);
+
+const texts = {
+  noWrites: {
+    en: 'The code writes to no table, topic or external system.',
+    ru: 'Код не пишет ни в таблицы, ни в топики, ни во внешние системы.',
+  },
+  tested: (names: string) => ({ en: `an hour without ${names}`, ru: `час без ${names}` }),
+  notReached: (names: string) => ({
+    en: `The code did not write to ${names} during the outage.`,
+    ru: `Пока длился отказ, код не писал в ${names}.`,
+  }),
+};
+
+export function planOutages(plan: PlanContext): ConditionPlan {
+  const trials = plan.overrides.outages?.map((target) => {
+    const id = nameTarget(target);
+    const details = { id, tested: texts.tested(id), needs: [], isConfigured: true };
+    return createRunTrial(plan, details, (runner) => tryConfigured(runner, target));
+  }) ?? [createRunTrial(plan, { id: 'writes', tested: null, needs: ['faults'] }, tryEveryWrite)];
+  return { kind: 'trials', trials, notes: [] };
+}
+
+async function tryConfigured(runner: Runner, target: OutageTarget): Promise<TrialOutcome> {
+  const { base, workload } = runner.plan;
+  const input = present(findFirstInput(base.scenario), 'input');
+  const steps = ['request' in input ? { run: input.actor, request: input.request } : { step: input.step }];
+  const isSentBefore = 'topic' in target && !('request' in input);
+  const outage: Outage = {
+    target,
+    before: isSentBefore ? steps : [],
+    startsAfter: 0,
+    during: isSentBefore ? [] : steps,
+    after: [],
+    waits: evenWaits,
+    countAttempts: (events) => listRejected(events).length,
+  };
+  const result = await runner.run(writeOutageScript(workload, outage));
+  return runner.hasFailed(result) ? runner.fail(result, [describeOutage(outage, result)], 1) : runner.pass(result);
+}
+
+async function tryEveryWrite(runner: Runner): Promise<TrialOutcome> {
+  const { workload } = runner.plan;
+  const baseline = await runner.run(handleOneByOne(workload, toSteps(workload, workload.inputs)));
+  if (runner.hasFailed(baseline)) return runner.excuse(baseline);
+  const outages = listOutages(workload, baseline);
+  if (outages.length === 0) return { kind: 'not-applicable', why: texts.noWrites };
+  const reached = new Set<string>();
+  for (const outage of outages) {
+    const result = await runner.run(writeOutageScript(workload, outage));
+    if (listRejected(result.run.trace).length === 0) continue;
+    if (runner.hasFailed(result)) return reportShortest(runner, outage, result);
+    reached.add(nameTarget(outage.target));
+  }
+  const missed = new Set(outages.map(({ target }) => nameTarget(target)).filter((name) => !reached.has(name)));
+  if (missed.size > 0) return { kind: 'untested', why: texts.notReached([...missed].join(', ')) };
+  return runner.pass(baseline, { tested: texts.tested([...reached].join(', ')) });
+}
+
+/** One outage for each target, process and path through its code. */
+function listOutages({ scenario }: Workload, { taken, run: { trace } }: ScriptRun): Outage[] {
+  const steps = taken.map(({ step }) => step);
+  const isInput = (step: ScheduledStep) => !('run' in step) || step.request !== undefined;
+  const pathsByWriter = new Map<string, Set<string>>();
+  const isNew = ({ target, actor }: Write, path: string, maxPaths: number) => {
+    const key = JSON.stringify([target, actor]);
+    const paths = pathsByWriter.get(key) ?? new Set();
+    if (paths.has(path) || paths.size >= maxPaths) return false;
+    pathsByWriter.set(key, paths.add(path));
+    return scenario.processes.some(({ name }) => name === actor);
+  };
+  const toOutage = ({ target }: Write, index: number, startedAt: number, delay = 0): Outage => ({
+    target,
+    before: [...steps.slice(0, index), ...(delay > 0 ? [toAdvance(delay)] : [])],
+    startsAfter: startedAt + delay - scenarioStart,
+    during: steps.slice(index, index + 1).filter(isInput),
+    after: steps.slice(index + 1).filter(isInput),
+    waits: evenWaits,
+    countAttempts: countRepeats,
+  });
+  const inSteps = taken.flatMap(({ step, events, startedAt }, index) => {
+    const path = [...new Set(eventsOf(events, 'operation').map(({ name, codeLine }) => codeLine ?? name))].join();
+    const writes = 'run' in step ? listWrites(events) : [];
+    return writes.flatMap((write) =>
+      isNew(write, path, limits.outage.paths) ? toOutage(write, index, startedAt) : [],
+    );
+  });
+  // Work that waits for the clock happens only after the last step.
+  const drainIndex = trace.findIndex(({ kind }) => kind === 'drain-began');
+  const drainedAt = eventsOf(trace.slice(0, drainIndex), 'clock-advanced').at(-1)?.clock ?? scenarioStart;
+  const inDrain = listWrites(trace.slice(drainIndex))
+    .filter((write) => isNew(write, 'drain', Number.POSITIVE_INFINITY))
+    .map((write) => toOutage(write, steps.length, drainedAt, (write.clock ?? drainedAt) - drainedAt));
+  return [...inSteps, ...inDrain];
+}
+
+/** The attempts at the write that failed most often. Each row of a batch has its own. */
+function countRepeats(events: readonly TraceEvent[]): number {
+  const counts = new Map<string, number>();
+  for (const { subject, sql } of listRejected(events)) {
+    const key = JSON.stringify([subject, sql]);
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+  }
+  return Math.max(0, ...counts.values());
+}
+
+/** Drops the later inputs, and then the time or the attempts, whichever does not matter. */
+async function reportShortest(runner: Runner, whole: Outage, failed: ScriptRun): Promise<TrialOutcome> {
+  let outage = whole;
+  let result = failed;
+  const runWith = (changes: Partial<Outage>) =>
+    runner.run(writeOutageScript(runner.plan.workload, { ...outage, ...changes }));
+  const adopt = async (changes: Partial<Outage>) => {
+    const shorter = await runWith(changes);
+    if (!runner.hasFailed(shorter) || listRejected(shorter.run.trace).length === 0) return false;
+    outage = { ...outage, ...changes };
+    result = shorter;
+    return true;
+  };
+  const needsLaterInputs = async () =>
+    runner.hasFailed(await runner.run({ steps: [...whole.before, ...whole.during] }));
+  if (whole.after.length > 0 && !(await needsLaterInputs())) await adopt({ after: [] });
+  if (!(await adopt({ waits: evenWaits.map(() => 0) }))) await adopt({ waits: [outageMilliseconds, 0] });
+  const { waits } = outage;
+  const shortest = await runner.minimize(1, waits.length, result, (size) => runWith({ waits: waits.slice(0, size) }));
+  const situation = describeOutage({ ...outage, waits: waits.slice(0, shortest.size) }, shortest.result);
+  return runner.fail(shortest.result, [situation], 1);
+}
+
+function describeOutage({ target, waits }: Outage, { run }: ScriptRun): LocalText {
+  const milliseconds = waits.reduce((sum, wait) => sum + wait, 0);
+  const { en, ru } = describeLength(milliseconds);
+  const count = listRejected(run.trace).length;
+  const showsCount = !('table' in target) || milliseconds < outageMilliseconds;
+  const end = showsCount ? { en: ` (attempts: ${count}).`, ru: ` (попыток: ${count}).` } : { en: '.', ru: '.' };
+  if ('topic' in target)
+    return {
+      en: `Kafka rejected every send to ${target.topic} ${en}${end.en}`,
+      ru: `${ru} Kafka отклоняла отправку в ${target.topic}${end.ru}`,
+    };
+  if ('effect' in target)
+    return {
+      en: `Every call to ${target.effect} failed ${en}${end.en}`,
+      ru: `${ru} любой вызов ${target.effect} завершался ошибкой${end.ru}`,
+    };
+  return {
+    en: `Every write to ${target.table} failed ${en}${end.en}`,
+    ru: `${ru} любая запись в ${target.table} завершалась ошибкой${end.ru}`,
+  };
+}
+
+function describeLength(milliseconds: number): LocalText {
+  if (milliseconds === outageMilliseconds) return { en: 'for an hour', ru: 'Целый час' };
+  if (milliseconds === 0) return { en: 'for a while', ru: 'Некоторое время' };
+  const minutes = milliseconds / 60_000;
+  return { en: `for ${minutes} minutes`, ru: `В течение ${minutes} мин` };
+}
