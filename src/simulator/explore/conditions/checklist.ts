@@ -28,7 +28,10 @@ export interface ChecklistContext extends TrialContext {
 
 type Summary = Omit<ConditionResult, 'condition' | 'isListed'>;
 
-const fixOthersFirst: LocalText = { en: 'Fix the other failure first.', ru: 'Сначала исправьте другое нарушение.' };
+export const fixOthersFirst: LocalText = {
+  en: 'Fix the other failure first.',
+  ru: 'Сначала исправьте другое нарушение.',
+};
 
 /** `ordinary` is the search of the scenario as it is written. */
 export async function checkConditions(

@@ -38,6 +38,7 @@ export function planDuplicates(plan: PlanContext): ConditionPlan {
     situation: [describeRepeat(workload, input)],
     controls: [{ derivation: { steps: toSteps(workload, sent) } }],
     maxFaults,
+    testedWithFault: texts.retried,
     runsLast: interleaveWithNeighbors(scenario),
   });
   const initialCount = inputs.filter(({ source }) => source === 'initial').length;
@@ -59,7 +60,7 @@ export function planDuplicates(plan: PlanContext): ConditionPlan {
     .map(({ input, inputs: sent }, index) =>
       createSearchTrial(
         plan,
-        { id: `retry ${index}`, tested: texts.retried, needs: ['faults'] },
+        { id: `retry ${index}`, tested: null, needs: ['faults'] },
         { ...toSpec(sent, input, sent.length, 1), fallback: toSpec(inputs, input, inputs.indexOf(input) + 1, 1) },
       ),
     );

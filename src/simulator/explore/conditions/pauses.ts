@@ -19,7 +19,7 @@ import { finishWorkFirst, interleaveInstances, receiveInputsFirst } from './turn
 const texts = {
   noClock: { en: 'nothing reads the clock', ru: 'код не зависит от времени' },
   tested: { en: 'up to 25 hours at any point', ru: 'до 25 часов в любом месте' },
-  withRaces: { en: 'also with two instances', ru: 'в том числе с двумя экземплярами' },
+  withRaces: { en: 'also with two instances', ru: 'в том числе с двумя инстансами' },
 };
 
 /** One search, before its pause is added. */

@@ -48,6 +48,6 @@ export function deriveRace(workload: Workload, racer: Racer, inputs: readonly In
 export function describeRace({ name }: Racer): LocalText {
   return {
     en: `Two instances of ${name} worked at the same time.`,
-    ru: `Два экземпляра ${name} работали одновременно.`,
+    ru: `Два инстанса ${name} работали одновременно.`,
   };
 }

@@ -14,11 +14,11 @@ import type { ConditionPlan, PlanContext, Trial } from './trial.js';
 import { interleaveWithNeighbors } from './turn-order.js';
 
 const texts = {
-  noRacer: { en: 'Every program runs as one instance.', ru: 'Каждая программа работает в одном экземпляре.' },
-  singletons: (names: string) => ({ en: `Only one instance: ${names}.`, ru: `Только один экземпляр: ${names}.` }),
+  noRacer: { en: 'Every program runs as one instance.', ru: 'Каждая программа работает в одном инстансе.' },
+  singletons: (names: string) => ({ en: `Only one instance: ${names}.`, ru: `Только один инстанс: ${names}.` }),
   tested: (names: string) => ({
     en: `two instances of ${names}, without faults`,
-    ru: `по два экземпляра ${names}, без сбоев`,
+    ru: `по два инстанса ${names}, без сбоев`,
   }),
   sameRecords: {
     en: 'Both read the same partition, as they can during a rebalance.',

@@ -30,6 +30,8 @@ export interface Control {
 export interface SearchSpec extends TrialBound {
   readonly derivation: Derivation;
   readonly situation: readonly LocalText[];
+  /** The phrase for the checklist, unless the user's options allow no fault. */
+  readonly testedWithFault?: LocalText;
   readonly controls: readonly Control[];
   /** Set if the search has only some of the inputs. If they need the others, this search replaces it, or null drops it. */
   readonly fallback?: SearchSpec | null;
@@ -57,7 +59,7 @@ async function searchWithControls(plan: PlanContext, spec: SearchSpec, context: 
   const failure: TrialFailure = { base: exploration.base, counterexample, violated, situation, exploration };
   if (violated.length === 0) {
     const hasNewError = [...exploration.crashPaths.keys()].some((id) => !knownErrors.includes(id));
-    return hasNewError || exploration.stall ? { kind: 'failed', failure } : judgePass(plan, exploration);
+    return hasNewError || exploration.stall ? { kind: 'failed', failure } : judgePass(plan, spec, exploration);
   }
   for (const { derivation, explain } of spec.controls) {
     const control = await search(derivation);
@@ -72,13 +74,14 @@ async function searchWithControls(plan: PlanContext, spec: SearchSpec, context: 
   return { kind: 'failed', failure };
 }
 
-function judgePass({ workload }: PlanContext, exploration: Exploration): TrialOutcome {
-  const { complete, coverage } = exploration;
+function judgePass({ workload }: PlanContext, { testedWithFault }: SearchSpec, exploration: Exploration): TrialOutcome {
+  const { complete, coverage, fired } = exploration;
   if (!complete || hasUndecided(coverage)) return { kind: 'incomplete', exploration };
   // A derived scenario also declares `drained`.
   const declared = listInvariants(workload.branch);
   const isChecked = coverage.invariants.some(({ name, isExercised }) => isExercised && declared.includes(name));
-  return isChecked ? { kind: 'held' } : { kind: 'untested', why: texts.nothingChecked };
+  if (!isChecked) return { kind: 'untested', why: texts.nothingChecked };
+  return { kind: 'held', ...(testedWithFault && fired.length > 0 && { tested: testedWithFault }) };
 }
 
 /** Leaves out the invariants that a correct built-in variant does not guarantee. */
