@@ -67,12 +67,13 @@ function explainReset(narrator: Narrator, first: Write, second: Write): string[]
   const reset = before && after && writes.find(restoresValue);
   if (!reset) return null;
   const failure = findFailure(reset.pass);
+  const unmarked = narrator.withoutMarks();
   const isInErrorSection = !flatten(narrator.process.code.main).includes(reset.line.instruction);
   const { secondWrite } = narrator.texts;
   return [
-    ...(failure && isInErrorSection ? [narrator.withoutMarks().describeFailure(failure)] : []),
-    secondWrite.reset(isInErrorSection, describeWrite(narrator, reset), mark.line.instruction.line),
-    secondWrite.afterReset(narrator.event, second.line.instruction.line, second.change.table),
+    ...(failure && isInErrorSection ? [unmarked.describeFailure(failure)] : []),
+    secondWrite.reset(isInErrorSection, describeWrite(narrator, reset), unmarked.mention(mark.line)),
+    secondWrite.afterReset(narrator.event, unmarked.mention(second.line), second.change.table),
   ];
 }
 

@@ -114,7 +114,7 @@ function countFaults({ trace }: Run, passes: readonly Pass[]): number {
 }
 
 /** A name at the start of a sentence keeps its case. */
-function toSentence(clause: string, names: readonly string[]): string {
+export function toSentence(clause: string, names: readonly string[]): string {
   const startsWithName = names.some((name) => clause.startsWith(`${name} `));
   return `${startsWithName ? clause : clause.charAt(0).toUpperCase() + clause.slice(1)}.`;
 }
@@ -125,7 +125,7 @@ function listLineNumbers(instruction: Instruction): number[] {
 }
 
 /** Picks the last process that the event reached on its way from a request to a consumer. */
-function findResponsible(candidates: readonly CodeProcess[], harm: Harm, run: Run, passes: readonly Pass[]) {
+export function findResponsible(candidates: readonly CodeProcess[], harm: Harm, run: Run, passes: readonly Pass[]) {
   const table = harm.kind === 'unexpected' ? (harm.evidence?.args.source ?? '') : harm.table;
   const isConsumed = (process: CodeProcess) =>
     passes.some(

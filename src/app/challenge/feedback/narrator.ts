@@ -46,7 +46,7 @@ export class Narrator {
   /** Returns the line's number, and marks the line. */
   mention({ instruction }: Pick<ExecutedLine, 'instruction'>): number {
     this.mentioned.add(instruction);
-    return instruction.line;
+    return this.process.fileLines?.[instruction.line - 1] ?? instruction.line;
   }
 
   isAffected({ pass, change: { table, before, after } }: Write): boolean {

@@ -28,6 +28,8 @@ export interface ExecutedLine extends Readonly<TracedOperation> {
 }
 
 export interface CodeProcess {
+  /** If set, an explanation numbers the lines as the scenario file does. */
+  readonly fileLines?: readonly (number | null)[] | undefined;
   readonly name: string;
   readonly instanceOf?: string | undefined;
   readonly role: CodeRole;
