@@ -32,9 +32,9 @@ const texts = {
     en: `${name} has only one input, and a copy of it fails even without a race. Add a second input.`,
     ru: `У ${name} только один запрос или запись, а копия приводит к нарушению и без гонки. Добавьте второй запрос или запись.`,
   }),
-  repeatIsNew: (name: string) => ({
-    en: `The same request to ${name} did not race, because it has no identity.`,
-    ru: `Гонка одинаковых запросов к ${name} не проверена: у запроса нет идентификатора.`,
+  repeatFails: (name: string) => ({
+    en: `The same request to ${name} did not race, because a repeat fails even without a race.`,
+    ru: `Гонка одинаковых запросов к ${name} не проверена: повтор приводит к нарушению и без гонки.`,
   }),
 };
 
@@ -48,8 +48,9 @@ export function planRaces(plan: PlanContext): ConditionPlan {
   const racers = listRacers(plan);
   if (racers.length === 0) return { kind: 'not-applicable', why: texts.noRacer };
   const tested = texts.tested(racers.map(({ name }) => name).join(', '));
+  // Different inputs come first: their race needs neither a rebalance nor a repeat, so it is the better example.
   const trials = racers.flatMap((racer) =>
-    [...planSameInput(workload, racer), ...planDifferentInputs(workload, racer)].map(({ id, spec, ...details }) =>
+    [...planDifferentInputs(workload, racer), ...planSameInput(plan, racer)].map(({ id, spec, ...details }) =>
       createSearchTrial(plan, { id: `${racer.name} ${id}`, tested, needs: [], ...details }, spec),
     ),
   );
@@ -75,23 +76,34 @@ function toRace(workload: Workload, racer: Racer, inputs: readonly Input[], ...s
 }
 
 /** Two pollers choose their rows themselves, so one search covers the same and different inputs. */
-function planSameInput(workload: Workload, racer: Racer): RaceSearch[] {
+function planSameInput({ workload, conditions }: PlanContext, racer: Racer): RaceSearch[] {
   const { inputs } = workload;
-  if (racer.spec.consumer) return [{ id: 'same', spec: toRace(workload, racer, inputs, texts.sameRecords) }];
+  if (racer.spec.consumer) {
+    const situation = hasOwnPartitions(workload, racer) ? [] : [texts.sameRecords];
+    return [{ id: 'same', spec: toRace(workload, racer, inputs, ...situation) }];
+  }
   if (!racer.isEndpoint || hasScriptedReader(workload)) return [];
   const samples = listSamples(workload).filter(({ input }) => isRequestTo(racer, input));
   return samples.map(({ input, inputs: sampled }, index) => {
-    const isExactRepeat = identify(workload, input) !== null;
+    const mustSurviveRepeat = conditions.includes('duplicates') && identify(workload, input) !== null;
     const toSpec = (sent: readonly Input[]): SearchSpec => {
       const withRepeat = sent.toSpliced(sent.indexOf(input) + 1, 0, repeatOf(input));
-      const control = isExactRepeat
+      const control = mustSurviveRepeat
         ? { derivation: { steps: toSteps(workload, sent) } }
-        : { derivation: { steps: toSteps(workload, withRepeat) }, explain: () => texts.repeatIsNew(racer.name) };
+        : { derivation: { steps: toSteps(workload, withRepeat) }, explain: () => texts.repeatFails(racer.name) };
       return { ...toRace(workload, racer, withRepeat, describeRepeat(workload, input)), controls: [control] };
     };
     const spec = { ...toSpec(sampled), fallback: toSpec(inputs) };
-    return { id: `same ${index}`, spec, needs: ['duplicates'], isExtra: !isExactRepeat };
+    return { id: `same ${index}`, spec, needs: ['duplicates'], isExtra: !mustSurviveRepeat };
   });
+}
+
+/** Whether the scenario itself declares the instances, each with different partitions. */
+function hasOwnPartitions({ scenario }: Workload, { instances }: Racer): boolean {
+  const assignments = instances.map(
+    (name) => scenario.processes.find((spec) => spec.name === name)?.consumer?.partitions,
+  );
+  return assignments.every(Boolean) && new Set(assignments.flat()).size === assignments.flat().length;
 }
 
 function planDifferentInputs(workload: Workload, racer: Racer): RaceSearch[] {
