@@ -61,6 +61,25 @@ test.each([
   expect([listCode(loadValidScenario(text).processes), text.match(/code:/g)?.length]).toEqual([code, entryCount]);
 });
 
+test('the only instance of a process can be named without its number', () => {
+  const linkSteps = (name: string) =>
+    loadValidScenario(`id: single
+databases: {db: {schema: history}}
+topics: {t: {partitions: 1}}
+groups: {g: {topic: t, reset: earliest}}
+processes:
+  w: {program: handler, instances: 1, database: db, group: g, subscribe: true, code: commit offset}
+actors: {A: {database: db}}
+steps:
+${['run', 'freeze', 'thaw', 'kill-session', 'crash', 'restart'].map((word) => `  - ${word}: ${name}`).join('\n')}
+  - rebalance: {group: g, without: [${name}]}
+  - ${name}: {seek: {partition: 0, offset: 0}}
+  - {A: SELECT 1, expect: {blocked: ${name}, resumed: [${name}]}}
+  - check: {assignment: {g: {${name}: [0]}}, paused: {${name}: []}}
+`).branches[0]?.steps;
+  expect(linkSteps('w')).toEqual(linkSteps('w-1'));
+});
+
 test('a student edits one program for all instances', () => {
   const file = readScenario(`${root}/scenarios/challenges/move-the-commit.yaml`);
   const text = file.text.replace('program: handler', '$&\n    instances: 2').replaceAll('run: billing', '$&-2');

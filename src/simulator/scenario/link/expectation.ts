@@ -44,9 +44,10 @@ export function linkState(parsed: Omit<ParsedState, 'span'>, symbols: SymbolTabl
     assignment: (parsed.assignment ?? []).flatMap(({ name, value }) => {
       if (!symbols.group(name)) return [];
       const members = value.map((member) => {
-        if (!symbols.isParticipant(member.name.value))
+        const participant = symbols.resolveName(member.name.value);
+        if (!symbols.isParticipant(participant))
           reader.unknownName('process-or-actor', member.name, symbols.participantNames());
-        return [member.name.value, linkPartitions(member.value, name.value, symbols)] as const;
+        return [participant, linkPartitions(member.value, name.value, symbols)] as const;
       });
       return [{ line: reader.lineOf(name), group: name.value, members: Object.fromEntries(members) }];
     }),
@@ -80,13 +81,13 @@ export function linkStepExpectation(parsed: ParsedStepExpectation, symbols: Symb
     error: toExpected(parsed.error, reader, (codes) => codes.map(({ value }) => value)),
     constraint: toExpected(parsed.constraint, reader, identity),
     blocked: toExpected(parsed.blocked, reader, (blocker) =>
-      blocker.map(({ value }) => value).filter((name) => name !== anySession),
+      blocker.map(({ value }) => symbols.resolveName(value)).filter((name) => name !== anySession),
     ),
     resumed: toExpected(parsed.resumed, reader, (sessions) =>
       sessions.map((session) =>
         'name' in session
-          ? { session: session.name.value, rows: session.value.value }
-          : { session: session.value, rows: null },
+          ? { session: symbols.resolveName(session.name.value), rows: session.value.value }
+          : { session: symbols.resolveName(session.value), rows: null },
       ),
     ),
     records: toExpected(parsed.records, reader, (records) => records.map((record) => toExpectedRecord(record))),

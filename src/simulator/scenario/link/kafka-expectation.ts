@@ -53,7 +53,7 @@ function linkPaused(consumers: ParsedState['paused'] = [], symbols: SymbolTable)
     }
     return {
       line: reader.lineOf(name),
-      consumer: name.value,
+      consumer: participant.name,
       partitions: linkPartitions(value, consumer.group, symbols),
     };
   });

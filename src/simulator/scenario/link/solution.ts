@@ -1,6 +1,7 @@
 // Links the solutions that must follow a challenge's rules: `must-win`, `must-lose` and a student's solution file.
 
 import type { Span } from '../../../common/model/diagnostic.js';
+import { isInstanceOf } from '../../../common/model/instance-name.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Reader } from '../../../common/yaml/reader.js';
 import type { Challenge, ChallengeMove, Solution, TestSolution } from '../challenge.js';
@@ -66,8 +67,12 @@ export function linkSchedule(
   if (kind === 'schedule' && (!schedule || moves || schema || code)) report(problemTexts.needsSchedule);
   // An invalid "interleave" was already reported.
   if (!schedule || interleaved.length === 0) return [];
-  for (const name of schedule) if (!interleaved.includes(name.value)) reader.unknownName('process', name, interleaved);
-  return schedule.map(({ value }) => value);
+  return schedule.map((name) => {
+    const instances = interleaved.filter((instance) => isInstanceOf(instance, name.value));
+    const process = (instances.length === 1 && instances[0]) || name.value;
+    if (!interleaved.includes(process)) reader.unknownName('process', name, interleaved);
+    return process;
+  });
 }
 
 /** Checks that a solution changes only what a student may change. Its code is checked when it is graded. */

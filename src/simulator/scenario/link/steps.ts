@@ -108,7 +108,8 @@ export class StepLinker {
   }
 
   #isAction(key: string): boolean {
-    return (WORLD_STEPS as readonly string[]).includes(key) || this.symbols.isParticipant(key.split('.')[0] ?? '');
+    const [name = ''] = this.symbols.resolveName(key).split('.');
+    return (WORLD_STEPS as readonly string[]).includes(key) || this.symbols.isParticipant(name);
   }
 
   #linkAction({ action, modifiers }: ParsedStep): LinkedAction | undefined {
@@ -121,8 +122,9 @@ export class StepLinker {
     if ((RESERVED_WORDS as readonly string[]).includes(action.key.value)) {
       return this.#reader.report('reserved-name', action.key.span, { name: action.key.value });
     }
-    if (action.kind === 'unknown') return this.#reportUnknownAction(action.key, action.operation, action.value);
-    return this.#linkActorAction(action, modifiers, context);
+    const key = { ...action.key, value: this.symbols.resolveName(action.key.value) };
+    if (action.kind === 'unknown') return this.#reportUnknownAction(key, action.operation, action.value);
+    return this.#linkActorAction({ ...action, key }, modifiers, context);
   }
 
   #linkActorAction(

@@ -53,15 +53,28 @@ export class SymbolTable {
     return this.#find('group', name, this.groups);
   }
 
-  process(name: Located<string>): ProcessSpec | undefined {
+  /** The participant that a name refers to. The number of a process's only instance is optional. */
+  resolveName(name: string): string {
+    const instances = this.hasInstances(name) ? this.processes.filter(({ instanceOf }) => instanceOf === name) : [];
+    return instances.length === 1 ? `${name}-1` : name;
+  }
+
+  process(written: Located<string>): ProcessSpec | undefined {
+    const name = { ...written, value: this.resolveName(written.value) };
     if (this.hasInstances(name.value)) return this.#requireInstance(name);
     return this.#find('process', name, this.processes);
   }
 
   participant(name: Located<string>): ProcessSpec | ActorSpec | undefined {
-    const found = findByName(this.processes, name.value) ?? this.actor(name.value);
+    const found = findByName(this.processes, this.resolveName(name.value)) ?? this.actor(name.value);
     if (!found && this.hasInstances(name.value)) return this.#requireInstance(name);
     return found ?? this.reader.unknownName('process-or-actor', name, this.participantNames());
+  }
+
+  /** Links a step whose only argument is a participant. */
+  linkActor(name: Located<string>): { actor: string } | undefined {
+    const participant = this.participant(name);
+    return participant && { actor: participant.name };
   }
 
   /** Whether `name` is a process with `instances`. Only its instances are participants. */
@@ -87,7 +100,7 @@ export class SymbolTable {
     const spec = this.actor(actor);
     if (spec) return Object.hasOwn(spec.sessions, session);
     // A process has only the default session.
-    return session === '' && findByName(this.processes, actor) !== undefined;
+    return session === '' && findByName(this.processes, this.resolveName(actor)) !== undefined;
   }
 
   /** Lists session names for error messages. Empty once the error limit is reached. */

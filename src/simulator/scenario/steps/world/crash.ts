@@ -3,7 +3,7 @@ import { defineWorldStep, REQUEST_KEYS } from '../step-type.js';
 
 export const crash = defineWorldStep({
   grammar: described('Kills a process or an actor: it loses its memory and its connections.', text),
-  link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
+  link: (name, { symbols }) => symbols.linkActor(name),
   expectKeys: REQUEST_KEYS,
   formatScriptLine: ({ actor }) => `crash ${actor}`,
   heading: () => ({ en: 'crashes', ru: 'падает' }),

@@ -6,7 +6,7 @@ export const killSession = defineWorldStep({
   grammar: described('The server ends a database session. The client does not know yet.', text),
   link(name, { symbols, reader }) {
     if (!symbols.isSession(name.value)) return reader.unknownName('session', name, symbols.sessionNames());
-    return parseSessionName(name.value);
+    return parseSessionName(symbols.resolveName(name.value));
   },
   expectKeys: REQUEST_KEYS,
   formatScriptLine: ({ actor, session }) => `kill-session ${sessionName(actor, session)}`,

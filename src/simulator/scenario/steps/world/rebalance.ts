@@ -11,9 +11,9 @@ export const rebalance = defineWorldStep({
     if (!symbols.group(group)) return undefined;
     const members = symbols.membersOf(group.value);
     for (const member of without) {
-      if (!members.includes(member.value)) reader.unknownName('member', member, members);
+      if (!members.includes(symbols.resolveName(member.value))) reader.unknownName('member', member, members);
     }
-    return { group: group.value, without: without.map(({ value }) => value) };
+    return { group: group.value, without: without.map(({ value }) => symbols.resolveName(value)) };
   },
   expectKeys: ['resumed'],
   formatScriptLine: ({ group, without }) =>

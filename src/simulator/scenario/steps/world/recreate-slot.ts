@@ -7,7 +7,8 @@ export const recreateSlot = defineWorldStep({
   link(name, { symbols, reader }) {
     const slotOwners = symbols.processes.filter((process) => programOf(process).ports.includes('changes'));
     const names = slotOwners.map((process) => process.name);
-    return names.includes(name.value) ? { actor: name.value } : reader.unknownName('slot', name, names);
+    const actor = symbols.resolveName(name.value);
+    return names.includes(actor) ? { actor } : reader.unknownName('slot', name, names);
   },
   expectKeys: ['resumed'],
   formatScriptLine: ({ actor }) => `recreate-slot ${actor}`,

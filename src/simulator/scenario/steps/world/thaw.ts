@@ -3,7 +3,7 @@ import { defineWorldStep, RESULT_KEYS } from '../step-type.js';
 
 export const thaw = defineWorldStep({
   grammar: described('Resumes a frozen process or actor. It does not know that time has passed.', text),
-  link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
+  link: (name, { symbols }) => symbols.linkActor(name),
   // Replies that arrived during the freeze are delivered in this step.
   expectKeys: RESULT_KEYS,
   formatScriptLine: ({ actor }) => `thaw ${actor}`,
