@@ -2,6 +2,7 @@
 
 import { SHUTDOWN } from '../../../common/model/fault.js';
 import { recordName } from '../../../common/model/record.js';
+import { isProgress } from '../../../simulator/engine/recovery.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { isShutdown } from '../../../simulator/explore/counterexample/shrink-rules.js';
@@ -27,19 +28,33 @@ export function assumptionTexts(
   return sentences;
 }
 
-/** Finds two processes of one group that read the same record, although the first one was still running. */
+/**
+ * Finds two processes of one group that read the same record, although the first one was still running. In the drain, every
+ * instance reads every record, so a read there counts only if it leads to a write.
+ */
 export function findSharedReaders({ trace, world }: Run): readonly [string, string] | null {
   const readers = new Map<string, string>();
+  /** For each process, another one that has read its current record. */
+  const rivals = new Map<string, string>();
+  let isDraining = false;
+  let actor = '';
   for (const event of trace) {
+    isDraining ||= event.kind === 'drain-began';
     if (event.kind === 'process') for (const [key, reader] of readers) if (reader === event.name) readers.delete(key);
+    if (event.kind === 'operation') actor = event.actor;
     // An actor's unit is always 0.
-    if (event.kind !== 'operation' || event.unit === 0 || event.client !== 'ok') continue;
-    for (const record of fetchedRecords(event)) {
-      const key = `${world.groupOf(event.actor)?.name} ${recordName(record)}`;
-      const reader = readers.get(key) ?? event.actor;
-      if (reader !== event.actor) return [reader, event.actor];
+    const isReply = event.kind === 'operation' && event.unit !== 0 && event.client === 'ok';
+    const records = isReply ? fetchedRecords(event) : [];
+    if (records.length > 0) rivals.delete(actor);
+    for (const record of records) {
+      const key = `${world.groupOf(actor)?.name} ${recordName(record)}`;
+      const reader = readers.get(key) ?? actor;
+      if (reader !== actor) rivals.set(actor, reader);
       readers.set(key, reader);
     }
+    const rival = rivals.get(actor);
+    const isWrite = isProgress(event) && event.kind !== 'offset-committed';
+    if (rival && (!isDraining || isWrite)) return [rival, actor];
   }
   return null;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { charges } from '../../../library/modules/scenarios.js';
 import { exploreJson, exploreText } from './explore-file.js';
 
 const subscribers = `id: one-owner
@@ -93,4 +94,23 @@ test('shows a reordered send after the last step', async () => {
 test('an actor does not continue past its blocked statement', async () => {
   const { complete, ends } = await exploreJson(members, '--faults', 'none');
   expect([complete, ends.map(({ violated }) => violated)]).toEqual([true, [[]]]);
+});
+
+test('does not blame a missed rebalance for a race between different records', { tags: 'slow' }, async () => {
+  const lostUpdate = `${charges.replace(/^processes:\n.*\n/m, '')}processes:
+  billing:
+    program: handler
+    database: shop
+    group: billing
+    code: |
+      INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+      if row
+        SELECT balance FROM accounts
+        UPDATE accounts SET balance = :balance + :amount
+      end
+      commit offset
+`;
+  const text = await exploreText(lostUpdate, '--faults', 'none', '--processes', '2');
+  expect(text).toContain('This happens without any fault.');
+  expect(text).not.toContain('rebalance');
 });
