@@ -39,7 +39,8 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   }
 
   get choices(): ModuleChoice[] {
-    const { choices, current } = this.process;
+    const { choices, current, state } = this.process;
+    if (state === 'frozen') return [];
     const { attempts = 0, conflicts = 0 } = current?.work.failures ?? {};
     const givesUp = attempts >= limits.explore.failedAttempts || conflicts >= limits.explore.serializationFailures;
     const lacksRequest = current?.work.role === 'endpoint' && this.#requests.length === 0;
@@ -48,6 +49,11 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
 
   get awaitsTimer(): boolean {
     return this.process.current?.instance.timers.pending.some(movesClock) ?? false;
+  }
+
+  get hasFoundWork(): boolean {
+    const { current } = this.process;
+    return current !== null && (current.work.role !== 'poller' || current.hasTouchedRows);
   }
 
   get awaitsServer(): boolean {

@@ -13,6 +13,7 @@ import { settleOrDeferCommit } from '../../simulator/engine/participants/implici
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import { type Pause, PauseCounter } from '../../simulator/engine/participants/pause.js';
 import { Process, type UnitRunResult } from '../../simulator/engine/participants/process.js';
+import { touchedRows } from '../../simulator/explore/free-run/run-state.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import { type PendingCall, ProgramInstance } from './instance.js';
 import type { ModuleState } from './module-state.js';
@@ -107,6 +108,7 @@ export class ModuleProcess extends Process {
       work,
       timers,
       waitingCalls: new Map(),
+      hasTouchedRows: false,
       resume: null,
       onResumed: null,
       pausedBefore: null,
@@ -294,6 +296,7 @@ export class ModuleProcess extends Process {
     const hasWritten = this.#mayHaveWritten(event);
     state.work.observe(event, hasWritten);
     if (pending.timerOrigin) state.timers.countOperation(pending.timerOrigin, hasWritten);
+    state.hasTouchedRows ||= event.client === 'ok' && touchedRows(event);
     state.timers.hadFault ||= event.fault !== null;
     const commit = await settleOrDeferCommit(pending.signal, result);
     if (!commit) return;

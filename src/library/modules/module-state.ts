@@ -10,6 +10,7 @@ export interface ModuleState {
   readonly timers: TimerActivity;
   /** The calls that wait for a lock or a late reply, each with what the server has done so far. */
   readonly waitingCalls: Map<PendingCall, unknown>;
+  hasTouchedRows: boolean;
   /** Continues the `run` step that had to wait. */
   resume: (() => Promise<UnitRunResult>) | null;
   onResumed: ((end: UnitRunResult) => Promise<void>) | null;

@@ -2,7 +2,7 @@ import { limits } from '../../common/base/limits.js';
 import { earliest } from '../../common/base/time.js';
 import { IMPLICIT_COMMIT } from '../../common/model/names.js';
 import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
-import type { ModuleRuntime } from '../../simulator/engine/participants/module-runtime.js';
+import type { ModuleRuntime, TickScope } from '../../simulator/engine/participants/module-runtime.js';
 import type { Process } from '../../simulator/engine/participants/process.js';
 import { isProgress } from '../../simulator/engine/recovery.js';
 import { runOneUnit, runUnits, runUntilIdle } from '../../simulator/engine/steps/run-process.js';
@@ -21,6 +21,7 @@ type RunStep = Step & { action: 'run' };
 /** Runs the module processes of one world, and moves the clock for their timers. */
 export class WorldModules implements ModuleRuntime {
   isSearching = false;
+  skipsSilentTimers = false;
   readonly #processes: ModuleProcess[] = [];
   #isDraining = false;
 
@@ -49,9 +50,10 @@ export class WorldModules implements ModuleRuntime {
     }
   }
 
-  planTick(isEarly: boolean): number | null {
-    const states = this.#processes.flatMap(({ current }) => current ?? []);
-    return this.#findNextTimer(states, states, 'search', isEarly);
+  planTick(scope: TickScope): number | null {
+    const states = this.#listUnfrozen();
+    const drivers = scope === 'working' ? states.filter(hasUnfinishedInput) : states;
+    return this.#findNextTimer(drivers, states, 'search', scope === 'any');
   }
 
   async runTimers(isRecovered?: () => Promise<boolean>): Promise<void> {
@@ -68,7 +70,7 @@ export class WorldModules implements ModuleRuntime {
       if (await isRecovered()) return;
     }
     for (;;) {
-      const states = this.#processes.flatMap(({ current, state }) => (state === 'frozen' ? [] : (current ?? [])));
+      const states = this.#listUnfrozen();
       const milliseconds = this.#findNextTimer(states, states, phase);
       if (milliseconds === null) break;
       const units = this.#describeUnits();
@@ -80,6 +82,10 @@ export class WorldModules implements ModuleRuntime {
       if (await isRecovered?.()) return;
     }
     if (isRecovered) for (const process of this.#processes) checkGivenUp(process);
+  }
+
+  #listUnfrozen(): ModuleState[] {
+    return this.#processes.flatMap(({ current, state }) => (state === 'frozen' ? [] : (current ?? [])));
   }
 
   /** Changes when a unit of work ends. */
@@ -147,8 +153,11 @@ export class WorldModules implements ModuleRuntime {
     const stops: number[] = [];
     for (const state of states) {
       state.timers.review(data);
+      const skipsSilent = this.skipsSilentTimers && isRestingPoller(state);
       for (const timer of state.instance.timers.pending) {
-        const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, chooseLimits(phase, state, timer));
+        const max = { ...chooseLimits(phase, state, timer) };
+        if (skipsSilent) max.silent = limits.modules.timers.search.resting.silent;
+        const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, max);
         hasActiveTimer ||= isActive && drivers.includes(state);
         if (isActive || state.timers.isHeartbeat(timer)) stops.push(timer.dueAt);
       }
@@ -168,11 +177,21 @@ function hasBackgroundWork({ current }: ModuleProcess): boolean {
   return work.hasOwnLoop || instance.calls.length + waitingCalls.size + instance.timers.pending.length > 0;
 }
 
+function hasUnfinishedInput({ work }: Pick<ModuleState, 'work'>): boolean {
+  return Boolean(work.uncommittedRecord) || (work.isBusy && work.role !== 'poller');
+}
+
+/** A poller that holds a client or a transaction would seem to have leaked it if its timers stopped. */
+function isRestingPoller({ instance, work }: ModuleState): boolean {
+  const hasTransaction = [...instance.sessions.values()].some(({ transaction }) => transaction !== 'none');
+  return work.role === 'poller' && !hasTransaction && !work.context?.pool.checkedOut.size;
+}
+
 function chooseLimits(phase: Phase, { instance, work, timers }: ModuleState, timer: VirtualTimer): Readonly<Firings> {
   const { leasedWork } = limits.modules;
   const { resting, working } = limits.modules.timers[phase];
   if (timers.isHeartbeat(timer)) return resting;
-  if (work.uncommittedRecord || (work.isBusy && work.role !== 'poller')) return working;
+  if (hasUnfinishedInput({ work })) return working;
   const holdsLease = instance.timers.pending.some(
     (other) => timers.isHeartbeat(other) && other.delay <= leasedWork.heartbeatMilliseconds,
   );

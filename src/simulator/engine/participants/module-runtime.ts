@@ -15,16 +15,21 @@ export interface ModuleChoice {
   readonly isQueued?: boolean;
 }
 
+/** The timers that move the clock: all, those that are not idle, or only those of an unfinished record or request. */
+export type TickScope = 'any' | 'active' | 'working';
+
 /** The module processes of one world. */
 export interface ModuleRuntime {
   /** Whether the world belongs to a search. Set it before the programs start. */
   isSearching: boolean;
+  /** Makes `runTimers` give up as early as a search on a poller's timer that sends nothing, such as an uncleared timeout. */
+  skipsSilentTimers: boolean;
   createProcess(...parameters: ConstructorParameters<typeof Process>): Process;
   runStep(process: Process, step: Step & { action: 'run' }, plan: FaultPlan, origin: StepOrigin): Promise<void>;
   /** Lets each module react to what has happened: its start, a notification, a closed session or a due timer. */
   settle(): Promise<void>;
-  /** The time until the next timer that may lead to work; null if all are idle. With `isEarly`, any timer counts. */
-  planTick(isEarly: boolean): number | null;
+  /** The time until the next timer in the scope; null if there is none. */
+  planTick(scope: TickScope): number | null;
   /**
    * Runs all processes, and advances the clock from timer to timer until all timers are idle. A recovery passes
    * `isRecovered`: it waits longer, but only until that returns true.

@@ -39,8 +39,8 @@ export class StepExecutor {
   }
 
   /** Drains the remaining work: every process finishes its work, restarts once and runs until all are idle. */
-  async drain(): Promise<void> {
-    const processes = [...this.world.processes.values()];
+  async drain(absent: readonly string[] = []): Promise<void> {
+    const processes = [...this.world.processes.values()].filter(({ name }) => !absent.includes(name));
     this.world.recorder.emit({ kind: 'drain-began' });
     for (const { name } of processes) this.setFirstPartition(name, null);
     // A live consumer first continues from its position in memory, which the restart discards.

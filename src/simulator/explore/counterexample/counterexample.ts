@@ -362,7 +362,9 @@ export function scheduleToYaml(
   const displayName = variant ?? scenario.id;
   const violated = Array.isArray(end.violates) ? end.violates.join(', ') : '';
   const violatedText = violated || '-';
-  const script = { steps, without, end, ...description, withoutComments: description !== undefined };
+  const absent = steps.flatMap((step) => ('absent' in step && step.absent) || []);
+  const omitted = { ...without, processes: [...(without.processes ?? []), ...absent] };
+  const script = { steps, without: omitted, end, ...description, withoutComments: description !== undefined };
   const isManualRun = base.asWritten;
   if (isManualRun) {
     return generateScenarioYaml(base, {

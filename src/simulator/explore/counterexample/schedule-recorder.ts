@@ -85,6 +85,7 @@ export class ScheduleRecorder {
     else if (milliseconds) this.#add({ yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true });
     else if (action === 'step' || action === 'advance') this.#add({ step: present(run.nextStep(actor), 'next step') });
     else if (action === 'restart') this.#add({ restart: actor });
+    else if (move.absent) this.#add(describeAbsence(move.absent));
     else if (action === 'stand-by') this.#add({ crash: actor, isStandby: true });
     else if (action === 'redeliver') {
       const { partition, offset } = present(run.statusOf(actor).failedRecord, 'failed record');
@@ -107,12 +108,15 @@ export class ScheduleRecorder {
   }
 
   async #takeTick(move: Move): Promise<void> {
-    const { world } = this.run;
+    const { world, clock } = this.run;
     const startedAt = world.now();
+    const straggler = move.straggler ?? clock.pause?.straggler;
+    if (move.straggler) this.#add({ yaml: `freeze: ${straggler}` });
     await this.run.take(move).finally(() => {
       const milliseconds = world.now() - startedAt;
       const step = { yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true } as const;
       if (milliseconds > 0) this.#add({ ...step, ...(move.isEarly && { isEarly: true }) });
+      if (straggler && clock.pause?.isOver) this.#add({ yaml: `thaw: ${straggler}` });
     });
     this.#updateTurns();
   }
@@ -251,6 +255,11 @@ export class ScheduleRecorder {
     const isStatement = operation === 'sql' && instruction?.kind === 'sql' && !host;
     return isStatement ? { operation, codeLine: instruction.line } : { operation };
   }
+}
+
+function describeAbsence(absent: readonly string[]): ScheduledStep {
+  const names = absent.join(', ');
+  return { yaml: `say: { en: "This run is without ${names}.", ru: "Этот прогон идёт без ${names}." }`, absent };
 }
 
 function newTurn(start: Pick<Turn, 'process' | 'unit' | 'resumesUnit' | 'request'>): Turn {

@@ -82,9 +82,11 @@ function describeLateAdvances({ schedule, run }: ExecutedSchedule): string[] {
 
 /**
  * Whether a step has the effect of a fault that the schedule does not show: it restarts a process that has not crashed,
- * or hands a request to a process that is busy, and may therefore drop it.
+ * leaves one frozen, or hands a request to a process that is busy, and may therefore drop it.
  */
 export function hidesFault({ trace, branch }: Run, { steps }: Schedule): boolean {
+  const hasStep = (action: string) => steps.some((step) => 'yaml' in step && step.yaml.startsWith(`${action}:`));
+  if (hasStep('freeze') && !hasStep('thaw')) return true;
   const lastUnits = new Map<string, number>();
   for (const { began, events } of groupBySteps(trace)) {
     const step = branch.steps[began.step - 1];

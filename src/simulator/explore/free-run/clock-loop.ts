@@ -5,6 +5,8 @@ import type { World } from '../../engine/world/world.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import { hasTrait } from './event-traits.js';
+import type { Move } from './move.js';
+import type { ModulePause } from './pause.js';
 import type { LocalState } from './run-state.js';
 import type { ClockAdvance } from './script.js';
 import type { TimeDependence } from './time-use.js';
@@ -29,6 +31,8 @@ export class ClockLoop {
     time: TimeDependence,
     /** Replaces `time` after a late advance. Until then, a scenario does not pay for time that may never pass. */
     readonly lateTime: TimeDependence,
+    /** Set if the `advance` step is a pause of modules. */
+    readonly pause: ModulePause | null,
   ) {
     this.#time = time;
   }
@@ -55,6 +59,7 @@ export class ClockLoop {
     return {
       fingerprint: [this.#advancesTaken, this.#hasEnded],
       ...(this.world.modules && { awaitsTimer: !this.#hasIdleTimers && !this.#hasEnded }),
+      ...(this.pause && { pause: this.pause.straggler ? 'straggling' : 'planned' }),
       next: this.next ? 'advance' : null,
       ...(mayEnd && { atRest: 'end' }),
       occurrence: 1,
@@ -71,13 +76,18 @@ export class ClockLoop {
     this.#frozenClients.push(this.time.timedClients.filter((name) => this.world.participant(name).state === 'frozen'));
     this.#hasIdleTimers = false;
     await this.world.advance(milliseconds);
+    this.pause?.begin();
   }
 
-  /** Moves the clock to the next timer of a module, unless all timers are idle. */
-  async tick(isEarly: boolean): Promise<void> {
-    const milliseconds = this.world.modules?.planTick(isEarly) ?? null;
-    this.#hasIdleTimers = milliseconds === null;
+  /** Moves the clock to the next timer of a module. If all timers are idle, a straggler continues instead. */
+  async tick({ isEarly, straggler }: Move): Promise<void> {
+    const { pause } = this;
+    if (straggler) pause?.freeze(straggler);
+    const scope = pause?.isOver ? 'working' : 'active';
+    const milliseconds = this.world.modules?.planTick(isEarly ? 'any' : scope) ?? null;
     if (milliseconds !== null) await this.advanceLate(milliseconds);
+    else if (pause?.straggler) await pause.thaw();
+    else this.#hasIdleTimers = true;
   }
 
   async advanceLate(milliseconds: number): Promise<void> {

@@ -22,6 +22,7 @@ import { hasTrait } from './event-traits.js';
 import type { KafkaLosses } from './kafka-losses.js';
 import type { ExplorableModule, ModuleLoop } from './module-loop.js';
 import { clockName, type Move } from './move.js';
+import { ModulePause } from './pause.js';
 import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.js';
 import { ProcessLoop } from './process-loop.js';
 import { RepliesSeen } from './replies-seen.js';
@@ -50,6 +51,8 @@ export interface RunPlan {
   readonly redeliverableProcesses: readonly string[];
   /** Makes the errors that no fault caused part of the state. */
   readonly tracksErrors?: boolean;
+  /** Whether the `advance` step stands for the condition `pauses`. */
+  readonly hasPause?: boolean;
 }
 
 /** The step refers to something that does not exist yet, such as a value that another actor's step provides. */
@@ -101,10 +104,11 @@ export class FreeRun {
     readonly world: World,
     expectations: ExpectationChecker,
     readonly losses: KafkaLosses,
-    { script, plans, time, lateTime, redeliverableProcesses, tracksErrors }: RunPlan,
+    { script, plans, time, lateTime, redeliverableProcesses, tracksErrors, hasPause }: RunPlan,
   ) {
     this.errors = tracksErrors ? new ErrorTracker(world) : null;
-    this.clock = new ClockLoop(world, time.isClockRead ? script.advances : [], time, lateTime);
+    const pause = hasPause && world.modules ? new ModulePause(this.moduleLoops) : null;
+    this.clock = new ClockLoop(world, time.isClockRead ? script.advances : [], time, lateTime, pause);
     this.#script = script;
     this.#executor = new StepExecutor(world, expectations);
     for (const [name, plan] of plans) {
@@ -198,6 +202,7 @@ export class FreeRun {
       ...(group && { standby: { group, isUnused: loop.process.state === 'ready' && !this.#replies.hasPolled(name) } }),
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
       ...(choices && { awaitsTimer, ...(choices.length > 0 && { choices }) }),
+      ...(clock.pause?.mayStraggle(name) && { mayStraggle: true }),
       occurrence: choices ? 1 : this.#replies.count(name, loop.process.unit, next) + 1,
       codeLine: loop.process.codeLine,
       closesGracefully,
@@ -213,6 +218,7 @@ export class FreeRun {
   async take(move: Move): Promise<MoveResult> {
     const { actor, action, fault, firstPartition } = move;
     this.moves.push(move);
+    this.clock.pause?.markMoved(actor);
     const firstEventIndex = this.world.recorder.events.length;
     if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
     let stepFaults: ScheduledFault[] = [];
@@ -220,11 +226,11 @@ export class FreeRun {
     else if (action === 'step') stepFaults = await this.#step(move, fault);
     else if (action === 'late-advance') await this.#advanceLate(present(move.milliseconds, 'duration'));
     else if (action === 'advance') await this.clock.advance();
-    else if (action === 'tick') await this.clock.tick(move.isEarly === true);
+    else if (action === 'tick') await this.clock.tick(move);
     else if (action === 'end') this.clock.end();
     else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
     else if (action === 'restart') await (this.#actorLoops.get(actor) ?? this.#loopOf(actor)).restart();
-    else if (action === 'stand-by') await this.#standBy(actor);
+    else if (action === 'stand-by') for (const name of move.absent ?? [actor]) await this.#standBy(name);
     else if (action === 'redeliver') this.#loopOf(actor).redeliver();
     else if (this.#actorLoops.has(actor)) await this.#actorLoops.get(actor)?.commit();
     else await this.#loopOf(actor).sendNextOperation(fault, move.choice);
@@ -289,7 +295,7 @@ export class FreeRun {
     const { world } = this;
     await world.inFlight.deliverAll();
     await world.lockWaits.resumeSenders();
-    await this.#executor.drain();
+    await this.#executor.drain(this.moves[0]?.absent);
     await world.lockWaits.resumeSenders();
     await world.checkCommits();
     world.recorder.emit(world.describeEnd());

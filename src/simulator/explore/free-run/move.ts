@@ -50,6 +50,10 @@ export interface Move {
   readonly choice?: number;
   /** Marks a `tick` while operations are pending. It counts against the bound like a fault. */
   readonly isEarly?: true;
+  /** The module that a `tick` freezes first; see `pause.ts`. */
+  readonly straggler?: string;
+  /** The pollers that the clock's `stand-by` takes out of the run; see `standby.ts`. */
+  readonly absent?: readonly string[];
 }
 
 /** One representative error per operation. Other codes would give the program no more information. */
@@ -77,7 +81,9 @@ export function createFault(kind: FaultKind, operation: Operation): Fault {
   return { kind };
 }
 
-export function moveText({ actor, action: name, choice, fault, firstPartition, site, occurrence = 1 }: Move): string {
+export function moveText(move: Move): string {
+  const { actor, action: name, choice, fault, firstPartition, site, occurrence = 1, absent } = move;
+  if (absent) return `${absent} ${name}`;
   const action = choice ? `${name}#${choice}` : name;
   if (site) return `${actor} ${action} ${fault} at ${site.operation} ${occurrence}`;
   if (firstPartition !== undefined) return `${actor} ${action} partition ${firstPartition}`;

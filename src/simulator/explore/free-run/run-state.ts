@@ -42,6 +42,10 @@ export interface LocalState {
   readonly choices?: readonly ModuleChoice[];
   /** For a module, whether it has a timer. For the clock, whether it may move to one. */
   readonly awaitsTimer?: boolean;
+  /** For the clock of a search with a pause; see `pause.ts`. */
+  readonly pause?: 'planned' | 'straggling';
+  /** Whether a module may stay frozen after the pause. */
+  readonly mayStraggle?: true;
   /** An extra move that is offered when nothing but the clock can move. */
   readonly atRest?: OptionalAction;
   /** Present for a process that shares a partition with another one, until it stands by. */

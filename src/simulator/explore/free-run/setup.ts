@@ -108,6 +108,7 @@ export function prepareSetup(base: BaseScenario): RunSetup {
     time,
     lateTime: analyzeTimeDependence(scenario, branch, [...script.advances, recovery], text),
     redeliverableProcesses: [],
+    hasPause: base.origin?.derivation.steps.some((step) => 'isPause' in step) ?? false,
   };
 }
 

@@ -3,6 +3,7 @@ import type { FreeRun } from '../free-run/free-run.js';
 import { clockName, type Move, type MoveAction } from '../free-run/move.js';
 import { hasNothingToFetch } from '../free-run/positions.js';
 import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.js';
+import { listScaleDowns } from '../free-run/standby.js';
 import { type FaultBound, type FaultsUsed, withFaults } from './bound.js';
 
 const tick: Move = { actor: clockName, action: 'tick', fault: null };
@@ -17,6 +18,19 @@ function listSharingReaders(
   return participants.flatMap(({ name }, index) => {
     const standby = locals[index]?.state.standby;
     return standby ? { name, ...standby } : [];
+  });
+}
+
+/** Once only a paused module can move, it may stay frozen while the others wait for their timers. */
+function listStragglerTicks(
+  participants: readonly ParticipantSessions[],
+  locals: readonly { readonly state: LocalState }[],
+  moves: readonly Move[],
+): Move[] {
+  return participants.flatMap(({ name }, index) => {
+    if (!locals[index]?.state.mayStraggle || moves.some(({ actor }) => actor !== name)) return [];
+    const others = locals.slice(0, -1).toSpliced(index, 1);
+    return others.some(({ state }) => state.awaitsTimer) ? { ...tick, straggler: name } : [];
   });
 }
 
@@ -37,7 +51,8 @@ export class EnabledMoves {
     if (!isAtStart) return moves;
     const readers = listSharingReaders(participants, locals);
     const spare = readers.filter((reader) => readers.some((peer) => peer !== reader && peer.group === reader.group));
-    return [...moves, ...spare.map(standBy)];
+    const scaleDowns = run.moves.length === 0 ? listScaleDowns(run.world.options.scenario) : [];
+    return [...moves, ...spare.map(standBy), ...scaleDowns];
   }
 
   /** The enabled moves in a fixed order, including those with a fault that the bound still allows. */
@@ -79,12 +94,15 @@ export class EnabledMoves {
     });
     for (const actor of new Set(shared.senders)) moves.push(...this.#movesWithFaults(actor, 'arrival', faultsUsed));
     // The clock is the last participant.
-    const mayTick = locals.at(-1)?.state.awaitsTimer && locals.slice(0, -1).some(({ state }) => state.awaitsTimer);
+    const clock = locals.at(-1)?.state;
+    const mayTick = clock?.awaitsTimer && locals.slice(0, -1).some(({ state }) => state.awaitsTimer);
     if (moves.some(({ action }) => action !== 'advance')) {
-      const mayTickEarly = mayTick && faultsUsed.faults < this.bound.maxFaults;
+      if (clock?.pause && faultsUsed.faults === 0) moves.push(...listStragglerTicks(participants, locals, moves));
+      const mayTickEarly = mayTick && !clock.pause && faultsUsed.faults < this.bound.maxFaults;
       return this.#withoutLastMovers(mayTickEarly ? [...moves, earlyTick] : moves);
     }
-    if (mayTick) return [...moves, tick];
+    const mustPause = clock?.pause && clock.next === 'advance' && faultsUsed.faults > 0;
+    if ((mayTick && !mustPause) || clock?.pause === 'straggling') return [...moves, tick];
     for (const [index, { state }] of locals.entries()) {
       if (state.atRest) moves.push(...this.#movesWithFaults(participants[index]?.name ?? '', state.atRest, faultsUsed));
     }

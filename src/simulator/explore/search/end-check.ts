@@ -43,6 +43,8 @@ export async function finishAndCheck(
     if (round) rounds.push(round);
   };
   work?.addMoves(run);
+  const pausedModules = run.clock.pause && world.modules;
+  if (pausedModules) pausedModules.skipsSilentTimers = true;
   await run.drain();
   afterRound(false);
   await world.queryInvariants('recovery');
@@ -52,6 +54,12 @@ export async function finishAndCheck(
   let allVerdicts = monitor.verdicts();
   const failures = () => allVerdicts.filter((verdict) => verdict.verdict === 'violated' && !isExcused(verdict));
   if (failures().length > 0) {
+    if (pausedModules) {
+      // A replay waits for those timers, so a violation must outlast them.
+      pausedModules.skipsSilentTimers = false;
+      await pausedModules.runTimers();
+      await world.queryInvariants('recovery');
+    }
     await recover(world, { afterAdvance: (milliseconds) => runActors(run, driver, milliseconds), afterRound });
     run.checkSql();
     allVerdicts = monitor.verdicts();

@@ -5,6 +5,7 @@ import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-ru
 import { type Move, moveText } from '../free-run/move.js';
 import { isDatabaseOnly } from '../free-run/run-state.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
+import { listScaleDowns } from '../free-run/standby.js';
 import { WorkLog } from '../free-run/work-log.js';
 import { hasIndependentDatabases } from '../reply-cache/database-parts.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
@@ -50,6 +51,8 @@ export class Explorer {
     this.interner = new StateInterner(server);
     this.space = new StateSpace(new TransitionCache(run.participants, server), bound);
     this.root = this.space.internState(this.interner.capture(run), noFaultsUsed);
+    for (const move of listScaleDowns(setup.scenario).toReversed())
+      this.space.expandEdges(this.root).unshift({ move, to: null, pruned: false });
     this.#unusedRun = run;
   }
 

@@ -57,7 +57,7 @@ export class TransitionCache {
 
   /** Returns the next state, a cached failure, a query that must run first, or null if the move must be run. */
   lookUp(from: GlobalState, move: Move): GlobalState | MoveFailure | PendingQuery | null {
-    if (movesClockFreely(move)) return null;
+    if (changesAnything(move)) return null;
     const mover = this.#moverIndex(move);
     const participants = this.#participantsOf(from, mover);
     let pending: PendingQuery | null = null;
@@ -77,7 +77,7 @@ export class TransitionCache {
 
   record(from: GlobalState, move: Move, executed: ExecutedMove): void {
     // Not cacheable: the result depends on more than the global state.
-    if (executed.queries === null || movesClockFreely(move)) return;
+    if (executed.queries === null || changesAnything(move)) return;
     const mover = this.#moverIndex(move);
     const hit = this.#recordLocal(from, mover, move, executed, executed.queries);
     const { to } = executed;
@@ -197,8 +197,8 @@ export class TransitionCache {
   }
 }
 
-function movesClockFreely({ action }: Move): boolean {
-  return action === 'late-advance' || action === 'tick';
+function changesAnything({ action, absent }: Move): boolean {
+  return action === 'late-advance' || action === 'tick' || absent !== undefined;
 }
 
 function isIdle({ state }: LocalPart): boolean {

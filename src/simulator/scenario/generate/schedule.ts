@@ -42,6 +42,10 @@ export type ScheduledStep = {
       readonly isLateAdvance?: true;
       /** Marks time that passes while operations are pending. */
       readonly isEarly?: true;
+      /** Marks the `advance` of the condition `pauses`. */
+      readonly isPause?: true;
+      /** The instances that the scenario leaves out. The step only says so. */
+      readonly absent?: readonly string[];
       readonly errors?: readonly string[];
       readonly faults?: readonly ScheduledFault[];
     }
