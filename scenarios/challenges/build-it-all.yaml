@@ -10,6 +10,7 @@ teaches:
     На каждом участке доставка идёт at-least-once, а эффект применяется один раз. Endpoint узнаёт повторный запрос, заказ
     и событие сохраняются вместе, а консьюмер запоминает событие в той же транзакции, в которой меняет баланс.
 
+survives: [pauses, outages, replay, backlog]
 challenge:
   goal:
     en: |-
@@ -17,26 +18,17 @@ challenge:
       - shop stores an order and responds with 2xx.
       - relay publishes it.
       - billing subtracts its amount from the balance exactly once.
-      They must survive all of this:
-      - A client without a response gives up, or repeats its request with the same event_id, even a day later.
-      - Ids arrive out of order, and shop and billing run in two instances each.
-      - Records without a common key go to different partitions.
-      - Kafka delivers all records again, for up to 25 hours.
-      - Kafka or the accounts table is down for 20 attempts or an hour, and a thousand orders pile up.
+      A client without a response gives up, or retries with the same event_id, even a day later. Ids arrive out of order.
+      Records without a common key go to different partitions.
     ru: |-
       Напишите три программы и добавьте нужные им таблицы:
       - shop сохраняет заказ и отвечает 2xx.
       - relay публикует его.
       - billing ровно один раз списывает сумму с баланса.
-      Код должен выдержать всё это:
-      - Клиент без ответа сдаётся или повторяет запрос с тем же event_id, даже через сутки.
-      - Id приходят не по порядку; у shop и billing по два инстанса.
-      - Записи без общего ключа попадают в разные партиции.
-      - В течение 25 часов Kafka доставляет все записи заново.
-      - Kafka или таблица accounts недоступны 20 попыток или час, и копится тысяча заказов.
+      Клиент без ответа сдаётся или повторяет запрос с тем же event_id, даже через сутки. Id идут не по порядку.
+      Записи без общего ключа попадают в разные партиции.
   outage: [orders, billing.accounts]
   backlog: { event_id: "order-${n}", amount: 1 }
-  replay: { event_id: order-9 }
   runs-last: billing
   searches:
     two-customers: { max-faults: 0 }

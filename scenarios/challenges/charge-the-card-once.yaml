@@ -10,22 +10,16 @@ teaches:
     Вызов другого сервиса в транзакцию не завернуть. Повторяйте его, пока не сохраните успешный результат, и во всех
     попытках передавайте один ключ идемпотентности. Дубли ищите по заказу: один заказ может прийти в разных событиях.
 
+survives: all
 challenge:
   goal:
     en: >-
-      Boris was charged twice. Give every order exactly one charge and one row in payments. shop may resend an order with
-      a new event_id, even a day later, and two instances of billing can handle both events at once. Orders can pile up,
-      and Kafka can deliver all records again for up to 25 hours. The provider can fail 5 times in a row, and a write 20
-      times. With "effect charge key :name", the provider charges only once for each value of :name.
+      Boris was charged twice. Give every order exactly one charge and one row in payments. shop may resend an order
+      with a new event_id. With "effect charge key :name", the provider charges only once for each value of :name.
     ru: >-
       С Бориса списали деньги дважды. На каждый заказ нужно ровно одно списание и одна строка в payments. shop может
-      повторить заказ с новым event_id, даже через сутки, а два инстанса billing могут обрабатывать оба события
-      одновременно. Заказы могут копиться, а Kafka в течение 25 часов может доставить все записи заново. Платёжный сервис
-      может отказать 5 раз подряд, а запись в базу — 20. С «effect charge key :name» сервис списывает деньги только один
-      раз на каждое значение :name.
-  outage: billing.payments
-  backlog: { event_id: "event-${n}", order_id: "order-${n}" }
-  replay: { event_id: event-9, order_id: order-9 }
+      повторить заказ с новым event_id. С «effect charge key :name» сервис списывает деньги только один раз на каждое
+      значение :name.
   searches:
     resend: { instances: { billing: 2 }, partitions: 2 }
     other-orders: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }

@@ -10,23 +10,21 @@ teaches:
     Таблица bad_orders — это DLQ (dead-letter queue). Откладывайте туда только записи, которые не обработать никогда
     (poison message), и делайте это до коммита offset. Остальные ошибки здесь временные: их нужно ретраить.
 
+survives: [pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
       Boris's order has no amount. billing retries it forever, which blocks all later orders. Save the full record of
       such an order in bad_orders, and make sure that every valid order is paid exactly once. Ids can arrive out of
-      order, and a duplicate can be a day late. Orders can pile up, and Kafka can deliver all records again for up to 25
-      hours. A payment can fail 20 times in a row. Lines after "on bad data", at the end of the code, run if PostgreSQL
-      rejects a value. :value is the full record.
+      order. Lines after "on bad data", at the end of the code, run if PostgreSQL rejects a value. :value is the full
+      record.
     ru: >-
       В заказе Бориса нет суммы. billing будет ретраить его бесконечно, а все следующие заказы — ждать. Сохраняйте такие
       заказы целиком в bad_orders, а каждый корректный заказ должен быть оплачен ровно один раз. Id могут идти не по
-      порядку, а дубль может прийти через сутки. Заказы могут копиться, а Kafka в течение 25 часов может доставить все
-      записи заново. Платёж может не пройти 20 раз подряд. Строки после «on bad data» в конце кода выполняются, если
-      PostgreSQL отклонил значение, а :value — это вся запись целиком.
+      порядку. Строки после «on bad data» в конце кода выполняются, если PostgreSQL отклонил значение, а :value — это
+      вся запись целиком.
   outage: billing.payments
   backlog: { event_id: "order-${n}" }
-  replay: { event_id: order-9 }
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:

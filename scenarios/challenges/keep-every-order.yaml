@@ -10,18 +10,16 @@ teaches:
     Теперь заказ и событие сохраняются в одной транзакции: это паттерн transactional outbox. Отправкой и ретраями
     занимается relay, так что «send» в shop больше не нужен.
 
+survives: [pauses, outages, backlog]
 challenge:
   goal:
     en: >-
       Change shop so that an order is paid if, and only if, it is stored. The outbox table exists, and relay sends every
-      row in it. Order ids can arrive out of order. Kafka can be down for 20 attempts or an hour, and orders can pile
-      up.
+      row in it. Order ids can arrive out of order.
     ru: >-
       Измените shop так, чтобы заказ оплачивался тогда и только тогда, когда он сохранён. Таблица outbox уже есть, а
-      relay отправляет всё, что в неё попадёт. Id заказов могут идти не по порядку. Kafka может лежать 20 попыток или
-      час, а заказы — копиться.
+      relay отправляет всё, что в неё попадёт. Id заказов могут идти не по порядку.
   outage: orders
-  backlog: { event_id: "order-${n}" }
   scripted: [more-orders, slow-relay, slow-relay-one-customer]
   losses:
     every-order-is-paid:

@@ -10,20 +10,17 @@ teaches:
     Ретраи меняют порядок событий, поэтому применяйте событие, только если его версия выше сохранённой. У удаления тоже
     есть версия. Храните её как tombstone, иначе старому событию не с чем будет сравниться, и оно вернёт товар в продажу.
 
+survives: [pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
       Retries reorder the price events. Each item must end with the price of its highest :version. A NULL :price deletes
-      the item until a higher version brings it back: prices must then have no row for it, or a NULL price. Two instances
-      of catalog can handle one item at once, and an event can be a day late. Events can pile up, and Kafka can deliver
-      all records again for up to 25 hours. A write can fail 20 times in a row.
+      the item until a higher version brings it back: prices must then have no row for it, or a NULL price. Events of
+      one item can be in different partitions.
     ru: >-
-      Из-за ретраев события о ценах приходят не по порядку. У каждого товара должна остаться цена из события с наибольшей
-      :version. NULL в :price удаляет товар, пока его не вернёт более новая версия: тогда в prices либо нет его строки,
-      либо цена равна NULL. Два инстанса catalog могут обрабатывать один товар одновременно, а событие может опоздать на
-      сутки. События могут копиться, а Kafka в течение 25 часов может доставить все записи заново. Запись в базу может не
-      пройти 20 раз подряд.
-  outage: catalog.prices
+      Из-за ретраев события о ценах приходят не по порядку. У каждого товара должна остаться цена из события с
+      наибольшей :version. NULL в :price удаляет товар, пока его не вернёт более новая версия: тогда в prices либо нет
+      его строки, либо цена равна NULL. События одного товара могут попасть в разные партиции.
   backlog: { event_id: "event-${n}", item: "item-${n}" }
   replay: { event_id: event-99, item: spoon }
   searches:

@@ -10,18 +10,16 @@ teaches:
     Строка outbox должна числиться неотправленной, пока Kafka не подтвердит отправку. Если relay упадёт сразу после
     этого, событие уйдёт дважды, а billing отсеет дубль. Это доставка at-least-once.
 
+survives: [pauses, outages, backlog]
 challenge:
   goal:
     en: >-
       shop writes its outbox correctly, but an order can still go unpaid. Change relay so that every order is paid
-      exactly once. Order ids can arrive out of order. Kafka can be down for 20 attempts or an hour, and a thousand
-      orders can pile up.
+      exactly once. Order ids can arrive out of order.
     ru: >-
       shop правильно пишет в outbox, но заказ всё равно может остаться неоплаченным. Измените relay так, чтобы каждый
-      заказ был оплачен ровно один раз. Id заказов могут идти не по порядку. Kafka может лежать 20 попыток или час, а в
-      outbox может накопиться тысяча заказов.
+      заказ был оплачен ровно один раз. Id заказов могут идти не по порядку.
   outage: orders
-  backlog: { event_id: "order-${n}" }
   searches:
     two-customers: { max-faults: 0 }
   scripted: [more-orders]

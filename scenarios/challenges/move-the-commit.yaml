@@ -10,19 +10,15 @@ teaches:
     Признак того, что заказ оплачен, нужно коммитить вместе с платежом. Если это строка в отдельной таблице, получается
     паттерн transactional inbox.
 
+survives: [duplicates, pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
       Nobody pays twice here, but after a crash somebody may not pay at all. Make sure that every order is paid exactly
-      once. Ids can arrive out of order, and a duplicate can be a day late. Orders can pile up, and Kafka can deliver
-      all records again for up to 25 hours. A payment can fail 20 times in a row.
+      once. Ids can arrive out of order.
     ru: >-
       Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый заказ
-      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки. Заказы могут копиться,
-      а Kafka в течение 25 часов может доставить все записи заново. Платёж может не пройти 20 раз подряд.
-  outage: billing.payments
-  backlog: { event_id: "order-${n}" }
-  replay: { event_id: order-9 }
+      был оплачен ровно один раз. Id могут идти не по порядку.
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:

@@ -10,21 +10,19 @@ teaches:
     Воркер может зависнуть сразу после любой проверки, поэтому проверять lease перед записью бесполезно. Транзакция,
     которая делает работу, должна сама убедиться, что воркер ещё вправе завершить задачу, например по fencing token.
 
+survives: [pauses, outages, backlog]
 challenge:
   goal:
     en: >-
       Two workers ship orders, and either can stall at any line for longer than its lease. Give every order exactly one
       label and one row in shipments. Keep the lease: "effect label" may be repeated only after a fault or 30 seconds
-      later. If a worker is stuck in that call, the other must then ship the order within two minutes. Orders can pile
-      up, and a shipment can fail 20 times in a row. jobs has an unused integer column, token.
+      later. If a worker is stuck in that call, the other must then ship the order within two minutes. jobs has an
+      unused integer column, token.
     ru: >-
-      Заказы отгружают два воркера, и любой может зависнуть на любой строке дольше, чем длится его lease. На каждый заказ
-      нужна ровно одна этикетка (label) и одна строка в shipments. Сохраните lease: повторять «effect label» можно
+      Заказы отгружают два воркера, и любой может зависнуть на любой строке дольше, чем длится его lease. На каждый
+      заказ нужна ровно одна этикетка (label) и одна строка в shipments. Сохраните lease: повторять «effect label» можно
       только после сбоя или через 30 секунд. Если воркер так и висит на этом вызове, у другого есть ещё две минуты,
-      чтобы отгрузить заказ. Заказы могут копиться, а отгрузка может не пройти 20 раз подряд. В jobs есть свободный
-      целочисленный столбец token.
-  outage: warehouse.shipments
-  backlog: { event_id: "order-${n}" }
+      чтобы отгрузить заказ. В jobs есть свободный целочисленный столбец token.
   searches:
     main: { instances: { worker: 2 }, max-faults: 0 }
     two-workers: { instances: { worker: 2 }, runs-last: [worker], max-faults: 0 }

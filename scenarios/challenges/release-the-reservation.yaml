@@ -10,20 +10,18 @@ teaches:
     Outbox доставит каждое событие, но не обязательно один раз и по порядку. Поэтому компенсация, например отмена,
     должна оставить след в базе, даже если отменять пока нечего. Он и остановит заказ, который опоздал или пришёл снова.
 
+survives: [pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
       shop's outbox publishes orders (type "placed") and their cancellations (type "cancelled", the same order_id and
       sku, a negative quantity). Keep stock.reserved equal to the quantity in the orders that are not cancelled, and
       never release what an order has not reserved. A cancellation can overtake its order by a day, or follow it a month
-      later. Two instances of warehouse run at once, orders can pile up, and any event can arrive again for up to 25
-      hours. A write to stock can fail 20 times in a row.
+      later.
     ru: >-
       shop публикует через outbox заказы (type «placed») и их отмены (type «cancelled», те же order_id и sku, quantity с
       минусом). В stock.reserved должно быть столько товара, сколько его в неотменённых заказах, а снимать можно только
-      то, что заказ зарезервировал. Отмена может обогнать заказ на сутки, а может прийти через месяц. warehouse работает
-      в двух инстансах, заказы могут копиться, а любое событие в течение 25 часов может прийти снова. UPDATE в stock
-      может не пройти 20 раз подряд.
+      то, что заказ зарезервировал. Отмена может обогнать заказ на сутки, а может прийти через месяц.
   outage: warehouse.stock
   backlog: { event_id: "placed-${n}", order_id: "order-${n}" }
   replay: { event_id: placed-9, order_id: order-9 }

@@ -10,21 +10,16 @@ teaches:
     Запись по-прежнему может прийти дважды, но при повторной доставке деньги уже не списываются. Такой консьюмер
     называют идемпотентным.
 
+survives: [duplicates, pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
-      Change billing so that every order is paid exactly once, no matter what fails. The inbox table exists, but nothing
-      uses it yet. Ids can arrive out of order, and a duplicate can be a day late. Orders can pile up, and Kafka can
-      deliver all records again for up to 25 hours. A payment can fail 20 times in a row. Lines between "if row" and
-      "end" run only if the last statement inserted or found a row.
+      Change billing so that every order is paid exactly once. The inbox table exists, but nothing uses it yet. Ids can
+      arrive out of order. Lines between "if row" and "end" run only if the last statement inserted or found a row.
     ru: >-
-      Измените billing так, чтобы каждый заказ был оплачен ровно один раз, какой бы сбой ни случился. Таблица inbox уже
-      есть, но пока не используется. Id могут идти не по порядку, а дубль может прийти через сутки. Заказы могут
-      копиться, а Kafka в течение 25 часов может доставить все записи заново. Платёж может не пройти 20 раз подряд.
-      Строки между «if row» и «end» выполняются, только если последний запрос добавил или нашёл строку.
-  outage: billing.payments
-  backlog: { event_id: "order-${n}" }
-  replay: { event_id: order-9 }
+      Измените billing так, чтобы каждый заказ был оплачен ровно один раз. Таблица inbox уже есть, но пока не
+      используется. Id могут идти не по порядку. Строки между «if row» и «end» выполняются, только если последний запрос
+      добавил или нашёл строку.
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:

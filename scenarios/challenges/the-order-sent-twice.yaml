@@ -10,20 +10,15 @@ teaches:
     Offset — это номер записи, а одно событие может лежать в нескольких записях. Поэтому ключом дедупликации (ключом
     идемпотентности) должен быть id события.
 
+survives: [pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
       shop sent Boris's order twice. billing has an inbox, but Boris still pays twice. Make sure that every order is
-      paid exactly once. Ids can arrive out of order, and a duplicate can be a day late, or have an extra field. Orders
-      can pile up, and Kafka can deliver all records again for up to 25 hours. A payment can fail 20 times in a row.
+      paid exactly once. Ids can arrive out of order, and a duplicate can have an extra field.
     ru: >-
       shop отправил заказ Бориса дважды. У billing есть inbox, но Борис всё равно платит два раза. Сделайте так, чтобы
-      каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки или с
-      лишним полем. Заказы могут копиться, а Kafka в течение 25 часов может доставить все записи заново. Платёж может не
-      пройти 20 раз подряд.
-  outage: billing.payments
-  backlog: { event_id: "order-${n}" }
-  replay: { event_id: order-9 }
+      каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти с лишним полем.
   scripted: [late-duplicate, busy-day]
   losses:
     every-order-is-paid-once:

@@ -10,20 +10,15 @@ teaches:
     SELECT не видит чужих незакоммиченных строк, поэтому SELECT перед INSERT без защиты — это гонка check-then-act.
     Решать, новое ли это событие, инстансы должны по очереди.
 
+survives: all
 challenge:
   goal:
     en: >-
       This code survives any crash. But now two instances of billing get the same record at once. Make sure that every
-      order is paid exactly once. Ids can arrive out of order, and a duplicate can be a day late. Orders can pile up,
-      and Kafka can deliver all records again for up to 25 hours. A payment can fail 20 times in a row.
+      order is paid exactly once. Ids can arrive out of order.
     ru: >-
       Этот код переживает любое падение. Но теперь одну и ту же запись одновременно получают два инстанса billing.
-      Сделайте так, чтобы каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти
-      через сутки. Заказы могут копиться, а Kafka в течение 25 часов может доставить все записи заново. Платёж может не
-      пройти 20 раз подряд.
-  outage: billing.payments
-  backlog: { event_id: "order-${n}" }
-  replay: { event_id: order-9 }
+      Сделайте так, чтобы каждый заказ был оплачен ровно один раз. Id могут идти не по порядку.
   instances: 2
   searches:
     two-customers: { max-faults: 0 }

@@ -12,19 +12,19 @@ teaches:
     Поэтому засыпать можно, только когда relay сделал LISTEN, а после этого разобрал весь outbox. В продакшене для
     страховки добавьте таймаут.
 
+survives: [pauses, outages, backlog]
 challenge:
   goal:
     en: >-
       shop runs NOTIFY with every order, but relay sleeps through some of them. Change relay so that every order is paid
       exactly once. When it has no work, it must sleep in "wait for notification", without a timeout. Order ids can
-      arrive out of order. Kafka can be down for 20 attempts or an hour, and a thousand orders can pile up.
+      arrive out of order.
     ru: >-
       shop делает NOTIFY с каждым заказом, но relay иногда спит, хотя заказ ждёт. Измените relay так, чтобы каждый заказ
       был оплачен ровно один раз. Когда работы нет, он должен спать в «wait for notification» без таймаута. Id заказов
-      могут идти не по порядку. Kafka может лежать 20 попыток или час, а в outbox может накопиться тысяча заказов.
+      могут идти не по порядку.
   sleeps: relay
   outage: orders
-  backlog: { event_id: "order-${n}" }
   runs-last: billing
   searches:
     other-orders: { runs-last: [relay, billing] }

@@ -10,19 +10,15 @@ teaches:
     Коммит offset до коммита платежа даёт at-most-once: при падении заказ может пропасть. Если коммитить offset
     последним, получится at-least-once, и консьюмер должен отсеивать дубли.
 
+survives: [duplicates, pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
       billing has an inbox and uses one transaction, but can still lose a payment. Make sure that every order is paid
-      exactly once. Ids can arrive out of order, and a duplicate can be a day late. Orders can pile up, and Kafka can
-      deliver all records again for up to 25 hours. A payment can fail 20 times in a row.
+      exactly once. Ids can arrive out of order.
     ru: >-
       У billing есть и inbox, и общая транзакция, но платёж всё равно может потеряться. Сделайте так, чтобы каждый заказ
-      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки. Заказы могут копиться,
-      а Kafka в течение 25 часов может доставить все записи заново. Платёж может не пройти 20 раз подряд.
-  outage: billing.payments
-  backlog: { event_id: "order-${n}" }
-  replay: { event_id: order-9 }
+      был оплачен ровно один раз. Id могут идти не по порядку.
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:

@@ -7,6 +7,7 @@ import { listVariantNames } from '../simulator/suite/cases.js';
 import { filesToAttach } from './attached-files.js';
 import { catalog } from './catalog.js';
 import { repeatsSolution, withoutSolutions, withoutTestSolutions } from './challenge/public-source.js';
+import { listSkippedTrials } from './challenge/skipped-trials.js';
 import { cliMessages } from './cli-messages.js';
 import { courseMessages } from './course-messages.js';
 import type { PostgresEngine } from './engine.js';
@@ -26,7 +27,7 @@ export function currentCourseSite(
     const lessonRun = previousRun.then(async () => {
       const complete = loadFile(readScenario(lesson), options.lang);
       const isWithheld = options.withholdsSolutions && customCourse()?.lessonPaths.has(lesson);
-      const loaded = isWithheld ? withholdSolutions(complete, warn) : complete;
+      const loaded = isWithheld ? await withholdSolutions(complete, await engine, warn) : complete;
       const reports = await runVariants(loaded, await engine, declaredVariants(loaded.scenario));
       const refusal = reports.find((report) => report.refusal)?.refusal;
       if (refusal) warn(`${refusal.message}\n`);
@@ -40,10 +41,15 @@ export function currentCourseSite(
 }
 
 /** The page is built from the returned copy alone, so none of its data can reveal a solution. */
-function withholdSolutions(loaded: LoadedScenario, warn: (text: string) => void): LoadedScenario {
+async function withholdSolutions(
+  loaded: LoadedScenario,
+  { server }: PostgresEngine,
+  warn: (text: string) => void,
+): Promise<LoadedScenario> {
   const { file, scenario, lang } = loaded;
   if (!scenario.challenge) return loaded;
-  const publicFile = { ...file, text: withoutSolutions(file.text, scenario.challenge) };
+  const skippedTrials = await listSkippedTrials(loaded, server);
+  const publicFile = { ...file, text: withoutSolutions(file.text, scenario.challenge, skippedTrials) };
   if (repeatsSolution(scenario.challenge, [publicFile.text, ...Object.values(filesToAttach(publicFile))]))
     warn(`${cliMessages().pages.repeatsSolution(file.name)}\n`);
   return loadFile(publicFile, lang);

@@ -21,6 +21,9 @@ export interface LoadedScenario {
   readonly warnings: string;
 }
 
+/** Only `validate` and the editor show it. It would tell a student which bug wins, and change stored results. */
+const authorsWarning = 'records-never-race';
+
 const moduleHint: LocalText = {
   en: 'A process without "code" needs a function of its name: pass --module, or the option "programs" of the library.',
   ru: 'Процессу без "code" нужна функция с его именем: передайте --module или параметр "programs" библиотеки.',
@@ -56,7 +59,7 @@ export function loadFile(
   const render = (diagnostics: readonly Diagnostic[]) =>
     renderDiagnostics(file.name, normalizeSource(file.text), diagnostics, lang, layout);
   if (parsed.kind === 'scenario') {
-    const shownWarnings = parsed.warnings.filter(({ code }) => code !== ignoredWarning);
+    const shownWarnings = parsed.warnings.filter(({ code }) => code !== ignoredWarning && code !== authorsWarning);
     const warnings = shownWarnings.length > 0 ? `${render(shownWarnings)}\n` : '';
     return { scenario: parsed.scenario, file, lang, warnings };
   }

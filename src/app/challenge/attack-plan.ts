@@ -2,15 +2,9 @@
 
 import { present } from '../../common/base/assert.js';
 import type { Run } from '../../simulator/engine/run.js';
-import { Backlog } from '../../simulator/explore/conditions/backlog.js';
-import { runOutage } from '../../simulator/explore/conditions/outage.js';
-import { runReplays } from '../../simulator/explore/conditions/replay.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import type { BranchSpec } from '../../simulator/scenario/scenario.js';
 import type { AttackRecord } from './attack-record.js';
 import type { Attacker, AttackPart } from './attacker.js';
-import { listEditable } from './feedback/loss.js';
-import { listCodeProcesses } from './feedback/passes.js';
 import { planSearches } from './searches.js';
 
 /** A run that one part makes and later parts wait for. It stays null unless it passes. */
@@ -43,7 +37,7 @@ export function planAttack(record: AttackRecord): AttackPart[] {
     ...branches.map(({ run }) => run),
     ...branches.flatMap(({ races }) => races),
     ...branches.flatMap(({ faultSearches }) => faultSearches),
-    ...planConditions(record),
+    ...record.plan.trials.map((trial) => (attacker: Attacker) => attacker.performTrial(trial)),
   ];
 }
 
@@ -63,40 +57,4 @@ function planBranch({ challenge, edited }: AttackRecord, branch: BranchSpec): Br
     races: select(false),
     faultSearches: select(true),
   };
-}
-
-/** The long backlog comes last: measuring a batch takes dynamic SQL, after which PostgreSQL has to restart. */
-function planConditions({ challenge }: AttackRecord): AttackPart[] {
-  const { outages, backlog: backlogFields, replay } = challenge;
-  const createBacklog = (base: BaseScenario, attacker: Attacker) => {
-    const editable = listEditable(listCodeProcesses(base.scenario), challenge);
-    const pollers = editable.filter(({ role }) => role === 'poller').map(({ name }) => name);
-    return new Backlog(base, challenge, pollers, attacker.server, () => attacker.shouldContinue());
-  };
-  const shortRun = new SharedRun();
-  const outageParts = outages.map(
-    (target): AttackPart =>
-      (attacker) =>
-        attacker.tryRuns(async function* (base) {
-          yield await runOutage(base, target, attacker.server);
-        }),
-  );
-  const shortBacklogAndReplays = shortRun.provideWith(
-    (share) => (attacker) =>
-      attacker.tryRuns(async function* (base) {
-        const backlog = backlogFields && createBacklog(base, attacker);
-        const singleRun = await backlog?.runShort();
-        if (singleRun) {
-          yield singleRun;
-          share(singleRun.run);
-        }
-        if (replay) yield* runReplays(base, replay, backlog, attacker.server);
-      }),
-  );
-  const longBacklog: AttackPart = async (attacker) => {
-    const run = await shortRun.result;
-    return run && attacker.tryRuns((base) => createBacklog(base, attacker).runLongIfBatched(run));
-  };
-  if (backlogFields) return [...outageParts, shortBacklogAndReplays, longBacklog];
-  return replay ? [...outageParts, shortBacklogAndReplays] : outageParts;
 }

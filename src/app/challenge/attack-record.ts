@@ -8,8 +8,10 @@ import type { Run } from '../../simulator/engine/run.js';
 import type { Exploration } from '../../simulator/explore/explore.js';
 import type { FixChallenge } from '../../simulator/scenario/challenge.js';
 import type { BranchSpec } from '../../simulator/scenario/scenario.js';
+import { CONDITIONS, type Condition } from '../../simulator/scenario/survives.js';
 import type { FirstLoss } from './attack-result.js';
 import type { EditedChallenge } from './edited-challenge.js';
+import { type PlannedTrial, TrialPlan, type UntestedCondition } from './trial-plan.js';
 
 export interface AttackOptions {
   readonly signal?: AbortSignal;
@@ -33,6 +35,13 @@ const progressMilliseconds = 80;
 /** What the parts of one attack have tested. They may finish in any order. */
 export class AttackRecord {
   readonly challenge: FixChallenge;
+  readonly plan: TrialPlan;
+  /** The conditions of which some trial held. */
+  readonly heldConditions = new Set<Condition>();
+  /** Why a trial that its condition needs was skipped. */
+  readonly gaps = new Map<PlannedTrial, LocalText>();
+  /** The complete searches of the trials, by scenario and bound. */
+  readonly derivedSearches = new Map<string, Exploration>();
   readonly firedFaults = new Set<SearchFault>();
   /** The schedules that the searches cover. */
   schedules = 0n;
@@ -52,6 +61,17 @@ export class AttackRecord {
     const { challenge } = edited.scenario;
     // `mend` is the stored name of a fix challenge.
     this.challenge = present(challenge?.kind === 'mend' ? challenge : null, 'fix challenge');
+    this.plan = new TrialPlan(edited, this.challenge);
+  }
+
+  /** Has the first reason for each condition. */
+  get untestedConditions(): UntestedCondition[] {
+    const skipped = this.plan.trials.flatMap((trial) => {
+      const why = this.gaps.get(trial);
+      return why ? { condition: trial.condition, why } : [];
+    });
+    const gaps = [...this.plan.gaps, ...skipped];
+    return CONDITIONS.flatMap((name) => gaps.find(({ condition }) => condition === name) ?? []);
   }
 
   /** The runs that passed, in the order of the branches. */

@@ -1,4 +1,5 @@
 import type { LocalText } from '../../common/model/text.js';
+import type { Condition } from '../../simulator/scenario/survives.js';
 import type { LossFeedback } from './feedback/loss.js';
 import type { Undecided } from './undecided.js';
 
@@ -6,9 +7,16 @@ import type { Undecided } from './undecided.js';
 export type AttackResult =
   /**
    * The search completed without a violation. `schedules` is a count, stored as a string because it may be huge.
-   * `tried` says what was and was not tested, and `remark` points out a weakness in the code.
+   * `tried` says what was and was not tested, and `remark` points out a weakness in the code. `untested` tells the
+   * author what each condition that could not be tested needs.
    */
-  | { readonly kind: 'won'; readonly schedules: string; readonly tried: LocalText; readonly remark?: LocalText }
+  | {
+      readonly kind: 'won';
+      readonly schedules: string;
+      readonly tried: LocalText;
+      readonly remark?: LocalText;
+      readonly untested?: readonly LocalText[];
+    }
   /**
    * `source` is a scenario that reproduces the shortest attack. `isOtherInput` means that the code passed the first
    * branch but failed a later one.
@@ -18,6 +26,7 @@ export type AttackResult =
       readonly source: string;
       readonly branch: string | null;
       readonly isOtherInput: boolean;
+      readonly condition?: Condition;
     })
   /** The student's code has an error and cannot run. `line` is 1-based within the part. */
   | { readonly kind: 'mistake'; readonly part: string | null; readonly line: number | null; readonly why: LocalText }

@@ -4,12 +4,13 @@ import { present } from '../../common/base/assert.js';
 import { limits } from '../../common/base/limits.js';
 import { listUncaughtErrors } from '../../common/model/program-module.js';
 import { type Language, toOneLine } from '../../common/model/text.js';
+import { conditionTexts } from '../../output/wording/challenge-conditions.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { withBlockingLocks } from '../../servers/postgres/sql/nonblocking-locks.js';
 import { findConcurrencyLesson } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
 import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
-import { chooseBacklogLength } from '../../simulator/explore/conditions/replay.js';
+import { chooseBacklogLength } from '../../simulator/explore/conditions/runs/replay.js';
 import type { LoadedScenario } from '../load.js';
 import { planAttack } from './attack-plan.js';
 import { type AttackOptions, AttackRecord } from './attack-record.js';
@@ -19,12 +20,12 @@ import { openTransactionRemark, StudentCodeError } from './code-errors.js';
 import { applyPartTexts, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { describeCoverage } from './feedback/win.js';
 import { runInOrder } from './run-in-order.js';
-import { challengeTexts } from './texts.js';
+import { challengeTexts, joinSentences } from './texts.js';
 import { undecided } from './undecided.js';
 
 export type { AttackResult };
 
-/** Runs each branch without faults, and explores it. Each branch has different input. */
+/** Runs each branch without faults, explores it, and then tests the conditions. Each branch has different input. */
 export async function attack(
   loaded: LoadedScenario,
   texts: PartTexts,
@@ -86,20 +87,31 @@ async function findSetback(record: AttackRecord, server: DatabaseServer): Promis
 }
 
 function describeWin(record: AttackRecord, concurrencyLesson: number | null): AttackResult {
-  const { edited, challenge } = record;
+  const { edited, challenge, untestedConditions } = record;
+  const conditions = [...record.heldConditions].filter((held) =>
+    untestedConditions.every(({ condition }) => condition !== held),
+  );
   const { scenario } = edited;
   const tried = describeCoverage(scenario, {
     runs: record.faultFreeRuns,
     faults: challenge.faults.filter((kind) => record.firedFaults.has(kind)),
     maxFaults: challenge.maxFaults,
-    hasOutage: challenge.outages.length > 0,
-    hasBacklog: challenge.backlog !== null,
-    replay: challenge.replay && { backlog: challenge.backlog && chooseBacklogLength(scenario) },
+    conditions,
+    replayedBacklog: conditions.includes('backlog') ? chooseBacklogLength(scenario) : null,
     skipsInnerRaces: record.skipsInnerRaces,
     concurrencyLesson,
   });
   const remark = openTransactionRemark(scenario);
-  return { kind: 'won', schedules: String(record.schedules), tried, ...(remark && { remark }) };
+  const untested = untestedConditions.map(({ condition, why }) =>
+    joinSentences(conditionTexts.untested(condition), why),
+  );
+  return {
+    kind: 'won',
+    schedules: String(record.schedules),
+    tried,
+    ...(remark && { remark }),
+    ...(untested.length > 0 && { untested }),
+  };
 }
 
 /**

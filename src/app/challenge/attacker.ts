@@ -1,26 +1,28 @@
 import { present } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
 import type { LocalText } from '../../common/model/text.js';
 import { withKeys } from '../../common/yaml/rewrite.js';
+import { conditionTexts } from '../../output/wording/challenge-conditions.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { type Run, runBranch } from '../../simulator/engine/run.js';
 import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
-import { hasFailed, loadScript, type SingleRun } from '../../simulator/explore/conditions/single-run.js';
+import { hasFailed } from '../../simulator/explore/conditions/single-run.js';
+import type { TrialFailure } from '../../simulator/explore/conditions/trial.js';
 import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
-import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
-import { planRecovery } from '../../simulator/explore/plan-recovery.js';
-import type { State } from '../../simulator/explore/search/state-graph.js';
-import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
+import type { Exploration } from '../../simulator/explore/explore.js';
+import { selectedBranch } from '../../simulator/explore/free-run/setup.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
+import type { Condition } from '../../simulator/scenario/survives.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
-import { resolveBound } from '../explore.js';
 import type { AttackRecord } from './attack-record.js';
 import type { AttackResult } from './attack-result.js';
 import { explainStuckRun, findCodeError, toCodeError } from './code-errors.js';
 import { explainLoss, worksForever } from './feedback/loss.js';
 import { explainRepeatedSend } from './feedback/module.js';
+import { Searcher } from './searcher.js';
 import { type SearchLimits, withNeededTime } from './searches.js';
+import { findSkippedShare } from './skipped-trials.js';
 import { challengeTexts, joinSentences } from './texts.js';
+import type { PlannedTrial } from './trial-plan.js';
 import {
   explainSearch,
   explainStop,
@@ -38,7 +40,7 @@ import {
 /** Why code that can run has not won. */
 export type Setback = AttackResult & { readonly kind: 'lost' | 'undecided' };
 
-/** One search, or a few single runs. Returns null if the code survives. */
+/** One run, search or trial. Returns null if the code survives. */
 export type AttackPart = (attacker: Attacker) => Promise<Setback | null>;
 
 export interface PartOutcome {
@@ -52,9 +54,16 @@ interface CheckedRun {
   readonly whyStuck: LocalText | null;
 }
 
+interface LostTrial {
+  readonly condition: Condition;
+  readonly situation: readonly LocalText[];
+  readonly faults: number | undefined;
+}
+
 /** Performs one part of an attack on one server. */
 export class Attacker {
   readonly #scenario: Scenario;
+  readonly #searcher: Searcher;
   /** Of the latest run or search. It stands in for the line at which the attack stopped, if that is unknown. */
   #busiestLine: Place | undefined;
 
@@ -64,6 +73,7 @@ export class Attacker {
     readonly signal: AbortSignal,
   ) {
     this.#scenario = record.edited.scenario;
+    this.#searcher = new Searcher(record, server, signal);
   }
 
   /** @throws StudentCodeError */
@@ -105,58 +115,56 @@ export class Attacker {
     faultFreeRun: Run,
     { maxFaults, runsLast, ...instanceLimits }: SearchLimits,
   ): Promise<Setback | null> {
-    const { record, signal } = this;
+    const { record } = this;
     const { source, scenario } = withNeededTime(record.edited, faultFreeRun);
     const base = { source, scenario, branch: branch.name, variant: null, ...instanceLimits };
     this.#noteBusiestLine(faultFreeRun);
-    let states: readonly State[] = [];
-    const search = await explore(base, this.server, {
-      bound: { ...resolveBound({ faults: record.challenge.faults, maxFaults }), runsLast },
-      shouldStop: this.#createStopCheck(),
-      signal,
-      onFirstCounterexample: record.options.onFirstLoss && ((soFar) => this.#reportFirstLoss(soFar)),
-      onGraph: (graph) => {
-        states = graph;
-      },
-      findsStall: true,
-      ignoresErrors: true,
-    });
+    const onFirstLoss = record.options.onFirstLoss && ((soFar: Exploration) => this.#reportFirstLoss(soFar));
+    const search = await this.#searcher.search(base, { maxFaults, runsLast }, onFirstLoss);
     record.addSearch(search);
     const failure = search.counterexample ?? search.stall;
     if (failure) return this.#toLoss(branch, { source: failure.text, branch: null }, this.#check(failure));
-    if (!signal.aborted) return explainSearch(search, states, this.#scenario);
+    return this.#explainSearch(search);
+  }
+
+  /** Returns null if the code passes the trial, or if the trial cannot test the author's solution. */
+  async performTrial(trial: PlannedTrial): Promise<Setback | null> {
+    const { record, signal } = this;
+    const { name, condition } = trial;
+    if (!(await this.#searcher.shouldContinue())) return this.#toUndecided(null);
+    const { outcome, excusedPart } = await this.#searcher.performTrial(trial, (run) => this.#noteBusiestLine(run));
+    const hasPassed = outcome.kind === 'held' || outcome.kind === 'not-applicable';
+    const skipped = hasPassed && !excusedPart ? 'none' : await findSkippedShare(name, this.#searcher);
+    const { run, exploration } = outcome.kind === 'incomplete' ? outcome : {};
+    const stop = (run && this.#explainStoppedRun(run)) ?? (exploration && this.#explainSearch(exploration));
+    if (signal.aborted) return stop ?? this.#toUndecided(null);
+    if (skipped === 'all') {
+      if ('why' in outcome && !trial.isExtra) record.gaps.set(trial, outcome.why);
+      return null;
+    }
+    if ('failure' in outcome) return this.#explainFailure(trial, outcome.failure);
+    if (excusedPart && skipped === 'none') return this.#explainFailure(trial, excusedPart);
+    if (outcome.kind === 'held') record.heldConditions.add(condition);
+    return hasPassed ? null : (stop ?? undecided(conditionTexts.incomplete(condition)));
+  }
+
+  #explainFailure(
+    { base, condition }: PlannedTrial,
+    { counterexample, exploration, situation }: TrialFailure,
+  ): Setback {
+    if (!counterexample)
+      return (exploration && this.#explainSearch(exploration)) ?? undecided(conditionTexts.incomplete(condition));
+    const replay = { source: counterexample.text, branch: null };
+    // The restarts of a single run are part of its condition.
+    const faults = exploration ? undefined : counterexample.faults;
+    return this.#toLoss(selectedBranch(base), replay, this.#check(counterexample), { condition, situation, faults });
+  }
+
+  #explainSearch(search: Exploration): Undecided | null {
+    const { states } = this.#searcher;
+    if (!this.signal.aborted) return explainSearch(search, states, this.#scenario);
     this.#busiestLine = findBusiestLine(listMoves(states), this.#scenario) ?? this.#busiestLine;
     return this.#toUndecided(null);
-  }
-
-  /** Tries runs that are generated from the first branch, such as an outage, until one fails. */
-  async tryRuns(generateRuns: (base: BaseScenario) => AsyncIterable<SingleRun>): Promise<Setback | null> {
-    const { record } = this;
-    const firstBranch = present(this.#scenario.branches[0], 'branch');
-    const base = await planRecovery(
-      { ...record.edited, branch: firstBranch.name, variant: null, processes: 1 },
-      this.server,
-    );
-    for await (const { run, toSource, situation, faults } of generateRuns(base)) {
-      record.runCount++;
-      const stop = this.#explainStoppedRun(run);
-      if (stop) return stop;
-      if (!(await this.shouldContinue())) break;
-      if (!hasFailed(run)) continue;
-      const source = toSource();
-      const { scenario, branch } = loadScript(source);
-      return this.#toLoss(firstBranch, { source, branch: null }, await this.#run(scenario, branch), {
-        situation,
-        faults,
-      });
-    }
-    return this.signal.aborted ? this.#toUndecided(null) : null;
-  }
-
-  /** Reports progress. Returns false if this part was stopped. */
-  async shouldContinue(): Promise<boolean> {
-    if (!this.signal.aborted) await this.record.reportProgress();
-    return !this.signal.aborted;
   }
 
   #reportFirstLoss({ counterexample }: Exploration): void {
@@ -189,7 +197,7 @@ export class Attacker {
     attacked: BranchSpec,
     replay: { readonly source: string; readonly branch: string | null },
     { run, whyStuck }: CheckedRun,
-    condition?: Pick<SingleRun, 'situation' | 'faults'>,
+    trial?: LostTrial,
   ): Setback {
     const scenario = this.#scenario;
     const stop = this.#explainStoppedRun(run);
@@ -202,7 +210,11 @@ export class Attacker {
       branch: replay.branch,
       isOtherInput: attacked !== scenario.branches[0],
       ...feedback,
-      ...(condition && { faults: condition.faults, why: joinSentences(...condition.situation, feedback.why) }),
+      ...(trial && {
+        condition: trial.condition,
+        faults: trial.faults ?? feedback.faults,
+        why: joinSentences(conditionTexts.failed(trial.condition), ...trial.situation, feedback.why),
+      }),
     };
     this.record.reportLoss(loss);
     return loss;
@@ -224,18 +236,5 @@ export class Attacker {
     const codeError = findCodeError(run, serverMessages, this.#scenario);
     if (codeError) throw codeError;
     return { run, whyStuck: explainStuckRun(run, serverMessages, this.#scenario) };
-  }
-
-  #createStopCheck(): (progress: Progress) => Promise<boolean> {
-    const { schedules, schedulesAfterViolation } = limits.grading;
-    let schedulesAtFirstViolation = Number.POSITIVE_INFINITY;
-    let countedSchedules = 0;
-    return async ({ executedSchedules: scheduleCount, foundViolation }) => {
-      this.record.runCount += Math.max(0, scheduleCount - countedSchedules);
-      countedSchedules = scheduleCount;
-      if (foundViolation) schedulesAtFirstViolation = Math.min(schedulesAtFirstViolation, scheduleCount);
-      const maxSchedules = Math.min(schedules, schedulesAtFirstViolation + schedulesAfterViolation);
-      return !(await this.shouldContinue()) || scheduleCount >= maxSchedules;
-    };
   }
 }

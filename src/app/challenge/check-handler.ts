@@ -16,9 +16,10 @@ import { programFailed } from '../../simulator/explore/stateless/stateless-searc
 import { findBugPatterns } from '../../simulator/grade/bug-patterns.js';
 import { type Failure, type GradeOptions, gradeLesson, type LessonGrade } from '../../simulator/grade/grade.js';
 import type { SearchResult, SearchStatus } from '../../simulator/grade/search-result.js';
-import type { FixChallenge } from '../../simulator/scenario/challenge.js';
+import { type FixChallenge, listRequiredConditions } from '../../simulator/scenario/challenge.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import { listFixedParts, whyUnsolvable } from '../../simulator/scenario/handler-challenge.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { resolveBound } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
 import { planSearches, withNeededTime } from './searches.js';
@@ -78,7 +79,7 @@ export async function checkHandler(
     grade = { ...grade, schedules: grade.schedules + executedSchedules };
     if (counterexample) grade = withFailure(grade, toFailure(loaded, exploration.base, counterexample));
   }
-  searches.push(...listConditions(challenge));
+  searches.push(...listConditions(scenario, challenge));
   const fixedSchemas = listFixedParts(scenario, 'schema').map((part) => part.of);
   return { ...grade, challenge: { searches, unsolvable, fixedSchemas, skipsInnerRaces } };
 }
@@ -124,12 +125,12 @@ function notRun(kind: SearchResult['kind']): SearchResult {
 }
 
 /** These runs are generated from the inline code, which an external handler does not have. */
-function listConditions({ outages, backlog, replay }: FixChallenge): SearchResult[] {
-  const conditions: SearchResult[] = [];
-  if (outages.length > 0) conditions.push(notRun('outage'));
-  if (backlog) conditions.push(notRun('backlog'));
-  if (replay) conditions.push(notRun('replay'));
-  return conditions;
+function listConditions(scenario: Scenario, challenge: FixChallenge): SearchResult[] {
+  const required = listRequiredConditions(scenario, challenge);
+  const reportOrder = ['outages', 'backlog', 'replay', 'duplicates', 'races', 'pauses'] as const;
+  return reportOrder
+    .filter((condition) => required.includes(condition))
+    .map((condition) => notRun(condition === 'outages' ? 'outage' : condition));
 }
 
 function determineStatus({ counterexample, ends, stateless, refused, endless, complete }: Exploration): SearchStatus {

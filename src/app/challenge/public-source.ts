@@ -13,13 +13,14 @@ export function withoutTestSolutions(source: string): string {
  * Returns a challenge's YAML for graded work. It also drops `teaches` and all comments, where authors often name the
  * fix.
  */
-export function withoutSolutions(source: string, challenge: Challenge): string {
+export function withoutSolutions(source: string, challenge: Challenge, skippedTrials: readonly string[] = []): string {
   const publicKeys = {
     hints: null,
     'must-win': null,
     'must-lose': null,
     solution: emptySolution(challenge),
     withheld: true,
+    'skipped-trials': skippedTrials.length > 0 ? skippedTrials : null,
   };
   return withKeys(withKeys(withoutYamlComments(source), { teaches: null }), publicKeys, ['challenge']);
 }

@@ -204,6 +204,7 @@ export interface WarningArgs {
   readonly 'ambiguous-date': { readonly found: string; readonly read: string; readonly other: string };
   readonly 'dead-actor': { readonly name: string; readonly line: number };
   readonly 'transaction-order': { readonly actor: string; readonly action: string; readonly why: TransactionPhase };
+  readonly 'records-never-race': { readonly process: string };
   readonly 'never-compacted': { readonly topic: string };
   readonly 'no-steps': NoArgs;
   /** Nothing is checked: there are no invariants or expectations. */
@@ -289,6 +290,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'ambiguous-date': true,
   'dead-actor': true,
   'transaction-order': true,
+  'records-never-race': true,
   'never-compacted': true,
   'no-steps': true,
   'nothing-judged': true,

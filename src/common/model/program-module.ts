@@ -49,6 +49,17 @@ export function setModuleLookup(lookup: ModuleLookup): void {
   lookUp = lookup;
 }
 
+/** The scenarios that `work` loads get their inline code. Nothing else may load one meanwhile. */
+export async function withoutModules<Result>(work: () => Promise<Result>): Promise<Result> {
+  const previous = lookUp;
+  lookUp = () => undefined;
+  try {
+    return await work();
+  } finally {
+    lookUp = previous;
+  }
+}
+
 export function findModule(process: string): ProgramModule | undefined {
   return lookUp(process);
 }

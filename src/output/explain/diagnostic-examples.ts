@@ -23,6 +23,8 @@ const handler = (lastLine: string) =>
 const challenge = (solution: string) =>
   `challenge:\n  goal: Commit the offset.\n  solution: ${solution}\n${handler('SELECT 2')}`;
 
+const racingChallenge = challenge('{code: {history: commit offset}}\n  instances: 2');
+
 const compactedTopic = (extraConfig: string) =>
   `topics:\n  tickets:\n    partitions: 1\n    config: {cleanup.policy: compact${extraConfig}}\nsteps:\n  - advance: 1h\n  - run: history`;
 
@@ -295,6 +297,7 @@ steps:
     wrong: `${transactionalSetup}  - P1: begin-transaction`,
     right: `${transactionalSetup}  - P1: init-transactions\n  - P1: begin-transaction`,
   },
+  'records-never-race': { wrong: racingChallenge, right: `survives: all\n${racingChallenge}` },
   'never-compacted': { wrong: compactedTopic(''), right: compactedTopic(', segment.ms: 1m') },
   'no-steps': { wrong: 'steps: []', right: 'steps:\n  - run: history' },
   'nothing-judged': {

@@ -1,7 +1,9 @@
 import { declaredName, listDeclared } from '../../common/model/instance-name.js';
 import { programs } from '../programs/registry.js';
 import { withFormerNames } from '../scenario/former-names.js';
+import { isScalable } from '../scenario/generate/instances.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { listConditions } from '../scenario/survives.js';
 import type { CatalogEntry, TestedProgram } from './course.js';
 import { type AuthoredQuestion, courseQuestions } from './questions.js';
 
@@ -22,10 +24,17 @@ export function toCatalogEntry({ id, title, teaches, processes, actors, branches
   };
 }
 
-export function listTestedPrograms({
+export function listTestedPrograms(scenario: TestedScenario): TestedProgram[] {
+  return listTestedProcesses(scenario).map(({ program, instances }) => ({ program, instances }));
+}
+
+type TestedScenario = Pick<Scenario, 'processes' | 'challenge' | 'survives'>;
+
+export function listTestedProcesses({
   processes,
   challenge,
-}: Pick<Scenario, 'processes' | 'challenge'>): TestedProgram[] {
+  survives = [],
+}: TestedScenario): (TestedProgram & { readonly name: string })[] {
   if (challenge?.kind !== 'mend') return [];
   const editablePartIds = challenge.parts.flatMap(({ id, solution }) => (solution === null ? [] : id));
   const testedProcesses = processes.filter(
@@ -40,7 +49,14 @@ export function listTestedPrograms({
     const takesRequests = programs.some(({ name, request }) => name === program && request);
     const instancesPerSearch = challenge.searches.map(({ instances }) => new Map(instances).get(process) ?? 1);
     const defaultInstances = takesRequests ? 1 : challenge.instanceCount;
-    return { program, instances: Math.max(peers.length, defaultInstances, ...instancesPerSearch) };
+    const hasDerivedRace =
+      listConditions(survives).includes('races') &&
+      peers.some((spec) => spec.name === process && spec.instanceOf === undefined && isScalable(spec));
+    return {
+      name: process,
+      program,
+      instances: Math.max(peers.length, defaultInstances, hasDerivedRace ? 2 : 1, ...instancesPerSearch),
+    };
   });
 }
 

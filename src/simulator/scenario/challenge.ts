@@ -1,5 +1,6 @@
 import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
+import { type Condition, listConditions, type SurvivesItem } from './survives.js';
 
 /** A schema or piece of code that is shown to the student without the surrounding YAML. */
 export interface ChallengePart {
@@ -96,13 +97,27 @@ export type Challenge = {
       /** The pollers that must end each fault-free run asleep, without a timeout. */
       readonly sleeps: readonly string[];
       readonly outages: readonly OutageTarget[];
-      /** The fields in which the inputs of a backlog differ from the first input; null if there is no backlog. */
+      /** The fields in which the inputs of a backlog differ from the first input; null without the key. */
       readonly backlog: Readonly<Record<string, string>> | null;
-      /** The fields in which the new input of a replay differs from the first input; null if there is no replay. */
+      /** The fields in which the new input of a replay differs from the first input; null without the key. */
       readonly replay: Readonly<Record<string, string>> | null;
+      /** In a copy without the solution: the trials that could not test it. */
+      readonly skippedTrials: readonly string[];
       readonly losses: readonly LossMessage[];
     }
 );
 
 export type FixChallenge = Challenge & { readonly kind: 'mend' };
 export type ScheduleChallenge = Challenge & { readonly kind: 'schedule' };
+
+/** The conditions in `survives`, and those that the challenge's own keys ask for. */
+export function listRequiredConditions(
+  { survives = [] }: { readonly survives?: readonly SurvivesItem[] },
+  { outages, replay, backlog }: FixChallenge,
+): Condition[] {
+  const items = [...survives];
+  if (outages.length > 0) items.push('outages');
+  if (replay) items.push('replay');
+  if (backlog) items.push('backlog');
+  return listConditions(items);
+}

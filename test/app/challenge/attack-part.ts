@@ -7,10 +7,12 @@ import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
 import { withKeys } from '../../../src/common/yaml/rewrite.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
+import { listConditions } from '../../../src/simulator/scenario/survives.js';
 
 /**
  * Grades with only the named branches of a bundled challenge, because the other searches take most of the time. `texts`
- * change the reference solution, and `changes` the keys of `challenge`.
+ * change the reference solution, and `changes` the keys of `challenge`. A condition whose key is `undefined` there is left out,
+ * and so are the derived searches.
  */
 export async function attackPart(
   server: DatabaseServer,
@@ -25,8 +27,14 @@ export async function attackPart(
     Object.fromEntries(Object.entries(entries).filter(([name]) => branches.includes(name)));
   const scripted = original.challenge.scripted.filter((name: string) => branches.includes(name));
   const challenge = { ...original.challenge, searches: keep(original.challenge.searches), scripted, ...changes };
+  const removedKeys = Object.entries(changes).flatMap(([key, value]) => (value === undefined ? key : []));
+  const keysByCondition: Record<string, string> = { outages: 'outage', backlog: 'backlog', replay: 'replay' };
+  const survives = listConditions([original.survives].flat()).filter((condition) => {
+    const key = keysByCondition[condition];
+    return key && !removedKeys.includes(key);
+  });
   const loaded = loadFile(
-    { ...file, text: withKeys(file.text, { challenge, branches: keep(original.branches) }) },
+    { ...file, text: withKeys(file.text, { survives, challenge, branches: keep(original.branches) }) },
     'en',
   );
   return attack(loaded, { ...solutionTexts(present(loaded.scenario.challenge, id)), ...texts }, server);

@@ -6,6 +6,7 @@ import { parse } from 'yaml';
 import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { challengeTemplate } from '../../../src/cli/commands/new/templates/challenge.js';
 import { requestTexts } from '../../../src/simulator/programs/request.js';
+import { listRequiredConditions } from '../../../src/simulator/scenario/challenge.js';
 import { constantPayload } from '../../../src/simulator/scenario/grammar/values.js';
 import type { BranchSpec, Scenario } from '../../../src/simulator/scenario/scenario.js';
 import { bundledChallengeIds, bundledScenario } from '../../support/bundled.js';
@@ -23,8 +24,8 @@ const scenarios: Scenario[] = [
   ...bundledChallengeIds().map((id) => bundledScenario(`challenges/${id}`)),
   loadValidScenario(challengeTemplate('template', 'en')),
 ];
-const fixChallenges = scenarios.flatMap(({ id, branches, processes, challenge }) =>
-  challenge?.kind === 'mend' ? { id, branches, processes, challenge } : [],
+const fixChallenges = scenarios.flatMap((scenario) =>
+  scenario.challenge?.kind === 'mend' ? { ...scenario, challenge: scenario.challenge } : [],
 );
 
 /** The customer or item of each distinct input. */
@@ -49,13 +50,13 @@ test.each(fixChallenges)('$id races two inputs both for one customer and for two
   expect([...races].filter(([, kinds]) => kinds.size < 2)).toEqual([]);
 });
 
-test.each(fixChallenges)('$id has a replay if the student writes a consumer', ({ processes, challenge }) => {
-  const { parts, replay, backlog, goal } = challenge;
+test.each(fixChallenges)('$id has a replay if the student writes a consumer', (scenario) => {
+  const { processes, challenge } = scenario;
+  const { parts } = challenge;
+  const conditions = listRequiredConditions(scenario, challenge);
   const isEditable = (name: string) => parts.some(({ id, solution }) => id === `code:${name}` && solution !== null);
   const hasConsumer = processes.some(({ name, consumer }) => consumer && isEditable(name));
-  expect([replay !== null && backlog !== null, /25 hours/.test(goal.en), /25 (?:часов|hours)/.test(goal.ru)]).toEqual(
-    Array(3).fill(hasConsumer),
-  );
+  expect(conditions.includes('replay') && conditions.includes('backlog')).toBe(hasConsumer);
 });
 
 function readSolution(name: string): PartTexts {

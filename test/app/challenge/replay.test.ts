@@ -7,7 +7,7 @@ import { solutionTexts } from '../../../src/app/challenge/soundness.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
-import { chooseBacklogLength } from '../../../src/simulator/explore/conditions/replay.js';
+import { chooseBacklogLength } from '../../../src/simulator/explore/conditions/runs/replay.js';
 import { fetchedRecords } from '../../../src/simulator/trace/fetched-records.js';
 import { play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';

@@ -235,6 +235,10 @@ const rows: Row[] = [
     '10:9 transaction-order: the client refuses this begin-transaction: P1 has a transactional.id and has not initialized it since its start; put "P1: init-transactions" before it',
   ],
   [
+    diagnosticExamples['records-never-race'].wrong,
+    '21:14 records-never-race: the instances of history read one partition, so different records never race, and a lost update can win; add "survives: all" to the scenario, or "races" to that list',
+  ],
+  [
     diagnosticExamples['never-compacted'].wrong,
     '8:30 never-compacted: tickets is never compacted here: the cleaner leaves the active segment alone, and that stays active for 7 days; add "segment.ms: 1m", and send a record after that time',
   ],

@@ -1,15 +1,19 @@
 // Tells a student what a winning solution was tested with, and what it was not.
 
+import { limits } from '../../../common/base/limits.js';
 import { defaultFaults, type FaultKind, isCrash, isError, isLoss } from '../../../common/model/fault.js';
 import { recordName } from '../../../common/model/record.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { localText } from '../../../output/report/picture/local-text.js';
+import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
 import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
 import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
 import { listTestedPrograms } from '../../../simulator/course/catalog-entry.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { requestTexts } from '../../../simulator/programs/request.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { Condition } from '../../../simulator/scenario/survives.js';
+import { listUnspreadConsumers } from '../../../simulator/scenario/warnings/unspread-races.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 
@@ -19,10 +23,10 @@ export interface Coverage {
   /** The kinds of fault that the search injected. */
   readonly faults: readonly FaultKind[];
   readonly maxFaults: number;
-  readonly hasOutage: boolean;
-  readonly hasBacklog: boolean;
-  /** Null if no record was replayed. `backlog` is the length of the replayed backlog. */
-  readonly replay: { readonly backlog: number | null } | null;
+  /** The conditions that were tested completely. */
+  readonly conditions: readonly Condition[];
+  /** The length of the backlog that a replay delivers again. */
+  readonly replayedBacklog: number | null;
   /** See `Exploration.skipsInnerRaces`. */
   readonly skipsInnerRaces: boolean;
   /** The number of a later lesson whose challenge runs several instances. */
@@ -30,7 +34,7 @@ export interface Coverage {
 }
 
 export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalText {
-  const { runs, faults, maxFaults, replay, skipsInnerRaces, concurrencyLesson } = coverage;
+  const { runs, faults, maxFaults, conditions, skipsInnerRaces, concurrencyLesson } = coverage;
   const programs = listTestedPrograms(scenario);
   const instances = Math.max(1, ...programs.map((program) => program.instances));
   const requests = runs.map(listRequests);
@@ -40,6 +44,12 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
   const isOutOfOrder = inputs.some(hasLowerIdLater);
   const requestDelays = requests.flatMap(listRepeatDelays);
   const duplicateDelays = records.flatMap(listRepeatDelays);
+  const hasPauses = conditions.includes('pauses');
+  const hasReplay = conditions.includes('replay');
+  if (conditions.includes('duplicates')) {
+    const hasRequests = runs.some(({ branch }) => branch.steps.some((step) => step.action === 'run' && step.request));
+    (hasRequests ? requestDelays : duplicateDelays).push(hasPauses ? limits.conditions.pauseMilliseconds : 0);
+  }
   const hasConsumer = programs.some(({ program }) => program === 'handler');
   const unusedFaults = defaultFaults.filter((kind) => !faults.includes(kind));
   return localText(({ language }) => {
@@ -47,19 +57,23 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
     const tried = [
       faults.length > 0 ? texts.faults(nameFaults(faults, texts), maxFaults) : texts.noFaults,
       instances > 1 && texts.instances(instances),
-      coverage.hasOutage && texts.outage,
-      coverage.hasBacklog && texts.backlog,
+      hasPauses && conditionTexts.survivedPause[language],
+      conditions.includes('outages') && texts.outage,
+      conditions.includes('backlog') && texts.backlog,
       isOutOfOrder && texts.outOfOrder,
       requestDelays.length > 0 && texts.repeatedRequest(Math.max(...requestDelays)),
       duplicateDelays.length > 0 && texts.duplicate(Math.max(...duplicateDelays)),
-      replay !== null && texts.replay(replay.backlog),
+      hasReplay && texts.replay(coverage.replayedBacklog),
     ];
     const untried = [
       ...(faults.length > 0
         ? [...nameFaults(unusedFaults, texts), texts.moreFaults(maxFaults + 1)]
         : [texts.anyFaults]),
       !isOutOfOrder && texts.outOfOrder,
-      hasConsumer && !duplicateDelays.some((delay) => delay > 0) && (replay ? texts.lateResend : texts.lateDuplicate),
+      hasConsumer &&
+        !duplicateDelays.some((delay) => delay > 0) &&
+        (hasReplay ? texts.lateResend : texts.lateDuplicate),
+      listUnspreadConsumers(scenario).length > 0 && conditionTexts.untestedSpread[language],
       skipsInnerRaces && texts.innerRaces,
       instances === 1 && texts.secondInstance(concurrencyLesson),
     ];

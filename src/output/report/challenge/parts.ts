@@ -8,13 +8,14 @@ import type { Challenge, ChallengePart } from '../../../simulator/scenario/chall
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
+import { describeGoal } from './conditions.js';
 import { splitGoal } from './goal.js';
 import { highlight, type SyntaxSpan } from './highlight.js';
 
-export function goalLines({ title }: Scenario, { kind, goal }: Challenge, format: Formatter): string[] {
+export function goalLines(scenario: Scenario, { kind }: Challenge, format: Formatter): string[] {
   const { language, paint } = format;
-  const heading = `${title[language]} · ${challengeWordings[language].kinds[kind === 'mend' ? kind : 'break']}`;
-  return [...format.prose(heading, 0).map(paint.heading), ...wrapGoal(goal[language], format)];
+  const heading = `${scenario.title[language]} · ${challengeWordings[language].kinds[kind === 'mend' ? kind : 'break']}`;
+  return [...format.prose(heading, 0).map(paint.heading), ...wrapGoal(describeGoal(scenario)[language], format)];
 }
 
 export function wrapGoal(goal: string, format: Formatter): string[] {

@@ -280,6 +280,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'The producer is in the wrong state for this step, so its client throws IllegalStateException.',
     why: 'A producer with a transactional.id needs init-transactions after every start, and sends only between begin-transaction and a commit or an abort. To show the error, add "expect: {error: IllegalStateException}".',
   },
+  'records-never-race': {
+    means: 'A fix challenge runs several instances of a consumer, but its topic has one partition.',
+    why: 'The instances race only on the same record. A lost update needs two different records at once, so code with that bug would win.',
+  },
   'never-compacted': {
     means: 'The topic is compacted, but all its records stay in the active segment.',
     why: 'The cleaner works only on closed segments. The broker closes one when a record arrives after segment.ms, which is 7 days by default.',

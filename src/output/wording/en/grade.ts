@@ -61,7 +61,7 @@ export const grade = {
     shortening: 'shortening the failing schedule',
     undecided: 'No violation was found, but a pass needs these searches:',
     raiseBudget: 'An unfinished search may have missed a bug. --budget allows more schedules.',
-    conditions: 'Outages, backlogs and replays run only with inline code.',
+    conditions: 'Conditions such as outages are tested only with inline code or a module.',
     innerRaces: 'Races inside a single statement or function were not tested.',
     unsolvable: {
       'other-code': (processes: string) =>

@@ -44,6 +44,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'challenge.solution': 'Авторское решение.',
   'challenge.withheld':
     'Отмечает копию задачи с пустым "solution": решение в ней не предлагается. Такие копии пишет "site --no-solutions".',
+  'challenge.skipped-trials':
+    'Вместе с "withheld": производные переборы и прогоны, которыми не удалось проверить решение. Этот список пишет "site --no-solutions".',
   'challenge.must-win':
     'Другие верные решения, по именам. "inbox-sim test" проверяет, что каждое из них проходит. На сайт и в ссылки они не попадают.',
   'challenge.must-lose':

@@ -139,6 +139,10 @@ export const challenge = mapping({
     'Marks a copy of a challenge whose "solution" is empty, so that no solution is offered. "site --no-solutions" writes such copies.',
     trueOrFalse,
   ),
+  'skipped-trials': optionalKey(
+    'With "withheld": the derived searches and runs that could not test the solution. "site --no-solutions" writes this list.',
+    list(text),
+  ),
   'must-win': optionalKey(
     'More solutions, by name. "inbox-sim test" checks that each one wins. Sites and links omit them.',
     entries(text, solution),

@@ -29,6 +29,10 @@ const problemTexts = {
     en: 'with "withheld", the solution must be empty: "moves: []", "schedule: []", or editable parts without text',
     ru: 'с "withheld" решение должно быть пустым: "moves: []", "schedule: []" или редактируемые части без текста',
   },
+  onlyIfWithheld: {
+    en: '"skipped-trials" needs "withheld"; to leave out a condition, list the others in "survives"',
+    ru: 'для "skipped-trials" нужен "withheld"; чтобы исключить условие, перечислите остальные в "survives"',
+  },
   noActors: {
     en: 'an actor would continue after an error; in a challenge it may only produce, so use a process with "code"',
     ru: 'актор после ошибки пошёл бы дальше; в задаче он может только отправлять записи, поэтому возьмите процесс с "code"',
@@ -88,6 +92,8 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
   const hasCode = [...(solution.schema ?? []), ...(solution.code ?? [])].some(({ value }) => value);
   if (isWithheld && (hasCode || moves.length > 0 || schedule.length > 0))
     reportProblem(firstCharacterOf(solution.span), problemTexts.notWithheld);
+  if (parsed['skipped-trials'] && !isWithheld)
+    reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyIfWithheld);
   if (!parsed.break) {
     if (kind === 'mend' && (!hasTexts || solution.moves))
       reportProblem(firstCharacterOf(solution.span), problemTexts.needsCode);
@@ -101,6 +107,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       scripted: linkScripted(parsed, scenario, reader),
       sleeps: linkSleeps(parsed, scenario, reader),
       ...linkConditions(parsed, scenario, reader),
+      skippedTrials: (parsed['skipped-trials'] ?? []).map(({ value }) => value),
       losses: linkLosses(parsed, scenario, reader),
     };
   }

@@ -14,6 +14,7 @@ import { collectSends, initialSends, warnOfRepeatedIds, warnOfSharedIds } from '
 import { warnOfSqlDifferences } from './sql-differences.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
 import { warnOfTopicsWithoutIds } from './topics-without-ids.js';
+import { warnOfUnspreadRaces } from './unspread-races.js';
 import { findEventId, withPlaceholders } from './written-ids.js';
 
 /** Warns about things that are legal but probably mistakes. The scenario must have no errors. */
@@ -44,6 +45,7 @@ export function addWarnings(
   warnOfKeylessOutbox(scenario, parsed, reader);
   warnOfTopicsWithoutIds(scenario, allSteps, parsed, reader);
   warnOfPendingColumns(scenario, parsed, reader);
+  warnOfUnspreadRaces(scenario, parsed, reader);
   warnOfSqlDifferences(scenario, parsed, reader, isOnUsersServer);
   warnOfTranslations(collectTexts(parsed), reader);
   if (allSteps.length === 0) reader.report('no-steps', parsed.id.span, {});

@@ -1,0 +1,94 @@
+import { limits } from '../../common/base/limits.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Run } from '../../simulator/engine/run.js';
+import type { TrialBound, TrialFailure, TrialOutcome } from '../../simulator/explore/conditions/trial.js';
+import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
+import type { State } from '../../simulator/explore/search/state-graph.js';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
+import { resolveBound } from '../explore.js';
+import type { AttackRecord } from './attack-record.js';
+import type { PlannedTrial } from './trial-plan.js';
+
+interface TrialResult {
+  readonly outcome: TrialOutcome;
+  /** A trial may excuse one failure, and still hold with other inputs. */
+  readonly excusedPart: TrialFailure | undefined;
+}
+
+/** Runs the searches and trials of an attack on one server, within the limits of grading. */
+export class Searcher {
+  /** Of the latest search. */
+  states: readonly State[] = [];
+
+  constructor(
+    readonly record: AttackRecord,
+    readonly server: DatabaseServer,
+    readonly signal: AbortSignal,
+  ) {}
+
+  search(
+    base: BaseScenario,
+    { maxFaults, runsLast }: TrialBound,
+    onFirstCounterexample?: (soFar: Exploration) => void,
+  ): Promise<Exploration> {
+    return explore(base, this.server, {
+      bound: { ...resolveBound({ faults: this.record.challenge.faults, maxFaults }), runsLast },
+      shouldStop: this.#createStopCheck(),
+      signal: this.signal,
+      onFirstCounterexample,
+      onGraph: (states) => {
+        this.states = states;
+      },
+      findsStall: true,
+      ignoresErrors: true,
+    });
+  }
+
+  async performTrial(trial: PlannedTrial, onRun?: (run: Run) => void): Promise<TrialResult> {
+    const { record, server, signal } = this;
+    const excused: TrialFailure[] = [];
+    const outcome = await record.plan.perform(trial, {
+      server,
+      signal,
+      search: (base, bound) => this.#searchOnce(base, bound),
+      shouldContinue: () => this.shouldContinue(),
+      onRun: (run) => {
+        record.runCount++;
+        onRun?.(run);
+      },
+      onExcused: (failure) => excused.push(failure),
+    });
+    return { outcome, excusedPart: excused[0] };
+  }
+
+  /** Reports progress. Returns false if this part of the attack was stopped. */
+  async shouldContinue(): Promise<boolean> {
+    if (!this.signal.aborted) await this.record.reportProgress();
+    return !this.signal.aborted;
+  }
+
+  /** Branches with a common input derive equal searches. */
+  async #searchOnce(base: BaseScenario, bound: TrialBound): Promise<Exploration> {
+    const key = JSON.stringify([base.source, bound.maxFaults, bound.runsLast]);
+    const { derivedSearches } = this.record;
+    const search = derivedSearches.get(key) ?? (await this.search(base, bound));
+    if (search.complete && !this.signal.aborted && !derivedSearches.has(key)) {
+      derivedSearches.set(key, search);
+      this.record.addSearch(search);
+    }
+    return search;
+  }
+
+  #createStopCheck(): (progress: Progress) => Promise<boolean> {
+    const { schedules, schedulesAfterViolation } = limits.grading;
+    let schedulesAtFirstViolation = Number.POSITIVE_INFINITY;
+    let countedSchedules = 0;
+    return async ({ executedSchedules: scheduleCount, foundViolation }) => {
+      this.record.runCount += Math.max(0, scheduleCount - countedSchedules);
+      countedSchedules = scheduleCount;
+      if (foundViolation) schedulesAtFirstViolation = Math.min(schedulesAtFirstViolation, scheduleCount);
+      const maxSchedules = Math.min(schedules, schedulesAtFirstViolation + schedulesAfterViolation);
+      return !(await this.shouldContinue()) || scheduleCount >= maxSchedules;
+    };
+  }
+}

@@ -1,0 +1,65 @@
+import { present } from '../../common/base/assert.js';
+import type { LocalText } from '../../common/model/text.js';
+import { listTrialBases, planChallengeBranch } from '../../simulator/explore/conditions/challenge-plan.js';
+import type { ConditionPlan, TrialContext, TrialOutcome } from '../../simulator/explore/conditions/trial.js';
+import { planRecovery } from '../../simulator/explore/plan-recovery.js';
+import type { FixChallenge } from '../../simulator/scenario/challenge.js';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
+import type { Condition } from '../../simulator/scenario/survives.js';
+import type { EditedChallenge } from './edited-challenge.js';
+
+export interface PlannedTrial {
+  /** The same for every solution. `skipped-trials` stores it. */
+  readonly name: string;
+  readonly id: string;
+  readonly condition: Condition;
+  readonly base: BaseScenario;
+  readonly isExtra: boolean;
+}
+
+/** A condition that applies, but could not be tested. `why` says what the author must add. */
+export interface UntestedCondition {
+  readonly condition: Condition;
+  readonly why: LocalText;
+}
+
+/** The trials of one solution, by condition and then by branch. */
+export class TrialPlan {
+  readonly trials: PlannedTrial[] = [];
+  /** The conditions for which no branch has a trial. */
+  readonly gaps: UntestedCondition[] = [];
+  readonly #plansWithRecovery = new Map<BaseScenario, Promise<Map<Condition, ConditionPlan>>>();
+
+  constructor(
+    { source, scenario }: EditedChallenge,
+    readonly challenge: FixChallenge,
+  ) {
+    const plans = listTrialBases(source, scenario, challenge).flatMap((base) =>
+      [...planChallengeBranch(base, challenge)].map(([condition, plan]) => ({ base, condition, plan })),
+    );
+    for (const condition of new Set(plans.map((entry) => entry.condition))) {
+      const branchPlans = plans.filter((entry) => entry.condition === condition);
+      const hasTrials = branchPlans.some(({ plan }) => plan.kind === 'trials');
+      for (const { base, plan } of branchPlans) {
+        if (plan.kind === 'untested' && !hasTrials) this.gaps.push({ condition, why: plan.why });
+        if (plan.kind !== 'trials') continue;
+        for (const { id, isExtra = false } of plan.trials)
+          this.trials.push({ name: [base.branch ?? [], condition, id].flat().join('/'), id, condition, base, isExtra });
+      }
+    }
+    // Measuring a batch takes dynamic SQL, after which PostgreSQL has to restart.
+    const isLongBacklog = ({ condition, id }: PlannedTrial) => condition === 'backlog' && id === 'long';
+    this.trials.sort((one, other) => Number(isLongBacklog(one)) - Number(isLongBacklog(other)));
+  }
+
+  /** Plans the branch again with its recovery, which takes a server. */
+  async perform({ base, condition, id }: PlannedTrial, context: TrialContext): Promise<TrialOutcome> {
+    const plans =
+      this.#plansWithRecovery.get(base) ??
+      planRecovery(base, context.server).then((recovering) => planChallengeBranch(recovering, this.challenge));
+    this.#plansWithRecovery.set(base, plans);
+    const plan = (await plans).get(condition);
+    const trial = plan?.kind === 'trials' ? plan.trials.find((candidate) => candidate.id === id) : null;
+    return present(trial, 'trial').perform(context);
+  }
+}
