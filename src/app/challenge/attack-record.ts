@@ -89,8 +89,8 @@ export class AttackRecord {
     this.skipsInnerRaces ||= skipsInnerRaces;
   }
 
-  reportLoss({ what, why, faults }: FirstLoss): void {
-    if (!this.hasLoss) this.options.onFirstLoss?.({ what, why, faults });
+  reportLoss({ what, why, faults, condition }: FirstLoss): void {
+    if (!this.hasLoss) this.options.onFirstLoss?.({ what, why, faults, ...(condition && { condition }) });
     this.hasLoss = true;
   }
 

@@ -33,4 +33,4 @@ export type AttackResult =
   | Undecided;
 
 /** What a student can be told about a loss before its shortest attack is known. */
-export type FirstLoss = Pick<LossFeedback, 'what' | 'why' | 'faults'>;
+export type FirstLoss = Pick<AttackResult & { readonly kind: 'lost' }, 'what' | 'why' | 'faults' | 'condition'>;

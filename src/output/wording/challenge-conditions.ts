@@ -38,6 +38,7 @@ export const conditionTexts = {
     ru: 'в течение 25 часов Kafka выдаёт все записи заново',
   },
   backlog: { en: 'up to a thousand events pile up', ru: 'копится до тысячи событий' },
+  lost: { en: 'The code fails under one of the conditions:', ru: 'Код не выдерживает одного из условий:' },
   failed: (condition: Condition) => ({
     en: `Failed condition: ${conditionNames[condition].en}.`,
     ru: `Не пройдено условие «${conditionNames[condition].ru}».`,
