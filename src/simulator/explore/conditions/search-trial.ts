@@ -43,6 +43,7 @@ export function createSearchTrial(plan: PlanContext, details: Omit<Trial, 'perfo
 
 export async function performSearch(plan: PlanContext, spec: SearchSpec, context: TrialContext): Promise<TrialOutcome> {
   const outcome = await searchWithControls(plan, spec, context);
+  if (outcome.kind === 'excused') context.onExcused?.(outcome.failure);
   const needsOtherInputs = outcome.kind === 'excused' || outcome.kind === 'untested';
   if (!needsOtherInputs || spec.fallback === undefined) return outcome;
   return spec.fallback ? performSearch(plan, spec.fallback, context) : { kind: 'held' };
