@@ -14,7 +14,7 @@ import { encodeReplayToken } from '../simulator/explore/replay.js';
 import type { StatelessOptions } from '../simulator/explore/stateless/explore-stateless.js';
 import type { ExternalHandlers } from '../simulator/explore/stateless/program-setup.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import { type Condition, listConditions, type SurvivesItem } from '../simulator/scenario/survives.js';
+import { type Condition, listConditions } from '../simulator/scenario/survives.js';
 
 /** `number` counts from 1 to `count` within the condition. */
 export interface TrialProgress {
@@ -44,7 +44,7 @@ export async function buildConditionResults(
 ): Promise<Checklist> {
   const { thorough = false, signal, programs, shouldStop, onTrial } = options;
   const { survives = [], processes } = ordinary.base.scenario;
-  const requested = listConditions(thorough ? (['all'] satisfies SurvivesItem[]) : survives);
+  const requested = listConditions(thorough ? ['all'] : survives);
   const testable = requested.filter((condition) => programs.size === 0 || externalConditions.includes(condition));
   const knownErrors = new Set(listUncaughtErrors(processes).map(({ id }) => id));
   const hadUncaughtError = knownErrors.size > 0;

@@ -1,6 +1,7 @@
 import { platform } from '#platform';
 import { defaultSearchFaults, type SearchFault } from '../../common/model/fault.js';
 import type { Language } from '../../common/model/text.js';
+import { type CheckedExploration, listFailures, listOpenConditions } from '../../output/report/explore/checked.js';
 import { hasCoverageGaps } from '../../output/report/explore/summary.js';
 import { isConclusive, violatedInvariants } from '../../output/report/explore/verdict.js';
 import {
@@ -13,7 +14,8 @@ import { type Exploration, explore, type Progress } from '../../simulator/explor
 import { programOf } from '../../simulator/programs/registry.js';
 import { expectedViolationsFor } from '../../simulator/scenario/expectation.js';
 import { scenarioVariants, type VariantInfo } from '../../simulator/scenario/variants.js';
-import { baseToExplore, exploreAfterWrittenSteps, exploredName, resolveBound } from '../explore.js';
+import { baseToExplore, exploreAfterWrittenSteps, exploreConditions, exploredName, resolveBound } from '../explore.js';
+import type { TrialProgress } from '../explore-conditions.js';
 import type { PlaygroundContext } from './context.js';
 import { withExplainedErrors } from './execute-spec.js';
 import type { RunSpec } from './run-spec.js';
@@ -26,11 +28,14 @@ export interface SearchOptions {
   readonly faults: readonly SearchFault[];
   readonly maxFaults: number;
   readonly processes: number;
-  /** The maximum number of schedules to run. */
+  readonly thorough?: boolean;
+  /** The maximum number of schedules to run in each search. */
   readonly budget: number;
 }
 
 export interface SearchProgress extends Progress {
+  /** Set while a condition is tested. */
+  readonly trial?: TrialProgress;
   readonly isShortening?: true;
   readonly firstCounterexample?: Readonly<Record<Language, CounterexampleView>>;
 }
@@ -62,7 +67,7 @@ const variantFailingWithoutFaults = 'no-inbox';
  * @throws UsageError or SetupAborted if the scenario cannot be explored.
  */
 export async function search(
-  { source, variant, branch, processes, budget, faults, maxFaults }: SearchTarget & SearchOptions,
+  { source, variant, branch, processes, budget, faults, maxFaults, thorough }: SearchTarget & SearchOptions,
   context: PlaygroundContext<SearchProgress>,
 ): Promise<SearchResult> {
   const { signal } = context;
@@ -93,7 +98,7 @@ export async function search(
     faults: String(faults) === String(defaultSearchFaults) ? undefined : faults,
     maxFaults: maxFaults === 1 ? undefined : maxFaults,
   };
-  const exploration = await withExplainedErrors(
+  const ordinary = await withExplainedErrors(
     exploreAfterWrittenSteps(() => explore(base, server, options), base, server, {
       chosen,
       programs: new Map(),
@@ -101,14 +106,31 @@ export async function search(
     }),
     loaded,
   );
-  const { complete, counterexample } = exploration;
+  const onTrial = (trial: TrialProgress) => {
+    latestProgress = { ...latestProgress, trial };
+  };
+  const exploration = await withExplainedErrors(
+    exploreConditions(ordinary, server, {
+      search: explore,
+      programs: new Map(),
+      thorough,
+      signal,
+      shouldStop,
+      onTrial,
+    }),
+    loaded,
+  );
+  const { counterexample } = exploration;
+  const unfinished = listOpenConditions(exploration).flatMap((result) => result.unfinished ?? []);
+  const complete = exploration.complete && unfinished.length === 0;
+  const searches = [ordinary, ...unfinished.flatMap((trial) => trial.exploration ?? [])];
   const name = exploredName(base);
   const verdict = searchVerdict(exploration);
   const shownExploration = 'lesson' in source ? withoutAuthorHints(exploration) : exploration;
   let endedBy: 'stop' | 'budget' | null = null;
   const hasViolation = Boolean(counterexample) || verdict === 'breaks';
   if (signal.aborted && (hasViolation || !complete)) endedBy = 'stop';
-  else if (!complete && latestProgress.executedSchedules >= budget) endedBy = 'budget';
+  else if (searches.some((result) => !result.complete && result.executedSchedules >= budget)) endedBy = 'budget';
   return {
     verdict,
     endedBy,
@@ -119,12 +141,12 @@ export async function search(
 }
 
 /** Removes hints about editing the scenario, because a student who views a lesson has no file to edit. */
-function withoutAuthorHints(exploration: Exploration): Exploration {
+function withoutAuthorHints(exploration: CheckedExploration): CheckedExploration {
   return { ...exploration, actors: exploration.actors.map((actor) => ({ ...actor, hints: [] })) };
 }
 
-function searchVerdict(exploration: Exploration): SearchResult['verdict'] {
-  if (violatedInvariants(exploration).length > 0) return 'breaks';
+function searchVerdict(exploration: CheckedExploration): SearchResult['verdict'] {
+  if (violatedInvariants(exploration).length + listFailures(exploration).length > 0) return 'breaks';
   return isConclusive(exploration) && !hasCoverageGaps(exploration) && exploration.expected !== 'breaks'
     ? 'holds'
     : 'open';

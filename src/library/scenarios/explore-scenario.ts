@@ -86,7 +86,12 @@ async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<
     if (options.programs) return toReplayCall(token);
     return target === inlineName ? null : suggestCommand(`run ${pathArgument(target)} --replay ${token}`, options);
   };
-  return { ...result, replay: toReplay(result), failureReplays: listFailures(result.exploration).map(toReplay) };
+  return {
+    ...result,
+    replay: toReplay(result),
+    failureReplays: listFailures(result.exploration).map(toReplay),
+    thoroughCommand: 'exploreScenario(scenario, { ...options, thorough: true })',
+  };
 }
 
 /** The command line cannot name the functions that a caller has passed. */

@@ -3,11 +3,12 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { explainModuleFailure } from '../../../app/error-texts.js';
 import { UsageError } from '../../../app/errors.js';
 import { baseToExplore } from '../../../app/explore.js';
+import { formatDuration } from '../../../common/base/time.js';
 import { quoteArgument } from '../../../common/text/shell.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { unlessAborted } from '../../../library/abort.js';
 import { searchSchedules } from '../../../library/scenarios/search-schedules.js';
-import { pathArgument, suggestCommand } from '../../../library/suggest-command.js';
+import { flagArguments, pathArgument, suggestCommand } from '../../../library/suggest-command.js';
 import { findFirstExample, listFailures } from '../../../output/report/explore/checked.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
@@ -134,8 +135,25 @@ async function exploreVariant(
     failureReplays: listFailures(result.exploration).map(({ counterexample: example, token }) =>
       example ? suggestReplay(example, token) : token && toCommand(token),
     ),
+    thoroughCommand: suggestThorough(file.target, flags),
     errorReplays: errors.map(({ example }, index) => suggestReplay(example, result.errorTokens?.[index])),
   };
+}
+
+function suggestThorough(target: string, flags: ExploreFlags): string {
+  const { variant, against, branch, faults, maxFaults, crashes, processes, budget } = flags;
+  const searchFlags = flagArguments({
+    variant,
+    against,
+    branch,
+    faults: faults && (faults.join(',') || 'none'),
+    'max-faults': maxFaults,
+    crashes,
+    processes: processes > 1 ? processes : undefined,
+    budget: budget && ('schedules' in budget ? budget.schedules : formatDuration(budget.milliseconds)),
+  });
+  const args = ['explore', quoteArgument(target), '--thorough', ...searchFlags].join(' ');
+  return suggestCommand(args, { ...flags, scenarioTimeout: undefined });
 }
 
 /** Rebuilds the `--program` flags, because a counterexample may have more or fewer processes than the user named. */

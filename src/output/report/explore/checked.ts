@@ -59,3 +59,8 @@ export function hasHeld({ checklist }: CheckedExploration, name: Condition): boo
 export function findFirstExample(exploration: CheckedExploration): Exploration['counterexample'] {
   return [exploration, ...listFailures(exploration)].find((result) => result.counterexample)?.counterexample ?? null;
 }
+
+/** A fault table without a violation would contradict a failed condition. */
+export function needsMatrix(exploration: CheckedExploration): boolean {
+  return listFailures(exploration).length === 0 || exploration.ends.some(({ violated }) => violated.length > 0);
+}

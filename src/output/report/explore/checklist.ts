@@ -36,7 +36,7 @@ export interface FailureSummary {
   readonly advice: readonly string[];
 }
 
-const marks: Record<Status, string> = { held: '✓', failed: '✗', 'not-applicable': '-', untested: '?', incomplete: '?' };
+const marks: Record<Status, string> = { held: '✓', failed: '✗', 'not-applicable': '·', untested: '?', incomplete: '?' };
 
 /** The first row is the ordinary search. */
 export function buildChecklist(exploration: CheckedExploration, wording: Wording): ChecklistRow[] {

@@ -7,8 +7,9 @@ import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { UntestedLine } from '../../../simulator/explore/untested-lines.js';
 import { sqlMayReadClock } from '../../../simulator/scenario/clock-use.js';
 import type { Wording } from '../../wording/wordings.js';
-import { type CheckedExploration, listFailures } from './checked.js';
+import { type CheckedExploration, hasHeld, listFailures, listOpenConditions, listUnrequested } from './checked.js';
 import { moduleAssumptionTexts } from './modules.js';
+import { hasUncaughtError } from './uncaught.js';
 import { violatedInvariants } from './verdict.js';
 
 type Texts = Wording['exploration']['coverage'];
@@ -42,15 +43,28 @@ export function passCoverageTexts(exploration: CheckedExploration, wording: Word
   const instances = coverage.programs.map(({ name, instances: count }) => `${name} ×${count}`);
   const gaps = describeGaps(exploration, texts);
   const hasResult = !exercisedNothing(coverage) && !coverage.ranNoWrite;
-  const suggestion = complete && hasResult ? suggestOption(exploration, texts.options) : null;
+  const suggestion =
+    complete && hasResult && listOpenConditions(exploration).length === 0
+      ? suggestOption(exploration, texts.options)
+      : null;
   return [
     ...untestedTexts(exploration, 'note', wording),
-    ...(instances.length > 0 ? [texts.instances(instances.join(', '))] : []),
+    ...(instances.length > 0 && !hasHeld(exploration, 'races') ? [texts.instances(instances.join(', '))] : []),
     ...describeChecks(exploration, texts),
     ...moduleAssumptionTexts(exploration, language),
     ...(gaps.length > 0 ? [gaps.join(' ')] : []),
     ...(suggestion ? [texts.toTestMore(suggestion)] : []),
+    ...(suggestsThorough(exploration)
+      ? [wording.exploration.conditions.unrequested(listUnrequested(exploration).join(', '))]
+      : []),
   ];
+}
+
+/** Whether this is a pass that left out some conditions. */
+export function suggestsThorough(exploration: CheckedExploration): boolean {
+  const { coverage } = exploration;
+  const hasResult = !exercisedNothing(coverage) && !coverage.ranNoWrite && !hasUncaughtError(exploration);
+  return isPass(exploration) && hasResult && listUnrequested(exploration).length > 0;
 }
 
 function describeChecks({ coverage, branch }: Exploration, texts: Texts): string[] {
@@ -90,10 +104,12 @@ function cannotSeePendingWork({ coverage, scenario }: Exploration): boolean {
 function suggestOption(exploration: CheckedExploration, options: Texts['options']): string | null {
   const { base, bound, branch, coverage, fired, time } = exploration;
   const programs = coverage.programs.filter(({ isScalable }) => isScalable);
-  const mayNeedTime = time === null && sqlMayReadClock(base.scenario, branch);
+  const mayNeedTime = time === null && !hasHeld(exploration, 'pauses') && sqlMayReadClock(base.scenario, branch);
   if (mayNeedTime && coverage.untestedLines.some(({ severity }) => severity === 'warning')) return options.advance;
   // An instance handles its requests one at a time.
   const scarceProgram = programs.find(({ instances, requests }) => instances < (requests ?? 2));
+  if (scarceProgram?.instances === 1 && hasHeld(exploration, 'races'))
+    return bound.maxFaults === 0 ? options.faults : options.racesWithFaults;
   if (scarceProgram) return options.processes(scarceProgram.instances + 1);
   if (mayNeedTime) return options.advance;
   if (bound.maxFaults === 0) return options.faults;

@@ -4,8 +4,10 @@ import { wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/external-handler.js';
 import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
+import { listFailures, needsMatrix } from './checked.js';
+import { buildChecklist, summarizeFailure } from './checklist.js';
 import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { passCoverageTexts, untestedTexts } from './coverage.js';
+import { passCoverageTexts, suggestsThorough, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix } from './matrix.js';
@@ -17,24 +19,24 @@ import { uncaughtTexts, uncaughtTitle } from './uncaught.js';
 /** The exploration report as Markdown, for a page or a pull request comment. */
 export function renderExplorationMarkdown(explorations: readonly NamedExploration[], lang: Language): string {
   const wording = wordings[lang];
-  const texts = wording.exploration;
-  const matrix = buildMatrix(explorations, wording);
-  const { heading, rows } = matrix;
   const parts = [
-    ...explorations.flatMap(({ name, exploration, warnings = [] }) => [
+    ...explorations.flatMap(({ name, exploration, warnings = [], thoroughCommand = null }) => [
       `## ${escapeMarkdown(formatHeading(exploration, name, lang))}`,
       escapeMarkdown(verdictText(exploration, wording)),
+      buildChecklist(exploration, wording)
+        .map((row) => `- ${row.mark} **${row.name}** ${escapeMarkdown(row.text)}`)
+        .join('\n'),
       [...untestedTexts(exploration, 'warning', wording), ...passCoverageTexts(exploration, wording, lang)]
         .map((text) => (text.startsWith(listMarker) ? '  ' : listMarker) + escapeMarkdown(text))
         .join('\n'),
+      suggestsThorough(exploration) ? renderCommand(thoroughCommand) : '',
       ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),
     ]),
     ...explorations.flatMap((exploration) => counterexampleParts(exploration, lang)),
     ...explorations.flatMap((exploration) => uncaughtParts(exploration, lang)),
+    ...explorations.flatMap((exploration) => failureParts(exploration, lang)),
     ...explorations.flatMap((exploration) => errorParts(exploration, lang)),
-    ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.singleFaultHeading)}`]),
-    ...(rows.length === 0 ? [] : [renderTable([heading, ...rows.map(({ cells }) => cells)])]),
-    ...buildFootnotes(matrix, wording).map(escapeMarkdown),
+    ...(explorations.some(({ exploration }) => needsMatrix(exploration)) ? matrixParts(explorations, lang) : []),
     ...explorations.flatMap((exploration) => statisticsParts(exploration, lang)),
   ];
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
@@ -60,6 +62,35 @@ function counterexampleParts({ name, exploration, replay }: NamedExploration, la
       .join('\n'),
     renderCommand(replay),
   ];
+}
+
+function matrixParts(explorations: readonly NamedExploration[], lang: Language): string[] {
+  const wording = wordings[lang];
+  const texts = wording.exploration;
+  const matrix = buildMatrix(explorations, wording);
+  const { heading, rows } = matrix;
+  return [
+    ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.singleFaultHeading)}`]),
+    ...(rows.length === 0 ? [] : [renderTable([heading, ...rows.map(({ cells }) => cells)])]),
+    ...buildFootnotes(matrix, wording).map(escapeMarkdown),
+  ];
+}
+
+function failureParts({ name, exploration, failureReplays = [] }: NamedExploration, lang: Language): string[] {
+  return listFailures(exploration).flatMap((failure, index) => {
+    const { title, situation, findings, cause, steps, drain, advice } = summarizeFailure(
+      failure,
+      exploration,
+      wordings[lang],
+    );
+    return [
+      `### ${escapeMarkdown(`${name}: ${title}`)}`,
+      ...[situation, ...findings, ...cause].map(escapeMarkdown),
+      renderSteps(steps),
+      ...[...drain.flat(), ...advice].map(escapeMarkdown),
+      renderCommand(failureReplays[index] ?? null),
+    ];
+  });
 }
 
 function uncaughtParts({ uncaught = [] }: NamedExploration, lang: Language): string[] {

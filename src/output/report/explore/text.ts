@@ -11,10 +11,10 @@ import { type Wording, wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/external-handler.js';
 import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
-import { type CheckedExploration, listFailures } from './checked.js';
+import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';
 import { buildChecklist, summarizeFailure } from './checklist.js';
 import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { passCoverageTexts, untestedTexts } from './coverage.js';
+import { passCoverageTexts, suggestsThorough, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
 import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
@@ -33,6 +33,8 @@ export interface NamedExploration {
   readonly errorReplays?: readonly string[];
   /** The command that replays each failed condition. */
   readonly failureReplays?: readonly (string | null)[];
+  /** The command that repeats this search with every condition. */
+  readonly thoroughCommand?: string;
   readonly uncaught?: readonly ReportedUncaught[];
   /** Bug patterns detected in an external handler that violated no invariant. */
   readonly warnings?: readonly BugPatternKind[];
@@ -64,13 +66,16 @@ export function renderExploration(explorations: readonly NamedExploration[], opt
     ...explorations.flatMap((exploration) => uncaughtLines(exploration, context)),
     ...explorations.flatMap((exploration) => failureLines(exploration, hasSeveralVariants, context)),
     ...explorations.flatMap((exploration) => errorLines(exploration, hasSeveralVariants, context)),
-    ...matrixLines(explorations, context),
+    ...(explorations.some(({ exploration }) => needsMatrix(exploration)) ? matrixLines(explorations, context) : []),
     ...explorations.flatMap((exploration) => statisticsLines(exploration, hasSeveralVariants, context)),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function resultLines({ name, exploration, warnings = [] }: NamedExploration, context: Context): string[] {
+function resultLines(
+  { name, exploration, warnings = [], thoroughCommand }: NamedExploration,
+  context: Context,
+): string[] {
   const { wording, paint, columns, lang } = context;
   return [
     ...wrapParagraph(formatHeading(exploration, name, lang), 0, columns).map(paint.heading),
@@ -82,6 +87,9 @@ function resultLines({ name, exploration, warnings = [] }: NamedExploration, con
     ...passCoverageTexts(exploration, wording, lang).flatMap((text) =>
       text.startsWith(listMarker) ? wrapHanging(text, 3, columns) : wrapParagraph(text, 3, columns),
     ),
+    ...(thoroughCommand && suggestsThorough(exploration)
+      ? [`${wording.exploration.conditions.testThem} ${thoroughCommand}`]
+      : []),
     ...warnings.flatMap((kind) =>
       wrapParagraph(describeBugPattern(kind, 'warning', wording), 0, columns).map(paint.warning),
     ),

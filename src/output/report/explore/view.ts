@@ -3,6 +3,8 @@ import type { Language } from '../../../common/model/text.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
 import { assumptionTexts } from './assumptions.js';
+import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';
+import { buildChecklist, type ChecklistRow, type FailureSummary, summarizeFailure } from './checklist.js';
 import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { passCoverageTexts, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
@@ -20,6 +22,9 @@ export interface CounterexampleView {
 export interface ExplorationView {
   readonly heading: string;
   readonly verdict: string;
+  readonly checklist: readonly ChecklistRow[];
+  /** `scenario` is the counterexample, as `explore --save` writes it. */
+  readonly failures: readonly (FailureSummary & { readonly scenario: string | null })[];
   /** The writes that a pass did not test. */
   readonly warnings: readonly string[];
   /** What a pass covered. */
@@ -35,7 +40,7 @@ export interface ExplorationView {
   };
 }
 
-export function explorationView(name: string, exploration: Exploration, lang: Language): ExplorationView {
+export function explorationView(name: string, exploration: CheckedExploration, lang: Language): ExplorationView {
   const wording = withoutFlags(wordings[lang]);
   const texts = wording.exploration;
   const { counterexample, ends } = exploration;
@@ -46,6 +51,11 @@ export function explorationView(name: string, exploration: Exploration, lang: La
     verdict: [verdictText(exploration, wording), ...(lacksExample ? [notFoundText(exploration, wording)] : [])].join(
       ' ',
     ),
+    checklist: buildChecklist(exploration, wording),
+    failures: listFailures(exploration).map((failure) => ({
+      ...summarizeFailure(failure, exploration, wording),
+      scenario: failure.counterexample?.text ?? null,
+    })),
     warnings: untestedTexts(exploration, 'warning', wording),
     covered: passCoverageTexts(exploration, wording, lang),
     errors: summarizeErrors(exploration, wording, lang),
@@ -61,8 +71,8 @@ export function explorationView(name: string, exploration: Exploration, lang: La
     matrix: {
       title: texts.singleFaultHeading,
       heading: matrix.heading,
-      rows: matrix.rows,
-      notes: buildFootnotes(matrix, wording),
+      rows: needsMatrix(exploration) ? matrix.rows : [],
+      notes: needsMatrix(exploration) ? buildFootnotes(matrix, wording) : [],
     },
     statistics: {
       title: texts.statistics,
@@ -87,7 +97,7 @@ export function firstCounterexampleView(soFar: Exploration, lang: Language): Cou
 /** Replaces the messages that suggest command-line flags, which a page does not have. */
 function withoutFlags(wording: Wording): Wording {
   const { exploration } = wording;
-  const { notFound, options, excludeShutdown, ...outcome } = exploration.inPage;
+  const { notFound, options, excludeShutdown, conditions, ...outcome } = exploration.inPage;
   const coverage = { ...exploration.coverage, options: { ...exploration.coverage.options, ...options } };
   return {
     ...wording,
@@ -95,6 +105,7 @@ function withoutFlags(wording: Wording): Wording {
       ...exploration,
       notFound,
       coverage,
+      conditions: { ...exploration.conditions, ...conditions },
       shutdown: { ...exploration.shutdown, exclude: excludeShutdown },
       outcome: { ...exploration.outcome, ...outcome },
     },

@@ -139,6 +139,7 @@ export const exploration = {
       processes: (count: number) => `use --processes ${count}`,
       advance: 'add an "advance" step, so that time passes between operations',
       faults: 'allow faults',
+      racesWithFaults: 'combine races and faults with --processes 2',
       request: (endpoint: string) => `send ${endpoint} a second request`,
       branch: (name: string) => `use --branch ${name}`,
       maxFaults: (count: number) => `use --max-faults ${count}`,
@@ -192,7 +193,12 @@ export const exploration = {
   },
   /** Browser replacements for the messages that mention a command-line flag. */
   inPage: {
+    conditions: {
+      overridden: 'A thorough search ignores that list.',
+      unrequested: (names: string) => `Not tested: ${names}. To test them, select "Thorough search".`,
+    },
     options: {
+      racesWithFaults: 'run 2 processes, which combines races and faults',
       processes: (count: number) => `run ${count} processes`,
       branch: (name: string) => `search the branch ${name}`,
       maxFaults: (count: number) => `allow ${count} faults`,

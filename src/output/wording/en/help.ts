@@ -206,7 +206,7 @@ export const help = {
       ...commonExitCodes,
       0: 'as expected: no violation, or one in a deliberately buggy variant',
       1: 'unexpected: a violation, a failed module, or a buggy variant that passes',
-      3: 'nothing was checked, or your code is nondeterministic or unsupported',
+      3: 'too little was tested, or your code is nondeterministic or unsupported',
     },
     check: {
       ...commonExitCodes,

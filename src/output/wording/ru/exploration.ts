@@ -135,6 +135,7 @@ export const exploration = {
       faults: 'разрешите сбои',
       request: (endpoint) => `отправьте в ${endpoint} второй запрос`,
       branch: (name) => `укажите --branch ${name}`,
+      racesWithFaults: 'совместите гонки со сбоями: --processes 2',
       maxFaults: (count) => `укажите --max-faults ${count}`,
     },
   },
@@ -181,7 +182,12 @@ export const exploration = {
     incomplete: 'Перебор неполный, попробуйте увеличить --budget.',
   },
   inPage: {
+    conditions: {
+      overridden: 'При тщательном поиске этот список не действует.',
+      unrequested: (names) => `Не проверялись: ${names}. Чтобы проверить их, включите «Тщательный поиск».`,
+    },
     options: {
+      racesWithFaults: 'запустите 2 инстанса: так гонки совместятся со сбоями',
       processes: (count) => `запустите ${pluralize(count, 'процесс', 'процесса', 'процессов')}`,
       branch: (name) => `переберите ветку ${name}`,
       maxFaults: (count) => `разрешите ${formatFaults(count)}`,

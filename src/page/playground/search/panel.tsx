@@ -57,6 +57,16 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
           {labels.options}
         </button>
       </div>
+      <label class="search-thorough">
+        <input
+          type="checkbox"
+          checked={options.thorough === true}
+          onChange={(event) => setOptions({ ...options, thorough: event.currentTarget.checked })}
+        />
+        <span>
+          {labels.thorough} <span class="playground-hint">({labels.thoroughHint})</span>
+        </span>
+      </label>
       {areOptionsOpen && <OptionFields options={options} lang={lang} onChange={setOptions} />}
       {target.edits.length > 0 && <p class="playground-hint">{labels.ignoresEdits}</p>}
       <SearchStatus search={search} isCurrent={isCurrent} lang={lang} />

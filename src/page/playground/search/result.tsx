@@ -4,7 +4,7 @@ import type { StepSummary } from '../../../output/report/explore/counterexample.
 import type { CounterexampleView } from '../../../output/report/explore/view.js';
 import type { Playground } from '../use-playground.js';
 import { searchLabels } from './labels.js';
-import { FaultTable, Statistics } from './tables.js';
+import { Checklist, FaultTable, Statistics } from './tables.js';
 import type { Example } from './use-example.js';
 
 interface Props {
@@ -21,10 +21,10 @@ export function Result({
   onSearchVariant,
 }: Props) {
   const labels = searchLabels[playground.lang];
-  const { warnings, covered, shortest, errors, matrix, statistics } = report[playground.lang];
-  const isShown = example.shownText === counterexample;
+  const { checklist, failures, warnings, covered, shortest, errors, matrix, statistics } = report[playground.lang];
   return (
     <>
+      <Checklist checklist={checklist} />
       {warnings.length + covered.length > 0 && (
         <div class="search-notes">
           {warnings.map((text) => (
@@ -39,23 +39,19 @@ export function Result({
       )}
       {shortest && counterexample && (
         <>
-          <div class="playground-row">
-            <button
-              type="button"
-              class={isShown ? 'playground-button' : 'playground-button playground-primary'}
-              onClick={() => (isShown ? example.leave() : example.show(counterexample))}
-            >
-              {isShown ? labels.back : labels.show}
-            </button>
-            {isShown && (
-              <button type="button" class="playground-button" onClick={() => playground.openPanel('share')}>
-                {labels.share}
-              </button>
-            )}
-          </div>
+          <ExampleButtons counterexample={counterexample} playground={playground} example={example} />
           <CounterexampleSteps view={shortest} />
         </>
       )}
+      {failures.map(({ title, situation, findings, cause, scenario, steps, drain, advice }) => (
+        <Fragment key={title}>
+          <h3 class="playground-heading">{title}</h3>
+          <Paragraphs texts={[situation, ...findings, ...cause]} />
+          {scenario && <ExampleButtons counterexample={scenario} playground={playground} example={example} />}
+          <Steps steps={steps} />
+          <Paragraphs texts={[...drain.flat(), ...advice]} />
+        </Fragment>
+      ))}
       {errors.map(({ title, steps, finding }) => (
         <Fragment key={title}>
           <h3 class="playground-heading">{title}</h3>
@@ -85,16 +81,47 @@ export function Result({
   );
 }
 
+function ExampleButtons({
+  counterexample,
+  playground,
+  example,
+}: Pick<Props, 'playground' | 'example'> & { readonly counterexample: string }) {
+  const labels = searchLabels[playground.lang];
+  const isShown = example.shownText === counterexample;
+  return (
+    <div class="playground-row">
+      <button
+        type="button"
+        class={isShown ? 'playground-button' : 'playground-button playground-primary'}
+        onClick={() => (isShown ? example.leave() : example.show(counterexample))}
+      >
+        {isShown ? labels.back : labels.show}
+      </button>
+      {isShown && (
+        <button type="button" class="playground-button" onClick={() => playground.openPanel('share')}>
+          {labels.share}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Paragraphs({ texts }: { readonly texts: readonly string[] }) {
+  return (
+    <div class="search-notes">
+      {texts.map((text, index) => (
+        <p key={index}>{text}</p>
+      ))}
+    </div>
+  );
+}
+
 export function CounterexampleSteps({ view: { title, steps, findings } }: { readonly view: CounterexampleView }) {
   return (
     <>
       <h3 class="playground-heading">{title}</h3>
       <Steps steps={steps} />
-      <div class="search-notes">
-        {findings.map((text, index) => (
-          <p key={index}>{text}</p>
-        ))}
-      </div>
+      <Paragraphs texts={findings} />
     </>
   );
 }

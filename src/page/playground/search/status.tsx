@@ -22,7 +22,11 @@ export function SearchStatus({ search, isCurrent, lang }: Props) {
     <>
       <div role="status" class="search-notes">
         {!search && <p class="playground-hint">{labels.intro}</p>}
-        {search?.kind === 'running' && <p>{labels[phaseOf(search)]}</p>}
+        {search?.kind === 'running' && (
+          <p>
+            {progress?.trial && !search.isStopping ? labels.testing(progress.trial.condition) : labels[phaseOf(search)]}
+          </p>
+        )}
         {search?.kind === 'failed' && (
           <p class="playground-notice" data-kind="warning">
             {['cancelled', 'stopped'].includes(search.error.kind) ? labels.noResult : search.error.message}

@@ -1,5 +1,24 @@
 import type { ExplorationView } from '../../../output/report/explore/view.js';
 
+export function Checklist({ checklist }: Pick<ExplorationView, 'checklist'>) {
+  if (checklist.length === 0) return null;
+  return (
+    <table class="search-table search-checklist">
+      <tbody>
+        {checklist.map(({ name, status, mark, text }) => (
+          <tr key={name} data-status={status}>
+            <th scope="row">
+              <span aria-hidden="true">{mark}</span>
+              {name}
+            </th>
+            <td>{text}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
 export function FaultTable({ matrix: { title, heading, rows, notes } }: Pick<ExplorationView, 'matrix'>) {
   if (rows.length === 0) return notes.length > 0 ? <Notes texts={notes} /> : null;
   return (

@@ -34,6 +34,9 @@ processes:
 invariants:
   - once-per-fact: { table: shop.payments, fact: event_id, topic: orders }
 
+# ${t({ en: 'Besides faults, explore tests duplicates, races, pauses, outages, replay and a backlog.', ru: 'Кроме сбоев, explore проверит дубликаты, гонки, паузы, долгие отказы, повторное чтение и очередь.' })}
+survives: all
+
 # ${t({ en: 'These steps show one failure. To try all the others:', ru: 'Эти шаги показывают один сбой. Перебрать остальные:' })} inbox-sim explore ./${id}.yaml
 steps:
   - publisher: { produce: order-1 }

@@ -88,10 +88,10 @@ databases:
       INSERT INTO bills VALUES ('anna', 0);
 topics:
   orders:
-    partitions: 2
+    partitions: 1
     records:
-      - { partition: 0, value: { event_id: e1, customer: anna, amount: 5 } }
-      - { partition: 1, value: { event_id: e2, customer: anna, amount: 7 } }
+      - { value: { event_id: e1, customer: anna, amount: 5 } }
+      - { value: { event_id: e2, customer: anna, amount: 7 } }
 groups:
   billing: { topic: orders, reset: earliest }
 processes:
@@ -100,6 +100,8 @@ processes:
 invariants:
   # ${t({ en: "A customer's total must equal the sum of that customer's orders.", ru: 'Счёт клиента должен быть равен сумме его заказов.' })}
   - counter-matches-events: { counter: shop.bills.total, topic: orders, add: amount, key: customer }
+# ${t({ en: 'Besides faults, explore tests duplicates, races, pauses, outages, replay and a backlog.', ru: 'Кроме сбоев, explore проверит дубликаты, гонки, паузы, долгие отказы, повторное чтение и очередь.' })}
+survives: all
 steps:
   - run: { process: billing, until: idle }
 `;
