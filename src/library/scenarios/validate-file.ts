@@ -7,6 +7,7 @@ import { escapeControlChars } from '../../common/text/visible.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import type { ValidatedFile } from '../../output/report/errors/validation.js';
 import { detectFileKind } from '../../simulator/scenario/expand/definitions.js';
+import { findMissingColumns } from '../../simulator/scenario/missing-columns.js';
 
 const courseFileName = /(?:^|[/\\])course\.ya?ml$/;
 const scenarioKey = /^(?:steps|branches):/m;
@@ -36,10 +37,11 @@ export function validateFile(
     const parse = () => (kind === 'service' ? parseServiceFile({ path, text }, 'check') : parseFile({ path, text }));
     const loaded = course?.loaded ?? parse();
     const diagnostics = loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings;
+    const missingColumns = loaded.kind === 'scenario' ? findMissingColumns(loaded.scenario, normalizeSource(text)) : [];
     return {
       file: name,
       text: normalizeSource(text),
-      diagnostics,
+      diagnostics: [...missingColumns, ...diagnostics],
       problem: null,
       isOtherKind: isCourse || kind === 'service',
     };

@@ -1,0 +1,62 @@
+// `validate` runs no SQL, so it reads the columns from a schema's text. A run asks PostgreSQL instead.
+
+import type { Diagnostic } from '../../common/model/diagnostic.js';
+import { findSimilarNames } from '../../common/yaml/nearest.js';
+import { truncateNames } from '../../common/yaml/reader.js';
+import { adaptDefinition } from '../../servers/postgres/sql/adapted-sql.js';
+import { findDefinedTables } from '../../servers/postgres/sql/defined-tables.js';
+import { splitStatements } from '../../servers/postgres/sql/split.js';
+import { requiredColumns } from '../invariants/data/spec.js';
+import type { Scenario } from './scenario.js';
+import type { DatabaseSpec } from './setup.js';
+
+/** Reports the columns that a role or a data invariant needs, if the table certainly lacks them. */
+export function findMissingColumns(scenario: Scenario, source: string): Diagnostic[] {
+  const diagnostics = scenario.branches.flatMap(({ databases = scenario.databases, dataInvariants }) =>
+    databases.flatMap((spec) => {
+      const ofRoles = (spec.bindings ?? []).map(({ table, eventColumn, pendingColumns = [] }) => ({
+        table,
+        columns: [eventColumn, ...pendingColumns],
+        line: spec.line,
+        user: 'roles',
+      }));
+      const ofInvariants = dataInvariants.flatMap((invariant) =>
+        requiredColumns(invariant)
+          .filter(({ database }) => database === spec.name)
+          .map((required) => ({ ...required, line: invariant.line, user: invariant.name })),
+      );
+      return [...ofRoles, ...ofInvariants].flatMap(({ table, columns, line, user }) =>
+        listAbsent(spec, table, columns).map(
+          (names): Diagnostic => ({
+            code: 'unknown-name',
+            args: { what: 'column', of: `${table} (${user})`, ...names },
+            span: findLineSpan(source, line),
+          }),
+        ),
+      );
+    }),
+  );
+  return [...new Map(diagnostics.map((diagnostic) => [JSON.stringify(diagnostic), diagnostic])).values()];
+}
+
+function listAbsent({ schema }: DatabaseSpec, table: string, columns: readonly string[]) {
+  if (schema.kind !== 'custom') return [];
+  const sql = adaptDefinition(schema.sql);
+  const { tables, complete } = findDefinedTables(sql);
+  const known = tables.find(({ name }) => name === table)?.columns;
+  if (!complete || !known) return [];
+  // A table can be declared twice, with IF NOT EXISTS.
+  const isMentioned = (column: string) =>
+    splitStatements(sql).some(({ tokens }) =>
+      [table.split('.').at(-1), column].every((name) => tokens.some(({ value }) => value === name)),
+    );
+  return columns
+    .filter((name) => !known.includes(name) && !isMentioned(name))
+    .map((name) => ({ name, nearest: findSimilarNames(name, known), known: truncateNames(known) }));
+}
+
+function findLineSpan(source: string, line: number): Diagnostic['span'] {
+  const lines = source.split('\n').slice(0, line);
+  const end = lines.join('\n').length;
+  return { start: end - (lines.at(-1) ?? '').trimStart().length, end };
+}
