@@ -66,7 +66,7 @@ export async function buildConditionResults(
     const token = counterexample
       ? encodeReplayToken(base, counterexample, programs.size > 0)
       : (uncaught[0]?.schedule?.token ?? null);
-    const cause = null;
+    const cause = counterexample && (await import('./explore-cause.js')).findCause(counterexample.run, ordinary);
     return { ...result, failure: { ...failure, condition: result.condition, token, cause, uncaught } };
   };
   const conditions: CheckedCondition[] = [];

@@ -130,7 +130,7 @@ function toResult(result: ExplorationWithToken, warnings: string): ExplorationRe
     ends: ends.map((end) => ({ violated: end.violated, count: Number(end.count) })),
     unavoidable: { schedules: Number(unavoidable.schedules), violated: unavoidable.violated },
     skippedSteps,
-    counterexample: counterexample ?? conditions?.find((item) => item.counterexample)?.counterexample ?? null,
+    counterexample,
     ...(conditions && { conditions }),
     text: renderExploration([result], { columns: 80, color: 0, lang: 'en' }),
     notes: escapeMultiline(warnings),

@@ -89,3 +89,11 @@ test('blames the scenario for SQL that PostgreSQL rejects', async () => {
   const text = 'id: a\ndatabases: { d: { schema: CREATE TABLE t (id intt) } }';
   await expect(searched({ source: { text } })).rejects.toThrow(/^scenario.yaml:2: databases: d: PostgreSQL says/);
 });
+
+test('keeps the finished conditions of a thorough search that is stopped', { tags: ['slow'] }, async () => {
+  const isPastDuplicates = ({ trial }: SearchProgress) => trial !== undefined && trial.condition !== 'duplicates';
+  const { verdict, endedBy, report } = await searched({ thorough: true }, isPastDuplicates);
+  const statuses = report.en.checklist.map(({ status }) => status);
+  expect([verdict, endedBy, statuses.slice(0, 2)]).toEqual(['open', 'stop', ['held', 'held']]);
+  expect(statuses).toContain('incomplete');
+});

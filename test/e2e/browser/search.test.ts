@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { searchLabels } from '../../../src/page/playground/search/labels.js';
@@ -142,5 +143,21 @@ it('shows the first counterexample while the search goes on', async () => {
   await startLongSearch(page);
   await see(page, 'A first counterexample, not yet shortened');
   expect(await textOf(page)).toMatch(/Stop.*Found a violation.*✗/s);
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+it('finds a race in a thorough search, and shows it in the diagram', async () => {
+  const page = await searchText(
+    readFileSync('test/simulator/explore/conditions/textbook/lost-update.wrong.yaml', 'utf8'),
+  );
+  await see(page, 'Not tested: duplicates, races');
+  await page.getByLabel('Thorough search').check();
+  await press(page, 'Search again');
+  await see(page, 'The code does not survive: races.');
+  expect(await page.locator('.search-checklist [data-status=failed]').allTextContents()).toEqual([
+    '✗racesfailed: counter-matches-events',
+  ]);
+  await press(page, 'Show it in the diagram');
+  await page.getByText('Found by the search').waitFor();
   expect(await axeFindings(page)).toEqual([]);
 });

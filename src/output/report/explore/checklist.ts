@@ -101,7 +101,7 @@ export function summarizeFailure(
   const exclusion = describeExclusion(failure, ordinary, wording);
   if (!counterexample) {
     const findings = crashes.length > 0 ? crashes : [wording.exploration.inPage.notFound];
-    return { ...common, steps: [], drain: [], findings, advice: [exclusion] };
+    return { ...common, steps: [], drain: [], findings, advice: exclusion };
   }
   const search = describeSearch(failure, counterexample, ordinary);
   return {
@@ -113,7 +113,7 @@ export function summarizeFailure(
       ...crashes,
     ],
     // The situation already says if two consumers shared a partition.
-    advice: [...(counterexample.faults > 0 ? assumptionTexts(counterexample, search, wording) : []), exclusion],
+    advice: [...(counterexample.faults > 0 ? assumptionTexts(counterexample, search, wording) : []), ...exclusion],
   };
 }
 
@@ -132,18 +132,18 @@ function describeExclusion(
   { condition, base }: ConditionFailure,
   { checklist }: CheckedExploration,
   wording: Wording,
-): string {
+): string[] {
   const texts = wording.exploration.conditions;
   // A condition that is listed by name must be testable.
   const others = (checklist?.conditions ?? [])
     .filter((result) => result.condition !== condition)
     .map((result) => result.condition);
+  const exclude = checklist?.isThorough ? texts.excludeWithoutFlag : texts.exclude;
   const [racer] = base.origin?.derivation.instances?.[0] ?? [];
   return [
     ...(racer ? [texts.singleInstance(racer)] : []),
-    others.length > 0 ? texts.exclude(condition, others.join(', ')) : texts.removeKey(condition),
-    ...(checklist?.isThorough ? [texts.overridden] : []),
-  ].join(' ');
+    ...(others.length > 0 ? [exclude(condition), `survives: [${others.join(', ')}]`] : [texts.removeKey(condition)]),
+  ];
 }
 
 /** The sentences of the verdict that name the failed conditions. */

@@ -77,7 +77,7 @@ interface VariantDocument {
     readonly mistakes?: readonly BugPattern[];
     readonly programFailure?: ProgramFailed | null;
   } | null;
-  /** Present with `survives` or `--thorough`. The other keys describe only the ordinary search. */
+  /** Present with `survives` or `--thorough`. Except for `counterexample`, the other keys describe the ordinary search. */
   readonly conditions?: readonly ConditionDocument[];
   readonly coverage: SearchCoverage;
   /** What a pass relies on; present only with a module. */
@@ -150,6 +150,8 @@ function variantDocument({
   uncaught = [],
 }: ExplorationWithToken): VariantDocument {
   const { base, complete, schedules, states, executedSchedules, queries, ends, cells, counterexample } = exploration;
+  const conditions = exploration.checklist?.conditions.map(conditionDocument);
+  const conditionExample = conditions?.find((condition) => condition.counterexample)?.counterexample ?? null;
   const assumptions = listModuleAssumptions(exploration, 'en');
   return {
     variant: base.variant,
@@ -163,8 +165,8 @@ function variantDocument({
     skippedSteps: exploration.omittedSteps.map((step) => stepText(step, exploration.scenario.events)),
     matrix: cells,
     callSites: exploration.callSites,
-    counterexample: counterexampleDocument(counterexample, token),
-    ...(exploration.checklist && { conditions: exploration.checklist.conditions.map(conditionDocument) }),
+    counterexample: counterexampleDocument(counterexample, token) ?? conditionExample,
+    ...(conditions && { conditions }),
     coverage: exploration.coverage,
     ...(assumptions.length > 0 && { assumptions }),
     ...(uncaught.length > 0 && { uncaughtErrors: uncaughtDocuments(uncaught) }),

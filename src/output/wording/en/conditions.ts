@@ -21,9 +21,10 @@ export const conditions = {
   failureTitle: (condition: string) => `Counterexample for ${condition}`,
   why: 'Why:',
   singleInstance: (name: string) => `If ${name} never runs twice at once, give it "instances: 1".`,
-  exclude: (condition: string, others: string) => `To exclude ${condition}, write "survives: [${others}]".`,
+  exclude: (condition: string) => `To exclude ${condition}, write this in the scenario:`,
   removeKey: (condition: string) => `To exclude ${condition}, remove "survives".`,
-  overridden: '--thorough overrides that list.',
+  excludeWithoutFlag: (condition: string) =>
+    `To exclude ${condition}, write this in the scenario (--thorough overrides it):`,
   unrequested: (names: string) => `Not tested: ${names}.`,
   testThem: 'Test them:',
   progress: (condition: string, number: number, count: number, schedules: string | null) =>

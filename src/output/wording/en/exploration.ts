@@ -194,7 +194,8 @@ export const exploration = {
   /** Browser replacements for the messages that mention a command-line flag. */
   inPage: {
     conditions: {
-      overridden: 'A thorough search ignores that list.',
+      excludeWithoutFlag: (condition: string) =>
+        `To exclude ${condition}, clear "Thorough search" and write this in the scenario:`,
       unrequested: (names: string) => `Not tested: ${names}. To test them, select "Thorough search".`,
     },
     options: {

@@ -19,9 +19,9 @@ export const conditions = {
   failureTitle: (condition) => `Контрпример для ${condition}`,
   why: 'Причина:',
   singleInstance: (name) => `Если ${name} всегда работает один, укажите для него "instances: 1".`,
-  exclude: (condition, others) => `Чтобы исключить ${condition}, напишите "survives: [${others}]".`,
+  exclude: (condition) => `Чтобы исключить ${condition}, напишите в сценарии:`,
   removeKey: (condition) => `Чтобы исключить ${condition}, уберите "survives".`,
-  overridden: 'С --thorough этот список не действует.',
+  excludeWithoutFlag: (condition) => `Чтобы исключить ${condition}, уберите --thorough и напишите в сценарии:`,
   unrequested: (names) => `Не проверялись: ${names}.`,
   testThem: 'Проверить их:',
   progress: (condition, number, count, schedules) =>

@@ -183,7 +183,8 @@ export const exploration = {
   },
   inPage: {
     conditions: {
-      overridden: 'При тщательном поиске этот список не действует.',
+      excludeWithoutFlag: (condition) =>
+        `Чтобы исключить ${condition}, выключите «Тщательный поиск» и напишите в сценарии:`,
       unrequested: (names) => `Не проверялись: ${names}. Чтобы проверить их, включите «Тщательный поиск».`,
     },
     options: {

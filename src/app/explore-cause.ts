@@ -1,0 +1,36 @@
+// The grader's explanation of a failure, for inline code outside a challenge.
+
+import { findDeclared, listDeclared } from '../common/model/instance-name.js';
+import type { LocalText } from '../common/model/text.js';
+import { localText } from '../output/report/picture/local-text.js';
+import type { Run } from '../simulator/engine/run.js';
+import type { Exploration } from '../simulator/explore/explore.js';
+import { withBranchCode } from '../simulator/scenario/scenario.js';
+import { explainCause } from './challenge/feedback/cause.js';
+import { findHarm } from './challenge/feedback/harm.js';
+import { findResponsible, toSentence } from './challenge/feedback/loss.js';
+import { Narrator } from './challenge/feedback/narrator.js';
+import { listCodeProcesses, tracePasses } from './challenge/feedback/passes.js';
+
+/** Names the lines of the user's file. Returns null if no known pattern fits. */
+export function findCause(run: Run, { base, branch, scenario: searched }: Exploration): LocalText | null {
+  // The bug may be in a program whose code cannot be read.
+  if (searched.processes.some(({ module, externalHandler }) => module || externalHandler)) return null;
+  const scenario = withBranchCode(base.scenario, branch);
+  const processes = listDeclared(listCodeProcesses(scenario)).map((process) => ({
+    ...process,
+    fileLines: findDeclared(process.name, scenario.processes)?.codeLines,
+  }));
+  const harm = findHarm(run, []);
+  const passes = tracePasses(run.trace, processes);
+  const process = findResponsible(processes, harm, run, passes);
+  if (!process || !harm.evidence) return null;
+  const cause = localText(({ language }) => {
+    const narrator = new Narrator(run, harm, process, passes, language, new Set());
+    const names = [...run.world.processes.keys(), narrator.event];
+    return explainCause(narrator)
+      .map((clause) => toSentence(clause, names))
+      .join(' ');
+  });
+  return cause.en === '' ? null : cause;
+}
