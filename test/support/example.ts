@@ -1,4 +1,5 @@
 import { readAttached } from '../../src/app/attached-files.js';
+import { diagnoseScenario } from '../../src/app/diagnosis/scenario.js';
 import { type Diagnostic, SERVICE_CODES } from '../../src/common/model/diagnostic.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import { loadService } from '../../src/verify/service-file/load.js';
@@ -41,6 +42,8 @@ export function diagnoseExample(
   const isService = code !== undefined && SERVICE_CODES.includes(code);
   const input = example.startsWith('input:') ? '' : 'input: [{http: {get: /}}]\n';
   const text = isService ? `${example}\nprocesses: {api: ./api}\n${input}` : scenarioAround(example);
+  if (code === 'suspicious-code')
+    return { text, diagnostics: diagnoseScenario(text, loadScenario(text, exampleFiles)) };
   const loaded = isService ? loadService('x.yaml', text, exampleSurroundings) : loadScenario(text, exampleFiles);
   return { text, diagnostics: loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings };
 }

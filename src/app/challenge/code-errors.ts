@@ -5,6 +5,9 @@ import { textOffset } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
 import { problemText } from '../../output/report/errors/failures.js';
 import { wordings } from '../../output/wording/wordings.js';
+import { nameAt, skipModifiers } from '../../servers/postgres/sql/defined-tables.js';
+import { tokenize } from '../../servers/postgres/sql/lexer.js';
+import { isWord } from '../../servers/postgres/sql/split.js';
 import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
@@ -19,6 +22,17 @@ import { eventsOf } from '../../simulator/trace/steps.js';
 import { availableFields } from './fields.js';
 import { explainParameterError, explainParameterInSchema } from './parameter-errors.js';
 import { challengeTexts } from './texts.js';
+
+const texts = {
+  keepAsTable: (name: string) => ({
+    en: `${name} must remain a table: the challenge checks the rows that are stored in it, and cannot read a view`,
+    ru: `${name} должна остаться таблицей: задача проверяет сохранённые в ней строки, а представление (view) не читает`,
+  }),
+  noUniqueKey: {
+    en: 'the columns in ON CONFLICT (…) must be a PRIMARY KEY or UNIQUE in the schema, and these are not',
+    ru: 'колонки в ON CONFLICT (…) должны быть объявлены в схеме как PRIMARY KEY или UNIQUE, а у этих такого ключа нет',
+  },
+};
 
 /** Thrown if the student's code cannot run at all. `line` is 1-based within the part. */
 export class StudentCodeError extends Error {
@@ -46,6 +60,10 @@ export function asSchemaMessage(problem: LocalText): LocalText {
   return challengeTexts.keepTables(problem);
 }
 
+export function isSchemaMessage({ en }: LocalText): boolean {
+  return en.startsWith(asSchemaMessage({ en: '', ru: '' }).en);
+}
+
 /** Builds the error for a failure that stopped a run or a search. */
 export function toCodeError(failure: ScenarioFailed, scenario: Scenario): StudentCodeError {
   if (!(failure instanceof InvalidSqlFound)) return setupCodeError(failure, scenario);
@@ -57,6 +75,13 @@ export function toCodeError(failure: ScenarioFailed, scenario: Scenario): Studen
 function setupCodeError({ subject, problem, statement }: ScenarioFailed, { databases }: Scenario): StudentCodeError {
   const why = { en: problemText(problem, wordings.en), ru: problemText(problem, wordings.ru) };
   const database = databases.find(({ name }) => subject === `databases: ${name}`);
+  for (const { name, schema } of databases) {
+    const viewError =
+      problem.kind === 'no-table' &&
+      schema.kind === 'custom' &&
+      findViewError(problem.table, `schema:${name}`, schema.sql);
+    if (viewError) return viewError;
+  }
   const isSomethingMissing = problem.kind.startsWith('no-');
   if (database?.schema.kind !== 'custom' || isSomethingMissing)
     return new StudentCodeError(null, null, asSchemaMessage(why));
@@ -71,15 +96,35 @@ function setupCodeError({ subject, problem, statement }: ScenarioFailed, { datab
   return new StudentCodeError(part, line, explainParameterInSchema(sql, offset) ?? why);
 }
 
+/** Invariants watch the rows of tables, so they cannot read a view. */
+export function findViewError(table: string, part: string, sql: string): StudentCodeError | null {
+  const tokens = tokenize(sql);
+  const views = tokens.flatMap(
+    (token, index) => (isWord(token, 'view') && nameAt(tokens, skipModifiers(tokens, index + 1))?.token) || [],
+  );
+  const view = views.find(({ value }) => value === table.split('.').at(-1));
+  return view ? new StudentCodeError(part, lineAt(sql, view.start), texts.keepAsTable(view.value)) : null;
+}
+
 /** PostgreSQL's error messages, by operation id. */
 type ServerMessages = ReadonlyMap<number, string>;
 
 /** Finds the first statement that PostgreSQL rejected as invalid. */
 export function findCodeError({ trace }: Run, messages: ServerMessages, scenario: Scenario): StudentCodeError | null {
   const failedOperation = eventsOf(trace, 'operation').find(
-    ({ error, fault }) => !fault && invalidStatementCodes.test(error?.code ?? ''),
+    (operation) =>
+      !operation.fault &&
+      (invalidStatementCodes.test(operation.error?.code ?? '') || hasUnboundParameter(operation, scenario)),
   );
   return failedOperation ? codeErrorAt(failedOperation, messages, scenario) : null;
+}
+
+const protocolViolation = '08P01';
+
+/** PostgreSQL accepts a statement with a student's own `$1`, and then misses its value. */
+function hasUnboundParameter(operation: OperationDone, scenario: Scenario): boolean {
+  const process = operation.error?.code === protocolViolation && findProcessCode(operation.actor, scenario);
+  return Boolean(process && statementAt(operation, process.code)?.tokens.some(({ kind }) => kind === 'parameter'));
 }
 
 /** Explains why work remains at the end: a statement fails on every attempt, or a code path has no `commit offset`. */
@@ -159,6 +204,8 @@ function codeErrorAt(
   const sqlState = failedOperation.error?.code ?? '';
   const message = messages.get(failedOperation.id) ?? sqlState;
   const details = { sourceText: statement?.text ?? text, sentText: text, offset, message };
+  if (message.startsWith('there is no unique or exclusion constraint'))
+    return new StudentCodeError(`code:${process.name}`, line, texts.noUniqueKey);
   const isLateRollback =
     sqlState === noActiveTransaction &&
     statement?.savepoint === 'rollback-to' &&

@@ -11,8 +11,9 @@ import type { CodeRole } from '../../simulator/programs/inline/commands.js';
 import type { ChallengePart } from '../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { type LoadedScenario, parseFile } from '../load.js';
-import { asSchemaMessage, lineAt, StudentCodeError } from './code-errors.js';
+import { asSchemaMessage, findViewError, lineAt, StudentCodeError } from './code-errors.js';
 import { challengeTexts } from './texts.js';
+import { normalizeTypography } from './typography.js';
 
 /** The student's text for each part, by part id. A missing part keeps its starter code. */
 export type PartTexts = Readonly<Record<string, string>>;
@@ -26,18 +27,7 @@ export interface EditedChallenge {
 const maxCharacters = 4000;
 const yamlPathOf = ({ kind, of: owner }: ChallengePart) => [kind === 'code' ? 'processes' : 'databases', owner, kind];
 
-/** Undoes the typographic quotes, dashes and spaces that phones and word processors insert. */
-export function normalizeTypography(text: string): string {
-  const otherWhitespace = /[^\S\n]/g;
-  const invisibleCharacters = /[^\P{C}\n]/gu;
-  return text
-    .replace(/\r\n?/g, '\n')
-    .replace(/[‘’]/g, "'")
-    .replace(/[“”«»]/g, '"')
-    .replace(/(?<=^|\s)—/g, '--')
-    .replace(otherWhitespace, ' ')
-    .replace(invisibleCharacters, '');
-}
+export { normalizeTypography };
 
 /** @throws StudentCodeError */
 export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTexts): EditedChallenge {
@@ -62,6 +52,9 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
   );
   const why = { en: diagnosticSentence(problem, 'en'), ru: diagnosticSentence(problem, 'ru') };
   for (const part of parts) {
+    const viewError =
+      problem.code === 'unknown-name' && findViewError(problem.args.name, part.id, texts[part.id] ?? '');
+    if (viewError) throw viewError;
     const [start, end] = findSourceRange(source, yamlPathOf(part));
     const problemStart = problem.span.start;
     if (problemStart < start || problemStart >= end) continue;

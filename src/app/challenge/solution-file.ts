@@ -10,11 +10,13 @@ import { pairsOf } from '../../common/yaml/reader.js';
 import { withKeys } from '../../common/yaml/rewrite.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
 import { LineIndex } from '../../output/report/errors/line-index.js';
+import { type CodeHint, describeHint } from '../../simulator/programs/inline/diagnosis/hint.js';
 import type { Challenge, Solution } from '../../simulator/scenario/challenge.js';
 import { type ParsedSolution, solution as solutionGrammar } from '../../simulator/scenario/grammar/challenge.js';
 import { linkSolution } from '../../simulator/scenario/link/solution.js';
+import type { PartHint } from '../diagnosis/parts.js';
+import type { DiagnosedResult } from '../diagnosis/verdict.js';
 import type { LoadedScenario } from '../load.js';
-import type { AttackResult } from './attack.js';
 import type { MovesResult } from './grade-moves.js';
 import { findChallengeId } from './solution-format.js';
 import { solutionMessages } from './solution-texts.js';
@@ -23,6 +25,8 @@ export interface SolutionError {
   /** The 1-based line in the solution file; null if the error has no place in it. */
   readonly line: number | null;
   readonly message: string;
+  /** The parts of the message, with the text that they refer to. Only for the text report. */
+  readonly details?: { readonly hint: CodeHint; readonly text: string };
 }
 
 interface PartLocation {
@@ -44,6 +48,8 @@ export interface SolutionFile extends Solution {
 export interface InvalidSolution {
   readonly source: LineIndex;
   readonly errors: readonly SolutionError[];
+  /** Further suspicious lines. */
+  readonly hints?: readonly SolutionError[];
   /** A file of the correct shape, if this one does not resemble a solution at all. */
   readonly example?: string;
   /** The id of the other challenge that the file was saved for. */
@@ -151,17 +157,28 @@ export function describeSolutionError({ line, message }: SolutionError, lang: La
   return line === null ? message : solutionMessages.atLine(line, message)[lang];
 }
 
+/** Lines that YAML has joined get no hints, because they are not what the student wrote. */
+export function locateHints(hints: readonly PartHint[], file: SolutionFile, lang: Language): SolutionError[] {
+  return hints
+    .filter(({ part }) => file.locations.get(part)?.lines !== 'joined')
+    .flatMap((hint) => locateCodeError({ ...hint, kind: 'mistake', why: describeHint(hint), cause: hint }, file, lang));
+}
+
 export function locateCodeError(
-  { part, line, why }: AttackResult & { readonly kind: 'mistake' },
-  { locations }: SolutionFile,
+  { part, line, why, cause }: DiagnosedResult & { readonly kind: 'mistake' },
+  { locations, texts }: SolutionFile,
   lang: Language,
 ): SolutionError[] {
   const location = locations.get(part ?? '');
-  if (location?.lines === 'same') return [{ line: line ?? location.keyLine, message: why[lang] }];
+  const details = cause && { details: { hint: cause, text: texts[cause.part] ?? '' } };
+  if (location?.lines === 'same') return [{ line: line ?? location.keyLine, message: why[lang], ...details }];
   // The error may be in starter code, for example if the solution's schema dropped a table that the code uses.
   const lineSuffix = line === null ? '' : `:${line}`;
   const place = part === null ? '' : `${part.replace(':', '.')}${lineSuffix}: `;
   const error = { line: location?.keyLine ?? null, message: place + why[lang] };
   if (location?.lines !== 'joined') return [error];
-  return [{ line: location.keyLine, message: solutionMessages.joinedLines(location.name)[lang] }, error];
+  return [
+    { line: location.keyLine, message: solutionMessages.joinedLines(location.name)[lang] },
+    ...(cause ? [] : [error]),
+  ];
 }

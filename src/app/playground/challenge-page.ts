@@ -11,6 +11,7 @@ import { type Point, pointKey } from '../../simulator/stepping/edit.js';
 import { type EditedRun, uneditedRun } from '../../simulator/stepping/edited-run.js';
 import { describeVocabulary } from '../challenge/fields.js';
 import { type BreakChallenge, findMoveTargets, moveToEdit } from '../challenge/moves.js';
+import { withScope } from '../diagnosis/scope.js';
 import type { LoadedScenario } from '../load.js';
 import { indexMoments } from './choices.js';
 import { buildStartBoard } from './schedule.js';
@@ -28,7 +29,7 @@ export function toPageChallenge(
   if (!challenge || !run || !picture) return undefined;
   const programOf = (process: string) => findDeclared(process, processes)?.program || null;
   const parts = challenge.parts.map((part) => ({
-    ...part,
+    ...withScope(part, scenario),
     start: part.start.trimEnd(),
     solution: part.solution?.trimEnd() ?? null,
     program: part.kind === 'code' ? programOf(part.of) : null,

@@ -7,10 +7,10 @@ import type { Picture } from '../../output/picture/picture.js';
 import { buildPicture } from '../../output/report/picture/picture.js';
 import { runBranch } from '../../simulator/engine/run.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { type AttackResult, attack } from '../challenge/attack.js';
 import type { FirstLoss } from '../challenge/attack-result.js';
 import { applyPartTexts, type PartTexts } from '../challenge/edited-challenge.js';
 import { scoreMoves } from '../challenge/moves.js';
+import { attackAndDiagnose, type DiagnosedResult } from '../diagnosis/verdict.js';
 import type { PostgresEngine } from '../engine.js';
 import type { LoadedScenario } from '../load.js';
 import { listFaultableOperations } from './challenge-page.js';
@@ -59,7 +59,7 @@ interface FixAttempt {
 }
 
 export interface FixAttemptResult {
-  readonly end: AttackResult;
+  readonly end: DiagnosedResult;
   /** The shortest attack after a loss, and the run without faults after a win. */
   readonly picture: Picture | null;
 }
@@ -88,7 +88,7 @@ export async function attackCode(
   const loaded = loadSource(source, lang);
   const engine = await context.engine({ withoutScenarioTimeout: true });
   const end = await withExplainedErrors(
-    attack(loaded, texts, engine.server, { signal, onProgress, onFirstLoss, concurrencyLesson }),
+    attackAndDiagnose(loaded, texts, engine.server, { signal, onProgress, onFirstLoss, concurrencyLesson }),
     loaded,
   );
   if (end.kind === 'won')

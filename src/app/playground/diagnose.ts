@@ -2,6 +2,7 @@ import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
 import type { Language } from '../../common/model/text.js';
 import { includedPrefix } from '../../output/report/errors/diagnostic-location.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
+import { diagnoseScenario } from '../diagnosis/scenario.js';
 import { parseFile } from '../load.js';
 import { editMessages } from './edit-texts.js';
 import type { Source } from './run-spec.js';
@@ -13,9 +14,8 @@ import type { TextProblem } from './text-problem.js';
 export async function diagnose({ source }: { readonly source: Source }): Promise<TextProblem[]> {
   const file = toScenarioFile(source);
   const parsed = parseFile(file);
-  if (parsed.kind === 'scenario') return parsed.warnings.map((warning) => toProblem(warning, true));
-  const canRun = withoutStaleExpectations(file, parsed.diagnostics) !== null;
-  return parsed.diagnostics.map((diagnostic) => toProblem(diagnostic, canRun));
+  const canRun = parsed.kind === 'scenario' || withoutStaleExpectations(file, parsed.diagnostics) !== null;
+  return diagnoseScenario(file.text, parsed).map((diagnostic) => toProblem(diagnostic, canRun));
 }
 
 function toProblem(diagnostic: Diagnostic, canRun: boolean): TextProblem {

@@ -1,4 +1,6 @@
 import { resolve } from 'node:path';
+import { diagnoseScenario } from '../../app/diagnosis/scenario.js';
+import { parseFile } from '../../app/load.js';
 import { withLauncher } from '../../library/launcher.js';
 import { validateFile } from '../../library/scenarios/validate-file.js';
 import {
@@ -40,13 +42,26 @@ function validateAll(targets: readonly string[]): ValidatedFile[] {
   const seenPaths = new Set(targets.map((path) => resolve(path)));
   return targets.flatMap((target) => {
     const lessons: string[] = [];
-    const file = validateFile(target, readTarget, (path) => lessons.push(path));
+    const file = validateWithHints(target, (path) => lessons.push(path));
     const newLessons: string[] = [];
     for (const path of lessons) {
       if (seenPaths.has(resolve(path))) continue;
       seenPaths.add(resolve(path));
       newLessons.push(path);
     }
-    return [file, ...newLessons.map((path) => validateFile(path, readTarget))];
+    return [file, ...newLessons.map((path) => validateWithHints(path))];
   });
+}
+
+function validateWithHints(target: string, onLesson?: (path: string) => void): ValidatedFile {
+  let path = target;
+  const read = () => {
+    const file = readTarget(target);
+    path = file.path;
+    return file;
+  };
+  const validated = validateFile(target, read, onLesson);
+  const { text, isOtherKind } = validated;
+  if (isOtherKind || !/\bcode\W?:/.test(text)) return validated;
+  return { ...validated, diagnostics: diagnoseScenario(text, parseFile({ path, text })) };
 }

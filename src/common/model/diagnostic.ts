@@ -144,6 +144,7 @@ export interface ErrorArgs {
 
 /** The message arguments for each warning code. A warning marks something valid that is probably a mistake. */
 export interface WarningArgs {
+  readonly 'suspicious-code': { readonly line: number; readonly why: LocalText };
   readonly 'unknown-command': { readonly line: number; readonly why: LocalText };
   readonly 'fault-never-fires': {
     readonly operation: Operation;
@@ -285,6 +286,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'never-pending': true,
   'repeated-event-id': true,
   'unknown-command': true,
+  'suspicious-code': true,
   'wall-clock': true,
   'plain-transaction-id': true,
   'ambiguous-date': true,

@@ -9,6 +9,7 @@ export type YamlProblem =
   | 'item-without-dash'
   | 'same-key-twice'
   | 'indentation'
+  | 'block-indentation'
   | 'tab'
   | 'unclosed-quote'
   | 'unclosed-bracket'

@@ -16,6 +16,6 @@ export function findLookAlike(name: string, knownNames: readonly string[]): Look
   return { meant, letter, alphabet: cyrillic.includes(letter) ? 'cyrillic' : 'latin' };
 }
 
-function toLatin(name: string): string {
+export function toLatin(name: string): string {
   return name.replaceAll(/[\u0400-\u04ff]/g, (letter) => latin[cyrillic.indexOf(letter)] ?? letter);
 }

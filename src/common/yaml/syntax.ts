@@ -16,6 +16,7 @@ import { limits } from '../base/limits.js';
 import type { Diagnostic, Span, YamlProblem } from '../model/diagnostic.js';
 import { isWellFormedText } from '../model/record.js';
 import { expandAliases } from './anchors.js';
+import { findUnderIndentedLine } from './block-indentation.js';
 import { findLostWords, isLexerMarker } from './lost-words.js';
 import { type NodePair, pairsOf, sourceOf, spanOf } from './reader.js';
 
@@ -87,6 +88,8 @@ function toDiagnostic(
   text: string,
   lexemes: string[],
 ) {
+  const underIndented = findUnderIndentedLine(text, start);
+  if (underIndented) return syntaxError('block-indentation', underIndented);
   const problem = classifyParserError(code, message);
   const span = clampSpan(text, { start, end: Math.max(end, start) });
   if (problem === 'unclosed-quote') {

@@ -257,6 +257,7 @@ steps:
     right: camelCaseId('{partitions: 1, event-id: value.eventId}'),
   },
   'never-pending': { wrong: statusColumn('sent'), right: statusColumn('{sent: false}') },
+  'suspicious-code': { wrong: handler('SELECT @value'), right: handler('SELECT :value') },
   'unknown-command': { wrong: handler('efect charge'), right: handler('effect charge') },
   'repeated-event-id': {
     wrong:

@@ -4,6 +4,15 @@ import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { ScheduleBoard } from '../picture/schedule-board.js';
 
+/** The names that the code of a process can use. */
+export interface CodeScope {
+  readonly role: string;
+  readonly database: string | null;
+  /** The fields of all records and requests. */
+  readonly fields: readonly string[];
+  readonly topics: readonly string[];
+}
+
 export interface PagePart {
   readonly id: string;
   readonly kind: 'schema' | 'code';
@@ -18,6 +27,8 @@ export interface PagePart {
   /** The record or request fields that the code can use. */
   readonly fields: readonly string[];
   readonly commands: readonly string[];
+  /** Only for editable code. */
+  readonly scope?: CodeScope;
 }
 
 export interface OperationLocator {

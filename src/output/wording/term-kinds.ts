@@ -8,6 +8,7 @@ export const TERM_KINDS = [
   'variant',
   'step',
   'operation',
+  'command',
   'key',
   'service-key',
   'course-key',

@@ -262,7 +262,10 @@ describe('likely errors', () => {
 
   test('every warning has a case', () => {
     const codes = new Set(rows.flatMap(([, ...said]) => said.map((line) => line.split(/[ :]/)[2])));
-    expect(WARNING_CODES.filter((code) => !codes.has(code) && !SERVICE_CODES.includes(code))).toEqual([]);
+    // The loader never reports that one; see test/app/diagnosis.
+    expect(WARNING_CODES.filter((code) => !codes.has(code) && !SERVICE_CODES.includes(code))).toEqual([
+      'suspicious-code',
+    ]);
   });
 });
 

@@ -1,6 +1,6 @@
-import { type AttackResult, attack } from '../../../app/challenge/attack.js';
 import type { FirstLoss } from '../../../app/challenge/attack-result.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
+import { attackAndDiagnose, type DiagnosedResult } from '../../../app/diagnosis/verdict.js';
 import { hasStatusLine, StatusLine } from '../../terminal/status-line.js';
 import type { GameContext } from './game.js';
 import type { Screen } from './screen.js';
@@ -9,10 +9,11 @@ import type { Screen } from './screen.js';
 export async function attackWithProgress(
   texts: PartTexts,
   { loaded, screen, server, openServer }: GameContext,
-): Promise<AttackResult> {
+): Promise<DiagnosedResult> {
   const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
   // A screen reader would announce every redraw.
-  if (screen.isPlain && isTerminal && hasStatusLine()) return attack(loaded, texts, await server(), { openServer });
+  if (screen.isPlain && isTerminal && hasStatusLine())
+    return attackAndDiagnose(loaded, texts, await server(), { openServer });
   const { searching, progress } = screen.texts.attack;
   let text = searching;
   const status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 2000, logsOnlyChanges: true });
@@ -24,7 +25,7 @@ export async function attackWithProgress(
   const onFirstLoss = (loss: FirstLoss) => status.pin(firstLossLines(loss, screen));
   try {
     status.update(() => text);
-    return await attack(loaded, texts, await server(), {
+    return await attackAndDiagnose(loaded, texts, await server(), {
       onProgress,
       openServer,
       ...(hasStatusLine() && { onFirstLoss }),

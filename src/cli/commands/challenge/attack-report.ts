@@ -1,6 +1,7 @@
-import type { AttackResult } from '../../../app/challenge/attack.js';
+import type { DiagnosedResult } from '../../../app/diagnosis/verdict.js';
 import { loadFile } from '../../../app/load.js';
 import { present } from '../../../common/base/assert.js';
+import { hintFrameLines } from '../../../output/report/challenge/code-hint.js';
 import { finalTableLines } from '../../../output/report/challenge/ending.js';
 import { numberedLines, partLines } from '../../../output/report/challenge/parts.js';
 import { shortTimelineLines } from '../../../output/report/challenge/short-timeline.js';
@@ -10,14 +11,14 @@ import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Draft } from './draft.js';
 import type { GameContext } from './game.js';
 
-export type Loss = AttackResult & { readonly kind: 'lost' };
+export type Loss = DiagnosedResult & { readonly kind: 'lost' };
 
 export function blamedLines(loss: Pick<Loss, 'lines'> | null, partId: string): number[] {
   return (loss?.lines ?? []).flatMap(({ part, line }) => (part === partId ? line : []));
 }
 
 export async function showAttack(
-  result: AttackResult,
+  result: DiagnosedResult,
   challenge: FixChallenge,
   draft: Draft,
   context: GameContext,
@@ -45,7 +46,29 @@ export async function showAttack(
     const linePrefix = result.line === null ? '' : `${screen.texts.editor.line(result.line)}: `;
     screen.show([
       ...format.item(`✗ ${texts.cannotRun}`, 0).map(paint.bad),
-      ...format.prose(linePrefix + result.why[language], 2),
+      ...format.prose(linePrefix + (result.cause?.cause ?? result.why)[language], 2),
+      ...(result.cause && part ? hintFrameLines(result.cause, draft.textOf(part), format) : []),
+    ]);
+  }
+  showHints(result, challenge, draft, context);
+}
+
+function showHints(
+  { hints = [] }: DiagnosedResult,
+  { parts }: FixChallenge,
+  draft: Draft,
+  { screen }: GameContext,
+): void {
+  const { format } = screen;
+  for (const hint of hints) {
+    const part = present(
+      parts.find(({ id }) => id === hint.part),
+      'part',
+    );
+    const sentence = `! ${screen.texts.editor.line(hint.line)} (${part.of}): ${hint.cause[format.language]}`;
+    screen.show([
+      ...format.item(sentence, 0).map(format.paint.warning),
+      ...hintFrameLines(hint, draft.textOf(part), format),
     ]);
   }
 }
@@ -73,9 +96,17 @@ async function showLoss(
   ]);
 }
 
-function quoteLines(result: Pick<Loss, 'lines'>, { parts }: FixChallenge, draft: Draft, format: Formatter): string[] {
+/** Omits a line that a hint quotes. */
+function quoteLines(
+  result: Pick<Loss, 'lines' | 'hints'>,
+  { parts }: FixChallenge,
+  draft: Draft,
+  format: Formatter,
+): string[] {
   return parts.flatMap((part) => {
-    const markedLines = blamedLines(result, part.id);
+    const markedLines = blamedLines(result, part.id).filter(
+      (line) => !result.hints?.some((hint) => hint.part === part.id && hint.line === line),
+    );
     return numberedLines(draft.textOf(part), markedLines, format)
       .filter((_, index) => markedLines.includes(index + 1))
       .flat();

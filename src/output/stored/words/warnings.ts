@@ -19,6 +19,7 @@ export const errorNote = {
 export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C]) => string } = {
   'fault-never-fires': describeUnreachableFault,
   'unknown-command': ({ line, why }) => `in line ${line} of the code: ${why.en}`,
+  'suspicious-code': ({ line, why }) => `in line ${line} of the code: ${why.en}`,
   'never-produced': ({ event }) => `no step sends "${event}"; produce it, or leave it out`,
   'postgres-spelling': ({ found, right }) =>
     `PostgreSQL prints ${found} as ${right}; write it so, or quote ${found} where a text is meant`,

@@ -8,6 +8,8 @@ export const yamlParts = {
   yaml: {
     'key-does-not-fit': 'unexpected key; check the indentation, and quote any string that contains ": "',
     'key-over-lines': 'a key must be on one line; check the indentation and the colon after the key',
+    'block-indentation':
+      'indent this line: every line of a block needs more spaces than its key, and at least as many as the first line',
     'no-colon': 'missing colon after the key on this line; write "key: value"',
     'colon-in-text': '": " turns the text before it into a key; quote the whole string, or use a "|" block',
     'key-without-value':

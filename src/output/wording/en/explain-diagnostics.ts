@@ -238,6 +238,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
       '"pending" names only a column, so a row counts as unpublished while that column is NULL. But the column is NOT NULL or has a default.',
     why: 'Every new row would count as published, and no-lost-event would report it as lost. List the values of an unpublished row instead.',
   },
+  'suspicious-code': {
+    means: 'A line of inline code has a likely mistake, such as a misspelled name or the syntax of another language.',
+    why: 'PostgreSQL would reject the line, or the line would not do what it seems to. The code still runs as written.',
+  },
   'unknown-command': {
     means: 'A line of inline code starts neither a command nor an SQL statement.',
     why: 'The line is sent to PostgreSQL, which rejects it or reads it as an alias in the statement above.',

@@ -17,6 +17,7 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   program: { one: 'program', many: 'programs' },
   'program-option': { one: 'program option', many: 'program options' },
   variant: { one: 'program variant', many: 'program variants' },
+  command: { one: 'command of inline code', many: 'commands of inline code' },
   step: { one: 'step', many: 'steps' },
   operation: { one: 'operation', many: 'operations' },
   key: { one: 'scenario key', many: 'scenario keys' },

@@ -125,6 +125,7 @@ export const ru = {
     'wrong-code': ({ line, why }) => `в строке ${line} кода: ${why.ru}`,
     'wrong-challenge': ({ why }) => why.ru,
     'unknown-command': ({ line, why }) => `в строке ${line} кода: ${why.ru}`,
+    'suspicious-code': ({ line, why }) => `в строке ${line} кода: ${why.ru}`,
     'fault-never-fires': describeUnreachableFault,
     'never-produced': ({ event }) => `событие «${event}» не отправляет ни один шаг; отправьте его или уберите`,
     'postgres-spelling': ({ found, right: correctForm }) =>

@@ -132,7 +132,7 @@ export function parseCode(text: string, role: CodeRole): Code {
   return { main, errorSections };
 }
 
-function matchCommand({ words, text }: InstructionSource): {
+export function matchCommand({ words, text }: InstructionSource): {
   command?: Command;
   groups: Partial<Record<string, string>>;
 } {

@@ -2,7 +2,7 @@
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord } from '../../../servers/postgres/sql/split.js';
 
-const toSet = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/));
+export const toSet = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/));
 
 /** The first word of every command in PostgreSQL's manual. */
 export const sqlVerbs = toSet(`

@@ -54,7 +54,7 @@ export function linkCode(text: Located<string>, process: ParsedProcess, symbols:
 const blockHeaderPattern = /^[|>].*/;
 
 /** Finds each line of a YAML text in the source. A line that YAML has unescaped or folded gets the whole text's span. */
-function locateLines({ value, span }: Located<string>, reader: Reader): Span[] {
+export function locateLines({ value, span }: Located<string>, reader: Pick<Reader, 'text'>): Span[] {
   const source = reader.text.slice(span.start, span.end);
   // Skip the header of a block scalar, because it may have a comment.
   const [blockHeader = ''] = blockHeaderPattern.exec(source) ?? [];

@@ -33,7 +33,7 @@ export function renderGradeLine(record: GradeRecord, { format, isTruncated }: Li
   const nameWidth = Math.max(...Object.values(names).map(widthOf));
   const label = `${sign} ${padEnd(names[record.result], nameWidth)}`;
   const path = escapeControlChars(record.solution);
-  const text = record.result === 'won' ? (record.warning ?? '') : summarize(record, language);
+  const text = withHint(record.result === 'won' ? record.warning : summarize(record, language), record, language);
   const message = ` · ${escapeControlChars(format.truncate(toOneLine(text)))}`;
   const freeColumns = isTruncated ? columns - widthOf(`${label}  ${path}`) : Infinity;
   const shownMessage =
@@ -68,7 +68,7 @@ export function renderClassCsv(records: readonly GradeRecord[], lang: Language, 
     solutionMessages.results[lang][record.result],
     record.result === 'undecided' ? null : Number(record.result === 'won'),
     toOneLine(summarize(record, lang)),
-    toOneLine(record.reason ?? record.warning ?? '') || null,
+    toOneLine(withHint(record.reason ?? record.warning, record, lang)) || null,
   ]);
   return renderCsv([solutionMessages.columns[lang], ...rows], separator);
 }
@@ -83,6 +83,10 @@ function countResults(records: readonly GradeRecord[]): Record<GradeRecord['resu
 function summarize({ message, errors = [] }: GradeRecord, lang: Language): string {
   const [error] = errors;
   return error ? describeSolutionError(error, lang) : message;
+}
+
+function withHint(text: string | null | undefined, { hints: [hint] = [] }: GradeRecord, lang: Language): string {
+  return [text, hint && describeSolutionError(hint, lang)].filter(Boolean).join(' · ');
 }
 
 function toOneLine(text: string): string {

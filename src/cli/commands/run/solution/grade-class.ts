@@ -1,10 +1,10 @@
 // Grades the solutions of a whole class, one after another, on one PostgreSQL.
 
 import { platform } from '#platform';
-import { type AttackResult, attack } from '../../../../app/challenge/attack.js';
 import type { PartTexts } from '../../../../app/challenge/edited-challenge.js';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import { courseMessages } from '../../../../app/course-messages.js';
+import { attackAndDiagnose, type DiagnosedResult } from '../../../../app/diagnosis/verdict.js';
 import { explainError } from '../../../../app/error-texts.js';
 import { SetupAborted, UsageError } from '../../../../app/errors.js';
 import type { LoadedScenario } from '../../../../app/load.js';
@@ -146,7 +146,7 @@ async function attackWithin(
   timeout: number | undefined,
   texts: PartTexts,
   context: GameContext,
-): Promise<AttackResult> {
+): Promise<DiagnosedResult> {
   const server = await context.server();
   const milliseconds = timeout ?? limits.grading.milliseconds;
   const { host } = platform;
@@ -162,7 +162,7 @@ async function attackWithin(
   let timer = setTimeout(stopIfLate, milliseconds);
   try {
     const whyStopped = solutionMessages.timedOut(formatDuration(milliseconds));
-    return await attack(context.loaded, texts, server, { signal: deadline.signal, whyStopped });
+    return await attackAndDiagnose(context.loaded, texts, server, { signal: deadline.signal, whyStopped });
   } finally {
     clearTimeout(timer);
   }

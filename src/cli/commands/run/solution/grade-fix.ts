@@ -1,6 +1,6 @@
-import type { AttackResult } from '../../../../app/challenge/attack.js';
 import type { PartTexts } from '../../../../app/challenge/edited-challenge.js';
-import { locateCodeError, type SolutionFile } from '../../../../app/challenge/solution-file.js';
+import { locateCodeError, locateHints, type SolutionFile } from '../../../../app/challenge/solution-file.js';
+import type { DiagnosedResult } from '../../../../app/diagnosis/verdict.js';
 import type { Language } from '../../../../common/model/text.js';
 import type { FixChallenge } from '../../../../simulator/scenario/challenge.js';
 import { showAttack } from '../../challenge/attack-report.js';
@@ -9,7 +9,7 @@ import type { GameContext } from '../../challenge/game.js';
 import type { Grade, GradeOrErrors } from './grade.js';
 
 /** Attacks the code, with the caller's progress display and time limit. */
-export type AttackRunner = (texts: PartTexts) => Promise<AttackResult>;
+export type AttackRunner = (texts: PartTexts) => Promise<DiagnosedResult>;
 
 export async function gradeFixSolution(
   file: SolutionFile,
@@ -19,20 +19,23 @@ export async function gradeFixSolution(
 ): Promise<GradeOrErrors> {
   const { loaded } = context;
   const result = await runAttack(file.texts);
-  if (result.kind === 'mistake') return { source: file.source, errors: locateCodeError(result, file, loaded.lang) };
+  const hints = locateHints(result.hints ?? [], file, loaded.lang);
+  if (result.kind === 'mistake')
+    return { source: file.source, hints, errors: locateCodeError(result, file, loaded.lang) };
   const draft = new Draft(challenge.parts, null);
   const hasSeenSolution = false;
   draft.change(file.texts, hasSeenSolution);
   return {
     result: result.kind,
     details: describeResult(result, file, loaded.lang),
+    hints,
     show: () => showAttack(result, challenge, draft, context),
     ...(result.kind === 'lost' && { toScenario: async () => ({ text: result.source, branch: result.branch }) }),
   };
 }
 
 function describeResult(
-  result: Exclude<AttackResult, { kind: 'mistake' }>,
+  result: Exclude<DiagnosedResult, { kind: 'mistake' }>,
   { locations }: SolutionFile,
   lang: Language,
 ): Grade['details'] {

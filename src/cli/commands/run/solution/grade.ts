@@ -7,6 +7,7 @@ export interface Grade {
   readonly result: 'won' | 'lost' | 'undecided';
   /** The keys that this result adds to the JSON document. */
   readonly details: GradeDetails;
+  readonly hints?: readonly SolutionError[];
   /** Adds the text report to the screen. */
   show(): Promise<void> | void;
   /** Builds the scenario for `--save`. Absent if no run violated an invariant. */
@@ -28,16 +29,23 @@ export interface GradeRecord extends GradeDetails {
   readonly solution: string;
   readonly result: Grade['result'] | 'error';
   readonly errors?: readonly SolutionError[];
+  readonly hints?: readonly SolutionError[];
 }
 
 export function toGradeRecord(grade: GradeOrErrors, solution: string, lang: Language): GradeRecord {
-  if (!('errors' in grade)) return { solution, result: grade.result, ...grade.details };
+  const hints = grade.hints?.length ? { hints: grade.hints.map(withoutDetails) } : {};
+  if (!('errors' in grade)) return { solution, result: grade.result, ...grade.details, ...hints };
   const { errors, savedFor } = grade;
   return {
     solution,
     result: 'error',
     message: solutionMessages.cannotRun[lang],
-    errors,
+    errors: errors.map(withoutDetails),
+    ...hints,
     ...(savedFor && { savedFor }),
   };
+}
+
+function withoutDetails({ line, message }: SolutionError): SolutionError {
+  return { line, message };
 }

@@ -5,6 +5,7 @@ import { limits } from '../../../../common/base/limits.js';
 import { toEscapedJson } from '../../../../common/text/escaped-json.js';
 import { wrapValue } from '../../../../common/text/layout.js';
 import { blankUnsafe, escapeControlChars } from '../../../../common/text/visible.js';
+import { hintFrameLines } from '../../../../output/report/challenge/code-hint.js';
 import type { Screen } from '../../challenge/screen.js';
 import { type GradeOrErrors, toGradeRecord } from './grade.js';
 
@@ -14,11 +15,23 @@ export function renderGradeJson(grade: GradeOrErrors, path: string, { scenario, 
   return `${toEscapedJson(document, 2)}\n`;
 }
 
-export function showSolutionErrors({ source, errors, example }: InvalidSolution, path: string, screen: Screen): void {
+export function showSolutionErrors(
+  { source, errors, hints = [], example }: InvalidSolution,
+  path: string,
+  screen: Screen,
+): void {
   const { format } = screen;
   const { language, paint, columns } = format;
   screen.say(`✗ ${solutionMessages.cannotRun[language]}`, paint.bad);
-  for (const { line, message } of errors.slice(0, limits.shownDiagnostics)) {
+  for (const { line, message, details } of [...errors, ...hints].slice(0, limits.shownDiagnostics)) {
+    if (details) {
+      const { hint, text } = details;
+      screen.show([
+        ...format.item(`${path}:${line}: ${hint.cause[language]}`, 0),
+        ...hintFrameLines(hint, text, format),
+      ]);
+      continue;
+    }
     if (line === null) {
       screen.say(message.startsWith(`${path} `) ? message : `${path}: ${message}`);
       continue;

@@ -1,0 +1,31 @@
+import { findDeclared } from '../../common/model/instance-name.js';
+import { isJsonObject, parseJson } from '../../common/model/json.js';
+import type { CodeScope } from '../../output/json-trace/page-challenge.js';
+import type { ChallengePart } from '../../simulator/scenario/challenge.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+
+/** Lists the names that the code of a process can use. */
+export function describeScope(
+  process: string,
+  { processes, branches, events, topics }: Scenario,
+): CodeScope | undefined {
+  const spec = findDeclared(process, processes);
+  if (!spec || spec.module) return undefined;
+  const requests = branches.flatMap(({ steps }) =>
+    steps.flatMap((step) => (step.action === 'run' && step.request) || []),
+  );
+  const records = spec.consumer ? events.map(({ value }) => parseJson(value)).filter(isJsonObject) : [];
+  // A request may become a record.
+  const inputs = spec.program === 'poller' ? [] : [...records, ...requests];
+  return {
+    role: spec.program,
+    database: spec.database,
+    fields: [...new Set(inputs.flatMap((input) => Object.keys(input)))],
+    topics: topics.map(({ name }) => name),
+  };
+}
+
+export function withScope(part: ChallengePart, scenario: Scenario): ChallengePart & { readonly scope?: CodeScope } {
+  const scope = part.kind === 'code' && part.solution !== null && describeScope(part.of, scenario);
+  return scope ? { ...part, scope } : part;
+}

@@ -1,0 +1,25 @@
+import { wrapValue } from '../../../common/text/layout.js';
+import { blankUnsafe } from '../../../common/text/visible.js';
+import { type CodeHint, correctionLabel, locateHint } from '../../../simulator/programs/inline/diagnosis/hint.js';
+import { spanFrame } from '../errors/diagnostics.js';
+import { LineIndex } from '../errors/line-index.js';
+import type { Formatter } from '../formatter.js';
+
+/** Shows the hint's line of `text` with carets under the word, and then the corrected line. */
+export function hintFrameLines(hint: CodeHint, text: string, { paint, columns, language }: Formatter): string[] {
+  const line = text.split('\n')[hint.line - 1] ?? '';
+  const { start, end } = locateHint(hint, line);
+  const padding = '\n'.repeat(hint.line - 1);
+  const offset = padding.length - Math.max(0, line.search(/\S/));
+  const span = { start: offset + start, end: offset + end };
+  const [code = '', carets = ''] = spanFrame(new LineIndex(padding + line.trim()), span, columns);
+  const frame = [paint.code(code), paint.warning(carets)];
+  if (hint.correctedLine === null) return frame;
+  const margin = ` ${hint.line} | `;
+  const rows = wrapValue(blankUnsafe(hint.correctedLine), columns - margin.length);
+  return [
+    ...frame,
+    `  ${correctionLabel[language]}`,
+    ...rows.map((row, index) => paint.good((index === 0 ? margin : margin.replace(/\d/g, ' ')) + row)),
+  ];
+}

@@ -1,0 +1,32 @@
+import type { Language, LocalText } from '../../../../common/model/text.js';
+
+/** A likely mistake in one line. It is plain data, so that a worker can send it to the page. */
+export interface CodeHint {
+  /** 1-based, like `column`. */
+  readonly line: number;
+  readonly column: number;
+  /** The text to underline. */
+  readonly word: string;
+  readonly cause: LocalText;
+  /** The whole line without its indentation; null if the fix is not obvious. */
+  readonly correctedLine: string | null;
+  /** Whether the line is only suspicious, so that it does not explain a syntax error. */
+  readonly mayRun: boolean;
+}
+
+export const correctionLabel: LocalText = { en: 'Corrected line:', ru: 'Исправленная строка:' };
+
+/** The cause and the corrected line, for a report that has one line for both. */
+export function describeHint({ cause, correctedLine }: CodeHint): LocalText {
+  if (correctedLine === null) return cause;
+  const describe = (language: Language) =>
+    `${cause[language].replace(/(?<![.?…])$/, '.')} ${correctionLabel[language]} ${correctedLine}`;
+  return { en: describe('en'), ru: describe('ru') };
+}
+
+/** Finds the word in the line as it was typed, where typographic characters may have shifted it. */
+export function locateHint({ column, word }: CodeHint, line: string): { start: number; end: number } {
+  const found = line.indexOf(word, column - 1);
+  const start = Math.min(found < 0 ? column - 1 : found, line.length);
+  return { start, end: Math.min(start + word.length, line.length) };
+}
