@@ -12,7 +12,7 @@ export function describeScope(
   const spec = findDeclared(process, processes);
   if (!spec || spec.module) return undefined;
   const requests = branches.flatMap(({ steps }) =>
-    steps.flatMap((step) => (step.action === 'run' && step.request) || []),
+    steps.flatMap((step) => (step.action === 'run' && step.request ? [step.request] : [])),
   );
   const records = spec.consumer ? events.map(({ value }) => parseJson(value)).filter(isJsonObject) : [];
   // A request may become a record.

@@ -34,6 +34,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
       ...keyPathLines(term, language, columns),
       ...exampleLines(wording.wrong, incorrectExample),
       ...exampleLines(incorrectExample === null ? wording.example : wording.right, correctExample),
+      ...exampleLines(wording.example, term.codeExample ?? null),
       ...(isYaml ? ['', omissionNote] : []),
       ...(shownBy === null ? [] : ['', wording.watchIt(shownBy)]),
     ].join('\n');

@@ -1,3 +1,4 @@
+import { commandTerms } from './command-terms.js';
 import type { Language } from '../../common/model/text.js';
 import { TERM_KINDS } from '../wording/term-kinds.js';
 import { courseTerms } from './course-terms.js';
@@ -24,6 +25,7 @@ function createMeanings(language: Language): readonly Term[] {
     ...grammarTerms(explainWordings[language]),
     ...verifyTerms(explainWordings[language]),
     ...serviceTerms(explainWordings[language]),
+    ...commandTerms(language),
     ...courseTerms(language),
     ...programValueTerms(language),
     ...settingTerms(language),

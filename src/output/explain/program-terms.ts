@@ -61,6 +61,6 @@ export function programValueTerms(language: Language): readonly Term[] {
   ]);
 }
 
-function toSentence(text: string): string {
+export function toSentence(text: string): string {
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
 }

@@ -15,6 +15,8 @@ export interface Term {
   readonly incorrectExample: string | null;
   /** In YAML. */
   readonly correctExample: string | null;
+  /** In inline code. */
+  readonly codeExample?: string;
   /** Whether the examples are service file fragments. */
   readonly isForServiceFile?: boolean;
   /** The id of the lesson that demonstrates the term. */
