@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { challengeStatus, markSolutionSeen, recordWin } from '../../src/page/course/lesson-page.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
-import { endOfLine, lineAt, withLineMoved } from '../../src/page/playground/challenge/lines.js';
 import { StoredWork } from '../../src/page/playground/challenge/stored-work.js';
 
 const lessons = [{ id: 'b', title: { en: 'B', ru: 'B' }, address: 'b.html', challenge: 'mend' as const }];
@@ -22,13 +21,6 @@ function storageWith(items = new Map<string, string>()) {
     removeItem: (key: string) => void items.delete(key),
   });
 }
-
-test('moving a line swaps it with its neighbor, and stops at either end of the text', () => {
-  const text = 'a\nbb\nc';
-  expect([withLineMoved(text, 1, -1), withLineMoved(text, 1, 1)]).toEqual(['bb\na\nc', 'a\nc\nbb']);
-  expect([withLineMoved(text, 0, -1), withLineMoved(text, 2, 1)]).toEqual([null, null]);
-  expect([endOfLine(text, 1), lineAt(text, 4), lineAt(text, 5)]).toEqual([4, 1, 2]);
-});
 
 test('revealing the solution keeps an earlier win, but blocks new wins until progress is cleared', () => {
   const store = new StoredProgress('spring', storageWith());

@@ -6,7 +6,8 @@ import { plainTerm, type Term } from './term.js';
 const mark = 'INSERT INTO inbox VALUES (:event_id)';
 const pay = 'INSERT INTO payments VALUES (:event_id, :amount)';
 const payOnce = `BEGIN\n${mark} ON CONFLICT DO NOTHING\nif row\n  ${pay}\nend\nCOMMIT`;
-const relay = 'SELECT event_id FROM outbox\nfor each row\n  send to orders\n  DELETE FROM outbox WHERE event_id = :event_id\nend';
+const relay =
+  'SELECT event_id FROM outbox\nfor each row\n  send to orders\n  DELETE FROM outbox WHERE event_id = :event_id\nend';
 const retry = '  INSERT INTO failed_attempts VALUES (:event_id)\n  fail';
 
 export const commandExamples: Readonly<Record<CommandName, string>> = {

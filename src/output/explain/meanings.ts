@@ -1,6 +1,6 @@
-import { commandTerms } from './command-terms.js';
 import type { Language } from '../../common/model/text.js';
 import { TERM_KINDS } from '../wording/term-kinds.js';
+import { commandTerms } from './command-terms.js';
 import { courseTerms } from './course-terms.js';
 import { grammarTerms } from './grammar-terms.js';
 import { programValueTerms } from './program-terms.js';

@@ -16,7 +16,7 @@ it('a standalone file without the simulator shows the goal and the code, and no 
   await page.route('**/assets/**', (route, request) => request.resourceType() === 'fetch' || route.continue());
   await page.reload();
   await page.getByText('Loading PostgreSQL').waitFor();
-  expect(await student.editor(code).inputValue()).toMatch(/^INSERT INTO payments.*\ncommit offset$/);
+  expect(await student.textOf(code)).toMatch(/^INSERT INTO payments.*\ncommit offset$/);
   expect(await page.locator('.playground-entries, .runs').count()).toBe(0);
   await student.press(student.action('attack'));
   await student.press(student.action('stop'));
@@ -28,12 +28,12 @@ it('moves a line on a phone without a keyboard, keeps the text, and highlights t
   const student = await studentAt('save-boris', 'phone');
   const { page } = student;
   const editor = student.editor(code);
-  const start = await editor.inputValue();
-  await student.press(page.locator(`[data-part="${code}"] .editor-line b`).nth(1));
+  const start = await student.textOf(code);
+  await student.press(page.locator(`[data-part="${code}"] .cm-gutterElement`).getByText('2'));
   await student.press(student.action('up'));
-  expect(await page.locator('textarea:focus').count()).toBe(0);
+  expect(await page.locator('.cm-content:focus').count()).toBe(0);
   await page.reload();
-  expect(await editor.inputValue()).toBe(start.split('\n').reverse().join('\n'));
+  expect(await student.textOf(code)).toBe(start.split('\n').reverse().join('\n'));
   expect(
     await editor.evaluate((field) => [
       ...['autocapitalize', 'autocorrect', 'spellcheck'].map((name) => field.getAttribute(name)),
@@ -45,13 +45,13 @@ it('moves a line on a phone without a keyboard, keeps the text, and highlights t
   await student.write(code, 'BEGIN\n<b>INSRT</b>\nCOMMIT');
   await page.keyboard.press('Alt+ArrowUp');
   await page.keyboard.type(';');
-  expect(await editor.inputValue()).toBe('BEGIN\nCOMMIT;\n<b>INSRT</b>');
+  expect(await student.textOf(code)).toBe('BEGIN\nCOMMIT;\n<b>INSRT</b>');
   expect(await student.attack()).toBe('mistake');
-  expect(await page.locator('[data-wrong=true] b').textContent()).toBe('3');
+  expect(await student.wrongLines()).toEqual(['3']);
   expect(await axeFindings(page)).toEqual([]);
   page.once('dialog', (dialog) => dialog.accept());
   await student.press(student.action('restart'));
-  expect([await editor.inputValue(), await student.result.count()]).toEqual([start, 0]);
+  expect([await student.textOf(code), await student.result.count()]).toEqual([start, 0]);
 });
 
 it.each(['make-boris-pay-twice', 'save-boris'])(
@@ -81,19 +81,19 @@ it('states a loss once, marks its lines until the code changes, and folds the in
   const [text = ''] = await page.locator('body').allInnerTexts();
   expect(text.match(/paid twice|has 2 rows|every-order-is-paid-once/g)).toEqual(['paid twice']);
   expect(text).toContain('Both instances ran line 2 before either reached line 7');
-  expect(await page.locator('[data-wrong=true] b').allTextContents()).toEqual(['2', '7']);
-  expect(await page.locator('[data-wrong=true] [data-syntax=parameter]').allTextContents()).toEqual([':event_id']);
+  expect(await student.wrongLines()).toEqual(['2', '7']);
+  expect(await page.locator('[data-wrong] [data-syntax=parameter]').allTextContents()).toEqual([':event_id']);
   expect(await page.locator('.challenge-quote').allTextContents()).toEqual([
     '2 SELECT 1 FROM inbox WHERE event_id = :event_id',
     '7 COMMIT',
   ]);
   const shownCode = await page.locator('[data-program=billing] [data-line] .code-line > span').allTextContents();
-  expect(shownCode.join('\n')).toBe(await student.editor(code).inputValue());
+  expect(shownCode.join('\n')).toBe(await student.textOf(code));
   await student.press(page.locator('[data-part=violations] summary'));
   expect(String(await student.result.allInnerTexts())).toContain('every-order-is-paid-once');
   expect(await axeFindings(page)).toEqual([]);
   await student.write(code, 'BEGIN\nCOMMIT');
-  expect(await page.locator('[data-wrong=true]').count()).toBe(0);
+  expect(await page.locator('[data-wrong]').count()).toBe(0);
 });
 
 it('wins a break challenge with a fault on a line of code', async () => {
@@ -138,7 +138,9 @@ it.each(['en', 'ru'])("lists the final challenge's goal, and shows its button on
   );
   const isOnTop = (part: Element) => {
     const { left, top, bottom } = part.getBoundingClientRect();
-    return [top + 2, bottom - 2].every((y) => part.contains(document.elementFromPoint(left + 20, y)));
+    return [top + 2, bottom - 2].every((y) =>
+      part.contains((part.getRootNode() as Document).elementFromPoint(left + 20, y)),
+    );
   };
   expect(await student.action('attack').evaluate(isOnTop)).toBe(true);
   const items = await student.page.locator('.challenge-goal li').all();
@@ -146,4 +148,31 @@ it.each(['en', 'ru'])("lists the final challenge's goal, and shows its button on
   // The button does not hide the editor that has the focus.
   await student.editor(code).focus();
   expect(await student.editor(code).evaluate(isOnTop)).toBe(true);
+});
+
+it('underlines mistakes without PostgreSQL, in an editor with 80 columns and indented wraps', async () => {
+  const student = await studentAt('save-boris', 'laptop');
+  const { page } = student;
+  await page.route('**/assets/**', (route, request) => request.resourceType() === 'fetch' || route.continue());
+  await page.reload();
+  const underlined = () => page.locator('[data-underlined]').allTextContents();
+  await student.write(code, 'INSERT INTO inbox VALUES (@event_id)\ncomit offset');
+  await expect.poll(underlined, { timeout: 20_000 }).toEqual(['@event_id', 'comit']);
+  expect(await page.locator('[data-code-hint]').textContent()).toBe(
+    'Line 2: "comit offset" is not a command; did you mean "commit offset"? Corrected line: commit offset',
+  );
+  expect(await axeFindings(page)).toEqual([]);
+
+  const comment = (columns: number) => '--'.padEnd(columns, ' x');
+  await student.editor(code).fill([comment(80), comment(100), `    ${comment(100)}`].join('\n'));
+  await expect.poll(underlined, { timeout: 20_000 }).toEqual([]);
+  const rows = await student
+    .editor(code)
+    .locator('[data-syntax=comment]')
+    .evaluateAll((spans) =>
+      spans.map((span) => [...span.getClientRects()].map(({ left, width }) => ({ left, width }))),
+    );
+  const first = rows[0]![0]!;
+  const toColumn = ({ left }: typeof first) => Math.round(Math.abs(left - first.left) / (first.width / 80));
+  expect(rows.map((line) => line.map(toColumn))).toEqual([[0], [0, 2], [4, 6]]);
 });

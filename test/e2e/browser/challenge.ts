@@ -25,7 +25,16 @@ export class Student {
   }
 
   editor(part: string): Locator {
-    return this.page.locator(`[data-part="${part}"] textarea`);
+    return this.page.locator(`[data-part="${part}"] .cm-content`);
+  }
+
+  async textOf(part: string): Promise<string> {
+    await this.editor(part).waitFor();
+    return (await this.editor(part).locator('.cm-line').allTextContents()).join('\n');
+  }
+
+  wrongLines(): Promise<(string | undefined)[]> {
+    return this.page.locator('[data-wrong]').evaluateAll((lines) => lines.map(({ dataset }) => dataset.wrong));
   }
 
   press(target: Locator): Promise<void> {

@@ -26,6 +26,7 @@ it('offers no hint or solution, and saves files that the complete challenges gra
   };
 
   await student.waitForPostgres();
+  await student.editor('code:billing').waitFor();
   const editors = ['schema:shop', 'code:billing', 'schema:audit'].map((part) => student.editor(part).count());
   expect(await Promise.all(editors)).toEqual([1, 1, 0]);
   await student.attack();

@@ -26,8 +26,7 @@ async function load(student: Student, content: string | Buffer): Promise<string>
 it('saves code, and replaces it only with a valid file and with consent', async () => {
   const student = new Student(await open(await servePlayground('save-boris'), readers.laptop), 'laptop');
   const { page } = student;
-  const readEditors = () =>
-    Promise.all(['schema:billing', 'code:billing'].map((part) => student.editor(part).inputValue()));
+  const readEditors = () => Promise.all(['schema:billing', 'code:billing'].map((part) => student.textOf(part)));
   await student.waitForPostgres();
   await student.write('code:billing', 'SELECT 1');
   const savedTexts = await readEditors();

@@ -10,5 +10,7 @@ test.each(Object.entries(commands))('every form of %s is explained, with a valid
     for (const form of command.forms)
       expect(findMeanings(form, language).flatMap(({ codeExample }) => codeExample ?? [])).toEqual([example]);
   expect(example).toContain(firstWordOf(command));
-  expect(diagnoseCode(example, { role: command.only?.role ?? 'handler', fields: [], topics: [], schema: null })).toEqual([]);
+  expect(
+    diagnoseCode(example, { role: command.only?.role ?? 'handler', fields: [], topics: [], schema: null }),
+  ).toEqual([]);
 });

@@ -1,108 +1,92 @@
 import './editor.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { PartHint } from '../../../app/diagnosis/parts.js';
+import type { DiagnosedResult } from '../../../app/diagnosis/verdict.js';
+import type { Language } from '../../../common/model/text.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
-import { highlight } from '../../../output/report/challenge/highlight.js';
-import { CodeLine } from '../../diagram/code-line.js';
+import type { CodeField } from './code-field.js';
+import { HintNotice, HintText } from './code-hints.js';
 import type { ChallengeLabels } from './labels.js';
-import { endOfLine, lineAt, withLineMoved } from './lines.js';
 
 interface Props {
   readonly part: PagePart;
   readonly text: string;
   readonly words: ChallengeLabels;
-  /** The error to show. `line` is 1-based. */
-  readonly codeError: { readonly line: number | null; readonly why: string } | null;
+  readonly lang: Language;
+  readonly codeError: (DiagnosedResult & { readonly kind: 'mistake' }) | null;
   /** The 1-based lines that caused a loss. */
   readonly markedLines: readonly number[];
+  /** Those of all parts. */
+  readonly hints: readonly PartHint[];
+  /** False while the verdict explains the hints. */
+  readonly explainsHints: boolean;
   onChange(text: string): void;
 }
 
-/** A transparent textarea over a copy of its text. The copy provides the height, line numbers and colors. */
-export function Editor({ part, text, words, codeError, markedLines, onChange }: Props) {
-  const { field, line, followCaret, chooseLine, move } = useCurrentLine(text, onChange);
-  const id = `part-${part.id}`;
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (!event.altKey || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
-    event.preventDefault();
-    move(event.key === 'ArrowUp' ? -1 : 1);
-  };
+export function Editor({ part, text, words, lang, codeError, markedLines, hints, explainsHints, onChange }: Props) {
+  const { host, field, line, hasFailed } = useCodeField(text, onChange);
+  const label = words.part[part.kind](part.of);
+  const ownHints = hints.filter((hint) => hint.part === part.id);
+  const wrongLines = codeError?.line ? [codeError.line] : markedLines;
+  const marks = { label, wrongLines, isInvalid: codeError !== null, currentLine: part.kind === 'code' ? line : null };
+  useLayoutEffect(() => field?.mark(marks), [field, JSON.stringify(marks)]);
+  useLayoutEffect(() => field?.underline(ownHints), [field, hints]);
+  const unexplained = ownHints.filter((hint) => explainsHints && hint.line !== codeError?.cause?.line);
+  const shownHint = unexplained.find((hint) => hint.line === line) ?? unexplained[0];
   return (
     <div class="editor" data-part={part.id}>
       <div class="editor-head">
-        <label class="playground-heading" for={id}>
-          {words.part[part.kind](part.of)}
-        </label>
-        {part.kind === 'code' && <LineButtons words={words} text={text} line={line} move={move} />}
+        <span class="playground-heading">{label}</span>
+        {part.kind === 'code' && !hasFailed && (
+          <LineButtons words={words} text={text} line={line} move={(direction) => field?.moveLine(direction)} />
+        )}
       </div>
-      <div class="editor-text">
-        <div aria-hidden="true">
-          {highlight(text).map((spans, index) => (
-            <div
-              class="editor-line"
-              data-current={part.kind === 'code' && index === line}
-              data-wrong={index + 1 === codeError?.line || markedLines.includes(index + 1)}
-            >
-              <b onPointerDown={() => chooseLine(index)}>{index + 1}</b>
-              <CodeLine spans={spans} />
-            </div>
-          ))}
-        </div>
-        <textarea
-          id={id}
-          onKeyDown={onKeyDown}
-          autocapitalize="off"
-          autocomplete="off"
-          spellcheck={false}
-          ref={field}
-          value={text}
-          aria-invalid={codeError !== null}
-          onInput={({ currentTarget }) => {
-            onChange(currentTarget.value);
-            followCaret();
-          }}
-          onClick={followCaret}
-          onKeyUp={followCaret}
-        />
+      <div class="editor-text" ref={host}>
+        {!field && (
+          <textarea
+            aria-label={label}
+            autocapitalize="off"
+            spellcheck={false}
+            readOnly={!hasFailed}
+            rows={text.split('\n').length}
+            value={text}
+            onInput={({ currentTarget }) => onChange(currentTarget.value)}
+          />
+        )}
       </div>
       {codeError && (
         <p class="playground-notice" data-kind="error" data-result="mistake" role="alert" ref={reveal}>
-          <b>{codeError.line === null ? words.mistake : `${words.currentLine(codeError.line)}:`}</b> {codeError.why}
+          <b>{codeError.line === null ? words.mistake : `${words.currentLine(codeError.line)}:`}</b>{' '}
+          {codeError.cause ? <HintText hint={codeError.cause} lang={lang} /> : codeError.why[lang]}
         </p>
       )}
+      <div aria-live="polite">
+        {shownHint && <HintNotice hint={shownHint} place={words.currentLine(shownHint.line)} lang={lang} />}
+      </div>
     </div>
   );
 }
 
 const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' });
 
-function useCurrentLine(text: string, onChange: Props['onChange']) {
-  const field = useRef<HTMLTextAreaElement>(null);
-  const caret = useRef<number | null>(null);
-  const [chosenLine, chooseLine] = useState(0);
-  const line = Math.min(chosenLine, lineAt(text, text.length));
-  const followCaret = () => {
-    const { current } = field;
-    if (current && document.activeElement === current) chooseLine(lineAt(current.value, current.selectionStart));
-  };
+/** Loads the field on demand, because a lesson's page does not need it. If that fails, a textarea takes its place. */
+function useCodeField(text: string, onChange: Props['onChange']) {
+  const host = useRef<HTMLDivElement>(null);
+  const latest = useRef({ text, onChange });
+  latest.current = { text, onChange };
+  const [field, setField] = useState<CodeField | null>(null);
+  const [hasFailed, setFailed] = useState(false);
+  const [line, onLine] = useState(1);
   useLayoutEffect(() => {
-    // Set the attribute, because Safari treats the property value "off" as true.
-    field.current?.setAttribute('autocorrect', 'off');
-    document.addEventListener('selectionchange', followCaret);
-    return () => document.removeEventListener('selectionchange', followCaret);
+    const listeners = { onLine, onChange: (typed: string) => latest.current.onChange(typed) };
+    import('./code-field.js').then(
+      (loaded) => setField(host.current && new loaded.CodeField(host.current, latest.current.text, listeners)),
+      () => setFailed(true),
+    );
   }, []);
-  useLayoutEffect(() => {
-    if (caret.current !== null && document.activeElement === field.current)
-      field.current?.setSelectionRange(caret.current, caret.current);
-    caret.current = null;
-  });
-  const move = (direction: -1 | 1) => {
-    const newText = withLineMoved(text, line, direction);
-    if (newText === null) return;
-    caret.current = endOfLine(newText, line + direction);
-    chooseLine(line + direction);
-    onChange(newText);
-  };
-  return { field, line, followCaret, chooseLine, move };
+  useLayoutEffect(() => () => field?.view.destroy(), [field]);
+  useLayoutEffect(() => field?.replace(text), [field, text]);
+  return { host, field, line, hasFailed };
 }
 
 interface ButtonProps extends Pick<Props, 'words' | 'text'> {
@@ -114,7 +98,7 @@ interface ButtonProps extends Pick<Props, 'words' | 'text'> {
 function LineButtons({ words, text, line, move }: ButtonProps) {
   return (
     <>
-      <span class="playground-hint">{words.currentLine(line + 1)}</span>
+      <span class="playground-hint">{words.currentLine(line)}</span>
       {([-1, 1] as const).map((direction) => (
         <button
           key={direction}
@@ -123,7 +107,7 @@ function LineButtons({ words, text, line, move }: ButtonProps) {
           data-action={direction < 0 ? 'up' : 'down'}
           title={direction < 0 ? words.up : words.down}
           aria-label={direction < 0 ? words.up : words.down}
-          aria-disabled={withLineMoved(text, line, direction) === null}
+          aria-disabled={line === (direction < 0 ? 1 : text.split('\n').length)}
           onMouseDown={(event) => event.preventDefault()}
           onClick={() => move(direction)}
         >

@@ -5,6 +5,7 @@ import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { highlight } from '../../../output/report/challenge/highlight.js';
 import { CodeLine } from '../../diagram/code-line.js';
 import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
+import { HintNotice, useLiveHints } from './code-hints.js';
 import { Editor } from './editor.js';
 import { FileButtons } from './file-buttons.js';
 import { FoldedPart, Hints, Listing, SyntaxReference } from './help.js';
@@ -17,6 +18,7 @@ export function FixTask({ game }: { game: Game }) {
   const { challenge, client, words, lang, work, isStored, changeWork } = game;
   const attack = useAttack(game);
   const { result } = attack;
+  const hints = useLiveHints(game);
   const editableParts = challenge.parts.filter(({ solution }) => solution !== null);
   const textOf = ({ id, start }: PagePart, texts = work.texts) => texts[id] ?? start;
   const isOutdated = result !== null && editableParts.some((part) => textOf(part) !== textOf(part, result.texts));
@@ -24,7 +26,7 @@ export function FixTask({ game }: { game: Game }) {
   const codeErrorIn = (part: PagePart) => {
     if (codeError?.part !== part.id) return null;
     const isTextUnchanged = textOf(part) === textOf(part, result?.texts);
-    return isTextUnchanged ? { line: codeError.line, why: codeError.why[lang] } : null;
+    return isTextUnchanged ? codeError : null;
   };
   const faultyLines = result && 'lines' in result.end && !isOutdated ? result.end.lines : [];
   const isErrorInEditor = editableParts.some(({ id }) => codeError?.part === id);
@@ -43,6 +45,9 @@ export function FixTask({ game }: { game: Game }) {
           key={part.id}
           part={part}
           words={words}
+          lang={lang}
+          hints={hints}
+          explainsHints={!result?.end.hints || isOutdated || isErrorInEditor}
           text={textOf(part)}
           codeError={codeErrorIn(part)}
           markedLines={faultyLines.flatMap((faulty) => (faulty.part === part.id ? faulty.line : []))}
@@ -56,7 +61,7 @@ export function FixTask({ game }: { game: Game }) {
       )}
       <AttackButton game={game} attack={attack} isWon={result?.end.kind === 'won' && !isOutdated} />
       <EngineStatus client={client} lang={lang} />
-      <div role="status">
+      <div role="status" data-shows-run={Boolean(result?.picture) && !isOutdated}>
         {attack.progress?.firstLoss && <EarlyLoss game={game} loss={attack.progress.firstLoss} />}
         {result && !isErrorInEditor && <Result game={game} result={result} isOutdated={isOutdated} />}
       </div>
@@ -132,6 +137,14 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
       {isOutdated && <p class="playground-hint">{words.outdated}</p>}
       {'why' in end && <p>{end.why[lang]}</p>}
       <QuotedLines game={game} result={result} />
+      {!isOutdated &&
+        end.hints?.map((hint) => (
+          <HintNotice
+            hint={hint}
+            place={`${words.currentLine(hint.line)} (${hint.part.replace(/^\w+:/, '')})`}
+            lang={lang}
+          />
+        ))}
       {end.kind === 'won' && <p>{end.tried[lang]}</p>}
       {end.kind === 'won' && end.remark && (
         <p class="playground-notice" data-kind="warning">

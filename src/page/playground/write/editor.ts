@@ -11,6 +11,7 @@ import type { Language } from '../../../common/model/text.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { hangingIndent } from './hanging-indent.js';
 import { labels, type Notice } from './labels.js';
+import { plainReplacement } from './plain-replacement.js';
 import { restoreHistory, saveHistory } from './saved-history.js';
 import { markStep, shownStep } from './shown-step.js';
 import { type CompletionProvider, suggestions } from './suggestions.js';
@@ -154,20 +155,8 @@ function extensionsFor({ complete, onChange, onNotice, onFile }: EditorOptions):
       if (transactions.some((transaction) => transaction.docChanged && !transaction.annotation(Transaction.remote)))
         onChange(state.doc.toString());
     }),
+    plainReplacement,
     EditorView.domEventHandlers({
-      // Chromium would keep the color of the replaced text in an inline style, which the Content-Security-Policy
-      // forbids.
-      beforeinput({ inputType, data, cancelable }, view) {
-        const { from, to } = view.state.selection.main;
-        if (inputType !== 'insertText' || !data || !cancelable || from === to) return false;
-        const insert = () =>
-          view.state.update(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
-        const isHandled = view.state
-          .facet(EditorView.inputHandler)
-          .some((handle) => handle(view, from, to, data, insert));
-        if (!isHandled) view.dispatch(insert());
-        return true;
-      },
       drop({ dataTransfer }) {
         const file = dataTransfer?.files[0];
         if (file) onFile(file);

@@ -1,9 +1,9 @@
 import { Decoration, EditorView, MatchDecorator, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 
 const indents = new MatchDecorator({
-  regexp: /^ {1,12}/g,
-  decorate(add, from, to) {
-    const width = to - from + 2;
+  regexp: /^( {0,12})./g,
+  decorate(add, from, _to, [, spaces = '']) {
+    const width = spaces.length + 2;
     const style = `padding-left: calc(${width}ch + 6px); text-indent: -${width}ch`;
     add(from, from, Decoration.line({ attributes: { style } }));
   },

@@ -1,0 +1,49 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { PartHint } from '../../../app/diagnosis/parts.js';
+import type { Language } from '../../../common/model/text.js';
+import { correctionLabel } from '../../../simulator/programs/inline/diagnosis/hint.js';
+import type { Game } from './use-challenge.js';
+
+/** Long enough that a word is not underlined while it is being typed. */
+const pauseMilliseconds = 500;
+
+/** Diagnoses the code in the page itself, so that it needs neither the simulator nor PostgreSQL. */
+export function useLiveHints({ challenge: { parts }, work: { texts } }: Game): readonly PartHint[] {
+  const [hints, setHints] = useState<readonly PartHint[]>([]);
+  useEffect(() => {
+    let isCurrent = true;
+    // Without this file, the verdict still has the hints.
+    const loading = import('../../../app/diagnosis/parts.js').catch(() => null);
+    const timer = setTimeout(async () => {
+      const diagnosis = await loading;
+      if (diagnosis && isCurrent) setHints(diagnosis.diagnoseParts(parts, texts));
+    }, pauseMilliseconds);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [texts]);
+  return hints;
+}
+
+export function HintText({ hint: { cause, correctedLine }, lang }: { hint: PartHint; lang: Language }) {
+  return (
+    <>
+      {cause[lang]}
+      {correctedLine !== null && (
+        <span class="editor-correction">
+          {' '}
+          {correctionLabel[lang]} <code>{correctedLine}</code>
+        </span>
+      )}
+    </>
+  );
+}
+
+export function HintNotice({ hint, place, lang }: { hint: PartHint; place: string; lang: Language }) {
+  return (
+    <p class="playground-notice" data-kind="warning" data-code-hint>
+      <b>{place}:</b> <HintText hint={hint} lang={lang} />
+    </p>
+  );
+}
