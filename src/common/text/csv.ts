@@ -6,8 +6,11 @@ export type Separator = 'comma' | 'semicolon';
 /** What Excel expects in each language. */
 export const defaultSeparators: Readonly<Record<Language, Separator>> = { en: 'comma', ru: 'semicolon' };
 
-/** Null is an empty cell. Numbers must be integers, because Excel parses decimals by locale and reads 2/3 as a date. */
-export type Cell = string | number | null;
+/**
+ * Null is an empty cell. Numbers must be integers, because Excel parses decimals by locale and reads 2/3 as a date.
+ * `verbatim` is for trusted text that another program must get unchanged.
+ */
+export type Cell = string | number | null | { readonly verbatim: string };
 
 /**
  * Renders CSV whose text stays text in a spreadsheet. Excel needs the BOM to detect UTF-8, and a `sep=` line would make
@@ -28,7 +31,24 @@ const formulaStart = /(^|[,;])(?=[\s"]*[=+\-@＝＋－＠])/g;
 const numberLike = /^(?![1-9]\d{0,10}$)\d[\d\s.,:/e%+-]*$/i;
 
 function cellText(cell: Cell): string {
-  if (typeof cell !== 'string') return String(cell ?? '');
+  if (cell === null || typeof cell === 'number') return String(cell ?? '');
+  if (typeof cell !== 'string') return `"${cell.verbatim.replaceAll('"', '""')}"`;
   const text = escapeControlChars(cell).replace(formulaStart, "$1'");
   return `"${numberLike.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
+}
+
+/** Stops before a row with a quoted cell that is not closed, or that has text after its closing quote. */
+export function parseCsv(text: string, separator: string): { rows: string[][]; isComplete: boolean } {
+  const cell = new RegExp(
+    `(?:"([^"]*(?:""[^"]*)*)" *|(?!")([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`,
+    'gy',
+  );
+  const rows: string[][] = [];
+  const row: string[] = [];
+  for (const [, quoted, plain = '', end] of text.replace(/^\ufeff/, '').matchAll(cell)) {
+    row.push(quoted?.replaceAll('""', '"') ?? plain);
+    if (end !== separator) rows.push(row.splice(0));
+    if (end === '') return { rows, isComplete: true };
+  }
+  return { rows, isComplete: false };
 }

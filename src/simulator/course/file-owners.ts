@@ -1,6 +1,7 @@
 // Finds out whose work a graded file is. Only a results file contains a name, so the other files are known by path.
 
 import { nameKey, type StudentResult } from './class-results.js';
+import { findParticipant, splitPath } from './moodle-participant.js';
 import { cleanName } from './results-file.js';
 
 type Student = Pick<StudentResult, 'name' | 'files'>;
@@ -29,6 +30,7 @@ const extension = /(?:\.(?:ya?ml|json|txt))+$/i;
 /** What a browser adds to a repeated download, and Moodle to a student's folder. */
 const addedSuffix = / ?\(\d+\)$|_\d+_assignsubmission_.*/;
 const separators = /[^\p{L}\p{M}\p{N}]+/u;
+const fullNamePattern = /^\p{Lu}\p{Ll}[\p{L}'-]*(?:[ _]\p{Lu}\p{Ll}[\p{L}'-]*)+$/u;
 const outerSeparators = /^[\s._-]+|[\s._-]+$/g;
 
 /** Two names have the same key if they have the same words, in any order. */
@@ -63,7 +65,8 @@ export class FileOwners {
     }
     for (const [key, names] of byFolder) if (names.size > 1) this.groupFolders.add(key);
     for (const { path, key } of paths.flatMap((segments) => segments.slice(0, -1))) {
-      const isPersonal = this.byName.has(key) || (students.length > 1 && !this.groupFolders.has(key));
+      const isPersonal =
+        this.byName.has(key) || findParticipant(path) !== null || (students.length > 1 && !this.groupFolders.has(key));
       if (isPersonal) this.personalFolders.add(path);
     }
   }
@@ -77,13 +80,15 @@ export class FileOwners {
   identify(files: readonly string[]): FileOwner[] {
     const paths = this.distinctSegments(files);
     // The other files in a folder above a student's full name may be anyone's.
-    const groupPaths = new Set<string>();
+    const groupPaths = new Set(findGroupPaths(paths).filter((path) => !this.personalFolders.has(path)));
     for (const segments of paths) {
       const ownIndex = segments.findIndex(({ key }) => this.byName.has(key));
       for (const { path } of segments.slice(0, Math.max(0, ownIndex))) groupPaths.add(path);
     }
     const isPersonal = ({ path, key }: Segment) => !groupPaths.has(path) && !this.groupFolders.has(key);
-    return paths.map((segments) => {
+    return paths.map((segments, index) => {
+      const participant = findParticipant(files[index] ?? '');
+      if (participant) return this.identifyParticipant(participant.name);
       const personal = segments.filter(isPersonal);
       const named = segments.flatMap(({ key }) => this.byName.get(key) ?? []);
       // A file with one student's name in another student's folder belongs to neither.
@@ -95,6 +100,15 @@ export class FileOwners {
       if (name !== undefined) return { kind: 'student', name };
       return personal[0] ? { kind: 'path', name: personal[0].name } : { kind: 'nameless' };
     });
+  }
+
+  /** Moodle knows who uploaded a file, so the rest of its path does not matter. */
+  private identifyParticipant(folderName: string): FileOwner {
+    const key = wordsKey(folderName);
+    const names = narrowDown([this.byName, this.byAlias].flatMap((students) => students.get(key) ?? []));
+    const [name] = names;
+    if (names.length > 1) return { kind: 'ambiguous', names };
+    return name === undefined ? { kind: 'path', name: folderName } : { kind: 'student', name };
   }
 
   /**
@@ -117,7 +131,7 @@ export class FileOwners {
   }
 
   private split(file: string): Segment[] {
-    const parts = file.split(/[/\\]/).filter((part) => part !== '' && part !== '.');
+    const parts = splitPath(file);
     return parts.map((part, index) => {
       const stem = index === parts.length - 1 ? part.replace(extension, '') : part;
       const fullName = stem.replace(addedSuffix, '');
@@ -126,6 +140,16 @@ export class FileOwners {
       return { path: parts.slice(0, index + 1).join('/'), name, key: wordsKey(name) };
     });
   }
+}
+
+/** Returns the folders that have several full names below them, and no full name of their own. */
+function findGroupPaths(paths: readonly Segment[][]): string[] {
+  const namesByPath = new Map<string, Set<string>>();
+  for (const segments of paths) {
+    const own = segments.find(({ name }) => fullNamePattern.test(name));
+    if (own) for (const { path } of segments.slice(0, segments.indexOf(own))) addTo(namesByPath, path, own.key);
+  }
+  return [...namesByPath].filter(([, names]) => names.size > 1).map(([path]) => path);
 }
 
 function addTo(namesByKey: Map<string, Set<string>>, key: string, name: string): void {

@@ -5,6 +5,8 @@ import { nameKey, type StudentResult, type Submission, scoreClass, scoreCourse }
 import { type Course, courseChallenges, courseEntries, courseLessons, isChallenge } from './course.js';
 import { type FileOwner, FileOwners, wordsKey } from './file-owners.js';
 import { type Assignment, GRADE_RESULTS, type GradedFile, type GradeReport } from './grade-reports.js';
+import { splitPath } from './moodle-participant.js';
+import { Namesakes, replaceSharedNames } from './namesakes.js';
 
 interface GradebookAssignment extends Assignment {
   /** The challenge's id, or `check`, which is numbered if the reports ran different lessons. */
@@ -16,6 +18,12 @@ interface Grade extends GradedFile {
   readonly assignment: string;
   /** Whether the report was among a student's own files. */
   readonly isSelfReported: boolean;
+}
+
+export interface OwnedGrade extends Grade {
+  readonly owner: FileOwner;
+  /** Whether Moodle's folders show several students with the owner's name. */
+  readonly hasNamesake?: boolean;
 }
 
 export interface StudentGrade extends Grade {
@@ -37,25 +45,44 @@ export interface Gradebook {
   readonly students: readonly GradebookRow[];
   readonly assignments: readonly GradebookAssignment[];
   readonly unmatched: readonly UnmatchedFile[];
+  /** The results files that may belong to any of several namesakes, and the names of their rows. */
+  readonly unmatchedResults: readonly { readonly file: string; readonly names: readonly string[] }[];
+  /** The other results files, each with the name of its row. */
+  readonly submissions: readonly Submission[];
+  /** All grades, in groups that share a folder layout. */
+  readonly gradeGroups: readonly (readonly OwnedGrade[])[];
+  /** The ids that saved files have in their names. */
+  readonly fileNameIds: readonly string[];
+  /** The challenges without a report whose ids are in the names of files that cannot run. */
+  readonly ungradedChallenges: readonly string[];
 }
 
 export function buildGradebook(
   course: Course,
-  submissions: readonly Submission[],
+  resultsFiles: readonly Submission[],
   reports: readonly GradeReport[],
 ): Gradebook {
   const challenges = courseChallenges(course).map(({ id }) => id);
-  const students = scoreClass(course, submissions, challenges);
   const assignments = listAssignments(course, reports);
-  const courseIds = courseEntries(course).flatMap((entry) => (isChallenge(entry) ? entry.id : []));
-  const owners = new FileOwners(students, [course.id, ...courseIds, ...assignments.map(({ id }) => id)]);
-  const allGrades = assignments.flatMap((assignment) => {
+  const assignmentIds = assignments.map(({ id }) => id);
+  const challengeIds = [
+    ...courseEntries(course).flatMap((entry) => (isChallenge(entry) ? entry.id : [])),
+    ...assignments.flatMap(({ kind, id }) => (kind === 'challenge' ? id : [])),
+  ];
+  const fileNameIds = [course.id, ...challengeIds, ...assignmentIds];
+  const namedFiles = replaceSharedNames(
+    resultsFiles,
+    reports.flatMap(({ grades }) => grades.map(({ file }) => file)),
+  );
+  const owners = new FileOwners(scoreClass(course, namedFiles, challenges), fileNameIds);
+  const allGroups = assignments.flatMap((assignment) => {
     const ownReports = reports.filter((report) => assignmentKey(report.assignment) === assignmentKey(assignment));
     return identifyOwners(assignment.id, ownReports, owners);
   });
-  // A handwritten solution names no challenge. If it runs in one, it is no attempt at those in which it cannot run.
-  const runnableFiles = new Set(allGrades.filter(({ result }) => result !== 'error').map(({ file }) => file));
-  const graded = allGrades.filter(({ file, result }) => result !== 'error' || !runnableFiles.has(file));
+  const { attempts, intendedChallenges } = keepAttempts(allGroups, challengeIds);
+  const separated = separateNamesakes(namedFiles, attempts, challengeIds);
+  const students = scoreClass(course, separated.submissions, challenges);
+  const graded = separated.gradeGroups.flat().map(({ hasNamesake: _, ...grade }) => grade);
   const unmatched = graded.flatMap(({ owner, ...grade }) => (owner.kind === 'student' ? [] : { ...grade, owner }));
 
   const countedLessons = courseLessons(course).filter((_, index) => students[0]?.lessons[index]?.isCounted);
@@ -74,11 +101,67 @@ export function buildGradebook(
       .sort((one, other) => compareStrings(nameKey(one.name), nameKey(other.name))),
     assignments,
     unmatched,
+    ...separated,
+    fileNameIds,
+    ungradedChallenges: intendedChallenges.filter((id) => !assignmentIds.includes(id)),
   };
 }
 
+/**
+ * A handwritten solution names no challenge. It is no attempt at one in which it cannot run, if it runs in another, or
+ * if its path has another's id.
+ */
+function keepAttempts(groups: readonly OwnedGrade[][], challengeIds: readonly string[]) {
+  const runnableFiles = new Set(groups.flat().flatMap(({ file, result }) => (result === 'error' ? [] : file)));
+  const intendedChallenges: string[] = [];
+  const isAttempt = ({ file, result, assignment }: Grade, group: readonly Grade[]) => {
+    if (result !== 'error' || !challengeIds.includes(assignment)) return true;
+    if (runnableFiles.has(file)) return false;
+    // A folder that holds all the graded files says nothing about one of them.
+    const ownSegments = splitPath(file).filter((part) =>
+      group.some((other) => !splitPath(other.file).slice(0, -1).includes(part)),
+    );
+    const named = findNamedChallenges(ownSegments, challengeIds);
+    intendedChallenges.push(...named);
+    return named.length === 0 || named.includes(assignment);
+  };
+  return { attempts: groups.map((group) => group.filter((grade) => isAttempt(grade, group))), intendedChallenges };
+}
+
+/** Returns the ids in the innermost segment that has any, except those that are part of a longer one. */
+function findNamedChallenges(segments: readonly string[], ids: readonly string[]): string[] {
+  const toWords = (text: string) => `-${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-')}-`;
+  const bySegment = segments.map((part) => ids.filter((id) => toWords(part).includes(toWords(id))));
+  const named = bySegment.findLast((found) => found.length > 0) ?? [];
+  return named.filter((id) => !named.some((other) => other !== id && other.includes(id)));
+}
+
+function separateNamesakes(
+  resultsFiles: readonly Submission[],
+  groups: readonly OwnedGrade[][],
+  challengeIds: readonly string[],
+): Pick<Gradebook, 'submissions' | 'unmatchedResults' | 'gradeGroups'> {
+  const namesakes = new Namesakes(resultsFiles, groups.flat());
+  const submissions: Submission[] = [];
+  const unmatchedResults = [];
+  for (const { file, results } of resultsFiles) {
+    const owner = namesakes.identify({ file, assignment: null }, { kind: 'student', name: results.name });
+    if ('name' in owner) submissions.push({ file, results: { ...results, name: owner.name } });
+    else if ('names' in owner) unmatchedResults.push({ file, names: owner.names });
+  }
+  const reportingNames = new Set(submissions.map(({ results }) => results.name));
+  const reassign = (grade: OwnedGrade): OwnedGrade => {
+    const isCheckReport = !challengeIds.includes(grade.assignment) && !grade.isSelfReported;
+    const owner = namesakes.identify(grade, grade.owner, isCheckReport);
+    if (owner === grade.owner) return grade;
+    const hasResults = 'name' in owner && reportingNames.has(owner.name);
+    return { ...grade, owner: hasResults ? { kind: 'student', name: owner.name } : owner, hasNamesake: true };
+  };
+  return { submissions, unmatchedResults, gradeGroups: groups.map((group) => group.map(reassign)) };
+}
+
 function rowKey({ kind, name }: Extract<FileOwner, { name: string }>): string {
-  return `${kind} ${kind === 'student' ? name : wordsKey(name)}`;
+  return `${kind} ${kind === 'student' ? nameKey(name) : wordsKey(name)}`;
 }
 
 function assignmentKey({ kind, cases }: Assignment): string {
@@ -111,11 +194,7 @@ function listAssignments(course: Course, reports: readonly GradeReport[]): Grade
 }
 
 /** Each class report has its own folder layout. The reports of single files are compared with each other. */
-function identifyOwners(
-  assignment: string,
-  reports: readonly GradeReport[],
-  owners: FileOwners,
-): (Grade & { owner: FileOwner })[] {
+function identifyOwners(assignment: string, reports: readonly GradeReport[], owners: FileOwners): OwnedGrade[][] {
   const groups: Grade[][] = [];
   const singleFiles: Grade[] = [];
   const submittedFiles: Grade[] = [];
@@ -127,14 +206,14 @@ function identifyOwners(
     else if (report.isClassReport) groups.push(grades);
     else singleFiles.push(...grades);
   }
-  return [...groups, singleFiles, submittedFiles].flatMap((grades) => {
+  return [...groups, singleFiles, submittedFiles].map((grades) => {
     const fileOwners = owners.identify(grades.map(({ file }) => file));
     return grades.map((grade, index) => ({ ...grade, owner: fileOwners[index] ?? { kind: 'nameless' } }));
   });
 }
 
 /** Reports have no timestamp, so the best grade for each assignment counts. A self-reported one never replaces another. */
-function bestGrades(grades: readonly Grade[]): StudentGrade[] {
+export function bestGrades(grades: readonly Grade[]): StudentGrade[] {
   const assignments = new Set(grades.map(({ assignment }) => assignment));
   return [...assignments].flatMap((id) => {
     const [best, ...others] = grades.filter(({ assignment }) => assignment === id).sort(compareGrades);

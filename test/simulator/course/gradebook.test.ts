@@ -185,3 +185,98 @@ describe('the gradebook', () => {
     expect(lines.filter((line) => line.length > 80)).toEqual([]);
   });
 });
+
+describe('different students never share a row', () => {
+  const at = (download: string, id: number, file = 'a.yaml', name = 'Ivan Ivanov') =>
+    `${download}/${name}_${id}_assignsubmission_file/${file}`;
+  const anna = (download: string, id: number, file = 'a.yaml') => at(download, id, file, 'Anna Kim');
+  const first = classReport('a1', { [at('hw1', 1)]: 'won', [at('hw1', 2)]: 'lost' });
+
+  /** Each row's name, number of results files and grades, and then the files that were not counted. */
+  function rowsOf(reports: readonly GradeReport[], names: Record<string, string> = {}): string[] {
+    const { students, unmatched, unmatchedResults } = buildGradebook(course, submissionsOf(names), reports);
+    return [
+      ...students.map(({ name, files, grades }) =>
+        [name, files.length, ...grades.map(({ assignment, result }) => `${assignment} ${result}`)].join(', '),
+      ),
+      ...[...unmatched.filter(({ owner }) => owner.kind !== 'path'), ...unmatchedResults].map(({ file }) => file),
+    ];
+  }
+
+  test('an id joins the work within one download, and a report of check that is named after it', () => {
+    const second = classReport('a2', { [at('/home/hw1', 2, 'b.yaml')]: 'won' });
+    const check = checkReport('reports/Ivan Ivanov_1_assignsubmission_file.json', { a: 'failed' });
+    const names = { [at('hw1', 1, 'r.json')]: 'Vanya', [at('hw1', 2, 'r.json')]: 'vanya' };
+    expect(rowsOf([first, second, check], names)).toEqual([
+      'Ivan Ivanov (1), 1, a1 won, check lost',
+      'Ivan Ivanov (2), 1, a1 lost, a2 won',
+    ]);
+  });
+
+  test('across assignments, only a unique name matches', () => {
+    const second = classReport('a2', { [at('hw2', 1)]: 'won', [anna('hw2', 2)]: 'won', 'ivanov_ivan.yaml': 'won' });
+    expect(rowsOf([first, second], { [anna('hw1', 3, 'r.json')]: 'Anna Kim', 'r.json': 'Ivan Ivanov' })).toEqual([
+      'Anna Kim, 1, a2 won',
+      'Ivan Ivanov (1), 0, a1 won',
+      'Ivan Ivanov (2), 0, a1 lost',
+      at('hw2', 1),
+      'ivanov_ivan.yaml',
+      'r.json',
+    ]);
+  });
+
+  test('a namesake who typed another name keeps it, and gets only his own grade', () => {
+    expect(rowsOf([first], { [at('hw1', 2, 'r.json')]: 'Vanya' })).toEqual([
+      'Ivan Ivanov (1), 0, a1 won',
+      'Vanya, 1, a1 lost',
+    ]);
+  });
+
+  test("a report in a namesake's folder never replaces the teacher's", () => {
+    const own = classReport('a1', { 'a.yaml': 'won' }, at('hw1', 2, 'grade.json'));
+    const names = { [at('hw1', 1, 'r.json')]: 'Vanya', [at('hw1', 2, 'r.json')]: 'Vano' };
+    expect(rowsOf([first, own], names)).toEqual(['Vano, 1, a1 lost', 'Vanya, 1, a1 won']);
+  });
+
+  test("Moodle's name outranks a classmate's name on or in a file", () => {
+    const report = classReport('a1', { [at('hw', 1, 'Anna Kim.yaml')]: 'won', [anna('hw', 2)]: 'lost' });
+    expect(rowsOf([report], { [at('hw', 1, 'r.json')]: 'Anna Kim' })).toEqual([
+      'Anna Kim, 0, a1 lost',
+      'Ivan Ivanov, 1, a1 won',
+    ]);
+  });
+
+  test.each([
+    ['one assignment', 3, ['Ivan Ivanov (1), 0, a1 won', 'Ivan Ivanov (2), 0, a2 lost']],
+    ['two assignments', 4, ['Ivan Ivanov, 0, a1 won, a2 lost']],
+  ])('the ids of the class show that a folder holds %s', (_, id, rows) => {
+    const reports = [
+      classReport('a1', { [at('in', 1)]: 'won', [anna('in', 3)]: 'won' }),
+      classReport('a2', { [at('in', 2)]: 'lost', [anna('in', id)]: 'won' }),
+    ];
+    expect(rowsOf(reports)).toEqual(['Anna Kim, 0, a1 won, a2 won', ...rows]);
+  });
+
+  test("a group's folder is not a student", () => {
+    const files = {
+      'g1/Anna Kim/a.yaml': 'won',
+      'g1/Vera Li.yaml': 'lost',
+      [at('g2', 1)]: 'won',
+      [at('g3', 2)]: 'lost',
+    };
+    expect(rowsOf([classReport('a1', files)])).toEqual([
+      'Anna Kim, 0, a1 won',
+      'Ivan Ivanov (1), 0, a1 won',
+      'Ivan Ivanov (2), 0, a1 lost',
+      'Vera Li, 0, a1 lost',
+    ]);
+  });
+
+  test('a broken file counts only for the challenge in its path', () => {
+    const files = { 'in/Anna/save-boris-solution.yaml': 'error', 'in/Vera/save-boris-2/a.yaml': 'error' };
+    expect(rowsOf([classReport('save-boris', files), classReport('save-boris-2', files)])).toEqual([
+      'Anna, 0, save-boris error',
+      'Vera, 0, save-boris-2 error',
+    ]);
+  });
+});

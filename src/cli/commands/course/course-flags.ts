@@ -25,6 +25,8 @@ export interface ResultsFlags extends CourseFlags, ForceFlag {
   readonly format?: 'text' | 'csv' | 'json';
   readonly separator?: Separator;
   readonly out?: string;
+  readonly summary?: boolean;
+  readonly roster?: string;
   readonly save?: string;
   readonly name?: string;
 }
@@ -83,6 +85,8 @@ export function defineResults(program: Command): Command {
     .addOption(new Option('--save <file>', help.save).conflicts(['out', 'format', 'separator']))
     .option('--name <name>', help.name)
     .addOption(new Option('--format <format>', help.format).choices(['text', 'csv', 'json']))
+    .option('--summary', help.summary)
+    .option('--roster <file>', help.roster)
     .addOption(separatorOption())
     .option('--out <file>', cliMessages().help.shared.out)
     .addOption(forceOption())

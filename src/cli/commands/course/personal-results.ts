@@ -26,7 +26,9 @@ import { readClassFile } from './results-folder.js';
  */
 export async function personalResults(flags: ResultsFlags): Promise<number> {
   const texts = courseMessages().results;
-  const classOnlyFlag = (['out', 'format', 'separator'] as const).find((flag) => flags[flag] !== undefined);
+  const classOnlyFlag = (['out', 'format', 'separator', 'summary', 'roster'] as const).find(
+    (flag) => flags[flag] !== undefined,
+  );
   if (classOnlyFlag) throw new UsageError(texts.needsFolder(`--${classOnlyFlag}`));
   const course = currentCourse();
   const progress = progressToSubmit(course);

@@ -18,6 +18,7 @@ export interface ResultsFolder {
   readonly reports: readonly GradeReport[];
   /** The ids of the challenges that have solution files, but no report. */
   readonly ungradedChallenges: readonly string[];
+  readonly allFiles: readonly string[];
   /** All recognized files, including results for other courses. */
   readonly inputs: readonly string[];
   /** Results files and reports that could not be used. */
@@ -43,7 +44,8 @@ export function readResultsFolder(paths: readonly string[], course: string): Res
   const solvedChallenges: string[] = [];
   const inputs: string[] = [];
   const skipped: { file: string; reason: string }[] = [];
-  for (const file of listSubmittedFiles(paths.flatMap(expandWindowsWildcards))) {
+  const allFiles = listSubmittedFiles(paths.flatMap(expandWindowsWildcards));
+  for (const file of allFiles) {
     const content = readClassFile(file);
     if (content.kind === 'unrelated') continue;
     if (content.kind === 'unusable') {
@@ -59,7 +61,7 @@ export function readResultsFolder(paths: readonly string[], course: string): Res
   const gradedChallenges = reports.flatMap(({ assignment }) => (assignment.kind === 'check' ? [] : assignment.cases));
   const submittedChallenges = new Set([...solvedChallenges, ...reports.flatMap((report) => report.otherChallenges)]);
   const ungradedChallenges = [...submittedChallenges].filter((id) => !gradedChallenges.includes(id)).sort();
-  return { submissions, reports, ungradedChallenges, inputs, skipped };
+  return { submissions, reports, ungradedChallenges, allFiles, inputs, skipped };
 }
 
 export function readClassFile(file: string): FileContent {
@@ -71,7 +73,7 @@ export function readClassFile(file: string): FileContent {
     if (stats.size === 0 && hasJsonName(file))
       return { kind: 'unusable', reason: courseMessages().results.problems.empty };
     const maxBytes = hasJsonName(file) ? courseLimits.reportBytes : courseLimits.resultsBytes;
-    const text = stats.isFile() && stats.size <= maxBytes ? decode(readFileSync(systemPath)) : '';
+    const text = stats.isFile() && stats.size <= maxBytes ? decodeClassFile(readFileSync(systemPath)) : '';
     return parseClassFile(text.replace(/^\ufeff/, ''), file);
   } catch (error) {
     return { kind: 'unusable', reason: fileErrorText(error) };
@@ -106,6 +108,6 @@ function isCsvClassReport(text: string): boolean {
 }
 
 /** Falls back to Windows-1251, because an editor on Russian Windows may re-save the file as "ANSI". */
-function decode(bytes: Uint8Array): string {
+export function decodeClassFile(bytes: Uint8Array): string {
   return decodeText(bytes) ?? new TextDecoder('windows-1251').decode(bytes);
 }

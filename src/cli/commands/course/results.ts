@@ -6,10 +6,12 @@ import { readScenario } from '../../../app/scenario-files.js';
 import { defaultSeparators } from '../../../common/text/csv.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { renderResultsCsv } from '../../../output/report/results/csv.js';
+import { renderSummaryCsv } from '../../../output/report/results/summary.js';
 import { renderClassTable, renderResultsJson } from '../../../output/report/results/tables.js';
 import { collectAuthoredQuestions } from '../../../simulator/course/catalog-entry.js';
 import { findReorderedNames, outdatedLessons, type StudentResult } from '../../../simulator/course/class-results.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
+import { summarizeForRoster, summarizeGrades } from '../../../simulator/course/grade-summary.js';
 import { buildGradebook, type Gradebook } from '../../../simulator/course/gradebook.js';
 import { commonWrongAnswers } from '../../../simulator/course/wrong-answers.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -23,6 +25,7 @@ import { detectDisplay } from '../../terminal/terminal.js';
 import type { ResultsFlags } from './course-flags.js';
 import { personalResults } from './personal-results.js';
 import { readResultsFolder } from './results-folder.js';
+import { collectRosterWarnings, readRoster } from './roster-file.js';
 
 /** Builds a class results table from `paths`. Without paths, shows or saves the user's own results. */
 export async function results(paths: readonly string[], flags: ResultsFlags): Promise<number> {
@@ -31,21 +34,28 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   if (paths.length === 0) return personalResults(flags);
   if (flags.save !== undefined) throw new UsageError(texts.saveWithFolder);
   const { out } = flags;
-  const format = resolveTableFormat(flags);
+  const isSummary = flags.summary || flags.roster !== undefined;
+  const format = resolveTableFormat(isSummary ? { format: 'csv', ...flags } : flags);
+  if (isSummary && format !== 'csv') throw new UsageError(texts.summary.needsCsv);
+  const roster = flags.roster === undefined ? null : readRoster(flags.roster);
   const course = currentCourse();
   const lang = currentLanguage();
   const folder = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
-  const { submissions, inputs, skipped } = folder;
-  const gradebook = buildGradebook(course, submissions, folder.reports);
-  const { students } = gradebook;
+  const inputs = folder.inputs.concat(flags.roster ?? []);
+  const gradebook = buildGradebook(course, folder.submissions, folder.reports);
+  const { students, submissions } = gradebook;
+  const reportedFiles = folder.reports.flatMap(({ grades }) => grades.map(({ file }) => file));
+  const rosterSummary = roster && summarizeForRoster(gradebook, roster, [...folder.allFiles, ...reportedFiles]);
+  const ungradedChallenges = new Set([...folder.ungradedChallenges, ...gradebook.ungradedChallenges]);
   const warnings = [
-    ...skipped.map(({ file, reason }) => texts.skipped(escapeControlChars(file), reason)),
-    ...collectWarnings(students, outdatedLessons(course, submissions)),
-    ...folder.ungradedChallenges.map((id) => texts.ungraded(escapeControlChars(id))),
-    ...collectGradeWarnings(gradebook, submissions.length > 0),
+    ...folder.skipped.map(({ file, reason }) => texts.skipped(escapeControlChars(file), reason)),
+    ...(roster ? [] : collectWarnings(students, outdatedLessons(course, submissions))),
+    ...[...ungradedChallenges].map((id) => texts.ungraded(escapeControlChars(id))),
+    ...(rosterSummary ? collectRosterWarnings(rosterSummary) : collectGradeWarnings(gradebook, submissions.length > 0)),
   ];
   for (const line of warnings) writeStderr(`${line}\n`);
-  if (students.length === 0) throw new UsageError(texts.noFiles(escapeControlChars(paths.join(', '))));
+  if (isSummary && gradebook.assignments.length === 0) throw new UsageError(texts.summary.needsReports);
+  if (students.length === 0 && !roster) throw new UsageError(texts.noFiles(escapeControlChars(paths.join(', '))));
   const wrongAnswers = () =>
     commonWrongAnswers(course, submissions, (id) =>
       collectAuthoredQuestions(loadFile(readScenario(id), lang).scenario.branches),
@@ -56,7 +66,8 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
       ? standardOutput(process.stdout)
       : openNamedOutput('--out', out, { ...flags, inputs: [...inputs, ...courseInputPaths()] });
   try {
-    if (format === 'csv') output.write(renderResultsCsv(course, gradebook, lang, separator));
+    if (isSummary) output.write(renderSummaryCsv(rosterSummary ?? summarizeGrades(gradebook), lang, separator));
+    else if (format === 'csv') output.write(renderResultsCsv(course, gradebook, lang, separator));
     else if (format === 'json') output.write(renderResultsJson(course, gradebook, wrongAnswers()));
     else
       output.write(
@@ -73,7 +84,8 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
     output.abandon();
   }
   if (out !== undefined) writeStderr(`${texts.written(escapeControlChars(out))}\n`);
-  if (out !== undefined && format === 'csv' && !flags.separator) writeStderr(`${texts.separators[separator]}\n`);
+  if (out !== undefined && format === 'csv' && !flags.separator)
+    writeStderr(`${(isSummary ? texts.summary : texts).separators[separator]}\n`);
   if (out !== undefined && format === 'csv' && gradebook.assignments.length === 0)
     writeStderr(`${texts.allSelfReported}\n`);
   return exitCodes.success;
@@ -98,7 +110,10 @@ function collectWarnings(students: readonly StudentResult[], changedLessons: rea
 }
 
 /** Without results files, every name comes from a path, which needs no warning. */
-function collectGradeWarnings({ students, unmatched }: Gradebook, hasResultsFiles: boolean): string[] {
+function collectGradeWarnings(
+  { students, unmatched, unmatchedResults, gradeGroups }: Gradebook,
+  hasResultsFiles: boolean,
+): string[] {
   const texts = courseMessages().results;
   const warnings: string[] = [];
   for (const { name, files, grades } of students) {
@@ -109,9 +124,16 @@ function collectGradeWarnings({ students, unmatched }: Gradebook, hasResultsFile
       if (otherFiles.length > 0) warnings.push(texts.severalFiles(name, assignment, file, otherFiles.join(', ')));
     }
   }
+  const namesakeFiles = new Set(gradeGroups.flat().flatMap(({ file, hasNamesake }) => (hasNamesake ? file : [])));
+  for (const { file, names } of unmatchedResults) warnings.push(texts.namesake(file, names));
   for (const { file, assignment, owner } of unmatched) {
     if (owner.kind === 'nameless') warnings.push(texts.nameless(file, assignment));
-    if (owner.kind === 'ambiguous') warnings.push(texts.ambiguous(file, assignment, owner.names));
+    if (owner.kind === 'ambiguous')
+      warnings.push(
+        namesakeFiles.has(file)
+          ? texts.namesake(`${file} (${assignment})`, owner.names)
+          : texts.ambiguous(file, assignment, owner.names),
+      );
   }
   return warnings.map(escapeControlChars);
 }

@@ -186,12 +186,13 @@ function checkCell(check: CheckScore | null): string | null {
 
 export function renderResultsJson(
   course: Course,
-  { students, assignments, unmatched }: Gradebook,
+  { students, assignments, unmatched, unmatchedResults }: Gradebook,
   wrongAnswers: readonly WrongAnswer[],
 ): string {
   const selfReported = ['read', 'answered', 'right', 'outdated', 'lessons', 'wins', 'optionalWins', 'check'];
   const document = { format: 'inbox-sim/class', version: 1, course: course.id, students, wrongAnswers };
-  return `${toEscapedJson({ ...document, assignments, unmatched, selfReported }, 2)}\n`;
+  const optional = unmatchedResults.length > 0 && { unmatchedResults };
+  return `${toEscapedJson({ ...document, assignments, unmatched, ...optional, selfReported }, 2)}\n`;
 }
 
 function titleLines({ title }: Course, language: Language, { columns, color }: Display): string[] {

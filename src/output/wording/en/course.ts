@@ -18,6 +18,8 @@ export const en = {
     save: 'save your own results to this file',
     name: 'your name, for --save',
     format: 'output format (default: csv or json from the --out extension, otherwise text)',
+    summary: 'write a short CSV table for import: the grades and their total',
+    roster: 'like --summary, with the students, ids and emails of this CSV file',
     separator: 'CSV separator (default: comma, or semicolon in Russian)',
   },
   noCourseFile: (path: string) =>
@@ -131,6 +133,35 @@ export const en = {
       `warning: not counted: ${file} (${assignment}) has no student's name in its path. Rename it, and grade it again.`,
     ambiguous: (file: string, assignment: string, names: readonly string[]) =>
       `warning: not counted: ${file} (${assignment}) may belong to ${names.map((name) => `"${name}"`).join(' or ')}. Use one full name in its path, and grade it again.`,
+    namesake: (file: string, names: readonly string[]) =>
+      `warning: not counted: ${file} may belong to ${names.map((name) => `"${name}"`).join(' or ')}. Move it into that student's folder from the other assignment, and grade again.`,
+    summary: {
+      total: 'total',
+      status: 'status',
+      statuses: { graded: 'graded', review: 'needs review', 'not-graded': 'not graded', nothing: 'nothing submitted' },
+      needsCsv: '--summary and --roster write only CSV; remove --format',
+      needsReports: 'there are no grades; add the JSON reports of "run --solution" or "check"',
+      separators: {
+        comma: 'When you import it, choose UTF-8, and the comma as the separator.',
+        semicolon: 'When you import it, choose UTF-8, and the semicolon as the separator.',
+      },
+    },
+    roster: {
+      invalid: (path: string, reason: string) => `cannot read the roster ${path}: ${reason}`,
+      notCsv: 'it is not a CSV file; save the sheet as CSV',
+      'no-headings': 'it needs the heading "Full name", or "First name" and "Last name"',
+      'no-students': 'it has no students',
+      'broken-row': (row: number) => `row ${row} has an unpaired quote, or more cells than there are headings`,
+      'no-name': (row: number) => `row ${row} has no name`,
+      noIds: 'warning: the roster has no ID or email column, which Moodle needs for an import',
+      unusableIds: (heading: string) =>
+        `warning: the roster's column "${heading}" has empty or repeated values. Do not identify students by it in the import.`,
+      unlisted: (file: string, assignment: string) =>
+        `warning: not counted: ${file} (${assignment}) matches nobody in the roster. Name its folder after the student's email or id, and grade it again.`,
+      uncertain: (file: string, assignment: string, names: readonly string[]) =>
+        `warning: not counted: ${file} (${assignment}) may belong to ${names.map((name) => `"${name}"`).join(' or ')}${names.length > 1 ? '' : ' or to another student'}. Name its folder after the student's email or id, and grade it again.`,
+      nothingFrom: (names: string) => `Nothing submitted: ${names}`,
+    },
     severalFiles: (name: string, assignment: string, best: string, others: string) =>
       `warning: ${name} has several grades for ${assignment}. Counted: ${best}. Not counted: ${others}`,
     submittedReport: (file: string) =>

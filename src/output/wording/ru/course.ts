@@ -16,6 +16,8 @@ export const ru: CourseWording = {
     save: 'сохранить свои результаты в этот файл',
     name: 'ваше имя, для --save',
     format: 'формат вывода (по умолчанию csv или json по расширению в --out, иначе text)',
+    summary: 'записать короткую CSV-таблицу для импорта: оценки и их сумму',
+    roster: 'как --summary, но студенты, их id и email берутся из этого CSV',
     separator: 'разделитель в CSV (по умолчанию semicolon, а на английском comma)',
   },
   noCourseFile: (path) => `файла курса ${path} нет; создать свой курс: inbox-sim new --template course`,
@@ -131,6 +133,40 @@ export const ru: CourseWording = {
       `предупреждение: файл ${file} (${assignment}) не засчитан: в его пути нет имени студента. Переименуйте его и проверьте заново.`,
     ambiguous: (file, assignment, names) =>
       `предупреждение: файл ${file} (${assignment}) не засчитан: неясно, чей он — ${names.map((name) => `«${name}»`).join(' или ')}. Оставьте в пути одно полное имя и проверьте файл заново.`,
+    namesake: (file, names) =>
+      `предупреждение: файл ${file} не засчитан: неясно, чей он — ${names.map((name) => `«${name}»`).join(' или ')}. Перенесите его в папку этого студента из другого задания и повторите проверку.`,
+    summary: {
+      total: 'итого',
+      status: 'статус',
+      statuses: {
+        graded: 'проверено',
+        review: 'проверьте вручную',
+        'not-graded': 'не проверено',
+        nothing: 'ничего не сдано',
+      },
+      needsCsv: '--summary и --roster записывают только CSV; уберите --format',
+      needsReports: 'оценок нет; добавьте JSON-отчёты "run --solution" или "check"',
+      separators: {
+        comma: 'При импорте выберите кодировку UTF-8 и разделитель «запятая».',
+        semicolon: 'При импорте выберите кодировку UTF-8 и разделитель «точка с запятой».',
+      },
+    },
+    roster: {
+      invalid: (path, reason) => `не удалось прочитать список группы ${path}: ${reason}`,
+      notCsv: 'это не CSV-файл; сохраните лист в формате CSV',
+      'no-headings': 'нужен заголовок «ФИО» или заголовки «Фамилия» и «Имя»',
+      'no-students': 'в нём нет студентов',
+      'broken-row': (row) => `в строке ${row} непарная кавычка или ячеек больше, чем заголовков`,
+      'no-name': (row) => `в строке ${row} нет имени`,
+      noIds: 'предупреждение: в списке группы нет столбца с id или email, а он нужен для импорта в Moodle',
+      unusableIds: (heading) =>
+        `предупреждение: в столбце «${heading}» списка группы есть пустые или одинаковые значения. Не сопоставляйте по нему студентов при импорте.`,
+      unlisted: (file, assignment) =>
+        `предупреждение: файл ${file} (${assignment}) не засчитан: такого студента нет в списке группы. Назовите папку по email или id студента и проверьте файл заново.`,
+      uncertain: (file, assignment, names) =>
+        `предупреждение: файл ${file} (${assignment}) не засчитан: его мог сдать ${names.map((name) => `«${name}»`).join(' или ')}${names.length > 1 ? '' : ' или другой студент'}. Назовите папку по email или id студента и проверьте файл заново.`,
+      nothingFrom: (names) => `Ничего не сдали: ${names}`,
+    },
     severalFiles: (name, assignment, best, others) =>
       `предупреждение: в строке «${name}» несколько оценок за ${assignment}. Засчитан файл ${best}. Не засчитаны: ${others}`,
     submittedReport: (file) =>

@@ -1,0 +1,47 @@
+import { readFileSync, statSync } from 'node:fs';
+import { fileErrorText } from '../../../app/cli-messages.js';
+import { courseMessages } from '../../../app/course-messages.js';
+import { UsageError } from '../../../app/errors.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import type { GradeSummary } from '../../../simulator/course/grade-summary.js';
+import { courseLimits } from '../../../simulator/course/limits.js';
+import { parseRoster, type Roster, type RosterStudent } from '../../../simulator/course/roster.js';
+import { decodeClassFile } from './results-folder.js';
+
+/** @throws UsageError */
+export function readRoster(path: string): Roster {
+  const texts = courseMessages().results.roster;
+  const invalid = (reason: string) => new UsageError(texts.invalid(escapeControlChars(path), reason));
+  let text: string | null;
+  try {
+    const stats = statSync(path);
+    text = stats.isFile() && stats.size <= courseLimits.reportBytes ? decodeClassFile(readFileSync(path)) : null;
+  } catch (error) {
+    throw invalid(fileErrorText(error));
+  }
+  if (text === null || text.includes('\0')) throw invalid(texts.notCsv);
+  const roster = parseRoster(text);
+  if ('problem' in roster) throw invalid('row' in roster ? texts[roster.problem](roster.row) : texts[roster.problem]);
+  return roster;
+}
+
+export function collectRosterWarnings({ idHeadings, rows, unlisted }: GradeSummary): string[] {
+  const { roster: texts, severalFiles } = courseMessages().results;
+  const describe = ({ name, ids }: RosterStudent) => [name, ...ids.filter(Boolean)].join(', ');
+  const warnings = unlisted.map(({ file, assignment, candidates }) =>
+    candidates.length === 0
+      ? texts.unlisted(file, assignment)
+      : texts.uncertain(file, assignment, candidates.map(describe)),
+  );
+  for (const { name, grades } of rows)
+    for (const { assignment, file, otherFiles } of grades)
+      if (otherFiles.length > 0) warnings.push(severalFiles(name, assignment, file, otherFiles.join(', ')));
+  if (idHeadings.length === 0) warnings.push(texts.noIds);
+  for (const [column, heading] of idHeadings.entries()) {
+    const distinctIds = new Set(rows.flatMap(({ ids }) => ids[column]?.trim() || []));
+    if (distinctIds.size < rows.length) warnings.push(texts.unusableIds(heading));
+  }
+  const absentNames = rows.filter(({ status }) => status === 'nothing').map(({ name }) => name);
+  if (absentNames.length > 0) warnings.push(texts.nothingFrom(absentNames.join('; ')));
+  return warnings.map(escapeControlChars);
+}
