@@ -2,7 +2,7 @@
 
 import { nameKey } from './class-results.js';
 import { type FileOwner, FileOwners, wordsKey } from './file-owners.js';
-import { bestGrades, type Gradebook, type OwnedGrade, type StudentGrade } from './gradebook.js';
+import { bestGrades, type Gradebook, type MatchedGradebook, type OwnedGrade, type StudentGrade } from './gradebook.js';
 import { findParticipant, splitPath } from './moodle-participant.js';
 import type { Roster, RosterStudent } from './roster.js';
 
@@ -35,7 +35,7 @@ export function summarizeGrades({ students, assignments, unmatched }: Gradebook)
  * known files, graded or not.
  */
 export function summarizeForRoster(
-  gradebook: Gradebook,
+  gradebook: MatchedGradebook,
   roster: Roster,
   submittedFiles: readonly string[],
 ): GradeSummary {
@@ -104,17 +104,21 @@ class RosterIndex {
   findInPath(file: string): RosterStudent[] {
     const participant = findParticipant(file);
     if (participant) return this.find(participant.name);
-    const byFileName = this.owners.identify([file.replace(/\.\w+$/, '')]).flatMap((owner) => this.findOwner(owner));
+    const byFileName = this.owners
+      .identify([file.replace(/\.\w+$/, '')])
+      .flatMap((owner) => (owner.kind === 'path' ? [] : this.findOwner(owner)));
     return [...byFileName, ...splitPath(file).flatMap((part) => this.find(part))];
   }
 
-  /** The path decides. If it fits nobody, the name in the student's results file does. */
+  /** Goes by the path, and by the name in the student's results file. They must not contradict each other. */
   match(grades: readonly OwnedGrade[]) {
     const owners = this.owners.identify(grades.map(({ file }) => file));
     return grades.map((grade, index) => {
       const owner = owners[index] ?? { kind: 'nameless' };
       const byPath = this.findOwner(owner);
-      const candidates = byPath.length > 0 ? byPath : this.findOwner(grade.owner);
+      const byResults = this.findOwner(grade.owner.kind === 'path' && byPath.length > 0 ? owner : grade.owner);
+      const agree = byPath.some((student) => byResults.includes(student));
+      const candidates = agree ? byPath : [...byPath, ...byResults];
       const hasId = listNames(owner).some((name) => this.byId.has(nameKey(name)));
       const isUnique = !grade.hasNamesake && grade.owner.kind !== 'ambiguous';
       return { grade, candidates, isCertain: candidates.length === 1 && (hasId || isUnique) };

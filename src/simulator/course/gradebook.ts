@@ -45,6 +45,10 @@ export interface Gradebook {
   readonly students: readonly GradebookRow[];
   readonly assignments: readonly GradebookAssignment[];
   readonly unmatched: readonly UnmatchedFile[];
+}
+
+/** A gradebook with the files from which it was built. */
+export interface MatchedGradebook extends Gradebook {
   /** The results files that may belong to any of several namesakes, and the names of their rows. */
   readonly unmatchedResults: readonly { readonly file: string; readonly names: readonly string[] }[];
   /** The other results files, each with the name of its row. */
@@ -61,7 +65,7 @@ export function buildGradebook(
   course: Course,
   resultsFiles: readonly Submission[],
   reports: readonly GradeReport[],
-): Gradebook {
+): MatchedGradebook {
   const challenges = courseChallenges(course).map(({ id }) => id);
   const assignments = listAssignments(course, reports);
   const assignmentIds = assignments.map(({ id }) => id);
@@ -140,7 +144,7 @@ function separateNamesakes(
   resultsFiles: readonly Submission[],
   groups: readonly OwnedGrade[][],
   challengeIds: readonly string[],
-): Pick<Gradebook, 'submissions' | 'unmatchedResults' | 'gradeGroups'> {
+): Pick<MatchedGradebook, 'submissions' | 'unmatchedResults' | 'gradeGroups'> {
   const namesakes = new Namesakes(resultsFiles, groups.flat());
   const submissions: Submission[] = [];
   const unmatchedResults = [];

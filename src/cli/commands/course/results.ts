@@ -12,7 +12,7 @@ import { collectAuthoredQuestions } from '../../../simulator/course/catalog-entr
 import { findReorderedNames, outdatedLessons, type StudentResult } from '../../../simulator/course/class-results.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { summarizeForRoster, summarizeGrades } from '../../../simulator/course/grade-summary.js';
-import { buildGradebook, type Gradebook } from '../../../simulator/course/gradebook.js';
+import { buildGradebook, type MatchedGradebook } from '../../../simulator/course/gradebook.js';
 import { commonWrongAnswers } from '../../../simulator/course/wrong-answers.js';
 import { exitCodes } from '../../exit-codes.js';
 import { openNamedOutput } from '../../files/named-output.js';
@@ -111,7 +111,7 @@ function collectWarnings(students: readonly StudentResult[], changedLessons: rea
 
 /** Without results files, every name comes from a path, which needs no warning. */
 function collectGradeWarnings(
-  { students, unmatched, unmatchedResults, gradeGroups }: Gradebook,
+  { students, unmatched, unmatchedResults, gradeGroups }: MatchedGradebook,
   hasResultsFiles: boolean,
 ): string[] {
   const texts = courseMessages().results;

@@ -5,7 +5,7 @@ import { type ColorLevel, createPalette } from '../../../common/text/paint.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CourseResult, StudentResult } from '../../../simulator/course/class-results.js';
 import { type Course, courseLessons } from '../../../simulator/course/course.js';
-import type { Gradebook, StudentGrade } from '../../../simulator/course/gradebook.js';
+import type { Gradebook, MatchedGradebook, StudentGrade } from '../../../simulator/course/gradebook.js';
 import type { CheckScore } from '../../../simulator/course/progress.js';
 import type { WrongAnswer } from '../../../simulator/course/wrong-answers.js';
 import { courseWordings } from '../../wording/course-wordings.js';
@@ -186,7 +186,7 @@ function checkCell(check: CheckScore | null): string | null {
 
 export function renderResultsJson(
   course: Course,
-  { students, assignments, unmatched, unmatchedResults }: Gradebook,
+  { students, assignments, unmatched, unmatchedResults }: MatchedGradebook,
   wrongAnswers: readonly WrongAnswer[],
 ): string {
   const selfReported = ['read', 'answered', 'right', 'outdated', 'lessons', 'wins', 'optionalWins', 'check'];
