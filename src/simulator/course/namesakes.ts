@@ -67,8 +67,11 @@ export class Namesakes {
     if (!namesakes) return owner;
     const match =
       own && namesakes.find((other) => (isNamedByTeacher ? own.id === other.id : this.isSameStudent(own, other)));
-    const name = match ? this.rowName(match) : own && this.distinctName(own);
-    if (name) return { kind: 'path', name };
+    if (match) return { kind: 'path', name: this.rowName(match) };
+    // A typed name identifies a student in another assignment only if every namesake typed a different one.
+    const typedNames = namesakes.map((other) => this.distinctName(other));
+    const name = own && this.distinctName(own);
+    if (name && typedNames.includes(name) && typedNames.every(Boolean)) return { kind: 'path', name };
     return { kind: 'ambiguous', names: [...new Set(namesakes.map((other) => this.rowName(other)))] };
   }
 

@@ -226,9 +226,10 @@ describe('different students never share a row', () => {
   });
 
   test('a namesake who typed another name keeps it, and gets only his own grade', () => {
-    expect(rowsOf([first], { [at('hw1', 2, 'r.json')]: 'Vanya' })).toEqual([
+    expect(rowsOf([first], { [at('hw1', 2, 'r.json')]: 'Vanya', [at('hw2', 7, 'r.json')]: 'Vanya' })).toEqual([
       'Ivan Ivanov (1), 0, a1 won',
       'Vanya, 1, a1 lost',
+      at('hw2', 7, 'r.json'),
     ]);
   });
 

@@ -71,7 +71,14 @@ test("a grade goes only to a student who is certain, and Moodle's id is not the 
     'Zoe Wu,6,s6@x.example,-,-,-,nothing submitted',
     'Max Ng,7,s7@x.example,-,-,-,needs review',
   ]);
-  expect(err).toMatchInlineSnapshot();
+  expect(err).toMatchInlineSnapshot(`
+    "warning: not counted: hw/Ivan Li_1_assignsubmission_file/fix.yaml (a1) may belong to "Ivan Li, 1, s1@x.example" or "Ivan Li, 2, s2@x.example". Name its folder after the student's email or id, and grade it again.
+    warning: not counted: hw/Oleg Pak_2_assignsubmission_file/fix.yaml (a1) may belong to "Oleg Pak, 4, s4@x.example" or to another student. Name its folder after the student's email or id, and grade it again.
+    warning: not counted: hw/Oleg Pak_3_assignsubmission_file/fix.yaml (a1) may belong to "Oleg Pak, 4, s4@x.example" or to another student. Name its folder after the student's email or id, and grade it again.
+    warning: not counted: hw/Not Listed_5_assignsubmission_file/fix.yaml (a1) matches nobody in the roster. Name its folder after the student's email or id, and grade it again.
+    Nothing submitted: Zoe Wu
+    "
+  `);
 });
 
 test('without a roster, names come from the files, and stay text', async () => {
