@@ -6,7 +6,7 @@ import { listUncaughtErrors } from '../common/model/program-module.js';
 import type { LocalText } from '../common/model/text.js';
 import type { CheckedCondition, Checklist } from '../output/report/explore/checked.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
-import { type ConditionResult, checkConditions } from '../simulator/explore/conditions/checklist.js';
+import { type ConditionResult, checkConditions, fixOthersFirst } from '../simulator/explore/conditions/checklist.js';
 import type { TrialBound } from '../simulator/explore/conditions/trial.js';
 import { listUncaughtExamples } from '../simulator/explore/counterexample/failed-module.js';
 import type { Exploration, Progress } from '../simulator/explore/explore.js';
@@ -56,13 +56,13 @@ export async function buildConditionResults(
     onTrial: (condition, number, count) => onTrial({ condition, number, count }),
   });
   const addDetails = async ({ failure, ...result }: ConditionResult): Promise<CheckedCondition> => {
-    if (!failure) return result;
+    if (!failure) return { ...result, isBlocked: result.notes.includes(fixOthersFirst) };
     const { base, counterexample, exploration } = failure;
-    const crashes = await listUncaughtExamples(exploration ?? { base, crashPaths: new Map() }, server);
-    const uncaught = crashes.filter(
-      ({ error }) =>
-        !knownErrors.has(error.id) && (exploration?.crashPaths.has(error.id) ?? failure.violated.length === 0),
-    );
+    const crashes = exploration
+      ? (await listUncaughtExamples(exploration, server)).filter(({ error }) => exploration.crashPaths.has(error.id))
+      : (counterexample?.run.uncaughtErrors ?? []).map((error) => ({ error, schedule: null }));
+    const newCrashes = crashes.filter(({ error }) => !knownErrors.has(error.id));
+    const uncaught = newCrashes.length + failure.violated.length > 0 ? newCrashes : crashes;
     const token = counterexample
       ? encodeReplayToken(base, counterexample, programs.size > 0)
       : (uncaught[0]?.schedule?.token ?? null);

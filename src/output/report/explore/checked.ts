@@ -12,11 +12,13 @@ export interface ConditionFailure extends TrialFailure {
   /** Replays the counterexample with the user's file. */
   readonly token: string | null;
   readonly cause: LocalText | null;
-  /** The errors that crash a module only under this condition. */
+  /** The errors that crash a module under this condition. */
   readonly uncaught: readonly UncaughtExample[];
 }
 
 export interface CheckedCondition extends ConditionResult {
+  /** Whether it can be tested once another failure is fixed. */
+  readonly isBlocked?: boolean;
   readonly failure?: ConditionFailure;
 }
 

@@ -12,6 +12,7 @@ import { assumptionTexts } from './assumptions.js';
 import { type CheckedCondition, type CheckedExploration, type ConditionFailure, listFailures } from './checked.js';
 import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
 import { drainTexts } from './drain.js';
+import { foldSteps } from './fold-steps.js';
 import { uncaughtTexts } from './uncaught.js';
 import { isSearchConclusive, violatedInvariants } from './verdict.js';
 
@@ -104,9 +105,11 @@ export function summarizeFailure(
     return { ...common, steps: [], drain: [], findings, advice: exclusion };
   }
   const search = describeSearch(failure, counterexample, ordinary);
+  const isSingleRun = !failure.exploration;
+  const steps = summarizeSteps(counterexample, search, wording, language, isSingleRun);
   return {
     ...common,
-    steps: summarizeSteps(counterexample, search, wording, language),
+    steps: isSingleRun ? foldSteps(steps, wording) : steps,
     drain: drainTexts(counterexample, wording, language),
     findings: [
       ...violationTexts(counterexample, search, wording).filter((text) => text !== wording.exploration.noFault),
@@ -136,7 +139,7 @@ function describeExclusion(
   const texts = wording.exploration.conditions;
   // A condition that is listed by name must be testable.
   const others = (checklist?.conditions ?? [])
-    .filter((result) => result.condition !== condition)
+    .filter((result) => result.condition !== condition && (result.status !== 'untested' || result.isBlocked))
     .map((result) => result.condition);
   const exclude = checklist?.isThorough ? texts.excludeWithoutFlag : texts.exclude;
   const [racer] = base.origin?.derivation.instances?.[0] ?? [];

@@ -23,12 +23,16 @@ import { violatedInvariants } from './verdict.js';
 
 /** One step of a counterexample. */
 export interface StepSummary {
+  /** The default is the position in the list, from 1. */
+  readonly number?: number;
   readonly heading: string;
   /** The operations of a `run` step, comma-separated. Empty for other steps. */
   readonly operations: string;
   /** One sentence per injected fault. */
   readonly faults: readonly string[];
 }
+
+const maxOperations = 16;
 
 /** The heading above the steps. */
 export function shortestTitle(
@@ -53,6 +57,7 @@ export function summarizeSteps(
   { callSites: sites, codeSites }: Exploration,
   wording: Wording,
   language: Language,
+  isSingleRun = false,
 ): StepSummary[] {
   const sentOperations = eventsOf(run.trace, 'operation').filter(({ arrived }) => !arrived);
   // Number a repeated operation, such as a second commit, the same way as `matrix.ts` does.
@@ -68,6 +73,14 @@ export function summarizeSteps(
       { program, operation: name, occurrence: sameNamedOperations.findIndex((operation) => operation.id === id) + 1 },
       sites,
     );
+  };
+  const listOperations = (operations: readonly OperationDone[]) => {
+    if (!isSingleRun) return operations.map(nameOf).join(', ');
+    // An outage causes errors without a fault, and one step may work through a whole backlog.
+    const names = operations
+      .slice(0, maxOperations)
+      .map((operation) => nameOf(operation) + (operation.error ? ` (✗ ${operation.error.code})` : ''));
+    return [...names, ...(operations.length > maxOperations ? ['…'] : [])].join(', ');
   };
   const describeShutdown = (name: string) =>
     shutsDownOnlyModules(scenario)
@@ -93,9 +106,7 @@ export function summarizeSteps(
       return {
         heading: headingWithFileLine(step, codeSites, wording, language),
         operations:
-          step.began.action === 'run' || operations.some(({ source }) => source)
-            ? operations.map(nameOf).join(', ')
-            : detail,
+          step.began.action === 'run' || operations.some(({ source }) => source) ? listOperations(operations) : detail,
         faults: isShutdown(scheduled) ? [describeShutdown(step.began.actor ?? '')] : faults,
       };
     });

@@ -113,9 +113,11 @@ function errorParts({ name, exploration, errorReplays = [] }: NamedExploration, 
 function renderSteps(steps: readonly StepSummary[]): string {
   const lines = steps.map((step, index) => {
     const details = [step.operations, ...step.faults].filter((detail) => detail !== '').join(' — ');
-    return `${index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
+    return `${step.number ?? index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
   });
-  return lines.join('\n');
+  // A Markdown list would renumber the steps after a folded one.
+  const isFolded = steps.some(({ number = 0 }) => number > steps.length);
+  return lines.map((line) => (isFolded ? listMarker + line.replace('.', '\\.') : line)).join('\n');
 }
 
 function renderCommand(command: string | null): string {

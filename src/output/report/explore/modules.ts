@@ -9,6 +9,7 @@ import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { operationName } from '../narration/reply.js';
+import { type CheckedExploration, hasHeld } from './checked.js';
 
 const { idle: idleFirings, total: firings } = limits.modules.timers.search.resting;
 
@@ -70,13 +71,15 @@ const inferredProgress: Partial<Record<InvariantName, LocalText>> = {
 };
 
 /** What a pass with modules relies on; empty without modules. */
-export function listModuleAssumptions({ scenario, branch, bound, fired }: Exploration, language: Language): string[] {
+export function listModuleAssumptions(exploration: CheckedExploration, language: Language): string[] {
+  const { scenario, branch, bound, fired } = exploration;
+  const timerAssumptions = [idleTimers, longTimers, ...(hasHeld(exploration, 'pauses') ? [] : [slowOperations])];
   const specs = scenario.processes.filter(({ module }) => module);
   if (specs.length === 0) return [];
   const assumptions = [
     ...(bound.faults.includes('late-reply') ? [] : [replyOrder]),
     ...(specs.some(({ program }) => program !== 'poller') ? [oneAtATime] : []),
-    ...(specs.some(({ module }) => module?.usesTimers) ? [idleTimers, longTimers, slowOperations] : []),
+    ...(specs.some(({ module }) => module?.usesTimers) ? timerAssumptions : []),
     ...(specs.some(({ program, module }) => program !== 'poller' && module?.usesTimers) ? [finalRestart] : []),
     ...(specs.some(({ module }) => module?.polls) ? [idlePolls] : []),
     ...(specs.some(({ module }) => module?.leaksAfterFailedBegin) ? [libraryLeak] : []),

@@ -288,11 +288,11 @@ function errorLines(
 }
 
 function stepLines(steps: readonly StepSummary[], { paint, columns }: Context): string[] {
-  const indent = Math.max(3, String(steps.length).length + 1);
-  return steps.flatMap(({ heading, operations, faults }, index) => {
+  const indent = Math.max(3, String(steps.at(-1)?.number ?? steps.length).length + 1);
+  return steps.flatMap(({ number, heading, operations, faults }, index) => {
     const [first = '', ...rest] = wrapParagraph(heading, indent, columns);
     return [
-      String(index + 1).padEnd(indent) + first.trimStart(),
+      String(number ?? index + 1).padEnd(indent) + first.trimStart(),
       ...rest,
       ...(operations === '' ? [] : wrapParagraph(operations, 5, columns).map(paint.quiet)),
       ...faults.flatMap((text) => wrapParagraph(text, 5, columns).map(paint.warning)),

@@ -19,6 +19,7 @@ export const conditions = {
   stopped: 'The search was stopped.',
   partlyTested: (names: string) => `Could not be tested: ${names}.`,
   failureTitle: (condition: string) => `Counterexample for ${condition}`,
+  andSoOn: (step: number) => `and so on, up to step ${step}`,
   why: 'Why:',
   singleInstance: (name: string) => `If ${name} never runs twice at once, give it "instances: 1".`,
   exclude: (condition: string) => `To exclude ${condition}, write this in the scenario:`,

@@ -17,6 +17,7 @@ export const conditions = {
   stopped: 'Перебор остановлен.',
   partlyTested: (names) => `Не удалось проверить: ${names}.`,
   failureTitle: (condition) => `Контрпример для ${condition}`,
+  andSoOn: (step) => `и так далее до шага ${step}`,
   why: 'Причина:',
   singleInstance: (name) => `Если ${name} всегда работает один, укажите для него "instances: 1".`,
   exclude: (condition) => `Чтобы исключить ${condition}, напишите в сценарии:`,

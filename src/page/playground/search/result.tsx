@@ -129,8 +129,8 @@ export function CounterexampleSteps({ view: { title, steps, findings } }: { read
 function Steps({ steps }: { readonly steps: readonly StepSummary[] }) {
   return (
     <ol class="search-steps">
-      {steps.map(({ heading, operations, faults }, index) => (
-        <li key={index}>
+      {steps.map(({ number, heading, operations, faults }, index) => (
+        <li key={index} value={number ?? index + 1}>
           <p>{heading}</p>
           {operations !== '' && <p class="playground-hint">{operations}</p>}
           {faults.length > 0 && <p class="search-fault">{faults.join(' ')}</p>}
