@@ -6,7 +6,7 @@ import { bestGrades, type Gradebook, type MatchedGradebook, type OwnedGrade, typ
 import { findParticipant, splitPath } from './moodle-participant.js';
 import type { Roster, RosterStudent } from './roster.js';
 
-export interface SummaryRow {
+interface SummaryRow {
   readonly name: string;
   readonly ids: readonly string[];
   readonly grades: readonly StudentGrade[];

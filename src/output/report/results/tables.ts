@@ -186,7 +186,7 @@ function checkCell(check: CheckScore | null): string | null {
 
 export function renderResultsJson(
   course: Course,
-  { students, assignments, unmatched, unmatchedResults }: MatchedGradebook,
+  { students, assignments, unmatched, unmatchedResults = [] }: Gradebook & Partial<MatchedGradebook>,
   wrongAnswers: readonly WrongAnswer[],
 ): string {
   const selfReported = ['read', 'answered', 'right', 'outdated', 'lessons', 'wins', 'optionalWins', 'check'];
