@@ -29,6 +29,7 @@ challenge:
       Записи без общего ключа попадают в разные партиции.
   outage: [orders, billing.accounts]
   backlog: { event_id: "order-${n}", amount: 1 }
+  replay: { event_id: order-9 }
   runs-last: billing
   searches:
     two-customers: { max-faults: 0 }

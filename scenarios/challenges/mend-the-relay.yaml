@@ -20,6 +20,7 @@ challenge:
       shop правильно пишет в outbox, но заказ всё равно может остаться неоплаченным. Измените relay так, чтобы каждый
       заказ был оплачен ровно один раз. Id заказов могут идти не по порядку.
   outage: orders
+  backlog: { event_id: "order-${n}" }
   searches:
     two-customers: { max-faults: 0 }
   scripted: [more-orders]

@@ -25,6 +25,7 @@ challenge:
       могут идти не по порядку.
   sleeps: relay
   outage: orders
+  backlog: { event_id: "order-${n}" }
   runs-last: billing
   searches:
     other-orders: { runs-last: [relay, billing] }

@@ -42,7 +42,7 @@ function claimingRelay(delay: string, condition = 'true', release = deleteRow): 
 }
 
 const gaveUp = (attempts: number) =>
-  `lost: Kafka rejected every send to orders for an hour (attempts: ${attempts}). Line 1 committed a change to outbox, and then line 3 failed with error NOT_ENOUGH_REPLICAS. No later poll picked up order-2. These lines are in the relay code.`;
+  `lost: Failed condition: outages. Kafka rejected every send to orders for an hour (attempts: ${attempts}). Line 1 committed a change to outbox, and then line 3 failed with error NOT_ENOUGH_REPLICAS. No later poll picked up order-2. These lines are in the relay code.`;
 
 withSlowRows(test, { except: ['20 attempts'] }).each([
   ['20 attempts', claimingRelay('0', 'attempts < 20'), gaveUp(20)],
@@ -63,7 +63,7 @@ withSlowRows(test, { except: ['20 attempts'] }).each([
         'UPDATE outbox SET attempts = attempts + 1 WHERE event_id = :event_id',
       ),
     },
-    expect.stringContaining('lost: Kafka rejected every send to orders for an hour (attempts: 10). Line 3 failed'),
+    expect.stringContaining('lost: Failed condition: outages. Kafka rejected every send to orders for an hour (attempts: 10). Line 3 failed'),
   ],
 ])('an outage of Kafka, and a relay with %s', async (_, texts, expected) => {
   expect(await grade('build-it-all', texts, ['main'], { ...noFaults, backlog: undefined })).toEqual(expected);
@@ -89,7 +89,7 @@ test('a handler that gives up on a record loses in an outage of its table', asyn
     ),
   };
   expect(await grade('save-boris', texts, ['main'], noFaults)).toMatchInlineSnapshot(
-    `"lost: Every write to payments failed for an hour. Line 1 committed a change to failures, and then line 4 failed with error 53100. On the next attempt, line 2 found no row, so line 4 was skipped."`,
+    `"lost: Failed condition: outages. Every write to payments failed for a while (attempts: 5). Line 1 committed a change to failures, and then line 4 failed with error 53100. On the next attempt, line 2 found no row, so line 4 was skipped."`,
   );
 });
 
@@ -114,7 +114,7 @@ withSlowRows(test, { except: ['100'] }).each([
   ['1000', 1001],
 ])('a backlog is longer than a batch of %s rows', async (batch, length) => {
   expect(await grade('mend-the-relay', markingAll(Number(batch)), ['main'], noFaults)).toBe(
-    `lost: This run began with a backlog of ${length} events. Line 6 changed the outbox row of order-${Number(batch) + 1}, although it was never sent.`,
+    `lost: Failed condition: backlog. This run began with a backlog of ${length} events. Line 6 changed the outbox row of order-${Number(batch) + 1}, although it was never sent.`,
   );
 });
 
@@ -129,7 +129,7 @@ test('the batch is also measured if the requests cannot run in bulk', { tags: 's
     ),
   };
   expect(await grade('build-it-all', texts, ['main'], noFaults)).toBe(
-    'lost: This run began with a backlog of 31 events. Line 6 changed the outbox row of order-31, although it was never sent. These lines are in the relay code.',
+    'lost: Failed condition: backlog. This run began with a backlog of 31 events. Line 6 changed the outbox row of order-31, although it was never sent. These lines are in the relay code.',
   );
 });
 

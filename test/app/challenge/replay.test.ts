@@ -73,7 +73,7 @@ const pacedRelay = slowRelay("sent < now() - interval '10 minutes'", '1');
 
 const atOnce = 'Right after the first delivery, the offsets were reset, so Kafka delivered all records again.';
 const dayLater = 'A day later, after a new event, the offsets were reset, so Kafka delivered all records again.';
-const lost = (...sentences: string[]) => expect.stringContaining(`lost: ${sentences.join(' ')}`);
+const lost = (...sentences: string[]) => expect.stringContaining(`lost: Failed condition: replay. ${sentences.join(' ')}`);
 
 withSlowRows(test, { except: ['keeps a day', 'keeps 25 hours'] }).each<[string, PartTexts, string]>([
   ['has no inbox', billing([debit]), lost(atOnce)],
@@ -106,7 +106,7 @@ withSlowRows(test, { except: ['keeps a day', 'keeps 25 hours'] }).each<[string, 
       [expire('1 hour'), mark, 'if row', 'INSERT INTO ledger VALUES (:event_id)', debit, 'end'],
       `${inbox} CREATE TABLE ledger (event_id text PRIMARY KEY);`,
     ),
-    expect.stringMatching(/^lost: A day later.* Line 5 fails on every attempt/),
+    expect.stringMatching(/^lost: Failed condition: replay. A day later.* Line 5 fails on every attempt/),
   ],
   [
     'logs every delivery',
