@@ -12,7 +12,7 @@ teaches:
     Поэтому засыпать можно, только когда relay сделал LISTEN, а после этого разобрал весь outbox. В продакшене для
     страховки добавьте таймаут.
 
-survives: [pauses, outages, backlog]
+survives: [outages, backlog]
 challenge:
   goal:
     en: >-

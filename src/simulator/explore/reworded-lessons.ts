@@ -60,7 +60,7 @@ export const rewordedLessons: readonly (readonly [id: string, currentHash: strin
   ['relay-marks-first', '46dc027cc856', '91a577004e7f', 'a104cd7509db'],
   ['relay-meets-a-gap', '1a79500a7461', '9a3343bcb892', 'd280be53fda4'],
   ['relay-sends-again', '695e1ee8e27c', 'ec73eab6bde1', '7640d8bd4e5d'],
-  ['release-the-reservation', 'ba636948b27a', '9b56262556e4'],
+  ['release-the-reservation', 'f969b4447f0d', '9b56262556e4'],
   ['republish-not-acked', '15bb36c05f36', '9e6168f88396', '3a4755acfc1e'],
   ['reserved-twice', '7377375abc35', 'b52693f80974', '6ba3542445e4'],
   ['retention-before-restart', 'b6eabafcaa52', '4ba6a1091910', '108063d8c209'],
@@ -85,6 +85,6 @@ export const rewordedLessons: readonly (readonly [id: string, currentHash: strin
   ['two-events-901', '506258493901', '5aededec20f4', 'd00db2f49056'],
   ['two-relays-skip-locked', '054b1df8c19b', '477b383fbc9e', 'd3fc2bee8923', '5f2b767e31e7'],
   ['unknown-holds-checkpoint', 'c1d146b1b435', '5d8d102f2df8', 'c721c8b9aede'],
-  ['wake-the-relay', '429a9c77816f', '3af9764bdd1d'],
+  ['wake-the-relay', 'c133c9c81410', '3af9764bdd1d'],
   ['work-and-bookmark', '930ca0bec412', '0c41462e6d11', '307743657fba', '75eaf19d6cd2'],
 ];
