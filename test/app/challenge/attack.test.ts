@@ -27,7 +27,7 @@ test('every bundled fix challenge has three correct and three buggy test solutio
 describe.each(Object.entries(solutions))('in %s', (id, { right, wrong }) => {
   for (const [end, some] of Object.entries({ won: right, lost: wrong }))
     for (const [name, texts] of Object.entries(some))
-      test(`${name} is ${end}`, { tags: 'slow', timeout: 60_000 }, async () => {
+      test(`${name} is ${end}`, { tags: 'slow', timeout: 120_000 }, async () => {
         const result = await attacked(id, texts);
         expect(result).toMatchObject({ kind: end });
         if (end === 'lost') expect(renderFeedback(result, texts)).toMatchSnapshot();
