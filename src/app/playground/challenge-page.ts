@@ -1,3 +1,4 @@
+import { describeGoal } from '../../output/report/challenge/conditions.js';
 import { present } from '../../common/base/assert.js';
 import { findDeclared } from '../../common/model/instance-name.js';
 import { isJsonObject, jsonText, parseJson } from '../../common/model/json.js';
@@ -35,8 +36,8 @@ export function toPageChallenge(
     program: part.kind === 'code' ? programOf(part.of) : null,
     ...(part.kind === 'code' ? describeVocabulary(part.of, scenario) : { fields: [], commands: [] }),
   }));
-  const { goal, hints, isWithheld } = challenge;
-  const commonFields = { goal, hints, teaches, parts, ...(isWithheld && { isWithheld }) };
+  const { hints, isWithheld } = challenge;
+  const commonFields = { goal: describeGoal(scenario), hints, teaches, parts, ...(isWithheld && { isWithheld }) };
   // `mend` is the stored name of a fix challenge.
   if (challenge.kind === 'mend')
     return { ...commonFields, kind: 'mend', concurrencyLesson: findConcurrencyLesson(currentCourse(), file.target) };

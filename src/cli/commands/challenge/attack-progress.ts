@@ -1,3 +1,4 @@
+import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
 import type { FirstLoss } from '../../../app/challenge/attack-result.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { attackAndDiagnose, type DiagnosedResult } from '../../../app/diagnosis/verdict.js';
@@ -35,10 +36,10 @@ export async function attackWithProgress(
   }
 }
 
-function firstLossLines({ what, why, faults }: FirstLoss, { format, texts }: Screen): string[] {
+function firstLossLines({ what, why, faults, condition }: FirstLoss, { format, texts }: Screen): string[] {
   const { paint, language } = format;
   return [
-    paint.heading(texts.attack.lost(faults)),
+    paint.heading(condition ? conditionTexts.lost[language] : texts.attack.lost(faults)),
     ...format.item(`✗ ${what[language]}`, 0).map(paint.bad),
     ...format.prose(why[language], 2),
     paint.quiet(texts.attack.shortening),

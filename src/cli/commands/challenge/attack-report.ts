@@ -1,3 +1,4 @@
+import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
 import type { DiagnosedResult } from '../../../app/diagnosis/verdict.js';
 import { loadFile } from '../../../app/load.js';
 import { present } from '../../../common/base/assert.js';
@@ -86,7 +87,8 @@ async function showLoss(
   // `violates` describes the starter code, so it does not apply here.
   const branchToRun = { ...branch, end: { ...branch.end, violates: null } };
   const run = await runBranch(scenario, branchToRun, await server(), { withPicture: true });
-  screen.show([format.paint.heading(lost(loss.faults)), ...shortTimelineLines(scenario, run, 'start', format)]);
+  const heading = loss.condition ? conditionTexts.lost[format.language] : lost(loss.faults);
+  screen.show([format.paint.heading(heading), ...shortTimelineLines(scenario, run, 'start', format)]);
   screen.show(finalTableLines(run, format));
   screen.show([
     ...format.item(`✗ ${loss.what[format.language]}`, 0).map(format.paint.bad),
