@@ -11,7 +11,13 @@ import { isWord } from '../../servers/postgres/sql/split.js';
 import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
-import { type Code, findStatement, leavesTransactionOpen, parseCode } from '../../simulator/programs/inline/code.js';
+import {
+  type Code,
+  findStatement,
+  leavesTransactionOpen,
+  listInstructions,
+  parseCode,
+} from '../../simulator/programs/inline/code.js';
 import { codeTexts } from '../../simulator/programs/inline/code-texts.js';
 import type { CodeRole } from '../../simulator/programs/inline/commands.js';
 import { findErrorSection } from '../../simulator/programs/inline/execution.js';
@@ -179,6 +185,12 @@ function isInMainSection(operation: OperationDone, code: Code): boolean {
   return Boolean(statementAt(operation, { ...code, errorSections: [] }));
 }
 
+/** Whatever follows BEGIN is sent as a statement of its own. */
+function findBeginLine(sentText: string, code: Code): number | null {
+  const begins = listInstructions(code).filter((instruction) => instruction.kind === 'begin');
+  return begins.find(({ modes }) => modes !== null && sentText.endsWith(modes))?.line ?? null;
+}
+
 const noActiveTransaction = '25P01';
 
 function codeErrorAt(
@@ -200,7 +212,7 @@ function codeErrorAt(
   const { text } = failedOperation.sql;
   const statement = statementAt(failedOperation, process.code);
   const offset = textOffset(text, failedOperation.error?.position ?? 1);
-  const line = statement ? statement.line + lineAt(text, offset) - 1 : null;
+  const line = statement ? statement.line + lineAt(text, offset) - 1 : findBeginLine(text, process.code);
   const sqlState = failedOperation.error?.code ?? '';
   const message = messages.get(failedOperation.id) ?? sqlState;
   const details = { sourceText: statement?.text ?? text, sentText: text, offset, message };

@@ -17,10 +17,12 @@ export function describeScope(
   const records = spec.consumer ? events.map(({ value }) => parseJson(value)).filter(isJsonObject) : [];
   // A request may become a record.
   const inputs = spec.program === 'poller' ? [] : [...records, ...requests];
+  const texts = inputs.flatMap((input) => Object.values(input)).filter((value) => typeof value === 'string');
   return {
     role: spec.program,
     database: spec.database,
     fields: [...new Set(inputs.flatMap((input) => Object.keys(input)))],
+    words: [...new Set(texts.filter((text) => /^[\p{L}_]{4,}$/u.test(text)))],
     topics: topics.map(({ name }) => name),
   };
 }

@@ -32,7 +32,8 @@ function withDiagnosis(result: AttackResult, scenario: Scenario, texts: PartText
   if (result.kind === 'won') return { ...result, hints };
   if (result.kind !== 'mistake')
     return { ...result, hints, lines: [...result.lines, ...hints.map(({ part, line }) => ({ part, line }))] };
-  const role = parts.find(({ id }) => id === result.part)?.scope?.role;
+  const failedPart = parts.find(({ id }) => id === result.part);
+  const role = failedPart?.scope?.role;
   const text = normalizeTypography(texts[result.part ?? ''] ?? '');
   const { line: errorLine } = result;
   const related = hints.filter(({ part, line }) => {
@@ -41,7 +42,9 @@ function withDiagnosis(result: AttackResult, scenario: Scenario, texts: PartText
     return part === result.part && (!role || (errorLine !== null && mayCause(line, errorLine, text, role as CodeRole)));
   });
   // A hint about valid code, such as a missing COMMIT, must not hide the error.
-  const cause = related.find(({ mayRun }) => !mayRun);
+  const ownCause = related.find(({ mayRun }) => !mayRun);
+  // The author's code fails only because of what the student's code gave it.
+  const cause = failedPart?.solution === null ? hints[0] : ownCause;
   if (!cause) return { ...result, hints };
   const { part, line } = cause;
   return { ...result, part, line, why: describeHint(cause), cause, hints: hints.filter((hint) => hint !== cause) };

@@ -1,9 +1,9 @@
-import { describeGoal } from '../../output/report/challenge/conditions.js';
 import { present } from '../../common/base/assert.js';
 import { findDeclared } from '../../common/model/instance-name.js';
 import { isJsonObject, jsonText, parseJson } from '../../common/model/json.js';
 import type { PageChallenge, PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../output/picture/picture.js';
+import { describeGoal } from '../../output/report/challenge/conditions.js';
 import type { Report } from '../../output/report/report.js';
 import { findConcurrencyLesson } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';

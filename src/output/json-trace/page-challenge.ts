@@ -10,6 +10,8 @@ export interface CodeScope {
   readonly database: string | null;
   /** The fields of all records and requests. */
   readonly fields: readonly string[];
+  /** The words that those fields hold, such as the types of the events. */
+  readonly words: readonly string[];
   readonly topics: readonly string[];
 }
 

@@ -28,6 +28,7 @@ test('a verdict keeps its kind, and gains the cause', options, async () => {
   const attempts = {
     'a numbered parameter': billing(edit(':event_id', '$1')),
     'an open bracket': billing(edit(':amount)', ':amount')),
+    'a comment after BEGIN': billing(edit('BEGIN', 'BEGIN // pay')),
     'a misspelled end': billing(edit('end', 'edn')),
     'a typo that becomes an alias': billing([...usual.slice(0, -2), 'SELECT 1', 'comit', 'commit offset']),
     'an error without a rule, above a hint': billing(['SELECT nope()', ...edit('offset', 'offset\nSELECT @amount')]),
@@ -43,6 +44,16 @@ test('a verdict keeps its kind, and gains the cause', options, async () => {
     results[name] = [verdict, ...(result.hints ?? []).map(({ line, cause }) => `hint ${line}: ${cause.en}`)];
   }
   expect(results).toMatchSnapshot();
+});
+
+test('an error in read-only code points at the line that gave it bad input', options, async () => {
+  const code = 'SELECT event_id, customer amount FROM outbox\nfor each row\nsend\nend\nDELETE FROM outbox';
+  const relay = loadFile(readScenario('mend-the-relay'), 'en');
+  expect(await attackAndDiagnose(relay, { 'code:relay': code }, server)).toMatchObject({
+    kind: 'mistake',
+    cause: { part: 'code:relay', line: 1, word: 'customer amount' },
+    hints: [],
+  });
 });
 
 test.each([

@@ -1,7 +1,7 @@
-import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
 import type { FirstLoss } from '../../../app/challenge/attack-result.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { attackAndDiagnose, type DiagnosedResult } from '../../../app/diagnosis/verdict.js';
+import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
 import { hasStatusLine, StatusLine } from '../../terminal/status-line.js';
 import type { GameContext } from './game.js';
 import type { Screen } from './screen.js';

@@ -1,4 +1,3 @@
-import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
 import type { DiagnosedResult } from '../../../app/diagnosis/verdict.js';
 import { loadFile } from '../../../app/load.js';
 import { present } from '../../../common/base/assert.js';
@@ -7,6 +6,7 @@ import { finalTableLines } from '../../../output/report/challenge/ending.js';
 import { numberedLines, partLines } from '../../../output/report/challenge/parts.js';
 import { shortTimelineLines } from '../../../output/report/challenge/short-timeline.js';
 import type { Formatter } from '../../../output/report/formatter.js';
+import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
 import { runBranch } from '../../../simulator/engine/run.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Draft } from './draft.js';

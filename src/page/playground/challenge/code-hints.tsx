@@ -14,13 +14,13 @@ export function useLiveHints({ challenge: { parts }, work: { texts } }: Game): r
     let isCurrent = true;
     // Without this file, the verdict still has the hints.
     const loading = import('../../../app/diagnosis/parts.js').catch(() => null);
-    const timer = setTimeout(async () => {
+    const timer = window.setTimeout(async () => {
       const diagnosis = await loading;
       if (diagnosis && isCurrent) setHints(diagnosis.diagnoseParts(parts, texts));
     }, pauseMilliseconds);
     return () => {
       isCurrent = false;
-      clearTimeout(timer);
+      window.clearTimeout(timer);
     };
   }, [texts]);
   return hints;

@@ -139,10 +139,10 @@ test('moves win or lose a break challenge', async () => {
 });
 
 test.each<[id: string, text: string, line: number | null, message: string]>([
-  [fix, code('', 'SELECT 1', 'FROM inbx'), 6, 'relation "inbx" does not exist'],
+  [fix, code('', 'SELECT 1', 'FROM inbx'), 6, 'the schema has no table "inbx"'],
   [fix, code('BEGIN', 'if row'), 5, 'needs a matching "end"'],
-  [fix, '\n\ncode: { billing: SELEC 1 }', 3, 'syntax error'],
-  [fix, '{"code":\n{"billing": "\\n\\nSELEC 1"}}', 2, 'code.billing:3: PostgreSQL says'],
+  [fix, '\n\ncode: { billing: SELEC 1 }', 3, 'did you mean "SELECT"?'],
+  [fix, '{"code":\n{"billing": "\\n\\nSELEC 1"}}', 2, 'code.billing:3: "SELEC" is not a command'],
   [fix, 'schema:\n  billing: |\n    CREATE TABLE payments (event_id text,\n    amount txet);', 4, 'txet'],
   [fix, 'code:\n\tbilling: x', 2, 'tab'],
   [

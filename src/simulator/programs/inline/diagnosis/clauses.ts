@@ -93,7 +93,6 @@ export const clauseMistakes: readonly Pattern[] = [
       en: 'assignments in SET are separated by commas, not by AND',
       ru: 'присваивания в SET разделяют запятой, а не AND',
     },
-    mayRun: true,
   },
   {
     pattern:

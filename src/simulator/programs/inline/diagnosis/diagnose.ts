@@ -16,7 +16,7 @@ import {
 } from './placeholders.js';
 import { findForeignComments, findOpenQuote, findUnbalancedBrackets, findWrappedStatements } from './punctuation.js';
 import { type CodeContext, type Finding, type Rule, readSchema, Source } from './source.js';
-import { findAmbiguousColumns, findMisplacedValues, findMisusedColumns } from './values.js';
+import { findAmbiguousColumns, findMisplacedValues, findMisspelledWords, findMisusedColumns } from './values.js';
 
 const textRules = [findForeignComments, findOpenQuote, findCyrillicLetters, matchPatterns(foreignClauses, 'text')];
 
@@ -40,6 +40,7 @@ const codeRules: readonly Rule[] = [
   findMisusedColumns,
   findAmbiguousColumns,
   findMisplacedValues,
+  findMisspelledWords,
   findConstantConditions,
   findUnfinishedWork,
 ];

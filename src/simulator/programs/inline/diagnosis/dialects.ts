@@ -121,7 +121,7 @@ export const foreignSql: readonly Pattern[] = [
   },
   { pattern: / ?\|\|(?<=(?:[^->#][=<>] *[:\w.']+|\bis null) ?\|\|) ?(?=[:\w.]+ *[=<>!])/, fix: ' OR ', cause: instead },
   { pattern: /(?<=[\s(])!(\w+)/, fix: 'NOT $1', cause: instead },
-  { pattern: /\b(\w+) *([-+*])=/, fix: '$1 = $1 $2', cause: instead },
+  { pattern: /\b(\w+) *([-+*])=/, fix: '$1 = $1 $2', cause: (typed, fix) => instead(`${typed} …`, `${fix} …`) },
   { pattern: /\b(\w+)\+\+(?<=\b\1 *= *\w+\+\+)/, fix: '$1 + 1', cause: instead },
   { pattern: /\b(\w+)\+\+/, fix: '$1 = $1 + 1', cause: instead },
   { pattern: /\b(?:none|nil|undefined)\b(?<=(?:[=,] *|\bis (?:not )?)\w+)/, fix: 'NULL', cause: instead },

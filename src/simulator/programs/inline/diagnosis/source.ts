@@ -12,6 +12,8 @@ export interface CodeContext {
   readonly role: CodeRole | 'schema';
   /** The fields of the records or requests, as far as they are known. */
   readonly fields: readonly string[];
+  /** The words that those fields hold, such as the types of the events. */
+  readonly words?: readonly string[];
   readonly topics: readonly string[];
   /** The SQL that defines the database; null if it is unknown. */
   readonly schema: string | null;

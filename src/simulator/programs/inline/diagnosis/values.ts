@@ -4,6 +4,7 @@ import { isWord } from '../../../../servers/postgres/sql/split.js';
 import { isNamePrefix } from '../sql-words.js';
 import { readInsert } from './insert.js';
 import { type Finding, type Source, spanOf, spanOfMatch } from './source.js';
+import { findIntended } from './vocabulary.js';
 
 const texts = {
   count: (values: number, table: string, columns: readonly string[]) => ({
@@ -21,6 +22,10 @@ const texts = {
   ambiguous: (column: string, table: string) => ({
     en: `in DO UPDATE, ${column} is ambiguous: the stored value is ${table}.${column}, and the new one is excluded.${column}`,
     ru: `в DO UPDATE имя ${column} неоднозначно: сохранённое значение — ${table}.${column}, а новое — excluded.${column}`,
+  }),
+  word: (typed: string, meant: string) => ({
+    en: `no input has the value '${typed}'; did you mean '${meant}'?`,
+    ru: `значения '${typed}' во входных данных нет; может быть, '${meant}'?`,
   }),
   quotedName: {
     en: 'single quotes make a text; write a name without them',
@@ -103,5 +108,22 @@ export function* findAmbiguousColumns(source: Source): Iterable<Finding> {
       if (isWord(token, ...(source.columnsOf(table) ?? [])))
         yield { at: token, cause: texts.ambiguous(token.text, table), fix: `${table}.${token.text}` };
     }
+  }
+}
+
+/** A text that is compared with a value which it can never equal. The code may store its own spelling in a column. */
+export function* findMisspelledWords({ tokens, masked, context: { words = [] }, schema }: Source): Iterable<Finding> {
+  const strings = tokens.filter(({ kind }) => kind === 'string');
+  const comparisons = strings.map(({ start }) =>
+    /\b(?:where|and|or|when)[\s(]+(:?)[\w.]+ *(?:=|<>|!=|(?:not )?in \(['_, ]*) *$/i.exec(masked.slice(0, start)),
+  );
+  const stored = strings.filter((_, index) => !comparisons[index]).map(({ value }) => value);
+  for (const [index, token] of strings.entries()) {
+    const { value } = token;
+    const [comparison, colon] = comparisons[index] ?? [];
+    if (!comparison || words.includes(value) || (!colon && (stored.includes(value) || schema.words.has(value))))
+      continue;
+    const meant = findIntended(value, words);
+    if (meant) yield { at: token, cause: texts.word(value, meant), fix: `'${meant}'`, mayRun: true };
   }
 }

@@ -26,6 +26,7 @@ function diagnose(sample: string) {
   const hints = diagnoseCode(text, {
     role: role as CodeContext['role'],
     fields: ['event_id', 'customer', 'amount'],
+    words: ['Anna', 'Boris'],
     topics: ['orders'],
     schema: role === 'schema' ? null : schema,
   });
