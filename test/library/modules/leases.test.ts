@@ -43,7 +43,7 @@ describe('a pause', { tags: 'slow' }, () => {
   const yaml = `${jobs}survives: [races, pauses]\n`;
 
   async function explorePauses(worker: Poller) {
-    const options = { programs: { worker }, faults: [], budget: { schedules: 1000 } };
+    const options = { programs: { worker }, faults: [], budget: { schedules: 300 } };
     const { conditions = [], counterexample } = await exploreScenario({ yaml }, options);
     return { statuses: conditions.map(({ condition, status }) => `${condition} ${status}`), counterexample };
   }

@@ -1,4 +1,5 @@
 import { isInstanceOf } from '../../../common/model/instance-name.js';
+import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import { clockName, type Move, type MoveAction } from '../free-run/move.js';
 import { hasNothingToFetch } from '../free-run/positions.js';
@@ -96,6 +97,9 @@ export class EnabledMoves {
     // The clock is the last participant.
     const clock = locals.at(-1)?.state;
     const mayTick = clock?.awaitsTimer && locals.slice(0, -1).some(({ state }) => state.awaitsTimer);
+    // PostgreSQL commits an autocommit statement even if its client stands still.
+    if (clock?.pause && moves.some(({ action }) => action === IMPLICIT_COMMIT))
+      return this.#withoutLastMovers(moves.filter(({ action }) => action !== 'advance'));
     if (moves.some(({ action }) => action !== 'advance')) {
       if (clock?.pause && faultsUsed.faults === 0) moves.push(...listStragglerTicks(participants, locals, moves));
       const mayTickEarly = mayTick && !clock.pause && faultsUsed.faults < this.bound.maxFaults;
