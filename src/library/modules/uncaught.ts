@@ -76,8 +76,12 @@ function mayRestart({ events, uncaughtErrors }: Recorder): boolean {
   return uncaughtErrors.length < faults * maxCrashesPerFault;
 }
 
+/** A full disk or an unavailable topic is no error of the program. */
+const outageErrors = ['53100', 'NOT_ENOUGH_REPLICAS'];
+
 function isFault(event: TraceEvent): boolean {
-  if (event.kind === 'operation') return event.fault !== null || event.client === 'no-reply';
+  if (event.kind === 'operation')
+    return event.fault !== null || event.client === 'no-reply' || outageErrors.includes(event.error?.code ?? '');
   return event.kind === 'session-ended' || (event.kind === 'process' && event.state !== 'started');
 }
 
