@@ -14,7 +14,7 @@ import { eventsOf } from '../../../trace/steps.js';
 import { diskFull } from '../derive.js';
 import type { Workload } from '../inputs.js';
 import type { Script, ScriptAction } from './script.js';
-import { listWorkers, takeTurn } from './workers.js';
+import { isInUnit, listWorkers, takeTurn } from './workers.js';
 import type { WriteTarget } from './writes.js';
 
 const topicError = 'NOT_ENOUGH_REPLICAS';
@@ -49,7 +49,9 @@ export function writeOutageScript(workload: Workload, outage: Outage): Script {
   // A module may go on with a request when a timer fires.
   const endpoints = scenario.processes.filter((spec) => spec.module && !workers.includes(spec));
   const names = [...endpoints, ...workers].map(({ name }) => name);
-  const finishRequests = endpoints.map(({ name }): ScheduledStep => ({ run: name, until: 'idle' }));
+  const finishes = scenario.processes
+    .filter(({ module, program }) => module && program !== 'poller')
+    .map(({ name }) => ({ run: name, until: 'idle' }) as const);
   const restarts = scenario.processes.map(({ name }) => ({ restart: name }));
   const [refuse, accept] = 'topic' in target ? writeBrokerSteps(target.topic) : [];
   const hasTrigger = 'table' in target && isInOwnSchema(workload, target);
@@ -57,7 +59,7 @@ export function writeOutageScript(workload: Workload, outage: Outage): Script {
   const endsAfter = waits.reduce((sum, wait) => sum + wait, startsAfter + switchMilliseconds + lastWait);
   const work = names.map((run) => ({ run }));
   return {
-    steps: [before, refuse ?? [], during, work, accept ?? [], restarts, finishRequests, after].flat(),
+    steps: [before, refuse ?? [], during, work, accept ?? [], restarts, finishes, after].flat(),
     ...(hasTrigger && { setup: { outage: { ...target, after: startsAfter, before: endsAfter } } }),
     *follow(world) {
       const fault = { kind: 'error', code: 'effect' in target ? serviceError : diskFull } as const;
@@ -69,9 +71,9 @@ export function writeOutageScript(workload: Workload, outage: Outage): Script {
       world.chooseFault = null;
       if (accept) yield accept;
       if (lastWait > 0) yield lastWait;
+      for (const step of finishes) yield* finishRetries(world, step);
       if (after.length === 0) return;
       yield* restarts.filter(({ restart }) => world.participant(restart).state === 'dead');
-      yield* finishRequests;
       yield* after;
     },
   };
@@ -95,6 +97,15 @@ function* makeAttempts(world: World, outage: Outage, names: readonly string[]): 
       }
     }
     if (wait > 0) yield wait;
+  }
+}
+
+/** A module's backoff may have grown longer than the timers that a step waits for. */
+function* finishRetries(world: World, step: ScheduledStep & { readonly run: string }): Generator<ScriptAction> {
+  const deadline = world.now() + limits.recovery.milliseconds;
+  while (isInUnit(world, step.run) && world.now() < deadline) {
+    yield step;
+    if (isInUnit(world, step.run)) yield limits.modules.timerMilliseconds;
   }
 }
 

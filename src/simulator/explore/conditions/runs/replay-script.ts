@@ -14,7 +14,7 @@ import type { TraceEvent } from '../../../trace/event.js';
 import { fetchedRecords } from '../../../trace/fetched-records.js';
 import { eventsOf } from '../../../trace/steps.js';
 import type { Script, ScriptAction, ScriptRun } from './script.js';
-import { listWorkers } from './workers.js';
+import { listWorkers, takeTurn } from './workers.js';
 
 /** The most time to spare for a new input that takes longer to deliver than the first ones did. */
 const maxSpareMilliseconds = 1_800_000;
@@ -36,7 +36,7 @@ export class ReplayScript {
   readonly #plain: Script;
   readonly #admins: ReadonlyMap<string, string>;
   readonly #waits: readonly number[];
-  readonly #work: readonly ScheduledStep[];
+  readonly #work: readonly { readonly run: string; readonly until: 'idle' }[];
   /** The number of records that the plain run ended with. */
   readonly #recordCount: number;
   readonly #pollerRestarts: readonly ScheduledStep[];
@@ -77,6 +77,7 @@ export class ReplayScript {
       ...this.#plain.steps,
       ...this.newInput.steps,
       ...this.#work,
+      ...this.#work.map(({ run }) => ({ run })),
       ...this.#pollerRestarts,
       ...this.#crashes,
       ...this.#restarts,
@@ -143,11 +144,17 @@ export class ReplayScript {
   }
 
   /** One round is not enough if a poller stops at its limit of passes, or a consumer makes work for another process. */
-  *#runWorkers({ recorder: { events } }: World): Generator<ScriptAction> {
+  *#runWorkers(world: World): Generator<ScriptAction> {
+    const { events } = world.recorder;
     const movesRecord = ({ kind }: TraceEvent) => kind === 'record-appended' || kind === 'offset-committed';
     for (let round = 0; round < limits.drainRounds; round++) {
       const firstEventIndex = events.length;
-      yield* this.#work;
+      for (const step of this.#work) {
+        const { consumer, module } = present(world.processes.get(step.run), 'process').spec;
+        const mayMoveClock = consumer && module?.usesTimers;
+        if (mayMoveClock) yield* consumeAtOnce(world, step.run);
+        if (!mayMoveClock || this.#isBehind(world)) yield step;
+      }
       if (this.#work.length === 1 || !events.slice(firstEventIndex).some(movesRecord)) return;
     }
   }
@@ -158,6 +165,16 @@ export class ReplayScript {
       (reset) =>
         (state.committed(reset.group, reset.topic, reset.partition) ?? reset.offset) < findLogEnd(world, reset),
     );
+  }
+}
+
+/** A step that runs until idle would also wait for an hourly timer, and use up the time for the replay. */
+function* consumeAtOnce(world: World, run: string): Generator<ScriptAction> {
+  const { events } = world.recorder;
+  for (let unit = 0; unit <= limits.backlog.batchRows; unit++) {
+    const firstEventIndex = events.length;
+    yield* takeTurn(world, { run });
+    if (eventsOf(events.slice(firstEventIndex), 'offset-committed').length === 0) return;
   }
 }
 

@@ -75,6 +75,19 @@ export function handleOneByOne(
   };
 }
 
+/** Only a module has `choices`. */
+function findProcess({ processes }: World, name: string): Process & { readonly choices?: readonly ModuleChoice[] } {
+  return present(processes.get(name), `process ${name}`);
+}
+
+const startsUnit = ({ action }: ModuleChoice) => action === 'fetch' || action === 'start';
+
+/** Whether a module has yet to finish its record or request. */
+export function isInUnit(world: World, name: string): boolean {
+  const { state, choices } = findProcess(world, name);
+  return state === 'ready' && choices?.some(startsUnit) === false;
+}
+
 /**
  * Runs one unit of work while the clock stands still. An ordinary step would let a module retry for as long as it likes,
  * so a module sends one operation at a time, until it waits for a timer or `shouldStop` says so.
@@ -82,12 +95,9 @@ export function handleOneByOne(
 export function* takeTurn(
   world: World,
   step: ScheduledStep & { readonly run: string },
-  shouldStop: () => boolean,
+  shouldStop = () => false,
 ): Generator<ScriptAction> {
-  const process: Process & { readonly choices?: readonly ModuleChoice[] } = present(
-    world.processes.get(step.run),
-    'process',
-  );
+  const process = findProcess(world, step.run);
   if (process.state === 'dead') yield { restart: step.run };
   if (process.state !== 'ready') return;
   if (!process.choices) return yield step;
@@ -96,10 +106,9 @@ export function* takeTurn(
   let mayStart = !programOf(process.spec).request || Boolean(process.volatileState?.request);
   for (let count = 0; count < limits.outage.operationsPerTurn && process.state === 'ready' && !shouldStop(); count++) {
     const index = process.choices.findIndex(({ isQueued }) => !isQueued);
-    const action = process.choices[index]?.action;
-    const startsUnit = action === 'fetch' || action === 'start';
-    if (!action || (startsUnit && !mayStart)) return;
-    mayStart &&= !startsUnit;
+    const choice = process.choices[index];
+    if (!choice || (startsUnit(choice) && !mayStart)) return;
+    mayStart &&= !startsUnit(choice);
     yield { run: step.run, order: [index + 1] };
   }
 }

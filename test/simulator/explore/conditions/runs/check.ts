@@ -28,7 +28,9 @@ export function consumerScenario(code: string | undefined, changes: object = {},
   };
 }
 
-export const chargedOnce = { invariants: [{ 'once-per-fact': { effect: 'charge', fact: 'event_id', topic: 'orders' } }] };
+export const chargedOnce = {
+  invariants: [{ 'once-per-fact': { effect: 'charge', fact: 'event_id', topic: 'orders' } }],
+};
 
 export function workerScenario(code: string | undefined, changes: object = {}, extraSchema = ''): object {
   const schema = `CREATE TABLE jobs (n serial, event_id text UNIQUE, done boolean DEFAULT false, tries int DEFAULT 0,

@@ -34,9 +34,11 @@ const initialRecord = {
 const history = (variant: string) =>
   consumerScenario(undefined, {
     databases: { shop: { schema: 'history' } },
-    processes: { billing: { program: 'history-consumer', variant, database: 'shop', group: 'billing' } },
+    processes: { billing: { program: 'history', variant, database: 'shop', group: 'billing' } },
     invariants: ['no-lost-event', 'one-row-per-event'],
-    steps: [produce({ event_id: 'e1', ticket_id: 't', from_status: 'a', to_status: 'b', changed_at: '2026-01-01T00:00:00Z' })],
+    steps: [
+      produce({ event_id: 'e1', ticket_id: 't', from_status: 'a', to_status: 'b', changed_at: '2026-01-01T00:00:00Z' }),
+    ],
   });
 
 test.each(

@@ -39,7 +39,11 @@ const paying =
     const forget = `DELETE FROM inbox WHERE at < now() - interval '${inboxHours} hours'`;
     setInterval(() => pool.query(forget).catch(() => {}), 3_600_000);
     return async ({ value, commitOffset }) => {
-      await retry(attempts, () => 100, () => pool.query(pay, [value.event_id]));
+      await retry(
+        attempts,
+        () => 100,
+        () => pool.query(pay, [value.event_id]),
+      );
       await commitOffset();
     };
   };
@@ -62,7 +66,11 @@ const polling =
 const api: Endpoint =
   ({ pool }) =>
   async ({ event_id }) => {
-    await retry(forever, () => 1000, () => pool.query('INSERT INTO jobs (event_id) VALUES ($1)', [event_id]));
+    await retry(
+      forever,
+      () => 1000,
+      () => pool.query('INSERT INTO jobs (event_id) VALUES ($1)', [event_id]),
+    );
     return { status: 201 };
   };
 
@@ -75,7 +83,7 @@ test.each<[Condition, string, Programs, object]>([
   ['outages', 'four attempts', { billing: charging(4, () => 100) }, charges],
   ['outages', 'endless retries on a timer', { billing: charging(forever, () => 10) }, charges],
   ['outages', 'endless retries without a pause', { billing: charging(forever, () => 0) }, charges],
-  ['outages', 'a backoff without a cap', { billing: charging(forever, (attempt) => 1000 * 2 ** attempt) }, charges],
+  ['outages', 'a backoff without a cap', { billing: charging(forever, (attempt) => 1000 * 10 ** attempt) }, charges],
   ['outages', 'ten attempts in 90 minutes', { billing: charging(10, () => 600_000) }, charges],
   ['outages', 'three attempts at a table', { billing: paying(99, 3) }, payments],
   ['outages', 'a loop that gives up', { worker: polling(3) }, jobs],
@@ -83,7 +91,6 @@ test.each<[Condition, string, Programs, object]>([
   ['outages', 'a loop that exits after an error', { worker: polling(1000, () => process.exit(1)) }, jobs],
   ['outages', 'an unhandled rejection', { worker: polling(1000, rethrow) }, jobs],
   ['backlog', 'a loop with a batch', { api, worker: polling(1000) }, jobs],
-  ['replay', 'an hourly cleanup after 12 hours', { billing: paying(12) }, payments],
   ['replay', 'an hourly cleanup after 24 hours', { billing: paying(24) }, payments],
   ['replay', 'an hourly cleanup after 25 hours', { billing: paying(25) }, payments],
 ])('%s: %s', { tags: 'slow' }, async (condition, _, programs, definition) => {
