@@ -51,7 +51,9 @@ export function planDuplicates(plan: PlanContext): ConditionPlan {
       const timings = JSON.stringify(atOnce) === JSON.stringify(later) ? { later } : { atOnce, later };
       return Object.entries(timings).map(([timing, { position, runsLast }]) => {
         const details = { id: `${index} ${timing}`, tested: texts.repeated, needs: [] };
-        return createSearchTrial(plan, details, { ...toSpec(inputs, input, position, 0), runsLast });
+        const smaller = inputs.length > 1 && { ...toSpec([input], input, 1, 0), runsLast };
+        const spec = { ...toSpec(inputs, input, position, 0), runsLast, ...(smaller && { smaller }) };
+        return createSearchTrial(plan, details, spec);
       });
     });
   // The ordinary search already redelivers a record after a fault.

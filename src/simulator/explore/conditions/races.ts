@@ -80,7 +80,8 @@ function planSameInput({ workload, conditions }: PlanContext, racer: Racer): Rac
   const { inputs } = workload;
   if (racer.spec.consumer) {
     const situation = hasOwnPartitions(workload, racer) ? [] : [texts.sameRecords];
-    return [{ id: 'same', spec: toRace(workload, racer, inputs, ...situation) }];
+    const smaller = inputs.length > 1 && toRace(workload, racer, inputs.slice(0, 1), ...situation);
+    return [{ id: 'same', spec: { ...toRace(workload, racer, inputs, ...situation), ...(smaller && { smaller }) } }];
   }
   if (!racer.isEndpoint || hasScriptedReader(workload)) return [];
   const samples = listSamples(workload).filter(({ input }) => isRequestTo(racer, input));

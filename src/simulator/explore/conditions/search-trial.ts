@@ -35,6 +35,8 @@ export interface SearchSpec extends TrialBound {
   readonly controls: readonly Control[];
   /** Set if the search has only some of the inputs. If they need the others, this search replaces it, or null drops it. */
   readonly fallback?: SearchSpec | null;
+  /** The same search with fewer inputs. It runs only after a failure, for a shorter example. */
+  readonly smaller?: SearchSpec;
 }
 
 export function createSearchTrial(plan: PlanContext, details: Omit<Trial, 'perform'>, spec: SearchSpec): Trial {
@@ -44,6 +46,10 @@ export function createSearchTrial(plan: PlanContext, details: Omit<Trial, 'perfo
 export async function performSearch(plan: PlanContext, spec: SearchSpec, context: TrialContext): Promise<TrialOutcome> {
   const outcome = await searchWithControls(plan, spec, context);
   if (outcome.kind === 'excused') context.onExcused?.(outcome.failure);
+  if (outcome.kind === 'failed' && spec.smaller) {
+    const shorter = await searchWithControls(plan, spec.smaller, context);
+    if (shorter.kind === 'failed' && shorter.failure.counterexample) return shorter;
+  }
   const needsOtherInputs = outcome.kind === 'excused' || outcome.kind === 'untested';
   if (!needsOtherInputs || spec.fallback === undefined) return outcome;
   return spec.fallback ? performSearch(plan, spec.fallback, context) : { kind: 'held' };

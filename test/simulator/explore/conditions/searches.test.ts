@@ -91,6 +91,13 @@ describe('an endpoint', () => {
     expect(await summarize(source, 'duplicates')).toEqual(['failed', 'The client sent its request e1 twice.']);
   });
 
+  test('the example leaves out the inputs that it does not need', async () => {
+    const source = endpoint([insert], oneEach, 'event_id: e1, seat: a', 'event_id: e2, seat: b');
+    const [result] = await check(server, source, 'duplicates');
+    const step = { run: 'api', request: { event_id: 'e1', seat: 'a' } };
+    expect(result?.failure?.counterexample?.schedule.steps).toMatchObject([step, step]);
+  });
+
   test('a repeat is not blamed on races if duplicates are excluded', async () => {
     const source = endpoint([insert], oneEach, 'event_id: e1, seat: a', 'event_id: e2, seat: b');
     expect(await summarize(source, 'races')).toEqual(['held', expect.stringContaining('a repeat fails even without')]);
