@@ -57,7 +57,7 @@ export const commandJobs: Readonly<Record<string, Job>> = {
     const terminal = user.start();
     await terminal.shown(/Kafka from zero.*↑ ↓/s);
     terminal.choose(3);
-    await terminal.shown(/✔.*\?/s);
+    await terminal.shown(/q and Enter/);
     terminal.press('duplicate-900\r');
     await terminal.shown(/↑ ↓/);
     terminal.choose(0);
