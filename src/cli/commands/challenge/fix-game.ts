@@ -5,6 +5,7 @@ import { describeVocabulary } from '../../../app/challenge/fields.js';
 import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
 import { listDeclared } from '../../../common/model/instance-name.js';
+import { describeGoal } from '../../../output/report/challenge/conditions.js';
 import { meaningLines } from '../../../output/report/challenge/keywords.js';
 import { goalLines, partLines, wrapGoal } from '../../../output/report/challenge/parts.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
@@ -190,7 +191,7 @@ export class FixGame implements Game {
       part.kind === 'code' ? meaningLines(describeVocabulary(part.of, scenario), format) : [],
     );
     const notes = [
-      ...wrapGoal(this.challenge.goal[format.language], format),
+      ...wrapGoal(describeGoal(scenario)[format.language], format),
       ...format.prose(texts.editor.fileNote, 0),
     ];
     const before = Object.fromEntries(this.#editableParts.map((part) => [part.id, this.#draft.textOf(part)]));
