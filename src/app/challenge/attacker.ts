@@ -132,7 +132,9 @@ export class Attacker {
     const { record, signal } = this;
     const { name, condition } = trial;
     if (!(await this.#searcher.shouldContinue())) return this.#toUndecided(null);
-    const { outcome, excusedPart } = await this.#searcher.performTrial(trial, (run) => this.#noteBusiestLine(run));
+    const { outcome, excusedPart } = await this.#searcher.performTrial(trial, {
+      onRun: (run) => this.#noteBusiestLine(run),
+    });
     const hasPassed = outcome.kind === 'held' || outcome.kind === 'not-applicable';
     const skipped = hasPassed && !excusedPart ? 'none' : await findSkippedShare(name, this.#searcher);
     const { run, exploration } = outcome.kind === 'incomplete' ? outcome : {};

@@ -1,7 +1,6 @@
 import { limits } from '../../common/base/limits.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Run } from '../../simulator/engine/run.js';
-import type { TrialBound, TrialFailure, TrialOutcome } from '../../simulator/explore/conditions/trial.js';
+import type { TrialBound, TrialContext, TrialFailure, TrialOutcome } from '../../simulator/explore/conditions/trial.js';
 import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
 import type { State } from '../../simulator/explore/search/state-graph.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
@@ -44,12 +43,16 @@ export class Searcher {
     });
   }
 
-  async performTrial(trial: PlannedTrial, onRun?: (run: Run) => void): Promise<TrialResult> {
+  async performTrial(
+    trial: PlannedTrial,
+    { onRun, assumesClock = false }: Pick<TrialContext, 'onRun' | 'assumesClock'>,
+  ): Promise<TrialResult> {
     const { record, server, signal } = this;
     const excused: TrialFailure[] = [];
     const outcome = await record.plan.perform(trial, {
       server,
       signal,
+      assumesClock,
       search: (base, bound) => this.#searchOnce(base, bound),
       shouldContinue: () => this.shouldContinue(),
       onRun: (run) => {

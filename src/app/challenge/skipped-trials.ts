@@ -70,7 +70,8 @@ async function tryAuthorsSolution(
     const searcher = new Searcher(new AttackRecord(edited, {}), server, signal);
     for (const trial of searcher.record.plan.trials) {
       if (onlyName !== undefined && trial.name !== onlyName) continue;
-      const { outcome, excusedPart } = await searcher.performTrial(trial);
+      // A student's code may read the clock although the author's does not.
+      const { outcome, excusedPart } = await searcher.performTrial(trial, { assumesClock: true });
       if (outcome.kind === 'excused' || outcome.kind === 'untested') names.push(trial.name);
       else if (excusedPart) names.push(namePart(trial.name));
     }

@@ -94,7 +94,8 @@ function listNeeds({ maxFaults, repeated, racer }: PausedWork): Prerequisite[] {
 
 async function searchWithPauses(plan: PlanContext, work: PausedWork, context: TrialContext): Promise<TrialOutcome> {
   const { workload } = plan;
-  if (!mayProgressWithTime(workload.scenario, workload.branch)) return { kind: 'held', tested: texts.noClock };
+  if (!context.assumesClock && !mayProgressWithTime(workload.scenario, workload.branch))
+    return { kind: 'held', tested: texts.noClock };
   for (const milliseconds of listDurations(workload, work)) {
     const spec = toSpec(workload, work, milliseconds);
     const isSample = work.inputs.length < workload.inputs.length;

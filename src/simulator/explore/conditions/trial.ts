@@ -40,6 +40,8 @@ export interface TrialContext {
   search(base: BaseScenario, bound: TrialBound): Promise<Exploration>;
   /** Called between the steps of long work. False stops the trial. */
   shouldContinue(): Promise<boolean>;
+  /** Searches with pauses even if nothing reads the clock, to learn which inputs they excuse. */
+  readonly assumesClock?: boolean;
   /** Called after each single run. */
   onRun?(run: Run): void;
   /** Called for each excused failure, even if the trial goes on with other inputs and holds. */
