@@ -1,6 +1,6 @@
 // A derived search stays small because some processes move only when no other can. These functions name them.
 
-import { declaredName } from '../../../common/model/instance-name.js';
+import { declaredName, listDeclared } from '../../../common/model/instance-name.js';
 import { programOf } from '../../programs/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
@@ -28,6 +28,8 @@ export function receiveInputsFirst(scenario: Scenario): string[] {
 
 /** Pollers and consumers finish their work before an endpoint goes on. A record can wait in Kafka instead. */
 export function finishWorkFirst(scenario: Scenario): string[] {
+  // One program has only one order, and an equal list lets the caller drop the second search.
+  if (listDeclared(scenario.processes).length === 1) return receiveInputsFirst(scenario);
   const endpoints = listNames(scenario, (spec) => programOf(spec).request);
   return endpoints.length > 0 ? endpoints : listNames(scenario, ({ consumer }) => consumer);
 }
