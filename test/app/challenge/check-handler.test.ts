@@ -122,7 +122,7 @@ test('an unfinished search with faults and the conditions are named, and pass', 
       "status": "passed",
       "texts": [
         "An unfinished search may have missed a bug. --budget allows more schedules.",
-        "Outages, backlogs and replays run only with inline code.",
+        "Conditions such as outages are tested only with inline code or a module.",
       ],
     }
   `);

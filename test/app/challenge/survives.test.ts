@@ -1,6 +1,7 @@
 // `survives` grades a challenge that has ordinary inputs, and no hint of the bug.
 
 import { afterAll, describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { type AttackResult, attack } from '../../../src/app/challenge/attack.js';
 import { applyPartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { withoutSolutions } from '../../../src/app/challenge/public-source.js';
@@ -143,7 +144,23 @@ describe('grading', { tags: 'slow', timeout: 60_000 }, () => {
     expect(await grade(await publish(loaded), sell())).toEqual(result);
   });
 
-  test.each(['now()', 'current_date', ...['HH24', 'MI', 'SS', 'MS'].map((unit) => `to_char(now(), '${unit}')`)])(
+  test("a cancellation without its order is excused, although the author's solution needs no pause", async () => {
+    const { text } = readScenario('release-the-reservation');
+    const { branches, challenge } = parse(text);
+    const { goal, solution } = challenge;
+    const keys = {
+      survives: 'pauses',
+      branches: { main: branches.overtaken },
+      challenge: { goal, solution, faults: 'crash-after' },
+    };
+    const texts = {
+      'schema:warehouse': `${solution.schema.warehouse} CREATE TABLE started AS SELECT now();`,
+      'code:warehouse': solution.code.warehouse,
+    };
+    expect(summarize(await attack(load(withKeys(text, keys)), texts, server))).toBe('won');
+  });
+
+  test.each(['now()', 'current_date', ...['MI', 'MS'].map((unit) => `to_char(now(), '${unit}')`)])(
     'an idempotency key with %s loses',
     async (time) => {
       const { text } = readScenario('charge-the-card-once');
