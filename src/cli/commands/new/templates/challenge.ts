@@ -15,6 +15,9 @@ title: ${t({ en: 'Bonus points, exactly once', ru: 'Бонусы ровно од
 # ${t({ en: 'Shown after any win.', ru: 'Показывается после любого верного решения.' })}
 teaches: ${t({ en: 'Kafka can deliver a record again, so a consumer must be idempotent.', ru: 'Kafka может доставить запись повторно, поэтому консьюмер должен быть идемпотентным.' })}
 
+# ${t({ en: 'Besides crashes and lost replies: duplicates, races, pauses, outages, a replay and a backlog.', ru: 'Кроме падений и потерянных ответов: дубли, гонки, паузы, долгие отказы, повторная доставка и очередь.' })}
+survives: all
+
 ${renderSetup(t)}
 ${renderChecks(t)}
 ${renderTask(t)}
@@ -28,9 +31,10 @@ databases:
     schema: |
       CREATE TABLE bonuses (event_id text, customer text, points integer);
       CREATE TABLE inbox (event_id text PRIMARY KEY);
-    roles: { effect: bonuses }
+      CREATE TABLE accounts (customer text PRIMARY KEY, balance integer);
+      INSERT INTO accounts VALUES ('Anna', 100), ('Vera', 100);
 topics:
-  purchases: { partitions: 1 }
+  purchases: { partitions: 1, event-id: value.event_id }
 groups:
   loyalty: { topic: purchases, reset: earliest }
 processes:
@@ -40,6 +44,7 @@ processes:
     group: loyalty
     code: |
       INSERT INTO bonuses VALUES (:event_id, :customer, :points)
+      UPDATE accounts SET balance = balance + :points WHERE customer = :customer
       commit offset
 `;
 
@@ -51,7 +56,12 @@ invariants:
       table: loyalty.bonuses
       fact: [event_id, customer, points]
       topic: purchases
-  - one-row-per-event
+  - counter-matches-events:
+      name: correct-balance
+      counter: loyalty.accounts.balance
+      key: customer
+      topic: purchases
+      add: points
   - drained
 
 # ${t({ en: 'Each branch is one input. The later ones rule out shortcuts.', ru: 'Каждая ветка — отдельный набор входных данных. Все, кроме первой, отсекают обходные пути.' })}
@@ -76,43 +86,24 @@ branches:
       - shop: { produce: vera-7 }
       - run: loyalty
       - run: loyalty
-  late-duplicate:
-    steps:
-      - shop: { produce: anna }
-      - run: loyalty
-      - advance: 25h
-      - shop: { produce: vera-7 }
-      - shop: { produce: anna }
-      - run: loyalty
-      - run: loyalty
-    end:
-      violates: [one-bonus-per-purchase, one-row-per-event]
 `;
 
 const renderTask = (t: Translate) => `\
 challenge:
   goal: >-
-    ${t({ en: 'Credit the points for every purchase exactly once, even if loyalty crashes,', ru: 'Начислите бонусы за каждую покупку ровно один раз, даже если loyalty падает,' })}
-    ${t({ en: 'ids arrive out of order, or a duplicate arrives a day later.', ru: 'id приходят не по порядку, а дубль — через сутки.' })}
-    ${t({ en: 'A write to bonuses can fail 20 times in a row, and purchases can pile up.', ru: 'Запись в bonuses может упасть 20 раз подряд, а покупки — копиться.' })}
-    ${t({ en: 'Kafka can deliver all records again for up to 25 hours.', ru: 'В течение 25 часов Kafka может доставить все записи заново.' })}
+    ${t({ en: 'Store one bonus for each purchase, and add its points to the balance exactly once.', ru: 'Сохраните по одному бонусу на покупку и добавьте его к балансу ровно один раз.' })}
+    ${t({ en: 'Purchase ids can arrive out of order.', ru: 'Id покупок могут приходить не по порядку.' })}
   hints:
     - ${t({ en: 'What happens if loyalty crashes right after the INSERT?', ru: 'Что будет, если loyalty упадёт сразу после INSERT?' })}
-    - ${t({ en: 'Store the event id in inbox, in the same transaction as the bonus.', ru: 'Сохраните id события в inbox в одной транзакции с бонусами.' })}
+    - ${t({ en: 'Store the event id in inbox, in the same transaction as the bonus and the balance.', ru: 'Сохраните id события в inbox в одной транзакции с бонусом и балансом.' })}
   max-faults: 1
-  instances: 1
-  # ${t({ en: 'These branches run once as written, without injected faults.', ru: 'Эти ветки выполняются один раз, как написаны, без перебора сбоев.' })}
-  scripted: [late-duplicate]
-  # ${t({ en: 'Two more runs: a table or a topic rejects writes, and copies of the first input pile up.', ru: 'Ещё два прогона: таблица или топик отклоняет запись, и копятся копии первого события.' })}
-  outage: loyalty.bonuses
-  backlog: { event_id: "purchase-\${n}" }
-  # ${t({ en: 'The group gets all its records again: at once, and 25 hours later, after this new input.', ru: 'Группа заново получает все записи: сразу и через 25 часов, после этого нового события.' })}
-  replay: { event_id: purchase-9 }
   # ${t({ en: 'The first sentence of a loss. inbox-sim adds the reason.', ru: 'Первая фраза о неверном решении. Причину inbox-sim допишет сам.' })}
   losses:
     one-bonus-per-purchase:
       duplicated: \${customer} ${t({ en: 'got the points for', ru: 'получает бонусы за' })} \${event_id} \${times}.
       missing: \${customer} ${t({ en: 'never got the points for', ru: 'остаётся без бонусов за' })} \${event_id}.
+    correct-balance:
+      wrong: ${t({ en: 'The balance is wrong for', ru: 'Неверный баланс у клиента' })} \${customer}.
   # ${t({ en: 'Students can edit only the parts listed here. An empty value keeps the starter text.', ru: 'Студент может менять только перечисленные здесь части. Пустое значение оставляет исходный текст.' })}
   solution:
     schema:
@@ -123,6 +114,7 @@ challenge:
         INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
         if row
           INSERT INTO bonuses VALUES (:event_id, :customer, :points)
+          UPDATE accounts SET balance = balance + :points WHERE customer = :customer
         end
         COMMIT
         commit offset
@@ -133,21 +125,36 @@ const renderTestSolutions = (t: Translate) => `\
   must-win:
     unique-key:
       schema:
-        loyalty: CREATE TABLE bonuses (event_id text UNIQUE, customer text, points integer);
+        loyalty: |
+          CREATE TABLE bonuses (event_id text UNIQUE, customer text, points integer);
+          CREATE TABLE accounts (customer text PRIMARY KEY, balance integer);
+          INSERT INTO accounts VALUES ('Anna', 100), ('Vera', 100);
       code:
         loyalty: |
+          BEGIN
           INSERT INTO bonuses VALUES (:event_id, :customer, :points) ON CONFLICT DO NOTHING
+          if row
+            UPDATE accounts SET balance = balance + :points WHERE customer = :customer
+          end
+          COMMIT
           commit offset
   must-lose:
+    lost-update:
+      code:
+        loyalty: |
+          BEGIN
+          INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO bonuses VALUES (:event_id, :customer, :points)
+            SELECT balance FROM accounts WHERE customer = :customer
+            UPDATE accounts SET balance = :balance + :points WHERE customer = :customer
+          end
+          COMMIT
+          commit offset
     offset-first:
       code:
         loyalty: |
           commit offset
           INSERT INTO bonuses VALUES (:event_id, :customer, :points)
-    one-bonus-per-customer:
-      code:
-        loyalty: |
-          DELETE FROM bonuses WHERE customer = :customer
-          INSERT INTO bonuses VALUES (:event_id, :customer, :points)
-          commit offset
+          UPDATE accounts SET balance = balance + :points WHERE customer = :customer
 `;
