@@ -29,7 +29,9 @@ export async function validateChallenge(loaded: LoadedScenario, server: Database
   const startProblem = starterResult.kind === 'won' ? challengeTexts.startWins : challengeTexts.startCannotRun;
   return [
     ...(starterResult.kind === 'lost' ? [] : [withReason(startProblem, starterResult)]),
-    ...(solutionResult.kind === 'won' ? [] : [withReason(challengeTexts.solutionLoses, solutionResult)]),
+    ...(solutionResult.kind === 'won'
+      ? (solutionResult.untested ?? [])
+      : [withReason(challengeTexts.solutionLoses, solutionResult)]),
     ...(await checkTestSolutions(challenge, ({ texts }) => attack(loaded, texts, server))),
   ];
 }

@@ -84,3 +84,12 @@ describe('test --mutants', { tags: 'slow', timeout: 120_000 }, () => {
     expect([code, err.replace(/\s+/g, ' ')]).toEqual([2, expect.stringContaining(message)]);
   });
 });
+
+test('a condition that cannot be tested fails the challenge', { tags: 'slow', timeout: 120_000 }, () =>
+  inFolder(async (cwd) => {
+    const onlyAnna = `- { name: only-anna, sql: SELECT 1 FROM tickets WHERE booking <> 'b-1', message: Unknown. }`;
+    const text = `survives: [backlog]\n${seats.replace('- drained', `- drained\n  ${onlyAnna}`)}`;
+    const { code, out } = await runTest(cwd, [], text);
+    expect([code, out.replace(/\s+/g, ' ')]).toEqual([1, expect.stringMatching(/backlog.*only-anna even without/)]);
+  }),
+);
