@@ -2,9 +2,11 @@
 
 import { limits } from '../common/base/limits.js';
 import { findInstanceSpec } from '../common/model/instance-name.js';
-import { listUncaughtErrors } from '../common/model/program-module.js';
-import type { LocalText } from '../common/model/text.js';
+import { listUncaughtErrors, ModuleFailed } from '../common/model/program-module.js';
+import type { Language, LocalText } from '../common/model/text.js';
 import type { CheckedCondition, Checklist } from '../output/report/explore/checked.js';
+import { exclusionTexts } from '../output/report/explore/checklist.js';
+import { wordings } from '../output/wording/wordings.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
 import { type ConditionResult, checkConditions, fixOthersFirst } from '../simulator/explore/conditions/checklist.js';
 import type { TrialBound } from '../simulator/explore/conditions/trial.js';
@@ -48,12 +50,18 @@ export async function buildConditionResults(
   const testable = requested.filter((condition) => programs.size === 0 || externalConditions.includes(condition));
   const knownErrors = new Set(listUncaughtErrors(processes).map(({ id }) => id));
   const hadUncaughtError = knownErrors.size > 0;
+  let current: Condition | undefined;
   const results = await checkConditions(ordinary, testable, {
     server,
     signal,
     search: (base, bound) => searchTrial(base, bound, ordinary, server, options),
     shouldContinue: async () => !(await shouldStop(noProgress)),
-    onTrial: (condition, number, count) => onTrial({ condition, number, count }),
+    onTrial: (condition, number, count) => {
+      current = condition;
+      onTrial({ condition, number, count });
+    },
+  }).catch((error: unknown) => {
+    throw current && error instanceof ModuleFailed ? withCondition(error, current, requested, thorough) : error;
   });
   const addDetails = async ({ failure, ...result }: ConditionResult): Promise<CheckedCondition> => {
     if (!failure) return { ...result, isBlocked: result.notes.includes(fixOthersFirst) };
@@ -81,6 +89,24 @@ export async function buildConditionResults(
       notes: [needsOwnCode],
     });
   return { conditions, isThorough: thorough, wasStopped: signal.aborted, hadUncaughtError };
+}
+
+/** Some failures of a module end the whole command, as they do in the ordinary search. */
+function withCondition(
+  error: ModuleFailed,
+  condition: Condition,
+  requested: readonly Condition[],
+  isThorough: boolean,
+): ModuleFailed {
+  const others = requested.filter((name) => name !== condition);
+  const describe = (language: Language) => {
+    const wording = wordings[language];
+    const exclusion = exclusionTexts(condition, others, isThorough, wording);
+    return [error.text[language], wording.exploration.conditions.during(condition), ...exclusion].join('\n');
+  };
+  const named = new ModuleFailed({ en: describe('en'), ru: describe('ru') }, error.kind, { cause: error.cause });
+  named.schedule = error.schedule;
+  return named;
 }
 
 /** Stays within the user's bound, and ends a few schedules after the first violation. */

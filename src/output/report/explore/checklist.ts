@@ -141,12 +141,23 @@ function describeExclusion(
   const others = (checklist?.conditions ?? [])
     .filter((result) => result.condition !== condition && (result.status !== 'untested' || result.isBlocked))
     .map((result) => result.condition);
-  const exclude = checklist?.isThorough ? texts.excludeWithoutFlag : texts.exclude;
   const [racer] = base.origin?.derivation.instances?.[0] ?? [];
   return [
     ...(racer ? [texts.singleInstance(racer)] : []),
-    ...(others.length > 0 ? [exclude(condition), `survives: [${others.join(', ')}]`] : [texts.removeKey(condition)]),
+    ...exclusionTexts(condition, others, checklist?.isThorough === true, wording),
   ];
+}
+
+export function exclusionTexts(
+  condition: string,
+  others: readonly string[],
+  isThorough: boolean,
+  wording: Wording,
+): string[] {
+  const texts = wording.exploration.conditions;
+  if (others.length === 0) return [texts.removeKey(condition)];
+  const exclude = isThorough ? texts.excludeWithoutFlag : texts.exclude;
+  return [exclude(condition), `survives: [${others.join(', ')}]`];
 }
 
 /** The sentences of the verdict that name the failed conditions. */

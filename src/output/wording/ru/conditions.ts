@@ -18,6 +18,7 @@ export const conditions = {
   partlyTested: (names) => `Не удалось проверить: ${names}.`,
   failureTitle: (condition) => `Контрпример для ${condition}`,
   andSoOn: (step) => `и так далее до шага ${step}`,
+  during: (condition) => `Это случилось при проверке ${condition}.`,
   why: 'Причина:',
   singleInstance: (name) => `Если ${name} всегда работает один, укажите для него "instances: 1".`,
   exclude: (condition) => `Чтобы исключить ${condition}, напишите в сценарии:`,

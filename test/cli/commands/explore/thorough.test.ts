@@ -79,7 +79,7 @@ describe('explore with conditions', { tags: ['slow'] }, () => {
     const scenario = { yaml: correct('survives: duplicates') };
     const programs = { starter };
     const message = await exploreScenario(scenario, { programs, faults: [] }).then(() => '', String);
-    expect(message).toMatch(/✓ faults.*✗ duplicates.*seen before/s);
+    expect(message).toMatch(/seen before.*while testing duplicates.*remove "survives"/s);
     const [, replay] = message.match(/replay: '(.*?)'/) ?? [];
     await expect(runScenario(scenario, { programs, replay })).rejects.toThrow('seen before');
   });
