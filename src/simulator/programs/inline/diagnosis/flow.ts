@@ -102,7 +102,7 @@ export function* findConstantConditions(source: Source): Iterable<Finding> {
   const statements = source.statements.filter((statement) => !startsWith(statement, 'begin', 'commit', 'listen'));
   const hasHandler = statements.some((statement) => startsWith(statement, 'on'));
   for (const [index, block] of statements.entries()) {
-    if (!opensBlock(block)) continue;
+    if (!opensBlock(block) || statements[index + 1]?.command === commands.end) continue;
     const query = statements[index - 1];
     const words = scanNesting(query?.tokens ?? []).topLevelWords;
     const has = (...keywords: string[]) => keywords.some((keyword) => words.includes(keyword));

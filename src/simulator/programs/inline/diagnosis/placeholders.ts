@@ -55,6 +55,8 @@ export function* findForeignPlaceholders(source: Source): Iterable<Finding> {
     const word = words.at(-1)?.replace(/^get(?=[A-Z_])/, '');
     const name = word ? findIntended(word, source.parameters) : guessName(at, source);
     if (/^\w+[.[]/.test(typed) && (!name || isTableName(words[0] ?? '', before, tokens, source))) continue;
+    const isCall = source.masked[at.end] === '(' || typed.endsWith('()');
+    if (isCall && (typed.startsWith('public.') || !source.context.fields.includes(name ?? ''))) continue;
     if (!name && /^[;&<]|:$/.test(typed)) continue;
     // `@n` is also the absolute value of a column.
     if (
