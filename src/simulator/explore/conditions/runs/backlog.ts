@@ -2,13 +2,15 @@
 
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
+import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
 import { explainFailedCopy, findCopyGap } from '../gaps.js';
 import { listIdentityFields } from '../identity.js';
+import type { Workload } from '../inputs.js';
 import type { ConditionPlan, PlanContext, TrialOutcome } from '../trial.js';
 import { findBatchSize } from './batch-size.js';
 import { areCopiesAccepted, type Copier, createConfiguredCopier, listCopiers } from './copies.js';
 import { createRunTrial, type Runner } from './runner.js';
-import type { ScriptRun } from './script.js';
+import type { Script, ScriptRun } from './script.js';
 import { handleOneByOne, listUsefulWaits, listWorkers } from './workers.js';
 
 const { inputs: shortLength } = limits.backlog;
@@ -16,6 +18,7 @@ const { inputs: shortLength } = limits.backlog;
 const texts = {
   noWorker: { en: 'No process consumes or polls.', ru: 'В сценарии нет ни консьюмера, ни поллера.' },
   tested: (count: number) => ({ en: `${count} inputs at once`, ru: `очередь длиной ${count}` }),
+  laterInput: { en: 'One more event arrived later.', ru: 'Позже пришло ещё одно событие.' },
   rejected: (fields: string) => ({
     en: `The code ignored or rejected copies of an input with a new ${fields}. If another field must be unique, add a once-per-fact invariant with that field as its "fact". If a stock or a balance runs out, start with a larger one.`,
     ru: `Код пропустил или отклонил копии запроса или записи с новым ${fields}. Если уникальным должно быть ещё одно поле, добавьте инвариант once-per-fact с этим полем в "fact". Если кончается товар или баланс, увеличьте начальный запас.`,
@@ -85,25 +88,48 @@ async function isAccepted(runner: Runner, copier: Copier, { run }: ScriptRun, le
 
 export async function tryBacklog(runner: Runner, copier: Copier, length: number): Promise<TrialOutcome> {
   const { workload } = runner.plan;
-  const { input, ownCount } = copier;
+  const { input } = copier;
   const result = await runner.runShared(copier.toScript(length));
   const held = runner.pass(result, { tested: texts.tested(length) });
   if (!input) return runner.hasFailed(result) ? runner.fail(result, [describeBacklog(length)]) : held;
-  if (!runner.hasFailed(result)) {
-    if (await isAccepted(runner, copier, result, length)) return held;
+  if (runner.hasFailed(result)) return (await examineFailure(runner, copier, length, result, false)) ?? held;
+  if (!(await isAccepted(runner, copier, result, length)))
     return { kind: 'untested', why: texts.rejected(listIdentityFields(workload, input).join(', ') || 'id') };
-  }
+  if (!workload.scenario.processes.some(({ consumer }) => consumer)) return held;
+  const continued = await runner.run(withLaterInput(workload, copier, length));
+  return (runner.hasFailed(continued) && (await examineFailure(runner, copier, length, continued, true))) || held;
+}
+
+/** The final restart redelivers the records that a consumer has dropped, unless it commits the offset of a later one. */
+function withLaterInput({ scenario }: Workload, copier: Copier, length: number): Script {
+  const script = copier.toScript(Math.max(length, copier.ownCount) + 1);
+  const work = listWorkers(scenario).map(({ name }): ScheduledStep => ({ run: name, until: 'idle' }));
+  return { ...script, steps: [...script.steps.toSpliced(-1, 0, ...work), ...work] };
+}
+
+/** Shortens a failed backlog of invented inputs, and finds out what caused the failure. Returns null if it is none. */
+async function examineFailure(
+  runner: Runner,
+  copier: Copier,
+  length: number,
+  result: ScriptRun,
+  hasLaterInput: boolean,
+): Promise<TrialOutcome | null> {
+  const { workload } = runner.plan;
   const plain = await runner.runShared(copier.toScript(0));
   if (runner.hasFailed(plain)) return runner.excuse(plain);
-  if (await isOnlySlow(runner, result, length)) return held;
-  const runLength = (size: number) => runner.run(copier.toScript(size));
+  if (await isOnlySlow(runner, result, length)) return null;
+  const runLength = (size: number) =>
+    runner.run(hasLaterInput ? withLaterInput(workload, copier, size) : copier.toScript(size));
   // A long backlog is expensive, and is usually just long enough.
   const isShortest = length > shortLength && !runner.hasFailed(await runLength(length - 1));
-  const shortest = await runner.minimize(isShortest ? length : ownCount + 1, length, result, runLength);
-  const situation = [describeBacklog(shortest.size)];
-  const control = await runner.run(handleOneByOne(workload, shortest.result.script.steps, listUsefulWaits(plain.run)));
+  const shortest = await runner.minimize(isShortest ? length : copier.ownCount + 1, length, result, runLength);
+  const situation = [describeBacklog(shortest.size), ...(hasLaterInput ? [texts.laterInput] : [])];
+  const { steps } = copier.toScript(Math.max(shortest.size, copier.ownCount) + (hasLaterInput ? 1 : 0));
+  const control = await runner.run(handleOneByOne(workload, steps, listUsefulWaits(plain.run)));
   if (!runner.hasFailed(control)) return runner.fail(shortest.result, situation);
-  return runner.excuse(shortest.result, explainFailedCopy(workload, input, runner.listViolated(control)), situation);
+  const why = explainFailedCopy(workload, present(copier.input, 'input'), runner.listViolated(control));
+  return runner.excuse(shortest.result, why, situation);
 }
 
 /** The recovery time was chosen for the scenario's own inputs. A rate-limited worker needs it once for each copy. */

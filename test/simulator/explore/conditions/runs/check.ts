@@ -11,7 +11,7 @@ import type { Condition } from '../../../../../src/simulator/scenario/survives.j
 
 export const lines = (...all: string[]) => all.join('\n');
 export const produce = (value: object) => ({ web: { produce: { topic: 'orders', value } } });
-export const request = (fields: object) => ({ run: 'api', request: fields });
+const request = (fields: object) => ({ run: 'api', request: fields });
 
 export function consumerScenario(code: string | undefined, changes: object = {}, extraSchema = ''): object {
   const schema = `CREATE TABLE payments (event_id text);

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { withModules } from '../../../../../src/library/modules/loaded-module.js';
-import type { Endpoint, Handler, Poller, Programs } from '../../../../../src/library/types/programs.js';
+import type { Endpoint, Handler, IncomingRecord, Poller, Programs } from '../../../../../src/library/types/programs.js';
 import type { Condition } from '../../../../../src/simulator/scenario/survives.js';
 import { openServer } from '../../../../support/server.js';
 import { chargedOnce, check, consumerScenario, workerScenario } from './check.js';
@@ -48,6 +48,21 @@ const paying =
     };
   };
 
+const buffering =
+  (whenFull: 'drop' | 'wait'): Handler =>
+  ({ pool }) => {
+    const buffer: IncomingRecord[] = [];
+    setInterval(async () => {
+      const batch = buffer.splice(0);
+      for (const { value } of batch) await pool.query(pay, [value.event_id]);
+      await batch.at(-1)?.commitOffset();
+    }, 1000);
+    return async (record) => {
+      while (whenFull === 'wait' && buffer.length >= 15) await sleep(500);
+      if (buffer.length < 15) buffer.push(record);
+    };
+  };
+
 const polling =
   (attempts: number, onError: (error: unknown) => void = () => {}): Poller =>
   ({ pool, send }) => {
@@ -91,6 +106,8 @@ test.each<[Condition, string, Programs, object]>([
   ['outages', 'a loop that exits after an error', { worker: polling(1000, () => process.exit(1)) }, jobs],
   ['outages', 'an unhandled rejection', { worker: polling(1000, rethrow) }, jobs],
   ['backlog', 'a loop with a batch', { api, worker: polling(1000) }, jobs],
+  ['backlog', 'a full buffer that drops records', { billing: buffering('drop') }, payments],
+  ['backlog', 'a full buffer that waits', { billing: buffering('wait') }, payments],
   ['replay', 'an hourly cleanup after 24 hours', { billing: paying(24) }, payments],
   ['replay', 'an hourly cleanup after 25 hours', { billing: paying(25) }, payments],
 ])('%s: %s', { tags: 'slow' }, async (condition, _, programs, definition) => {
