@@ -178,6 +178,16 @@ test.each<[string, Setup, string[], unknown[]]>([
     ['SELECT version FROM stock WHERE sku = :sku', `${reserve} AND version = :version`, 'commit offset'],
     runAll,
   ],
+  [
+    'a lost update of two equal amounts',
+    racing(stock, placed, { ...placed, event_id: 'other' }),
+    [
+      'SELECT reserved FROM stock WHERE sku = :sku',
+      'UPDATE stock SET reserved = :reserved + :quantity WHERE sku = :sku',
+      'commit offset',
+    ],
+    runAll,
+  ],
   ['a cancellation that overtakes its order', stock, reserveOrRelease(), runAll],
   [
     'a tombstone that loses a race',

@@ -99,7 +99,7 @@ export function worksForever(run: Run, scenario: Scenario, challenge: FixChallen
   return (findEndlessSend(run, passes) ?? findEndlessPolling(passes, challenge)) !== null;
 }
 
-export function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge): CodeProcess[] {
+function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge): CodeProcess[] {
   return processes.filter((process) =>
     parts.some(({ id, solution }) => id === `code:${declaredName(process)}` && solution !== null),
   );

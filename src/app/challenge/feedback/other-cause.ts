@@ -42,6 +42,8 @@ export function explainOtherHarm(narrator: Narrator, tables: readonly string[]):
       explainChangedDecision(narrator, second);
     if (cause) return cause;
   }
+  const lostUpdate = explainEqualWrites(narrator, writes, passes);
+  if (lostUpdate) return lostUpdate;
   const contention = narrator.process.role === 'poller' && writes[0] ? explainContention(narrator, writes[0]) : [];
   if (contention.length > 0) return contention;
   if (tables.length === 0) return [];
@@ -56,6 +58,21 @@ export function explainOtherHarm(narrator: Narrator, tables: readonly string[]):
     return [...narrator.describeFaults(), describe(narrator, last)];
   }
   return explainMissing(event ? narrator.focusOn(event) : narrator, { tables, maySend: false });
+}
+
+/** If two events add the same amount, a lost update stores the value that the row already has. */
+function explainEqualWrites(narrator: Narrator, writes: readonly Write[], passes: readonly Pass[]): string[] | null {
+  for (const second of listWrites(passes).filter((write) => !changesValues(write))) {
+    const first = writes.find(
+      (write) =>
+        write.line.instruction === second.line.instruction &&
+        eventOf(write) !== eventOf(second) &&
+        String(write.change.after) === String(second.change.after),
+    );
+    const cause = first && (explainStaleWrite(narrator, second) ?? explainRace(narrator, first, second));
+    if (cause) return cause;
+  }
+  return null;
 }
 
 /** Returns null unless a duplicate passed a check that had stopped the first delivery, because the row had changed. */
