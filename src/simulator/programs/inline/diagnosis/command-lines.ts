@@ -1,5 +1,6 @@
 // Finds the lines that are neither a command nor SQL, including those that the statement above has swallowed.
 
+import { findIntended } from '../../../../common/yaml/intended-word.js';
 import type { Token } from '../../../../servers/postgres/sql/lexer.js';
 import { isWord } from '../../../../servers/postgres/sql/split.js';
 import { codeTexts } from '../code-texts.js';
@@ -8,7 +9,7 @@ import { scanNesting } from '../split.js';
 import { continuesSql, expectsMore, sqlVerbs } from '../sql-words.js';
 import { guessCommand, texts } from './command-forms.js';
 import { type Finding, type Source, type Statement, spanOf, spanOfMatch } from './source.js';
-import { commonKeywords, findIntended, isKeyword } from './vocabulary.js';
+import { commonKeywords, isKeyword } from './vocabulary.js';
 
 const prose = {
   en: 'this line is neither a command nor SQL; commands are in English, and a comment starts with --',

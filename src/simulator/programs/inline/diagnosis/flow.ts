@@ -1,12 +1,12 @@
 // Blocks, conditions and transactions that cannot do what their author meant.
 
+import { findIntended } from '../../../../common/yaml/intended-word.js';
 import { isWord } from '../../../../servers/postgres/sql/split.js';
 import { CodeProblem, parseCode } from '../code.js';
 import { codeTexts } from '../code-texts.js';
 import { commands } from '../commands.js';
 import { scanNesting } from '../split.js';
 import type { Finding, Source, Statement } from './source.js';
-import { findIntended } from './vocabulary.js';
 
 const texts = {
   alwaysRow: (call: string) => ({

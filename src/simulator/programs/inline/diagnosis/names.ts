@@ -1,5 +1,6 @@
 // Misspelled keywords, and tables and columns that the schema lacks.
 
+import { findIntended } from '../../../../common/yaml/intended-word.js';
 import { isName } from '../../../../servers/postgres/sql/defined-tables.js';
 import type { Token } from '../../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord } from '../../../../servers/postgres/sql/split.js';
@@ -8,7 +9,7 @@ import { continuesSql, expectsMore, isNamePrefix } from '../sql-words.js';
 import { readInsert } from './insert.js';
 import { comparisonPattern } from './placeholders.js';
 import type { Finding, Source, Statement } from './source.js';
-import { commonKeywords, findIntended, isKeyword, schemaKeywords } from './vocabulary.js';
+import { commonKeywords, isKeyword, schemaKeywords } from './vocabulary.js';
 
 const texts = {
   keyword: (typed: string, meant: string) => ({

@@ -1,11 +1,11 @@
 // Parameters that are not written as `:name`, or have a wrong name.
 
+import { findIntended } from '../../../../common/yaml/intended-word.js';
 import type { Span, Token } from '../../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord } from '../../../../servers/postgres/sql/split.js';
 import { expectsMore, isNamePrefix } from '../sql-words.js';
 import { readInsert } from './insert.js';
 import { type Finding, type Source, spanOf, spanOfMatch } from './source.js';
-import { findIntended } from './vocabulary.js';
 
 const texts = {
   foreign: (typed: string, name: string | undefined) => ({
