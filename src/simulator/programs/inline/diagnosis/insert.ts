@@ -26,7 +26,7 @@ export function readInsert(statement: Statement | undefined, source: Source): In
 }
 
 /** Splits the parentheses that open at `start` at their commas. */
-export function readList(tokens: readonly Token[], start: number): { items: Token[][]; nextIndex: number } | null {
+function readList(tokens: readonly Token[], start: number): { items: Token[][]; nextIndex: number } | null {
   if (!isOperator(tokens[start], '(')) return null;
   const items: Token[][] = [[]];
   let depth = 0;
