@@ -38,6 +38,11 @@ const slowOperations: LocalText = {
   ru: 'операция, за время которой срабатывает таймер, считается сбоем',
 };
 
+const timersAfterPause: LocalText = {
+  en: 'background timers that are due later than a pause need only one order, and no fault',
+  ru: 'фоновые таймеры, срок которых наступает после паузы, достаточно проверить в одном порядке и без сбоев',
+};
+
 const idlePolls: LocalText = {
   en: 'a poll that writes nothing, or repeats the previous one, finds no work until the data or the time changes',
   ru: 'опрос, который ничего не записал или повторил предыдущий, не найдёт работы, пока не изменятся данные или время',
@@ -73,7 +78,7 @@ const inferredProgress: Partial<Record<InvariantName, LocalText>> = {
 /** What a pass with modules relies on; empty without modules. */
 export function listModuleAssumptions(exploration: CheckedExploration, language: Language): string[] {
   const { scenario, branch, bound, fired } = exploration;
-  const timerAssumptions = [idleTimers, longTimers, ...(hasHeld(exploration, 'pauses') ? [] : [slowOperations])];
+  const timerAssumptions = [idleTimers, longTimers, hasHeld(exploration, 'pauses') ? timersAfterPause : slowOperations];
   const specs = scenario.processes.filter(({ module }) => module);
   if (specs.length === 0) return [];
   const assumptions = [

@@ -11,6 +11,7 @@ import { constantPayload } from '../../scenario/grammar/values.js';
 import { type BranchSpec, type Scenario, type Step, withBranchCode } from '../../scenario/scenario.js';
 import type { TopicSpec } from '../../scenario/setup.js';
 import { topicsOf } from '../../trace/world-event.js';
+import { isCrashOrRestart } from '../free-run/actor-plan.js';
 import { buildScript } from '../free-run/script.js';
 import { selectedBranch } from '../free-run/setup.js';
 
@@ -36,7 +37,7 @@ export function readWorkload(base: BaseScenario): Workload {
   const scenario = withBranchCode(base.scenario, branch);
   const scripts = [...buildScript(scenario, branch).steps.values()];
   const scriptedSteps = scripts
-    .filter((script) => script.some(({ step }) => !readRecord(step, scenario)))
+    .filter((script) => script.some((scripted) => !readRecord(scripted.step, scenario) && !isCrashOrRestart(scripted)))
     .flatMap((script) => script.map(({ index }) => index));
   const sentInputs = branch.steps.flatMap((step, source): Input[] => {
     if (step.action === 'run' && step.request) return [{ actor: step.actor, source, request: step.request }];

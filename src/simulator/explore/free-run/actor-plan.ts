@@ -220,7 +220,7 @@ function preparesClient(step: Step): boolean {
   return sqlWords(step)[0] === 'set' || (stepVerb(step) === 'select' && step.as !== null);
 }
 
-function isCrashOrRestart(scripted: ScriptedStep | undefined): boolean {
+export function isCrashOrRestart(scripted: ScriptedStep | undefined): boolean {
   return scripted?.step.action === 'crash' || scripted?.step.action === 'restart';
 }
 

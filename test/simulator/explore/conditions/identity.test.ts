@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { identify, inventCopy } from '../../../../src/simulator/explore/conditions/identity.js';
 import { readWorkload, toStep } from '../../../../src/simulator/explore/conditions/inputs.js';
+import { bundledText } from '../../../support/bundled.js';
 import { toBase } from './check.js';
 
 function listCopies({ topic = '', group = 'reset: earliest', invariant = 'drained', step = 'run: sink' }) {
@@ -52,6 +53,14 @@ test('a request is identified by its idempotency key', () => {
   expect(listCopies({ step: 'run: api, request: { idempotencyKey: k, n: 1.50 }' })).toEqual([
     ['k', { run: 'api', request: { idempotencyKey: 'k-copy2', n: { literal: '1.50' } } }],
   ]);
+});
+
+test('the records of a producer that crashes are inputs', () => {
+  const { inputs, scriptedSteps } = readWorkload(toBase(bundledText('duplicate-900')));
+  expect({ sources: inputs.map(({ source }) => source), scriptedSteps }).toEqual({
+    sources: [0, 3],
+    scriptedSteps: [],
+  });
 });
 
 test('initial records before the position of a group are no inputs', () => {
