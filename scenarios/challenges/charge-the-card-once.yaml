@@ -20,6 +20,7 @@ challenge:
       С Бориса списали деньги дважды. На каждый заказ нужно ровно одно списание и одна строка в payments. shop может
       повторить заказ с новым event_id. С «effect charge key :name» сервис списывает деньги только один раз на каждое
       значение :name.
+  backlog: { event_id: "event-${n}", order_id: "order-${n}" }
   searches:
     resend: { instances: { billing: 2 }, partitions: 2 }
     other-orders: { instances: { billing: 2 }, partitions: 2, max-faults: 0 }

@@ -20,6 +20,7 @@ challenge:
       Измените shop так, чтобы заказ оплачивался тогда и только тогда, когда он сохранён. Таблица outbox уже есть, а
       relay отправляет всё, что в неё попадёт. Id заказов могут идти не по порядку.
   outage: orders
+  backlog: { event_id: "order-${n}" }
   scripted: [more-orders, slow-relay, slow-relay-one-customer]
   losses:
     every-order-is-paid:

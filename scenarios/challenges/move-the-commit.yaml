@@ -19,6 +19,7 @@ challenge:
     ru: >-
       Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый заказ
       был оплачен ровно один раз. Id могут идти не по порядку.
+  backlog: { event_id: "order-${n}" }
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:

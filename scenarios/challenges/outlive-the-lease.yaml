@@ -23,6 +23,7 @@ challenge:
       заказ нужна ровно одна этикетка (label) и одна строка в shipments. Сохраните lease: повторять «effect label» можно
       только после сбоя или через 30 секунд. Если воркер так и висит на этом вызове, у другого есть ещё две минуты,
       чтобы отгрузить заказ. В jobs есть свободный целочисленный столбец token.
+  backlog: { event_id: "order-${n}" }
   searches:
     main: { instances: { worker: 2 }, max-faults: 0 }
     two-workers: { instances: { worker: 2 }, runs-last: [worker], max-faults: 0 }

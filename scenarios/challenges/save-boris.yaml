@@ -20,6 +20,7 @@ challenge:
       Измените billing так, чтобы каждый заказ был оплачен ровно один раз. Таблица inbox уже есть, но пока не
       используется. Id могут идти не по порядку. Строки между «if row» и «end» выполняются, только если последний запрос
       добавил или нашёл строку.
+  backlog: { event_id: "order-${n}" }
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:

@@ -19,6 +19,7 @@ challenge:
     ru: >-
       shop отправил заказ Бориса дважды. У billing есть inbox, но Борис всё равно платит два раза. Сделайте так, чтобы
       каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти с лишним полем.
+  backlog: { event_id: "order-${n}" }
   scripted: [late-duplicate, busy-day]
   losses:
     every-order-is-paid-once:

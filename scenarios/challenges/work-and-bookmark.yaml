@@ -19,6 +19,7 @@ challenge:
     ru: >-
       У billing есть и inbox, и общая транзакция, но платёж всё равно может потеряться. Сделайте так, чтобы каждый заказ
       был оплачен ровно один раз. Id могут идти не по порядку.
+  backlog: { event_id: "order-${n}" }
   scripted: [late-duplicate]
   losses:
     every-order-is-paid-once:

@@ -144,7 +144,7 @@ it.each(['en', 'ru'])("lists the final challenge's goal, and shows its button on
   };
   expect(await student.action('attack').evaluate(isOnTop)).toBe(true);
   const items = await student.page.locator('.challenge-goal li').all();
-  expect(await Promise.all(items.map((item) => item.evaluate(isOnTop)))).toEqual(Array(8).fill(true));
+  expect(await Promise.all(items.map((item) => item.evaluate(isOnTop)))).toEqual(Array(9).fill(true));
   // The button does not hide the editor that has the focus.
   await student.editor(code).focus();
   expect(await student.editor(code).evaluate(isOnTop)).toBe(true);

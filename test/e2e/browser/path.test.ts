@@ -4,6 +4,7 @@ import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
 import type { Language } from '../../../src/common/model/text.js';
+import { describeGoal } from '../../../src/output/report/challenge/conditions.js';
 import { splitGoal } from '../../../src/output/report/challenge/goal.js';
 import { pathWordings } from '../../../src/output/wording/path-wordings.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
@@ -83,7 +84,7 @@ async function play(student: Student, id: string, lang: Language): Promise<void>
   const challenge = present(scenario.challenge, 'challenge');
   const teaches = present(scenario.teaches, 'conclusion')[lang];
   const goalBlocks = await page.locator('.challenge-goal :is(p, li)').allTextContents();
-  expect(goalBlocks).toEqual(splitGoal(challenge.goal[lang]).flat());
+  expect(goalBlocks).toEqual(splitGoal(describeGoal(scenario)[lang]).flat());
   if (challenge.kind === 'schedule') {
     await student.waitForPostgres();
     await student.runLines(challenge.solution);
