@@ -54,7 +54,16 @@ export function listIdentityFields(workload: Workload, input: Input): string[] {
     const freeFields = fields.filter((name) => !counterKeys.includes(name));
     return freeFields.length > 0 ? freeFields : fields;
   });
-  return [...new Set([...idFields, ...factFields])];
+  return [...new Set([...idFields, ...factFields, ...listRowKeys(workload, input)])];
+}
+
+/** With the same key, a copy of the record would leave its row as it is. */
+function listRowKeys({ branch }: Workload, input: Input): string[] {
+  const topic = 'record' in input ? input.record.topic : null;
+  const keys = branch.dataInvariants.flatMap((spec) =>
+    spec.kind === 'copy-matches-source' && 'topic' in spec.source && spec.source.topic === topic ? spec.key : [],
+  );
+  return keys.map(({ from }) => from).filter((name) => readField(input, name) !== null);
 }
 
 /** Names the input by its identity, such as `order-1`. Returns null if the invariants would take a repeat for a new input. */

@@ -22,7 +22,7 @@ const explainFixedLayout = (topic: string): LocalText => ({
 
 const describeAdded = (topic: string): LocalText => ({
   en: `This needed a second partition of ${topic}, which the scenario does not have. Records with the same key would share one.`,
-  ru: `Для этого понадобилась вторая партиция ${topic}, которой в сценарии нет. Записи с одним ключом попали бы в одну.`,
+  ru: `Для этого в ${topic} добавлена вторая партиция: записи без общего ключа могут попасть в разные.`,
 });
 
 export interface SplitPlan {

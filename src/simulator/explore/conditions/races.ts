@@ -26,7 +26,7 @@ const texts = {
   },
   copied: {
     en: 'The second input is a copy of the first, with a new identity.',
-    ru: 'Второй запрос или запись — копия первых с новым идентификатором.',
+    ru: 'Второе сообщение — копия первого, но с новым идентификатором.',
   },
   needsSecondInput: (name: string) => ({
     en: `${name} has only one input, and a copy of it fails even without a race. Add a second input.`,

@@ -49,6 +49,14 @@ test('a counter keeps its key, and takes a record without an event id for a new 
   ]);
 });
 
+test('a copy of a record is about another row of its read model', () => {
+  const topic = 'records: [{ value: { event_id: e1, a: x, n: 1 } }]';
+  const invariant = 'copy-matches-source: { copy: shop.t, topic: orders, key: a, version: n }';
+  expect(listCopies({ topic, invariant })).toEqual([
+    ['e1', produce({ value: { event_id: 'e1-copy2', a: 'x-copy2', n: 1 } })],
+  ]);
+});
+
 test('a request is identified by its idempotency key', () => {
   expect(listCopies({ step: 'run: api, request: { idempotencyKey: k, n: 1.50 }' })).toEqual([
     ['k', { run: 'api', request: { idempotencyKey: 'k-copy2', n: { literal: '1.50' } } }],
