@@ -38,8 +38,9 @@ async function storeCourse(worker = 'this release') {
   const folder = tempFolder();
   await publish(folder, firstTexts);
   if (worker !== 'this release') {
+    // The stored worker lacks its first line, which lists the files of a site.
     const [fileList] = readFileSync(join(folder, script), 'utf8').split('\n');
-    writeFileSync(join(folder, script), `${fileList}\n${readFileSync(`test/compat/${worker}/service-worker.txt`)}`);
+    writeFileSync(join(folder, script), `${fileList}\n${readFileSync(`test/compat/service-worker-${worker}.txt`)}`);
   }
   const host = await startHost(folder);
   const page = await open(host.address, { serviceWorkers: 'allow' });
