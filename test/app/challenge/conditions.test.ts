@@ -63,7 +63,9 @@ withSlowRows(test, { except: ['20 attempts'] }).each([
         'UPDATE outbox SET attempts = attempts + 1 WHERE event_id = :event_id',
       ),
     },
-    expect.stringContaining('lost: Failed condition: outages. Kafka rejected every send to orders for an hour (attempts: 10). Line 3 failed'),
+    expect.stringContaining(
+      'lost: Failed condition: outages. Kafka rejected every send to orders for an hour (attempts: 10). Line 3 failed',
+    ),
   ],
 ])('an outage of Kafka, and a relay with %s', async (_, texts, expected) => {
   expect(await grade('build-it-all', texts, ['main'], { ...noFaults, backlog: undefined })).toEqual(expected);
@@ -116,6 +118,12 @@ withSlowRows(test, { except: ['100'] }).each([
   expect(await grade('mend-the-relay', markingAll(Number(batch)), ['main'], noFaults)).toBe(
     `lost: Failed condition: backlog. This run began with a backlog of ${length} events. Line 6 changed the outbox row of order-${Number(batch) + 1}, although it was never sent.`,
   );
+});
+
+test('a relay that deletes an unsent row is told so', async () => {
+  expect(
+    await grade('mend-the-relay', { 'code:relay': 'DELETE FROM outbox' }, ['main'], noFaults),
+  ).toMatchInlineSnapshot(`"lost: Line 1 deleted order-2 from outbox, although it was never sent."`);
 });
 
 test('the batch is also measured if the requests cannot run in bulk', { tags: 'slow' }, async () => {

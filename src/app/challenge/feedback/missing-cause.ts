@@ -287,10 +287,11 @@ function explainUnsent(narrator: Narrator, work: MissingWork): string[] {
   const storedAt = storedRows[0]?.commit.endedAt ?? 0;
   const sentMarkWrite = listWrites(attempts).find((write) => narrator.isAffected(write));
   if (sentMarkWrite) {
+    const describeWrite = sentMarkWrite.change.kind === 'delete' ? texts.deletedUnsent : texts.markedUnsent;
     const query = sentMarkWrite.pass.lines.findLast((line) => isQuery(line) && line.sentAt < sentMarkWrite.line.sentAt);
     return [
       ...(query && query.sentAt < storedAt ? [texts.storedAfterQuery(event, narrator.mention(query))] : []),
-      texts.markedUnsent(narrator.mention(sentMarkWrite.line), event, sentMarkWrite.change.table),
+      describeWrite(narrator.mention(sentMarkWrite.line), event, sentMarkWrite.change.table),
     ];
   }
   if (attempts[0]) return explainSkippedWork(narrator, attempts[0], work);

@@ -231,6 +231,8 @@ export const challengeFeedback = {
     storedAfterQuery: (event: string, line: number) => `${event} was committed after line ${line} had read the table`,
     markedUnsent: (line: number, event: string, table: string) =>
       `line ${line} changed the ${table} row of ${event}, although it was never sent`,
+    deletedUnsent: (line: number, event: string, table: string) =>
+      `line ${line} deleted ${event} from ${table}, although it was never sent`,
     neverSelected: (line: number, event: string, higherId: string | null) =>
       higherId
         ? `the higher id ${higherId} was sent first, and line ${line} never returned ${event}`

@@ -225,6 +225,8 @@ export const challengeFeedback: FeedbackWording = {
     storedAfterQuery: (event, line) => `событие ${event} закоммитили уже после выборки в строке ${line}`,
     markedUnsent: (line, event, table) =>
       `строка ${line} изменила ${event} в ${table}, хотя в Kafka это событие не ушло`,
+    deletedUnsent: (line, event, table) =>
+      `строка ${line} удалила ${event} из ${table}, хотя в Kafka это событие не ушло`,
     neverSelected: (line, event, higherId) =>
       `${higherId ? `сначала ушло событие ${higherId}, у которого id больше, а ` : ''}запрос в строке ${line} так и не вернул ${event}`,
   },
