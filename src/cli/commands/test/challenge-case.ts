@@ -14,6 +14,8 @@ export interface CaseContext {
   readonly server: DatabaseServer;
   /** Null without `--mutants`. */
   readonly mutantTester: MutantTester | null;
+  /** Receives the result to report if the run is interrupted now. */
+  readonly onPartialResult: (result: CaseResult) => void;
 }
 
 /**
@@ -24,7 +26,7 @@ export async function withChallengeProblems(
   result: CaseResult,
   { source, suiteCase: { scenario } }: SuiteEntry & { readonly kind: 'case' },
   [starterRun]: readonly Run[],
-  { lang, server, mutantTester }: CaseContext,
+  { lang, server, mutantTester, onPartialResult }: CaseContext,
 ): Promise<CaseResult> {
   const { challenge } = scenario;
   const file = { target: source.target, path: source.path, name: source.file, text: source.lineIndex.text };
@@ -38,7 +40,8 @@ export async function withChallengeProblems(
     const tables = findUncheckedTables(applyPartTexts(loaded, solutionTexts(challenge)).scenario, starterRun.world);
     findings.push(...tables.map((table) => toFinding('warning', describeUncheckedTable(table))));
   }
-  if (mutantTester && status === 'passed') return mutantTester.extend({ ...result, findings }, loaded, server);
+  if (mutantTester && status === 'passed')
+    return mutantTester.extend({ ...result, findings }, loaded, server, onPartialResult);
   if (mutantTester) findings.push(toFinding('warning', mutantTexts.needsPass));
   return { ...result, status, findings };
 }

@@ -24,7 +24,12 @@ export class MutantTester {
   ) {}
 
   /** Adds the mutants that did not lose, and the totals. */
-  async extend(result: CaseResult, loaded: LoadedScenario, server: DatabaseServer): Promise<CaseResult> {
+  async extend(
+    result: CaseResult,
+    loaded: LoadedScenario,
+    server: DatabaseServer,
+    onPartialResult: (result: CaseResult) => void,
+  ): Promise<CaseResult> {
     if (this.#testedFiles.has(result.file)) return result;
     this.#testedFiles.add(result.file);
     const { budget } = this;
@@ -32,14 +37,29 @@ export class MutantTester {
     const mutants = listMutants(loaded.scenario);
     const planned = 'count' in budget ? mutants.slice(0, budget.count) : mutants;
     const graded: GradedMutant[] = [];
+    const survivors: Finding[] = [];
     const count = (kind: GradedMutant['result']['kind']) =>
       graded.filter((mutant) => mutant.result.kind === kind).length;
-    const showProgress = () =>
+    const summarize = (): CaseResult => {
+      const totals = {
+        budget: 'count' in budget ? String(budget.count) : formatDuration(budget.milliseconds),
+        total: mutants.length,
+        graded: graded.length,
+        won: count('won'),
+        lost: count('lost'),
+        error: count('mistake'),
+        undecided: count('undecided'),
+      };
+      return { ...result, mutants: totals, findings: [...result.findings, ...survivors, describeTotals(totals, lang)] };
+    };
+    const reportProgress = () => {
+      onPartialResult(summarize());
       this.status.show(mutantTexts.progress(result.name, graded.length, planned.length, count('won'))[lang]);
+    };
     const deadline = new AbortController();
     const timer = 'count' in budget ? undefined : setTimeout(() => deadline.abort(), budget.milliseconds);
     try {
-      showProgress();
+      reportProgress();
       for await (const mutant of gradeMutants(
         loaded,
         planned,
@@ -47,22 +67,14 @@ export class MutantTester {
         AbortSignal.any([this.signal, deadline.signal]),
       )) {
         graded.push(mutant);
-        showProgress();
+        const survivor = describeSurvivor(mutant, lang);
+        if (survivor) survivors.push(survivor);
+        reportProgress();
       }
     } finally {
       clearTimeout(timer);
     }
-    const totals = {
-      budget: 'count' in budget ? String(budget.count) : formatDuration(budget.milliseconds),
-      total: mutants.length,
-      graded: graded.length,
-      won: count('won'),
-      lost: count('lost'),
-      error: count('mistake'),
-      undecided: count('undecided'),
-    };
-    const survivors = graded.flatMap((mutant) => describeSurvivor(mutant, lang) ?? []);
-    return { ...result, mutants: totals, findings: [...result.findings, ...survivors, describeTotals(totals, lang)] };
+    return summarize();
   }
 }
 

@@ -69,6 +69,13 @@ export async function runEntries(
   const mutantTester = flags.mutants
     ? new (await import('./mutant-tester.js')).MutantTester(signal, flags.budget)
     : null;
+  const partialResults = new Map<SuiteEntry, CaseResult>();
+  const deliver = (result: CaseResult) => {
+    results.push(result);
+    mutantTester?.status.clear();
+    outputs.caseEnded(result);
+    return !(flags.bail && result.status !== 'passed');
+  };
   outputs.begin(entries.length);
   await runInOrder(
     entries,
@@ -76,20 +83,22 @@ export async function runEntries(
     async (entry, server) => {
       if (needsExclusiveServer(entry)) await endAllSessions(servers);
       const start = performance.now();
-      const result = withFileWarnings(await runEntry(entry, flags, { lang, server, mutantTester }), entry);
-      return { ...result, durationMs: Math.round(performance.now() - start) };
+      const withDuration = (result: CaseResult) => ({ ...result, durationMs: Math.round(performance.now() - start) });
+      const onPartialResult = (result: CaseResult) => partialResults.set(entry, withDuration(result));
+      const result = await runEntry(entry, flags, { lang, server, mutantTester, onPartialResult });
+      return withDuration(withFileWarnings(result, entry));
     },
-    (result) => {
-      results.push(result);
-      mutantTester?.status.clear();
-      outputs.caseEnded(result);
-      return !(flags.bail && result.status !== 'passed');
-    },
+    deliver,
     signal,
     needsExclusiveServer,
   );
+  const notRun: SuiteEntry[] = [];
+  for (const entry of entries.slice(results.length)) {
+    const partialResult = signal.aborted && partialResults.get(entry);
+    if (partialResult) deliver(partialResult);
+    else notRun.push(entry);
+  }
   mutantTester?.status.end();
-  const notRun = entries.slice(results.length);
   const earlyEnd = notRun.length > 0 ? 'bail' : null;
   const endedBy = signal.aborted ? 'interrupted' : earlyEnd;
   const files = new Set(entries.flatMap((entry) => (entry.kind === 'case' ? [entry.source] : [])));

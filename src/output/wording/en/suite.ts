@@ -14,7 +14,7 @@ const status: Readonly<Record<CaseStatus, string>> = {
 const notRun: Readonly<
   Record<'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle', (count: number) => string>
 > = {
-  interrupted: (count) => `Interrupted: ${count} did not run.`,
+  interrupted: (count) => (count > 0 ? `Interrupted: ${count} did not run.` : 'Interrupted.'),
   'not-written': (count) => `The handler is not written yet, so ${count} did not run.`,
   'no-start': (count) => `The program did not answer its first record, so ${count} did not run.`,
   obstacle: (count) => `The service cannot be verified, so ${count} did not run.`,

@@ -66,7 +66,7 @@ export const suite = {
   pruned: (count) => `удалены лишние снапшоты (${count}):`,
   isObsolete: 'для этого снапшота нет сценария; его удалит --prune',
   notRun: {
-    interrupted: (count) => `Прервано: не запускалось ${count}.`,
+    interrupted: (count) => (count > 0 ? `Прервано: не запускалось ${count}.` : 'Прервано.'),
     'not-written': (count) => `Обработчик ещё не написан. Не запускалось: ${count}.`,
     'no-start': (count) => `Программа не ответила на первую же запись. Не запускалось: ${count}.`,
     obstacle: (count) => `Сервис не удаётся проверить, поэтому не запущено: ${count}.`,

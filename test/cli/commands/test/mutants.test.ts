@@ -1,7 +1,8 @@
+import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { cli, inFolder } from '../../../support/cli.js';
+import { bin, cli, ended, inFolder } from '../../../support/cli.js';
 import { writeFiles } from '../../../support/write-files.js';
 
 const seats = `id: seats
@@ -66,6 +67,25 @@ describe('test --mutants', { tags: 'slow', timeout: 120_000 }, () => {
       expect(code).toBe(0);
       expect(out).toMatchSnapshot();
     }));
+
+  test('keeps the verdict and the survivors after a signal', { tags: 'posix' }, () =>
+    inFolder(async (cwd) => {
+      writeFiles(cwd, { 'seats.yaml': seats });
+      // Only a terminal gets a progress line for each mutant.
+      const asTerminal = '--import=data:text/javascript,process.stderr.isTTY=true';
+      const args = ['test', 'seats.yaml', '--no-snapshots', '--mutants', '--reporter=json'];
+      const child = spawn(process.execPath, [asTerminal, bin, ...args], { cwd, env: { TERM: 'xterm' } });
+      child.stderr.on('data', (text) => {
+        if (!child.killed && /[1-9] won/.test(text)) child.kill('SIGTERM');
+      });
+      const { code, out } = await ended(child);
+      const report = JSON.parse(out);
+      expect([code, report]).toMatchObject([143, { cases: [{ status: 'passed' }], notRun: [] }]);
+      const { graded, total } = report.cases[0].mutants;
+      expect(graded).toBeLessThan(total);
+      expect(out).toMatch(new RegExp(`still wins.*Graded ${graded} of ${total}`, 's'));
+    }),
+  );
 
   test('skips a challenge that fails, and shows the warning that explains the failure', () =>
     inFolder(async (cwd) => {
