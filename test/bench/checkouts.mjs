@@ -63,6 +63,7 @@ export function obstaclesIn(checkout) {
   return {
     modules: missing ? `these figures import modules, and the other checkout has no ${missing}` : null,
     solution: help('run').includes('--solution') ? null : 'the other checkout has no run --solution',
+    thorough: help('explore').includes('--thorough') ? null : 'the other checkout has no explore --thorough',
     programs: help('explore').includes('--module') ? null : 'the other checkout has no explore --module',
     servers: existsSync(join(checkout, 'dist/node/servers.js')) ? null : 'the other checkout has no inbox-sim/servers',
     quick: help('verify').includes('--quick') ? null : 'the other checkout has an older verify, without --quick',

@@ -71,6 +71,13 @@ export const measurements = [
   },
   { file: 'explore.mjs', run: 'exploreModule', needs: 'programs', seconds: 60, figures: [time('explore-module', 2)] },
   { file: 'verdicts.mjs', run: 'exploreLease', needs: 'programs', seconds: 30, figures: [time('explore-lease')] },
+  {
+    file: 'verdicts.mjs',
+    run: 'exploreThorough',
+    needs: 'thorough',
+    seconds: 60,
+    figures: [time('thorough', 4), time('thorough-worst', 4)],
+  },
   { file: 'verdicts.mjs', run: 'exploreInline', seconds: 20, figures: [time('explore-inline')] },
   {
     file: 'verdicts.mjs',
@@ -135,6 +142,7 @@ export const notInShort = [
   'exploreLarge',
   'exploreLease',
   'exploreInline',
+  'exploreThorough',
   'firstFindings',
   'challenges',
   'goProgram',

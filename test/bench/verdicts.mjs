@@ -1,5 +1,5 @@
 // How long a user waits for a verdict, from the start of the process. The floor is a lesson.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { temporaryFolder } from './checkouts.mjs';
@@ -42,6 +42,23 @@ export function exploreLease({ repeat }) {
     const { milliseconds, printed } = await measureCommand(args);
     if (!JSON.parse(printed).complete) throw new Error('the search is incomplete');
     return { 'explore-lease': [milliseconds, await measureLesson()] };
+  });
+}
+
+/** The correct textbook designs: their total, and the one with the highest ratio. */
+export function exploreThorough({ repeat }) {
+  const folder = pathOf('../simulator/explore/conditions/textbook');
+  const files = readdirSync(folder).filter((name) => name.endsWith('.right.yaml'));
+  return repeat(async () => {
+    const pairs = [];
+    for (const name of files) {
+      const thorough = await measureCommand(['explore', join(folder, name), '--thorough']);
+      const plain = await measureCommand(['explore', join(folder, name)]);
+      pairs.push([thorough.milliseconds, plain.milliseconds]);
+    }
+    const total = [0, 1].map((side) => pairs.reduce((sum, pair) => sum + pair[side], 0));
+    const [worst] = pairs.toSorted((one, other) => other[0] / other[1] - one[0] / one[1]);
+    return { thorough: total, 'thorough-worst': worst };
   });
 }
 
