@@ -73,7 +73,8 @@ const pacedRelay = slowRelay("sent < now() - interval '10 minutes'", '1');
 
 const atOnce = 'Right after the first delivery, the offsets were reset, so Kafka delivered all records again.';
 const dayLater = 'A day later, after a new event, the offsets were reset, so Kafka delivered all records again.';
-const lost = (...sentences: string[]) => expect.stringContaining(`lost: Failed condition: replay. ${sentences.join(' ')}`);
+const lost = (...sentences: string[]) =>
+  expect.stringContaining(`lost: Failed condition: replay. ${sentences.join(' ')}`);
 
 withSlowRows(test, { except: ['keeps a day', 'keeps 25 hours'] }).each<[string, PartTexts, string]>([
   ['has no inbox', billing([debit]), lost(atOnce)],
