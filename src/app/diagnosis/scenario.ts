@@ -11,10 +11,14 @@ import type { LoadResult } from '../../simulator/scenario/load.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { describeScope } from './scope.js';
 
-/** Returns the errors and warnings of `loaded` too. A file that was valid stays valid. */
-export function diagnoseScenario(source: string, loaded: LoadResult): readonly Diagnostic[] {
+/** Returns the known errors and warnings too. A file that was valid stays valid. */
+export function diagnoseScenario(
+  source: string,
+  loaded: LoadResult,
+  known = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics,
+): readonly Diagnostic[] {
   const text = normalizeSource(source);
-  let diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
+  let diagnostics = known;
   const scenario = loaded.kind === 'scenario' ? loaded.scenario : null;
   for (const block of listCodeBlocks(text))
     diagnostics = withHints(diagnostics, diagnoseBlock(block, scenario), block, text);

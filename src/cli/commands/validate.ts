@@ -63,5 +63,5 @@ function validateWithHints(target: string, onLesson?: (path: string) => void): V
   const validated = validateFile(target, read, onLesson);
   const { text, isOtherKind } = validated;
   if (isOtherKind || !/\bcode\W?:/.test(text)) return validated;
-  return { ...validated, diagnostics: diagnoseScenario(text, parseFile({ path, text })) };
+  return { ...validated, diagnostics: diagnoseScenario(text, parseFile({ path, text }), validated.diagnostics) };
 }

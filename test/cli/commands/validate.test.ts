@@ -17,6 +17,22 @@ describe('validate', () => {
     expect(out.trimEnd().split('\n').at(-1)).toMatch(new RegExp(`^${count} scenarios, 0 with errors, \\d+ warnings?$`));
   });
 
+  test('reports a missing column in a scenario with inline code', async () => {
+    const input = `id: seats
+databases:
+  cinema: { schema: CREATE TABLE tickets (seat text), roles: { effect: tickets } }
+processes:
+  api: { program: endpoint, database: cinema, code: respond 200 }
+steps:
+  - { run: api, request: { seat: a } }
+`;
+    await inFolder(async (cwd) => {
+      writeFileSync(join(cwd, 'seats.yaml'), input);
+      const { code, out } = await cli(['validate', 'seats.yaml'], { cwd });
+      expect([code, out]).toEqual([2, expect.stringContaining('there is no column "event_id" of tickets (roles)')]);
+    });
+  });
+
   test('checks the files of a folder in path order, and lessons by id', async () => {
     await inFolder(async (folder) => {
       mkdirSync(join(folder, 'lessons/b'), { recursive: true });
