@@ -3,6 +3,7 @@
 import { limits } from '../common/base/limits.js';
 import { findInstanceSpec } from '../common/model/instance-name.js';
 import { listUncaughtErrors, ModuleFailed } from '../common/model/program-module.js';
+import { type Condition, listConditions } from '../common/model/survives.js';
 import type { Language, LocalText } from '../common/model/text.js';
 import type { CheckedCondition, Checklist } from '../output/report/explore/checked.js';
 import { exclusionTexts } from '../output/report/explore/checklist.js';
@@ -16,7 +17,6 @@ import { encodeReplayToken } from '../simulator/explore/replay.js';
 import type { StatelessOptions } from '../simulator/explore/stateless/explore-stateless.js';
 import type { ExternalHandlers } from '../simulator/explore/stateless/program-setup.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
-import { type Condition, listConditions } from '../simulator/scenario/survives.js';
 
 /** `number` counts from 1 to `count` within the condition. */
 export interface TrialProgress {

@@ -1,5 +1,5 @@
+import type { Condition } from '../../common/model/survives.js';
 import type { LocalText } from '../../common/model/text.js';
-import type { Condition } from '../../simulator/scenario/survives.js';
 import type { LossFeedback } from './feedback/loss.js';
 import type { Undecided } from './undecided.js';
 

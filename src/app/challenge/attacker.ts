@@ -1,4 +1,5 @@
 import { present } from '../../common/base/assert.js';
+import type { Condition } from '../../common/model/survives.js';
 import type { LocalText } from '../../common/model/text.js';
 import { withKeys } from '../../common/yaml/rewrite.js';
 import { conditionTexts } from '../../output/wording/challenge-conditions.js';
@@ -11,7 +12,6 @@ import type { Counterexample } from '../../simulator/explore/counterexample/coun
 import type { Exploration } from '../../simulator/explore/explore.js';
 import { selectedBranch } from '../../simulator/explore/free-run/setup.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
-import type { Condition } from '../../simulator/scenario/survives.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import type { AttackRecord } from './attack-record.js';
 import type { AttackResult } from './attack-result.js';

@@ -1,11 +1,11 @@
 import { present } from '../../common/base/assert.js';
+import type { Condition } from '../../common/model/survives.js';
 import type { LocalText } from '../../common/model/text.js';
 import { listTrialBases, planChallengeBranch } from '../../simulator/explore/conditions/challenge-plan.js';
 import type { ConditionPlan, TrialContext, TrialOutcome } from '../../simulator/explore/conditions/trial.js';
 import { planRecovery } from '../../simulator/explore/plan-recovery.js';
 import type { FixChallenge } from '../../simulator/scenario/challenge.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
-import type { Condition } from '../../simulator/scenario/survives.js';
 import type { EditedChallenge } from './edited-challenge.js';
 
 export interface PlannedTrial {

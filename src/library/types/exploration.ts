@@ -1,5 +1,5 @@
 import type { SearchFault } from '../../common/model/fault.js';
-import type { Condition } from '../../simulator/scenario/survives.js';
+import type { Condition } from '../../common/model/survives.js';
 import type { ScenarioOptions } from './scenario.js';
 
 /** The options and their defaults match the flags of `inbox-sim explore`. */

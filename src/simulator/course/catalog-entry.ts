@@ -1,9 +1,9 @@
 import { declaredName, listDeclared } from '../../common/model/instance-name.js';
+import { listConditions } from '../../common/model/survives.js';
 import { programs } from '../programs/registry.js';
 import { withFormerNames } from '../scenario/former-names.js';
 import { isScalable } from '../scenario/generate/instances.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { listConditions } from '../scenario/survives.js';
 import type { CatalogEntry, TestedProgram } from './course.js';
 import { type AuthoredQuestion, courseQuestions } from './questions.js';
 

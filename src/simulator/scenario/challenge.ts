@@ -1,6 +1,6 @@
 import type { FaultKind } from '../../common/model/fault.js';
+import { type Condition, listConditions, type SurvivesItem } from '../../common/model/survives.js';
 import type { LocalText } from '../../common/model/text.js';
-import { type Condition, listConditions, type SurvivesItem } from './survives.js';
 
 /** A schema or piece of code that is shown to the student without the surrounding YAML. */
 export interface ChallengePart {

@@ -3,6 +3,7 @@ import type { Fault } from '../../common/model/fault.js';
 import type { FileLine } from '../../common/model/file-line.js';
 import type { InvariantName, Outcome } from '../../common/model/names.js';
 import type { OperationSite } from '../../common/model/operation-site.js';
+import type { SurvivesItem } from '../../common/model/survives.js';
 import type { LocalText, Quiz } from '../../common/model/text.js';
 import type { Template, ValueTemplate } from '../../common/yaml/template.js';
 import type { DataInvariantSpec } from '../invariants/data/spec.js';
@@ -20,7 +21,6 @@ import type {
   TopicSpec,
 } from './setup.js';
 import type { StepAction } from './steps/registry.js';
-import type { SurvivesItem } from './survives.js';
 
 /** A loaded, valid scenario: every name in it is resolved. Line numbers start at 1. */
 export interface Scenario {

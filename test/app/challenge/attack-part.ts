@@ -5,9 +5,9 @@ import { solutionTexts } from '../../../src/app/challenge/soundness.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
+import { listConditions } from '../../../src/common/model/survives.js';
 import { withKeys } from '../../../src/common/yaml/rewrite.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import { listConditions } from '../../../src/simulator/scenario/survives.js';
 
 /**
  * Grades with only the named branches of a bundled challenge, because the other searches take most of the time. `texts`

@@ -3,6 +3,7 @@
 import { limits } from '../../../common/base/limits.js';
 import { defaultFaults, type FaultKind, isCrash, isError, isLoss } from '../../../common/model/fault.js';
 import { recordName } from '../../../common/model/record.js';
+import type { Condition } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { localText } from '../../../output/report/picture/local-text.js';
 import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
@@ -12,7 +13,6 @@ import { listTestedPrograms } from '../../../simulator/course/catalog-entry.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { requestTexts } from '../../../simulator/programs/request.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { Condition } from '../../../simulator/scenario/survives.js';
 import { listUnspreadConsumers } from '../../../simulator/scenario/warnings/unspread-races.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';

@@ -1,4 +1,5 @@
 import { present } from '../../../common/base/assert.js';
+import { CONDITIONS, type Condition } from '../../../common/model/survives.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
 import { listTestedProcesses } from '../../../simulator/course/catalog-entry.js';
 import { listTrialBases, planChallengeBranch } from '../../../simulator/explore/conditions/challenge-plan.js';
@@ -7,7 +8,6 @@ import { readWorkload } from '../../../simulator/explore/conditions/inputs.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { CONDITIONS, type Condition } from '../../../simulator/scenario/survives.js';
 import { conditionNames, conditionTexts as texts } from '../../wording/challenge-conditions.js';
 
 /** The author's goal and, with `survives`, the list of the conditions that apply. */

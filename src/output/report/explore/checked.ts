@@ -1,11 +1,11 @@
 // An exploration together with the results of its conditions.
 
+import { CONDITIONS, type Condition } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { ConditionResult } from '../../../simulator/explore/conditions/checklist.js';
 import type { TrialFailure } from '../../../simulator/explore/conditions/trial.js';
 import type { UncaughtExample } from '../../../simulator/explore/counterexample/failed-module.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
-import { CONDITIONS, type Condition } from '../../../simulator/scenario/survives.js';
 
 export interface ConditionFailure extends TrialFailure {
   readonly condition: Condition;

@@ -1,5 +1,6 @@
 import type { SearchFault } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
+import type { Condition } from '../../../common/model/survives.js';
 import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import type { SearchCoverage } from '../../../simulator/explore/coverage.js';
 import type { Exploration, StatelessFacts } from '../../../simulator/explore/explore.js';
@@ -7,7 +8,6 @@ import type { UninjectedError } from '../../../simulator/explore/free-run/error-
 import type { CallSite, UnavoidableViolations } from '../../../simulator/explore/search/state-graph.js';
 import type { WrittenResult } from '../../../simulator/explore/written-steps.js';
 import type { BugPattern, BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
-import type { Condition } from '../../../simulator/scenario/survives.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { wordings } from '../../wording/wordings.js';

@@ -1,10 +1,10 @@
 // Gives the planner the branches and the keys of a fix challenge.
 
 import { declaredName } from '../../../common/model/instance-name.js';
+import type { Condition } from '../../../common/model/survives.js';
 import { type FixChallenge, listRequiredConditions } from '../../scenario/challenge.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Condition } from '../../scenario/survives.js';
 import { planConditions } from './plan.js';
 import type { ConditionPlan, PlanOverrides, Trial } from './trial.js';
 

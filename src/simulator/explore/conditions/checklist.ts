@@ -1,7 +1,7 @@
 // Runs the plan after the ordinary search, and sums up each condition.
 
+import { CONDITIONS, type Condition, listConditions, type SurvivesItem } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
-import { CONDITIONS, type Condition, listConditions, type SurvivesItem } from '../../scenario/survives.js';
 import type { Exploration } from '../explore.js';
 import { planConditions } from './plan.js';
 import { listViolated } from './search-trial.js';

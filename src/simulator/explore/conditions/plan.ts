@@ -1,7 +1,7 @@
 // The planner that `explore` and the grader share. It turns each condition into trials, and runs nothing.
 
+import type { Condition } from '../../../common/model/survives.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
-import type { Condition } from '../../scenario/survives.js';
 import { planDuplicates } from './duplicates.js';
 import { readWorkload } from './inputs.js';
 import { planPauses } from './pauses.js';

@@ -1,12 +1,12 @@
 // A condition is tested by a few small trials. A trial is a search or some single runs, of a scenario that is derived
 // from the user's.
 
+import type { Condition } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Run } from '../../engine/run.js';
 import type { OutageTarget } from '../../scenario/challenge.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
-import type { Condition } from '../../scenario/survives.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
 import type { Exploration } from '../explore.js';
 import type { Workload } from './inputs.js';

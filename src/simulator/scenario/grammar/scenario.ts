@@ -5,6 +5,7 @@ import { eventIdPathPattern } from '../../../common/model/event-id.js';
 import { enumValueCode } from '../../../common/model/expected.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import { TABLE_ROLES } from '../../../common/model/sql.js';
+import { CONDITIONS } from '../../../common/model/survives.js';
 import {
   entries,
   list,
@@ -31,7 +32,6 @@ import {
   trueOrFalse,
 } from '../../../common/yaml/rules.js';
 import { CHECK_TIMES } from '../../invariants/custom-invariant.js';
-import { CONDITIONS } from '../survives.js';
 import { challenge } from './challenge.js';
 import { config } from './config.js';
 import { invariantName, orDataInvariant } from './data-invariant.js';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { resolveBound } from '../../../../src/app/explore.js';
+import type { SurvivesItem } from '../../../../src/common/model/survives.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
 import { type ConditionResult, checkConditions } from '../../../../src/simulator/explore/conditions/checklist.js';
 import type { TrialBound } from '../../../../src/simulator/explore/conditions/trial.js';
 import { explore } from '../../../../src/simulator/explore/explore.js';
 import type { BaseScenario } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
-import type { SurvivesItem } from '../../../../src/simulator/scenario/survives.js';
 import { loadValidScenario } from '../../../support/play.js';
 
 export function readTextbook(name: string): string {

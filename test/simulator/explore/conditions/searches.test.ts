@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import type { SurvivesItem } from '../../../../src/simulator/scenario/survives.js';
+import type { SurvivesItem } from '../../../../src/common/model/survives.js';
 import { openServer } from '../../../support/server.js';
 import { check, readTextbook } from './check.js';
 

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { assert, present } from '../../../../../src/common/base/assert.js';
+import type { Condition } from '../../../../../src/common/model/survives.js';
 import type { DatabaseServer } from '../../../../../src/servers/postgres/database.js';
 import { planConditions } from '../../../../../src/simulator/explore/conditions/plan.js';
 import { loadScript } from '../../../../../src/simulator/explore/conditions/single-run.js';
@@ -7,7 +8,6 @@ import type { TrialContext, TrialFailure } from '../../../../../src/simulator/ex
 import { runGenerated } from '../../../../../src/simulator/explore/counterexample/generated-run.js';
 import { planRecovery } from '../../../../../src/simulator/explore/plan-recovery.js';
 import { applyReplayToken, encodeReplayToken } from '../../../../../src/simulator/explore/replay.js';
-import type { Condition } from '../../../../../src/simulator/scenario/survives.js';
 
 export const lines = (...all: string[]) => all.join('\n');
 export const produce = (value: object) => ({ web: { produce: { topic: 'orders', value } } });
