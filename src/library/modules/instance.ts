@@ -7,11 +7,14 @@ import type { ServerCall } from '../../simulator/engine/operations/server-call.j
 import type { CallSignal } from '../../simulator/engine/participants/unit-of-work.js';
 import { AmbientValues } from './ambient-values.js';
 import { locateCaller } from './call-stack.js';
+import type { EntryStart } from './entry/loaded-entry.js';
 import { InputHistory } from './input-history.js';
+import type { KafkaConnection, KafkaPeer } from './kafka/peer.js';
 import type { ObservedModule } from './observed-module.js';
 import type { OperationRequest, OperationSource, ProgramProcess } from './operation-source.js';
+import { buildConnectionString } from './postgres/pool.js';
 import { ProgramSession } from './postgres/session.js';
-import { MemorySocket, type SocketOwner } from './postgres/socket.js';
+import { MemorySocket, type SocketOwner, simulatedHost } from './postgres/socket.js';
 import { type Culprit, problems } from './problems.js';
 import { ProgramEnded, running, type Sandbox } from './sandbox/sandbox.js';
 import { TimerQueue, type VirtualTimer } from './sandbox/timers.js';
@@ -44,6 +47,8 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   readonly calls: PendingCall[] = [];
   readonly sessions = new Map<number, ProgramSession>();
   readonly history: InputHistory;
+  /** Null for a function. */
+  readonly entryStart: EntryStart | null;
   readonly processEvents = new EventEmitter();
   /** The locations of the operations that caused errors. */
   readonly errorOrigins = new WeakMap<object, string | null>();
@@ -67,12 +72,21 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     readonly module: ObservedModule,
     readonly onTimer: (timer: VirtualTimer) => void,
   ) {
+    const addresses = {
+      DATABASE_URL: buildConnectionString(process.database.name),
+      KAFKA_BROKERS: `${simulatedHost}:9092`,
+    };
+    this.entryStart = module.entry?.createStart(addresses) ?? null;
     this.history = new InputHistory(
       module.reactions,
       (source) => this.#ambient.take(source),
       (first, second) =>
         this.defer(() => this.fail(describeDivergence(this.#lastCulprit, first, second, module.findChangedState()))),
     );
+  }
+
+  get isEntry(): boolean {
+    return this.entryStart !== null;
   }
 
   get isQuiet(): boolean {
@@ -164,7 +178,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   }
 
   enterTurn(): () => void {
-    return this.module.enterTurn(this);
+    return this.entryStart?.enterTurn() ?? this.module.enterTurn(this);
   }
 
   createSocket(): MemorySocket {
@@ -180,6 +194,11 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     });
     this.sessions.set(number, session);
     return session;
+  }
+
+  openKafka(peer: KafkaPeer): KafkaConnection {
+    this.reportUnsupported('Kafka');
+    return { receive: () => peer.hangUp(), close() {} };
   }
 
   exit(): void {

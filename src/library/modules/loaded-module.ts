@@ -4,7 +4,6 @@ import { setModuleLookup } from '../../common/model/program-module.js';
 import type { World } from '../../simulator/engine/world/world.js';
 import type { ExplorableModule } from '../../simulator/explore/free-run/module-loop.js';
 import type { ProcessLoop } from '../../simulator/explore/free-run/process-loop.js';
-import type { Programs } from '../types/programs.js';
 import { FreeModuleLoop } from './module-loop.js';
 import { ObservedModule } from './observed-module.js';
 import { trackQueryOrigins } from './postgres/query-origins.js';
@@ -40,7 +39,11 @@ export function listUnusedPrograms(): string[] {
 }
 
 /** Every scenario that `work` loads runs these programs. With `isQuiet`, their `console` output is dropped. */
-export async function withModules<T>(programs: Programs, isQuiet: boolean, work: () => Promise<T>): Promise<T> {
+export async function withModules<T>(
+  programs: Readonly<Record<string, ObservedModule['program']>>,
+  isQuiet: boolean,
+  work: () => Promise<T>,
+): Promise<T> {
   const entries = Object.entries(programs).map(
     ([name, program]) => [name, new LoadedModule(name, program, isQuiet)] as const,
   );

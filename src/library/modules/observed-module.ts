@@ -1,5 +1,6 @@
 import type { ProgramModule, SourceSite } from '../../common/model/program-module.js';
 import type { ProgramContext } from '../types/programs.js';
+import type { LoadedEntry } from './entry/loaded-entry.js';
 import { locateFunction } from './function-source.js';
 import { ReactionLog } from './input-history.js';
 import { ProgramInspection } from './inspection/program-inspection.js';
@@ -27,11 +28,15 @@ export class ObservedModule implements ProgramModule {
 
   constructor(
     readonly name: string,
-    readonly program: (context: ProgramContext) => unknown,
+    readonly program: ((context: ProgramContext) => unknown) | LoadedEntry,
     readonly isQuiet: boolean,
   ) {
-    this.file = locateFunction(program);
+    this.file = typeof program === 'function' ? locateFunction(program) : program.file;
     this.driver = new ModuleDriver(name, this.file);
+  }
+
+  get entry(): LoadedEntry | null {
+    return typeof this.program === 'function' ? null : this.program;
   }
 
   get unusedWrites(): readonly SourceSite[] {
@@ -40,6 +45,7 @@ export class ObservedModule implements ProgramModule {
 
   /** See `Sandbox.enterTurn`. */
   enterTurn(start: object): () => void {
+    if (typeof this.program !== 'function') return () => {};
     this.#inspection ??= new ProgramInspection(this.program);
     return this.#inspection.enterTurn(start);
   }
@@ -50,6 +56,7 @@ export class ObservedModule implements ProgramModule {
 
   close(): void {
     this.#inspection?.close();
+    this.entry?.close();
   }
 
   analyze(statement: string): StatementFacts {

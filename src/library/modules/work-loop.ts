@@ -67,6 +67,7 @@ export class WorkLoop {
     const { process, module } = instance;
     this.busyLoop = new BusyLoopDetector(process.world, module.busySites);
     const start = () => {
+      if (typeof module.program !== 'function') return instance.entryStart?.evaluate();
       this.context = new InstanceContext(instance, (copy) => this.#records.markDeadLettered(copy));
       const { api } = this.context;
       if (!process.world.modules?.isSearching) return module.program(api);

@@ -10,6 +10,8 @@ export interface Sandbox {
   readonly processEvents: EventEmitter;
   /** Whether the program's log output is dropped. Otherwise it goes to standard error. */
   readonly isQuiet: boolean;
+  /** Whether the program is a whole service, which opens its own connections. */
+  readonly isEntry: boolean;
   readClock(): Instant;
   /** Returns a source of numbers from 0 to 2³² - 1, for one call of a random function. */
   openRandom(): () => number;
