@@ -15,6 +15,8 @@ const packageName = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
 const ownSourceFile = /[\\/](?:src[\\/]library[\\/]modules|node_modules[\\/]inbox-sim)[\\/]/;
 const driverFile = /node_modules[\\/]pg(?:-pool|-protocol)?[\\/]/;
 const poolFile = /node_modules[\\/](?:pg-pool|tarn)[\\/]/;
+/** Sets the timeouts of connections and requests, and checks the request queue. */
+const kafkaNetworkFile = /node_modules[\\/]kafkajs[\\/]src[\\/]network[\\/]/;
 
 /** Maps a position in the running code to its location in the source. Applying a source map is slow. */
 const locations = new Map<string, string>();
@@ -120,8 +122,8 @@ export function locateError(error: unknown): string | null {
 /** See `VirtualTimer.origin`. */
 export function identifyTimerOrigin(delay: unknown): string | null {
   const frames = captureStack<NodeJS.CallSite[]>(keepFrames).filter((frame) => isForeign(frame.getFileName() ?? ''));
-  const isHousekeeping = Number(delay) >= housekeepingMilliseconds && poolFile.test(frames[0]?.getFileName() ?? '');
-  if (isHousekeeping) return null;
+  const file = frames[0]?.getFileName() ?? '';
+  if (kafkaNetworkFile.test(file) || (Number(delay) >= housekeepingMilliseconds && poolFile.test(file))) return null;
   return frames
     .filter((frame) => !frame.isAsync())
     .slice(0, timerOriginFrames)
