@@ -4,7 +4,7 @@ import type { NewFlags } from './commands/new/new.js';
 import { TEMPLATES } from './commands/new/templates/template.js';
 import type { ValidateFlags } from './commands/validate.js';
 import { exitCodesHelp } from './help.js';
-import { type ModuleFlags, moduleOption, withModuleFlag } from './modules/module-option.js';
+import { entryOption, type ModuleFlags, moduleOption, withModuleFlag } from './modules/module-option.js';
 import { languageOption } from './shared-options.js';
 
 /** Defines `validate`, `new` and `schema`. */
@@ -18,6 +18,7 @@ export function addAuthoringCommands(program: Command, setExitCode: (code: numbe
     .addOption(languageOption())
     .option('--strict', help.validate.strict)
     .addOption(moduleOption())
+    .addOption(entryOption())
     .addHelpText('after', exitCodesHelp('validate'))
     .action(async (paths: string[], flags: ValidateFlags & ModuleFlags) => {
       const start = async () => (await import('./commands/validate.js')).validate(paths, flags);

@@ -38,7 +38,7 @@ import { defineVerify, type VerifyFlags } from './commands/verify/verify-flags.j
 import { programOption, programTimeoutOption } from './external-handler/program-options.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
-import { moduleOption, withModuleFlag } from './modules/module-option.js';
+import { entryOption, moduleOption, withModuleFlag } from './modules/module-option.js';
 import { addEngineOptions, forceOption, languageOption, postgresOption, separatorOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { resolveLanguage } from './terminal/terminal.js';
@@ -140,6 +140,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .option('--variant <name>', help.run.variant)
       .on('option:variant', (name: string) => variants.push(name))
       .addOption(moduleOption().conflicts(['predict', 'answers', 'step']))
+      .addOption(entryOption().conflicts(['predict', 'answers', 'step']))
       .addOption(programOption().conflicts(['predict', 'answers']))
       .addOption(programTimeoutOption())
       .addOption(new Option('--format <format>', help.shared.format).choices(RUN_FORMATS).default('text'))
@@ -216,9 +217,10 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
       .option('--filter <pattern>', help.test.filter, parseFilter)
       .option('--variant <name>', help.test.variant)
       .addOption(moduleOption().conflicts(['update', 'prune', 'watch']))
+      .addOption(entryOption().conflicts(['update', 'prune', 'watch']))
       .addOption(programOption().conflicts(['update', 'prune', 'variant']))
       .addOption(programTimeoutOption())
-      .addOption(new Option('--mutants', help.test.mutants).conflicts(['module', 'program']))
+      .addOption(new Option('--mutants', help.test.mutants).conflicts(['module', 'entry', 'program']))
       .addOption(
         new Option('--budget <n|duration>', help.test.budget(defaultMutantCount))
           .argParser(parseMutantBudget)
@@ -269,6 +271,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .option('--variant <name>', help.explore.variant)
     .option('--against <name>', help.explore.against)
     .addOption(moduleOption())
+    .addOption(entryOption())
     .addOption(programOption())
     .addOption(programTimeoutOption())
     .option('--branch <branch>', help.explore.branch)

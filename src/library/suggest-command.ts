@@ -12,6 +12,7 @@ const userAndPassword = /(\/\/[^:]*):.*@/s;
 interface RepeatedFlags extends LimitOptions {
   readonly program?: readonly string[] | undefined;
   readonly module?: readonly string[] | undefined;
+  readonly entry?: readonly (readonly [process: string, path: string])[] | undefined;
   readonly programTimeout?: number | undefined;
   readonly postgres?: string | undefined;
   readonly lang?: string | undefined;
@@ -32,6 +33,7 @@ export function suggestCommand(args: string, flags: RepeatedFlags, env = process
     ...flagArguments({ course: flags.course }),
     ...(flags.program ?? []).flatMap((program) => ['--program', quoteHandlerCommand(program)]),
     ...(flags.module ?? []).flatMap((path) => ['--module', pathArgument(path)]),
+    ...(flags.entry ?? []).flatMap((entry) => ['--entry', quoteArgument(entry.join('='))]),
     ...(postgres === undefined ? [] : ['--postgres', serverArgument(postgres, env)]),
     ...flagArguments({
       'program-timeout': flags.programTimeout && formatDuration(flags.programTimeout),

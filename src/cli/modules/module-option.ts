@@ -1,11 +1,13 @@
 // Keep the imports of this file light: help loads it.
 
-import { Option } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
 import { currentLanguage } from '../../app/cli-messages.js';
+import type { NamedEntry } from '../../library/modules/named-entries.js';
 
 export interface ModuleFlags {
   /** The path of each module, as the user typed it. */
   readonly module?: readonly string[] | undefined;
+  readonly entry?: readonly NamedEntry[] | undefined;
 }
 
 export function moduleOption(): Option {
@@ -18,13 +20,36 @@ export function moduleOption(): Option {
     .conflicts('program');
 }
 
+export function entryOption(): Option {
+  const help = {
+    en: 'start an unchanged Node service from its main file in place of the handler or poller with this name (repeatable)',
+    ru: 'запустить сервис на Node как есть, с его главного файла, вместо процесса handler или poller с этим именем (можно повторять)',
+  };
+  return new Option('--entry <name=file>', help[currentLanguage()]).argParser(parseEntry).conflicts('program');
+}
+
+function parseEntry(text: string, previous: readonly NamedEntry[] = []): NamedEntry[] {
+  const [, process, path] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
+  if (process && path) return [...previous, [process, path]];
+  const expected = {
+    en: 'Expected a process and its main file, such as billing=src/index.ts.',
+    ru: 'Нужны процесс и его главный файл, например billing=src/index.ts.',
+  };
+  throw new InvalidArgumentError(expected[currentLanguage()]);
+}
+
+/** The file of the first module or entry; undefined without any. */
+export function findModulePath({ module, entry }: ModuleFlags): string | undefined {
+  return module?.[0] ?? entry?.[0]?.[1];
+}
+
 /** Runs a command with the modules that its flags name. `target` is its scenario, if it has only one. */
 export async function withModuleFlag(
-  { module: paths }: ModuleFlags,
+  flags: ModuleFlags,
   command: { readonly target: string | null; readonly showsConsole: boolean },
   run: () => Promise<number>,
 ): Promise<number> {
-  if (!paths) return run();
+  if (!flags.module && !flags.entry) return run();
   const { runWithModules } = await import('./run-with-modules.js');
-  return runWithModules(paths, command, run);
+  return runWithModules(flags.module ?? [], flags.entry ?? [], command, run);
 }

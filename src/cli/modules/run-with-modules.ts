@@ -13,6 +13,7 @@ import { formatDuration } from '../../common/base/time.js';
 import type { LocalText } from '../../common/model/text.js';
 import { escapeControlChars, escapeMultiline } from '../../common/text/visible.js';
 import { listUnusedPrograms, withModules } from '../../library/modules/loaded-module.js';
+import { checkEntriesUsed, loadEntries, type NamedEntry } from '../../library/modules/named-entries.js';
 import { divertLogs } from '../../library/modules/sandbox/log-patches.js';
 import { patchBuiltInModules, patchGlobals, turnCounter } from '../../library/modules/sandbox/turn.js';
 import type { Programs } from '../../library/types/programs.js';
@@ -27,23 +28,33 @@ function usageError(text: LocalText): UsageError {
   return new UsageError(`--module: ${escapeMultiline(text[currentLanguage()])}`);
 }
 
+function entryError(text: LocalText): UsageError {
+  return new UsageError(`--entry: ${text[currentLanguage()]}`);
+}
+
 export async function runWithModules(
   paths: readonly string[],
+  entries: readonly NamedEntry[],
   { target, showsConsole }: { readonly target: string | null; readonly showsConsole: boolean },
   run: () => Promise<number>,
 ): Promise<number> {
   const watchdog = startWatchdog();
   try {
     const programs = await withoutSignalHandlers(() => importPrograms(paths));
-    return await withModules(programs, !showsConsole, async () => {
+    const services = await withoutSignalHandlers(() => loadEntries(entries, Object.keys(programs), entryError));
+    const checkUsed = () => {
+      checkEntriesUsed(entries, entryError);
+      if (paths.length > 0) checkExportsUsed(programs);
+    };
+    return await withModules({ ...programs, ...services }, !showsConsole, async () => {
       const parsed = target === null ? null : parseFile(readScenario(target));
-      if (parsed && (parsed.kind === 'scenario' || lacksCode(parsed.diagnostics))) checkUsed(programs);
-      const exitCode = await run().catch((error: unknown) => {
-        throw explainModuleFailure(error, currentLanguage(), null);
-      });
-      if (target === null) checkUsed(programs);
+      if (parsed && (parsed.kind === 'scenario' || lacksCode(parsed.diagnostics))) checkUsed();
+      const exitCode = await run();
+      if (target === null) checkUsed();
       return exitCode;
     });
+  } catch (error) {
+    throw explainModuleFailure(error, currentLanguage(), null);
   } finally {
     process.removeListener('exit', divertFinalLogs).prependListener('exit', divertFinalLogs);
     await watchdog?.terminate();
@@ -57,9 +68,9 @@ function divertFinalLogs(): void {
 }
 
 /** Otherwise a misspelled export would test the scenario's inline code instead. */
-function checkUsed(programs: Programs): void {
+function checkExportsUsed(programs: Programs): void {
   const names = Object.keys(programs);
-  if (listUnusedPrograms().length < names.length) return;
+  if (names.some((name) => !listUnusedPrograms().includes(name))) return;
   const exported = names.join(', ');
   throw usageError({
     en: `no export has the name of a handler, an endpoint or a poller; the exported functions are: ${exported || 'none'}`,

@@ -18,6 +18,8 @@ export function labelSite({ location, label }: SourceSite): string {
 export interface ProgramModule {
   /** The key under `processes`. */
   readonly name: string;
+  /** Whether it is the main file of a service, and not a function. */
+  readonly isEntry?: boolean;
   /** The SQL that it has sent so far, in any run. */
   readonly statements: ReadonlySet<string>;
   /** The sites that it has reached so far. The `codeLine` of an operation is a position in this list, from 1. */
@@ -39,8 +41,8 @@ export function isModulePoller({ program, module }: { readonly program: string; 
   return program === 'poller' && module !== undefined;
 }
 
-/** Returns the module for a key under `processes`, or for an instance such as `billing-2`. */
-export type ModuleLookup = (process: string) => ProgramModule | undefined;
+/** Returns the module for a key under `processes`, or for an instance such as `billing-2`, if its program can run one. */
+export type ModuleLookup = (process: string, program: string) => ProgramModule | undefined;
 
 let lookUp: ModuleLookup = () => undefined;
 
@@ -60,8 +62,8 @@ export async function withoutModules<Result>(work: () => Promise<Result>): Promi
   }
 }
 
-export function findModule(process: string): ProgramModule | undefined {
-  return lookUp(process);
+export function findModule(process: string, program: string): ProgramModule | undefined {
+  return lookUp(process, program);
 }
 
 /** A module did something that cannot be simulated, or that would end or hang a real process. */

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { withoutInstanceNumber } from '../../common/model/instance-name.js';
 import { setModuleLookup } from '../../common/model/program-module.js';
+import { isInlineProgram } from '../../output/report/narration/inline-program.js';
 import type { World } from '../../simulator/engine/world/world.js';
 import type { ExplorableModule } from '../../simulator/explore/free-run/module-loop.js';
 import type { ProcessLoop } from '../../simulator/explore/free-run/process-loop.js';
@@ -11,6 +12,8 @@ import { WorldModules } from './runtime.js';
 import { patchBuiltInModules } from './sandbox/turn.js';
 
 class LoadedModule extends ObservedModule implements ExplorableModule {
+  readonly isEntry = this.entry !== null;
+
   createRuntime(world: World): WorldModules {
     return new WorldModules(world);
   }
@@ -20,22 +23,41 @@ class LoadedModule extends ObservedModule implements ExplorableModule {
   }
 }
 
-const currentModules = new AsyncLocalStorage<ReadonlyMap<string, LoadedModule>>();
+interface ModuleScope {
+  readonly modules: ReadonlyMap<string, LoadedModule>;
+  readonly seenProcesses: Map<string, string>;
+}
+
+const currentScope = new AsyncLocalStorage<ModuleScope>();
 
 /** The export `orderApi` also matches the process `order-api`. */
-function findCurrentModule(process: string): LoadedModule | undefined {
-  const modules = currentModules.getStore();
+export function toExportName(process: string): string {
+  return process.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+}
+
+export function acceptsEntry(program: string): boolean {
+  return program === 'handler' || program === 'poller';
+}
+
+function findCurrentModule(process: string, program: string): LoadedModule | undefined {
+  const scope = currentScope.getStore();
+  scope?.seenProcesses.set(process, program);
   const module = [process, withoutInstanceNumber(process)]
-    .flatMap((name) => [name, name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())])
-    .map((name) => modules?.get(name))
-    .find(Boolean);
+    .flatMap((name) => [name, toExportName(name)])
+    .map((name) => scope?.modules.get(name))
+    .find((candidate) => candidate && (candidate.isEntry ? acceptsEntry(program) : isInlineProgram(program)));
   if (module) module.isUsed = true;
   return module;
 }
 
+/** The `program` of each process in the scenarios that were loaded so far. */
+export function listSeenProcesses(): ReadonlyMap<string, string> {
+  return currentScope.getStore()?.seenProcesses ?? new Map();
+}
+
 /** The programs for which no scenario that was loaded so far has a process. */
 export function listUnusedPrograms(): string[] {
-  return [...(currentModules.getStore()?.values() ?? [])].flatMap(({ name, isUsed }) => (isUsed ? [] : name));
+  return [...(currentScope.getStore()?.modules.values() ?? [])].flatMap(({ name, isUsed }) => (isUsed ? [] : name));
 }
 
 /** Every scenario that `work` loads runs these programs. With `isQuiet`, their `console` output is dropped. */
@@ -51,7 +73,7 @@ export async function withModules<T>(
   const revert = patchBuiltInModules();
   const stopTracking = trackQueryOrigins(entries.map(([, { driver }]) => driver.pg));
   try {
-    return await currentModules.run(new Map(entries), work);
+    return await currentScope.run({ modules: new Map(entries), seenProcesses: new Map() }, work);
   } finally {
     for (const [, module] of entries) module.close();
     stopTracking();

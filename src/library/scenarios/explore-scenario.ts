@@ -50,6 +50,7 @@ const checks: OptionChecks<ExploreOptions> = {
   postgres: scenarioChecks.postgres,
   signal: scenarioChecks.signal,
   programs: scenarioChecks.programs,
+  entries: scenarioChecks.entries,
 };
 
 export async function checkAndExplore(source: ScenarioSource, options: ExploreOptions): Promise<ExplorationResult> {
@@ -61,7 +62,7 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
   enableYielding(platform.host);
   return withPrograms(source, options, true, async (loaded) => {
     const found = await search(loaded, options);
-    const uncaught = withReplays(found.uncaught ?? [], toReplayCall);
+    const uncaught = withReplays(found.uncaught ?? [], (token) => toReplayCall(token, options));
     const result = toResult({ ...found, uncaught }, loaded.warnings);
     const crashes = [...uncaught, ...listFailures(found.exploration).flatMap((failed) => failed.uncaught)];
     if (crashes.length === 0) return result;
@@ -78,12 +79,16 @@ async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<
   const faults = options.faults && SEARCH_FAULTS.filter((kind) => options.faults?.includes(kind));
   const result = await withServer(withoutScenarioTimeout(options), (server, signal) =>
     searchSchedules(base, server, { ...options, programs: new Map(), faults, signal }).catch((error: unknown) => {
-      throw explainError(explainModuleFailure(error, 'en', toReplayCall), name, 'en');
+      throw explainError(
+        explainModuleFailure(error, 'en', (token) => toReplayCall(token, options)),
+        name,
+        'en',
+      );
     }),
   );
   const toReplay = ({ token }: { readonly token: string | null }) => {
     if (token === null) return null;
-    if (options.programs) return toReplayCall(token);
+    if (options.programs || options.entries) return toReplayCall(token, options);
     return target === inlineName ? null : suggestCommand(`run ${pathArgument(target)} --replay ${token}`, options);
   };
   return {
@@ -95,8 +100,9 @@ async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<
 }
 
 /** The command line cannot name the functions that a caller has passed. */
-function toReplayCall(token: string): string {
-  return `runScenario(scenario, { programs, replay: '${token}' })`;
+function toReplayCall(token: string, options: ExploreOptions): string {
+  const given = (['programs', 'entries'] as const).filter((name) => options[name]);
+  return `runScenario(scenario, { ${given.join(', ')}, replay: '${token}' })`;
 }
 
 /** Converts the counts to numbers, because neither `JSON.stringify` nor a Jest worker can serialize a `bigint`. */

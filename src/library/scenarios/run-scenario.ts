@@ -23,7 +23,7 @@ import {
 } from '../arguments.js';
 import type { ScenarioOptions, ScenarioResult, ScenarioSource } from '../types/scenario.js';
 import { withServer } from './scenario-server.js';
-import { checkPrograms, withPrograms } from './with-programs.js';
+import { checkEntries, checkPrograms, withPrograms } from './with-programs.js';
 
 export interface CompletedRun {
   readonly result: ScenarioResult;
@@ -41,6 +41,7 @@ export const scenarioChecks: OptionChecks<ScenarioOptions> = {
   postgres: checkPostgres,
   signal: checkSignal,
   programs: checkPrograms,
+  entries: checkEntries,
   replay: stringCheck('a replay token'),
 };
 

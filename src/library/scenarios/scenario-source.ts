@@ -57,10 +57,15 @@ export async function withScenario<T>(
   try {
     return await work(loadFile(read(), 'en', undefined, { postgres }));
   } catch (error) {
-    if (!(error instanceof UsageError || error instanceof SetupAborted)) throw error;
-    throw new ScenarioError(
-      escapeMultiline(error.message),
-      error instanceof ModuleStopped && error.failure.cause ? { cause: error.failure.cause } : undefined,
-    );
+    throw toScenarioError(error);
   }
+}
+
+/** Returns an error that the user cannot fix unchanged. */
+export function toScenarioError(error: unknown): unknown {
+  if (!(error instanceof UsageError || error instanceof SetupAborted)) return error;
+  return new ScenarioError(
+    escapeMultiline(error.message),
+    error instanceof ModuleStopped && error.failure.cause ? { cause: error.failure.cause } : undefined,
+  );
 }

@@ -1,10 +1,12 @@
+import { platform } from '#platform';
+import { explainModuleFailure } from '../../app/error-texts.js';
 import type { LoadedScenario, WarningOptions } from '../../app/load.js';
+import type { LocalText } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import { type Check, isObject, wrongType } from '../arguments.js';
+import { type Check, isFileUrl, isObject, wrongType } from '../arguments.js';
 import { ScenarioError } from '../types/errors.js';
-import type { Programs } from '../types/programs.js';
-import type { ScenarioSource } from '../types/scenario.js';
-import { withScenario } from './scenario-source.js';
+import type { ScenarioOptions, ScenarioSource } from '../types/scenario.js';
+import { toScenarioError, withScenario } from './scenario-source.js';
 
 export const checkPrograms: Check = (value, name) => {
   if (!isObject(value) || Array.isArray(value))
@@ -13,23 +15,45 @@ export const checkPrograms: Check = (value, name) => {
     if (typeof program !== 'function') throw wrongType(`${name}.${process}`, 'a function', program);
 };
 
-/** Like {@link withScenario}, with the option `programs`. */
+export const checkEntries: Check = (value, name) => {
+  if (!isObject(value) || Array.isArray(value) || isFileUrl(value))
+    throw wrongType(name, 'an object with a file for each process', value);
+  for (const [process, file] of Object.entries(value))
+    if (typeof file !== 'string' && !isFileUrl(file))
+      throw wrongType(`${name}.${process}`, 'a path or a file: URL', file);
+};
+
+const entryError = (problem: LocalText) => new ScenarioError(`entries: ${problem.en}`);
+
+/** Like {@link withScenario}, with the options `programs` and `entries`. */
 export async function withPrograms<T>(
   source: ScenarioSource,
-  options: WarningOptions & { readonly programs?: Programs | undefined },
+  options: WarningOptions & Pick<ScenarioOptions, 'programs' | 'entries'>,
   isQuiet: boolean,
   work: (loaded: LoadedScenario) => Promise<T>,
 ): Promise<T> {
-  const { programs } = options;
-  if (!programs) return withScenario(source, options, work);
-  const { listUnusedPrograms, withModules } = await import('../modules/loaded-module.js');
-  return withModules(programs, isQuiet, () =>
+  if (!options.programs && !options.entries) return withScenario(source, options, work);
+  const { programs = {} } = options;
+  const { listSeenProcesses, listUnusedPrograms, withModules } = await import('../modules/loaded-module.js');
+  const { checkEntriesUsed, loadEntries } = await import('../modules/named-entries.js');
+  const entries = Object.entries(options.entries ?? {}).map(
+    ([process, file]) => [process, typeof file === 'string' ? file : platform.files.urlToPath(file)] as const,
+  );
+  const services = await loadEntries(entries, Object.keys(programs), entryError).catch((error: unknown) => {
+    throw toScenarioError(explainModuleFailure(error, 'en', null));
+  });
+  return withModules({ ...programs, ...services }, isQuiet, () =>
     withScenario(source, options, (loaded) => {
+      checkEntriesUsed(entries, entryError);
       const [unused] = listUnusedPrograms();
       if (unused === undefined) return work(loaded);
       throw new ScenarioError(
         `programs: the scenario has no handler, endpoint or poller "${escapeControlChars(unused)}"`,
       );
+    }).catch((error: unknown) => {
+      // A misspelled name leaves its process without code, so the scenario does not load.
+      if (listSeenProcesses().size > 0) checkEntriesUsed(entries, entryError);
+      throw error;
     }),
   );
 }

@@ -4,7 +4,10 @@ import type { ScenarioOptions } from './scenario.js';
 
 /** The options and their defaults match the flags of `inbox-sim explore`. */
 export interface ExploreOptions
-  extends Pick<ScenarioOptions, 'variant' | 'programs' | 'statementTimeout' | 'memoryLimit' | 'postgres' | 'signal'> {
+  extends Pick<
+    ScenarioOptions,
+    'variant' | 'programs' | 'entries' | 'statementTimeout' | 'memoryLimit' | 'postgres' | 'signal'
+  > {
   /** Tests every condition, as `survives: all` does. Default: only those that the scenario lists. */
   readonly thorough?: boolean | undefined;
   /** Default: the first branch. */

@@ -13,6 +13,11 @@ export interface ScenarioOptions {
   readonly variant?: string | undefined;
   /** Functions that replace the `code` of the handlers, endpoints and pollers with the same names. */
   readonly programs?: Programs | undefined;
+  /**
+   * The main files of unchanged Node services, which replace the `code` of the handlers and pollers with these names.
+   * Each is a path relative to the current directory, or a file URL.
+   */
+  readonly entries?: Readonly<Record<string, string | URL>> | undefined;
   /** A counterexample's token, whose schedule replaces the scenario's steps. */
   readonly replay?: string | undefined;
   /** Time limit per statement, in milliseconds. Default: 5000. */

@@ -55,7 +55,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
   const original = await loadAndWarn(file, lang, flags);
   const hasGradingFlag =
     flags.solution !== undefined || flags.save !== undefined || findClassOnlyOption(flags) !== null;
-  const gradesModule = flags.module && original.scenario.challenge && !asksForReport(flags);
+  const gradesModule = (flags.module || flags.entry) && original.scenario.challenge && !asksForReport(flags);
   if (hasGradingFlag || gradesModule)
     return (await import('./solution/run-solution.js')).runSolution(command, original);
   if (original.scenario.challenge && !asksForReport(flags))

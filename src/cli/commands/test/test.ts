@@ -8,7 +8,8 @@ import type { TestFlags } from './test-flags.js';
 /** Runs scenarios as a test suite; by default, all lessons. Returns the exit code. */
 export async function test(givenFlags: TestFlags): Promise<number> {
   // Snapshots describe the built-in programs.
-  const flags = givenFlags.program || givenFlags.module ? { ...givenFlags, snapshots: false } : givenFlags;
+  const flags =
+    givenFlags.program || givenFlags.module || givenFlags.entry ? { ...givenFlags, snapshots: false } : givenFlags;
   const { paths = [] } = flags;
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {

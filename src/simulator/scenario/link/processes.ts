@@ -73,7 +73,7 @@ export function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: Symb
   if (transactional)
     reader.report('process-acts', transactional.name.span, { process: name.value, action: 'transactional.id' });
   const hasCode = program.programOptions.some(({ range }) => range.kind === 'code');
-  const module = hasCode ? findModule(name.value) : undefined;
+  const module = findModule(name.value, program.name);
   const programOptions: OptionValues = Object.fromEntries(
     module ? [] : value.programOptions.map((option) => [option.name.value, option.value.value]),
   );

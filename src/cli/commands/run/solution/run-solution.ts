@@ -11,6 +11,7 @@ import { exitCodes } from '../../../exit-codes.js';
 import { restoreArgument } from '../../../files/legacy-names.js';
 import { openNamedOutput } from '../../../files/named-output.js';
 import { withSavedMark } from '../../../files/saved-mark.js';
+import { findModulePath } from '../../../modules/module-option.js';
 import type { Output } from '../../../output.js';
 import { scenarioInputPaths } from '../../../scenario-inputs.js';
 import { writeStderr } from '../../../stderr.js';
@@ -35,7 +36,8 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
   const { solution, format, save, out } = flags;
   const namedPaths = solution === undefined ? [] : [solution, ...(flags.moreSolutions ?? [])];
   const [solutionPath, ...moreSolutions] = namedPaths.flatMap(restoreArgument);
-  const path = solutionPath ?? flags.module?.[0];
+  const modulePath = findModulePath(flags);
+  const path = solutionPath ?? modulePath;
   if (path === undefined && save !== undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
   if (path === undefined) throw new UsageError(solutionMessages.needsSolution(findClassOnlyOption(flags) ?? '')[lang]);
   if (!loaded.scenario.challenge)
@@ -43,7 +45,7 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
   if (format !== 'text' && format !== 'json' && format !== 'csv')
     throw new UsageError(solutionMessages.wrongFormat(format)[lang]);
   const isClass = moreSolutions.length > 0 || isFolderOrPattern(path) || findClassOnlyOption(flags) !== null;
-  if (flags.module) checkModules(loaded, isClass);
+  if (modulePath !== undefined) checkModules(loaded, isClass);
   if (isClass) return gradeClass(command, loaded, [path, ...moreSolutions], format);
   if (save !== undefined && out !== undefined && resolve(save) === resolve(out))
     throw new UsageError(cliMessages().sameFile('--out', '--save'));
@@ -99,6 +101,7 @@ async function saveFailingRun(
   const watchCommand = suggestCommand(`run ${pathArgument(flags.save ?? '')}`, {
     lang: flags.lang,
     module: flags.module,
+    entry: flags.entry,
   });
   writeStderr(`${solutionMessages.saved[lang]}\n   ${escapeControlChars(watchCommand)}\n`);
 }
