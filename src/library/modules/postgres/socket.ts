@@ -87,6 +87,11 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     this.#output.push(message);
   }
 
+  /** Like a real socket, it never calls the client back from within its `write`. */
+  protected deliver(bytes: Uint8Array): void {
+    process.nextTick(() => this.#isClosed || this.push(bytes));
+  }
+
   refuse(feature: string): never {
     this.owner.reportUnsupported(feature);
     throw new Disconnected();
@@ -128,6 +133,12 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     done(error);
   }
 
+  /** Checks the database in the startup parameters. */
+  protected chooseDatabase(parameters: Map<string, string>, host: SocketHost): void {
+    const requested = parameters.get('database') ?? '';
+    if (host.isOtherDatabase(requested)) this.refuse(`database "${requested}"`);
+  }
+
   #takeMessage(): Buffer | null {
     // The startup message has no type.
     const lengthOffset = this.host ? 1 : 0;
@@ -166,8 +177,7 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     this.host = host;
     this.#enqueue(() => {
       const { database, number: processId } = host;
-      const requested = parameters.get('database') ?? '';
-      if (host.isOtherDatabase(requested)) this.refuse(`database "${requested}"`);
+      this.chooseDatabase(parameters, host);
       const settings = readSettings(parameters, database);
       host.applicationName = settings.get('application_name') ?? '';
       settings.delete('application_name');

@@ -2,6 +2,8 @@
 
 import { EventEmitter } from 'node:events';
 import net from 'node:net';
+import { findRunningEntry } from '../network/entry-sandbox.js';
+import { EntrySocket } from '../network/entry-socket.js';
 import { refuse } from './guards.js';
 import { type AnyFunction, Patch, patchFunction, type Simulation } from './patches.js';
 import { ProgramEnded, running, type Sandbox } from './sandbox.js';
@@ -23,6 +25,9 @@ const deferCallback: Simulation = (sandbox, [callback, ...values], real) =>
 function createSocketStandIn(RealSocket: AnyFunction): unknown {
   const standIn: AnyFunction = new Proxy(RealSocket, {
     construct(target, parameters, newTarget) {
+      const entry = findRunningEntry();
+      const { fd, handle } = parameters[0] ?? {};
+      if (entry && newTarget === standIn && fd === undefined && !handle) return new EntrySocket(entry);
       const { sandbox } = running;
       const isPlain = parameters.length === 0 && newTarget === standIn;
       return sandbox && isPlain ? sandbox.createSocket() : Reflect.construct(target, parameters, newTarget);

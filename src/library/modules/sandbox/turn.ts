@@ -4,6 +4,7 @@
 
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
+import { clientPatches } from '../network/client-patches.js';
 import { guards, programContext } from './guards.js';
 import { consolePatches, logPatches } from './log-patches.js';
 import { sharePatches } from './patches.js';
@@ -28,6 +29,7 @@ const applySimulations = sharePatches([
   ...builtInTimePatches,
   ...builtInRandomPatches,
   ...listenerPatches,
+  ...clientPatches,
   ...logPatches,
 ]);
 
