@@ -10,7 +10,7 @@ export type Driver = typeof pg;
 
 const requireHere = createRequire(import.meta.url);
 const fallbackCopy = requireHere.resolve('pg');
-const mainFile = /[\\/]node_modules[\\/]pg[\\/]lib[\\/]index\.js$/;
+export const mainFile = /[\\/]node_modules[\\/]pg[\\/]lib[\\/]index\.js$/;
 /** npm nests a copy in the one library that needs it. The store of pnpm has a name with a leading dot. */
 const nestedCopy = /node_modules[\\/][^.].*[\\/]node_modules[\\/]/;
 

@@ -4,7 +4,7 @@
 import type pg from 'pg';
 import { isUserLocation, locateCaller } from '../call-stack.js';
 import { type Patch, patchFunction, sharePatches, wrapFunction } from '../sandbox/patches.js';
-import { type Driver, listLoadedCopies, loadDriver } from './driver-choice.js';
+import { type Driver, listLoadedCopies, loadDriver, mainFile } from './driver-choice.js';
 import { MemorySocket, type QueryOrigin } from './socket.js';
 
 /** The origin of the `pool.query` call that is asking for a client, or that has just got one. */
@@ -58,6 +58,11 @@ function createPatches({ Pool, Client }: Driver): Patch[] {
       return refineOrigin(origin, real());
     }),
   ];
+}
+
+/** Call it for each file that a start of an entry has evaluated. Its copy of node-postgres ends with that start. */
+export function patchLoadedFile(file: string, exports: unknown): void {
+  if (mainFile.test(file)) for (const patch of createPatches(exports as Driver)) patch.apply();
 }
 
 const patchers = new WeakMap<Driver, () => () => void>();

@@ -55,8 +55,8 @@ export function runTurn(sandbox: Sandbox, act: () => void): Promise<void> {
     let revertGlobals = () => {};
     let leaveTurn = () => {};
     setRealImmediate(() => {
-      leaveTurn = sandbox.enterTurn();
       revertGlobals = patchGlobals();
+      leaveTurn = sandbox.enterTurn();
       resourceHook.enable();
       Atomics.add(turnCounter, 0, 1);
       running.sandbox = sandbox;
@@ -70,8 +70,8 @@ export function runTurn(sandbox: Sandbox, act: () => void): Promise<void> {
       running.sandbox = null;
       Atomics.add(turnCounter, 0, 1);
       resourceHook.disable();
-      revertGlobals();
       leaveTurn();
+      revertGlobals();
       resolve();
     });
   });
