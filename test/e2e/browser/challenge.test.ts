@@ -150,6 +150,20 @@ it.each(['en', 'ru'])("lists the final challenge's goal, and shows its button on
   expect(await student.editor(code).evaluate(isOnTop)).toBe(true);
 });
 
+it('replaces the selected text if the input arrives before the browser reports the selection', async () => {
+  const student = await studentAt('save-boris', 'laptop');
+  const { page } = student;
+  await page.route('**/assets/**', (route, request) => request.resourceType() === 'fetch' || route.continue());
+  await page.reload();
+  await student.write(code, 'SELECT 1\ncommit offset');
+  await page.evaluate('addEventListener("selectionchange", (event) => event.stopImmediatePropagation(), true)');
+  await student.editor(code).fill('BEGIN\nCOMMIT');
+  expect(await student.textOf(code)).toBe('BEGIN\nCOMMIT');
+  await page.keyboard.press('Shift+ArrowLeft');
+  await student.editor(code).fill('ROLLBACK');
+  expect(await student.textOf(code)).toBe('ROLLBACK');
+});
+
 it('underlines mistakes without PostgreSQL, in an editor with 80 columns and indented wraps', async () => {
   const student = await studentAt('save-boris', 'laptop');
   const { page } = student;
