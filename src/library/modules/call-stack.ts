@@ -1,6 +1,7 @@
 // Finds the user's code in a call stack.
 
 import { basename, dirname } from 'node:path';
+import { findOriginalPosition, sourceMaps } from './entry/source-maps.js';
 
 /** An ORM can put dozens of frames between the user's code and the driver. */
 const maxFrames = 60;
@@ -10,7 +11,7 @@ const timerOriginFrames = 3;
 /** A pool's shorter timers continue work, for example after it has discarded a connection. */
 const housekeepingMilliseconds = 1000;
 
-const framePosition = /([^\s(]+):(\d+):\d+\)?$/;
+const framePosition = /([^\s(]+):(\d+):(\d+)\)?$/;
 const packageName = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
 const ownSourceFile = /[\\/](?:src[\\/]library[\\/]modules|node_modules[\\/]inbox-sim)[\\/]/;
 const driverFile = /node_modules[\\/]pg(?:-pool|-protocol)?[\\/]/;
@@ -68,8 +69,15 @@ function listFrameLines(stack: unknown): string[] {
 }
 
 function toLocation(frameLine: string): string | null {
-  const [, file, line] = framePosition.exec(frameLine) ?? [];
-  if (!file) return null;
+  const [, pathEnd, row, column] = framePosition.exec(frameLine) ?? [];
+  if (!pathEnd) return null;
+  // The path may have spaces.
+  const path = [...sourceMaps.keys()].find((mapped) => frameLine.includes(`${mapped}:`)) ?? pathEnd;
+  return formatLocation(path, Number(row), Number(column));
+}
+
+function formatLocation(path: string, row: number, column: number): string {
+  const { file, line } = findOriginalPosition({ file: path, line: row, column });
   const library = findPackageName(file);
   return `${library ? `${library}/` : ''}${basename(file).replace(/\?.*/, '')}:${line}`;
 }
@@ -80,6 +88,8 @@ export function locateCaller(): string | null {
   const index = findCaller(frames.map((frame) => frame.getFileName() ?? ''));
   const frame = frames[index];
   if (!frame) return null;
+  const path = frame.getFileName() ?? '';
+  if (sourceMaps.has(path)) return formatLocation(path, frame.getLineNumber() ?? 1, frame.getColumnNumber() ?? 1);
   const position = describeFrame(frame);
   const known = locations.get(position);
   if (known) return known;

@@ -1,3 +1,5 @@
+import type { EntryLoadError } from './load-error.js';
+
 /** One start of a service, with its own module instances, `process.env` and added globals. */
 export interface EntryStart {
   /** Call it once, inside the sandbox. Settles when the entry file has been evaluated, including any top-level `await`. */
@@ -11,6 +13,6 @@ export interface LoadedEntry {
   /** An absolute path. */
   readonly file: string;
   /** `defaults` are the environment variables that the start gets unless the user has set them. */
-  createStart(defaults: Readonly<Record<string, string>>): EntryStart;
+  createStart(defaults: Readonly<Record<string, string>>, onLoadError?: (error: EntryLoadError) => void): EntryStart;
   close(): void;
 }

@@ -1,0 +1,73 @@
+import { createRequire } from 'node:module';
+import { dirname } from 'node:path';
+import { programContext } from '../sandbox/guards.js';
+import { outsideSandbox } from '../sandbox/sandbox.js';
+import { turnCounter } from '../sandbox/turn.js';
+import { type CompiledFile, compileFile } from './compile.js';
+import { type ImportKind, resolveImport } from './resolve.js';
+import { sourceMaps } from './source-maps.js';
+import { Transformer } from './transform.js';
+
+/** What all starts know about a file, or about a built-in module. */
+export interface ServiceFile {
+  readonly path: string;
+  readonly folder: string;
+  /** A built-in module or a native addon, which only Node can load, and only once. */
+  readonly isShared: boolean;
+  readonly nodeRequire: NodeJS.Require;
+  readonly resolved: Record<ImportKind, Map<string, ServiceFile | null>>;
+  compiled?: CompiledFile;
+}
+
+/** esbuild needs a worker thread and a child process. */
+export function withoutGuards<Result>(work: () => Result): Result {
+  return outsideSandbox(() => programContext.exit(work));
+}
+
+/** Resolves and compiles each file of a service once. It runs none of them. */
+export class ServiceFiles {
+  readonly main: ServiceFile;
+  readonly #files = new Map<string, ServiceFile>();
+  readonly #transformer: Transformer;
+
+  constructor(mainPath: string) {
+    this.#transformer = new Transformer(mainPath);
+    this.main = this.get(mainPath);
+  }
+
+  get(path: string): ServiceFile {
+    const isBuiltIn = path.startsWith('node:');
+    const file = this.#files.get(path) ?? {
+      path,
+      folder: dirname(path),
+      isShared: isBuiltIn || path.endsWith('.node'),
+      nodeRequire: isBuiltIn ? this.main.nodeRequire : createRequire(path),
+      resolved: { import: new Map(), require: new Map() },
+    };
+    this.#files.set(path, file);
+    return file;
+  }
+
+  resolve(specifier: string, parent: ServiceFile, kind: ImportKind): ServiceFile | null {
+    const known = parent.resolved[kind].get(specifier);
+    if (known !== undefined) return known;
+    const path = outsideSandbox(() => resolveImport(specifier, parent.path, kind));
+    const file = path === null ? null : this.get(path);
+    parent.resolved[kind].set(specifier, file);
+    return file;
+  }
+
+  compile(file: ServiceFile): CompiledFile {
+    if (file.compiled) return file.compiled;
+    file.compiled = withoutGuards(() => compileFile(file.path, this.#transformer));
+    if (file.compiled.maps.length > 0) sourceMaps.set(file.path, file.compiled.maps);
+    // A long first start is no endless loop.
+    Atomics.add(turnCounter, 0, 2);
+    return file.compiled;
+  }
+
+  close(): void {
+    for (const { path, compiled } of this.#files.values())
+      if (sourceMaps.get(path) === compiled?.maps) sourceMaps.delete(path);
+  }
+}
