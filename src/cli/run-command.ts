@@ -27,8 +27,10 @@ export async function runCommand(args: readonly string[]): Promise<number> {
     await program.parseAsync(withDefaultCommand(args), { from: 'user' });
     return code;
   } catch (error) {
-    if (error instanceof CommanderError && error.code === 'commander.unknownCommand')
-      writeStderr((await import('./missing-command.js')).suggestMissingCommand(program.args) ?? '');
+    if (error instanceof CommanderError && error.code === 'commander.unknownCommand') {
+      const { suggestMissingCommand } = await import('./missing-command.js');
+      writeStderr((await suggestMissingCommand(program.args)) ?? '');
+    }
     return reportError(error);
   } finally {
     setCustomCourse(null);

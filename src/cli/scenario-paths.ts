@@ -13,6 +13,7 @@ import { customCourse, resolveLesson } from '../simulator/course/current-course.
 import { trials } from '../simulator/grade/lessons.js';
 import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
 import { expandWindowsWildcards } from './files/wildcards.js';
+import { isYaml } from './files/yaml-name.js';
 
 /**
  * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing
@@ -120,8 +121,4 @@ function findYamlFiles(folder: string): string[] {
       if (entry.isDirectory()) return findYamlFiles(path);
       return isYaml(entry.name) && (entry.isFile() || entry.isSymbolicLink()) ? [path] : [];
     });
-}
-
-export function isYaml(name: string): boolean {
-  return /\.ya?ml$/i.test(name);
 }

@@ -10,7 +10,8 @@ import { customCourse, resolveLesson } from '../../../simulator/course/current-c
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
 import { startEngines } from '../../engine.js';
 import { expandWindowsWildcards } from '../../files/wildcards.js';
-import { expandTargets, isYaml } from '../../scenario-paths.js';
+import { isYaml } from '../../files/yaml-name.js';
+import { expandTargets } from '../../scenario-paths.js';
 import { resolveLanguage } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
 

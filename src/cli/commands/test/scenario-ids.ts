@@ -4,7 +4,7 @@ import { readScenario } from '../../../app/scenario-files.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { detectFileKind } from '../../../simulator/scenario/expand/definitions.js';
 import { scenarioIdIn } from '../../files/scenario-id.js';
-import { isYaml } from '../../scenario-paths.js';
+import { isYaml } from '../../files/yaml-name.js';
 
 /**
  * Detects duplicate scenario ids. Snapshots are named by id, so a copied scenario would share the original's snapshot.

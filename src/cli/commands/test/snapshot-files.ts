@@ -10,8 +10,8 @@ import { listVariantNames } from '../../../simulator/suite/cases.js';
 import type { SnapshotFile } from '../../../simulator/suite/snapshot.js';
 import type { ForceFlag } from '../../files/named-output.js';
 import { isReadOnly, snapshotFolder } from '../../files/protection.js';
+import { isYaml } from '../../files/yaml-name.js';
 import { fileOutput } from '../../output.js';
-import { isYaml } from '../../scenario-paths.js';
 import type { SuiteFile } from './suite-files.js';
 
 const extension = '.txt';

@@ -7,7 +7,7 @@ import { escapeControlChars } from '../../../../common/text/visible.js';
 import { isFolder, pathExists } from '../../../files/legacy-names.js';
 import { listSubmittedFiles, realPathKey } from '../../../files/submitted-files.js';
 import { expandWildcards } from '../../../files/wildcards.js';
-import { isYaml } from '../../../scenario-paths.js';
+import { isYaml } from '../../../files/yaml-name.js';
 
 export interface ClassFiles {
   readonly solutions: readonly string[];

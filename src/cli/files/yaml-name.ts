@@ -1,0 +1,3 @@
+export function isYaml(name: string): boolean {
+  return /\.ya?ml$/i.test(name);
+}
