@@ -65,6 +65,7 @@ export function obstaclesIn(checkout) {
     solution: help('run').includes('--solution') ? null : 'the other checkout has no run --solution',
     thorough: help('explore').includes('--thorough') ? null : 'the other checkout has no explore --thorough',
     programs: help('explore').includes('--module') ? null : 'the other checkout has no explore --module',
+    entries: help('explore').includes('--entry') ? null : 'the other checkout has no explore --entry',
     servers: existsSync(join(checkout, 'dist/node/servers.js')) ? null : 'the other checkout has no inbox-sim/servers',
     quick: help('verify').includes('--quick') ? null : 'the other checkout has an older verify, without --quick',
   };

@@ -71,6 +71,7 @@ export const measurements = [
   },
   { file: 'explore.mjs', run: 'exploreModule', needs: 'programs', seconds: 60, figures: [time('explore-module', 2)] },
   { file: 'verdicts.mjs', run: 'exploreLease', needs: 'programs', seconds: 30, figures: [time('explore-lease')] },
+  { file: 'verdicts.mjs', run: 'exploreEntry', needs: 'entries', seconds: 30, figures: [time('entry', 2)] },
   {
     file: 'verdicts.mjs',
     run: 'exploreThorough',

@@ -36,13 +36,26 @@ export function exploreInline({ repeat }) {
   return repeat(async () => ({ 'explore-inline': [(await measureCommand(args)).milliseconds, await measureLesson()] }));
 }
 
+async function measureSearch(args) {
+  const { milliseconds, printed } = await measureCommand(['explore', ...args, '--format', 'json']);
+  if (!JSON.parse(printed).complete) throw new Error('the search is incomplete');
+  return milliseconds;
+}
+
 export function exploreLease({ repeat }) {
-  const args = ['explore', pathOf('lease/lease.yaml'), '--module', pathOf('lease/lease.mjs'), '--format', 'json'];
-  return repeat(async () => {
-    const { milliseconds, printed } = await measureCommand(args);
-    if (!JSON.parse(printed).complete) throw new Error('the search is incomplete');
-    return { 'explore-lease': [milliseconds, await measureLesson()] };
-  });
+  const args = [pathOf('lease/lease.yaml'), '--module', pathOf('lease/lease.mjs')];
+  return repeat(async () => ({ 'explore-lease': [await measureSearch(args), await measureLesson()] }));
+}
+
+/** The same inbox as a kafkajs service and as a function. */
+export function exploreEntry({ repeat }) {
+  const scenario = writeInput(inboxScenario);
+  return repeat(async () => ({
+    entry: [
+      await measureSearch([scenario, '--entry', `billing=${pathOf('entry/main.cjs')}`]),
+      await measureSearch([scenario, '--module', pathOf('entry/function.mjs')]),
+    ],
+  }));
 }
 
 /** The correct textbook designs: their total, and the one with the highest ratio. */
