@@ -114,7 +114,7 @@ export function resolveBound(wanted: ChosenBound): FaultBound {
 /** The variants that run, or the scenario's id if it has none. */
 export function exploredName({ scenario, variant }: BaseScenario): string {
   const names = scenario.processes.flatMap((process) => {
-    if (process.module) return `module ${process.module.name}`;
+    if (process.module) return `${process.module.isEntry ? 'service' : 'module'} ${process.module.name}`;
     // Inline code has no variants to tell apart.
     return isInlineProgram(process.program) ? [] : process.variant;
   });

@@ -25,8 +25,8 @@ export interface LoadedScenario {
 const authorsWarning = 'records-never-race';
 
 const moduleHint: LocalText = {
-  en: 'A process without "code" needs a function of its name: pass --module, or the option "programs" of the library.',
-  ru: 'Процессу без "code" нужна функция с его именем: передайте --module или параметр "programs" библиотеки.',
+  en: 'A process without "code" runs your own: pass --entry NAME=FILE or --module FILE.\nIn the library, use the option "entries" or "programs".',
+  ru: 'Процессу без "code" нужен ваш код: передайте --entry ИМЯ=ФАЙЛ или --module ФАЙЛ.\nВ библиотеке для этого есть опции "entries" и "programs".',
 };
 
 /** Parses and checks a scenario and its SQL files. Returns problems as diagnostics instead of throwing. */

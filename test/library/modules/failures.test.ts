@@ -115,5 +115,5 @@ test('wrong programs are rejected', async () => {
   await expect(run({ billing, biling: billing })).rejects.toThrow('no handler, endpoint or poller "biling"');
   await expect(run({ billing: 1 })).rejects.toThrow('programs.billing');
   await expect(run({ billing: () => {} })).rejects.toThrow('must return the function that handles each record');
-  await expect(runScenario({ yaml: charges })).rejects.toThrow('A process without "code" needs a function');
+  await expect(runScenario({ yaml: charges })).rejects.toThrow('A process without "code" runs your own');
 });

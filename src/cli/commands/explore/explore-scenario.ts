@@ -182,7 +182,7 @@ async function saveCounterexample(
   const { saved, stateless } = wordings[lang].exploration;
   const name = flags.save ?? '';
   const text =
-    listExternalHandlers(counterexample.scenario).size > 0
+    listExternalHandlers(counterexample.scenario).size > 0 || flags.module || flags.entry
       ? stateless.saved(escapeControlChars(name), suggestRunCommand(pathArgument(name), counterexample, flags))
       : saved(escapeControlChars(name));
   writeStderr(`${text}\n`);

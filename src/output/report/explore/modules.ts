@@ -18,9 +18,24 @@ const replyOrder: LocalText = {
   ru: 'модуль получает каждый ответ до начала следующей операции',
 };
 
+const entryReplyOrder: LocalText = {
+  en: 'a process gets each reply before the next operation runs',
+  ru: 'процесс получает каждый ответ до начала следующей операции',
+};
+
 const oneAtATime: LocalText = {
   en: 'an instance of a module gets one record or request at a time',
   ru: 'инстанс модуля получает записи и запросы по одному',
+};
+
+const noRequests: LocalText = {
+  en: 'a service gets no HTTP requests, so its routes are not tested',
+  ru: 'сервис не получает HTTP-запросов, поэтому их обработчики не проверены',
+};
+
+const reliableHousekeeping: LocalText = {
+  en: 'of the Kafka requests, only a fetch, a produce or an offset commit can fail',
+  ru: 'из запросов к Kafka сбои бывают только у fetch, produce и коммита offset',
 };
 
 const idleTimers: LocalText = {
@@ -81,9 +96,12 @@ export function listModuleAssumptions(exploration: CheckedExploration, language:
   const timerAssumptions = [idleTimers, longTimers, hasHeld(exploration, 'pauses') ? timersAfterPause : slowOperations];
   const specs = scenario.processes.filter(({ module }) => module);
   if (specs.length === 0) return [];
+  const hasEntry = specs.some(({ module }) => module?.isEntry);
   const assumptions = [
-    ...(bound.faults.includes('late-reply') ? [] : [replyOrder]),
-    ...(specs.some(({ program }) => program !== 'poller') ? [oneAtATime] : []),
+    ...(bound.faults.includes('late-reply') ? [] : [hasEntry ? entryReplyOrder : replyOrder]),
+    ...(specs.some(({ program, module }) => program !== 'poller' && !module?.isEntry) ? [oneAtATime] : []),
+    ...(hasEntry ? [noRequests] : []),
+    ...(hasEntry && scenario.topics.length > 0 ? [reliableHousekeeping] : []),
     ...(specs.some(({ module }) => module?.usesTimers) ? timerAssumptions : []),
     ...(specs.some(({ program, module }) => program !== 'poller' && module?.usesTimers) ? [finalRestart] : []),
     ...(specs.some(({ module }) => module?.polls) ? [idlePolls] : []),

@@ -19,7 +19,7 @@ const replay: Readonly<
   >
 > = {
   'no-token': () => 'invalid replay token; copy the whole token from "inbox-sim explore", including the leading number',
-  'needs-module': () => 'this schedule was found with a module; add --module with its file',
+  'needs-module': () => 'this schedule was found with your own code; add the same --module or --entry',
   'needs-program': () => 'this schedule was found with an external handler; add --program with its command',
   'other-version': () =>
     'this token was made by another version of inbox-sim; run "inbox-sim explore" again to get a new one',
