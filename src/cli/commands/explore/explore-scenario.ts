@@ -179,12 +179,12 @@ async function saveCounterexample(
   }
   output.write(withSavedMark(counterexample.text));
   await output.finish();
-  const { saved, stateless } = wordings[lang].exploration;
-  const name = flags.save ?? '';
-  const text =
-    listExternalHandlers(counterexample.scenario).size > 0 || flags.module || flags.entry
-      ? stateless.saved(escapeControlChars(name), suggestRunCommand(pathArgument(name), counterexample, flags))
-      : saved(escapeControlChars(name));
+  const { saved, savedWithModule, stateless } = wordings[lang].exploration;
+  const name = escapeControlChars(flags.save ?? '');
+  const command = suggestRunCommand(pathArgument(flags.save ?? ''), counterexample, flags);
+  let text = saved(name);
+  if (listExternalHandlers(counterexample.scenario).size > 0) text = stateless.saved(name, command);
+  else if (flags.module || flags.entry) text = savedWithModule(name, command);
   writeStderr(`${text}\n`);
 }
 

@@ -214,6 +214,7 @@ export const exploration = {
   /** Precedes the command that replays the schedule. */
   replay: 'Replay:',
   saved: (file: string) => `Saved as ${file}. Use it with "inbox-sim run" or "inbox-sim test".`,
+  savedWithModule: (file: string, command: string) => `Saved as ${file}. Run it with: ${command}`,
   progress: (executedCount: string, states: string, rate: string, hasViolation: boolean) =>
     `${executedCount} schedules run, ${states} states, ${rate} per second${hasViolation ? ', violation found' : ''}`,
 };

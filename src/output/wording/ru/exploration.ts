@@ -201,6 +201,7 @@ export const exploration = {
   },
   replay: 'Воспроизвести:',
   saved: (file) => `Сохранено в ${file}. Запуск: "inbox-sim run" или "inbox-sim test".`,
+  savedWithModule: (file, command) => `Сохранено в ${file}. Запуск: ${command}`,
   progress: (executedCount, states, rate, hasViolation) =>
     `прогонов: ${executedCount}, состояний: ${states}, в секунду: ${rate}${hasViolation ? ', есть нарушения' : ''}`,
 } satisfies typeof en.exploration;
