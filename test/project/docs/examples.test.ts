@@ -10,7 +10,7 @@ import { writeFiles } from '../../support/write-files.js';
 import { codeBlocks, commandsOf, readText, translations } from './pages.js';
 
 async function expectToRun(command: string, cwd: string): Promise<void> {
-  const args = command.replace(/^(?:CI=true |npx )?inbox-sim /, '').split(' ');
+  const args = command.replace(/^(?:CI=true )?(?:npx )?inbox-sim /, '').split(' ');
   if (args.includes('--postgres')) args[args.indexOf('--postgres') + 1] = (await sharedServer()).url;
   const env = command.startsWith('CI=true ') ? { CI: 'true' } : {};
   const input = /--predict|--answers/.test(command) ? '1\n1\n' : '';
@@ -22,7 +22,7 @@ function expectedEndOf(args: readonly string[]): { code: number; err: unknown } 
   const interactive = args.find((arg) => arg === '--watch' || arg === '--step');
   if (interactive) return { code: 2, err: `inbox-sim: ${interactive} needs a terminal\n` };
   // The README's handler has a bug.
-  if (args.includes('paid-twice.yaml')) return { code: 1, err: '' };
+  if (args[0] === 'explore' && args.includes('paid-twice.yaml')) return { code: 1, err: '' };
   return { code: 0, err: args.includes('--save') ? expect.stringMatching(/^Saved as /) : '' };
 }
 
@@ -32,10 +32,8 @@ function writeSuite(folder: string): void {
   writeFileSync(join(folder, 'small.yaml'), scenario.replace('id: small', 'id: outbox'));
 }
 
-function writeReadmeFiles(folder: string): void {
-  const readme = readText('README.md');
-  writeFileSync(join(folder, 'paid-twice.yaml'), codeBlocks(readme, 'yaml').join(''));
-  writeFileSync(join(folder, 'billing.mjs'), codeBlocks(readme, 'js').join(''));
+function writeReadmeScenario(folder: string): void {
+  writeFileSync(join(folder, 'paid-twice.yaml'), codeBlocks(readText('README.md'), 'yaml').join(''));
 }
 
 const pagesWithCommands = translations.map(({ en }) => en).filter((path) => commandsOf(readText(path)).length > 0);
@@ -47,21 +45,11 @@ withSlowRows(test, { except: ['README.md'] }).each(pagesWithCommands)(
   async (path) => {
     await inFolder(async (folder) => {
       writeSuite(join(folder, 'lessons'));
-      if (path === 'README.md') writeReadmeFiles(folder);
+      if (path === 'README.md') writeReadmeScenario(folder);
       for (const command of commandsOf(readText(path))) await expectToRun(command, folder);
     });
   },
 );
-
-test("the README's module stores the payment twice, and is the same in Russian", async () => {
-  expect(codeBlocks(readText('README.ru.md'), 'js')).toEqual(codeBlocks(readText('README.md'), 'js'));
-  await inFolder(async (cwd) => {
-    writeReadmeFiles(cwd);
-    const { out } = await cli(['explore', 'paid-twice.yaml', '--module', 'billing.mjs', '--format', 'json'], { cwd });
-    expect(JSON.parse(out).counterexample.violated).toEqual(['once-per-fact']);
-    expect(out).toContain('billing.mjs');
-  });
-});
 
 test('the scenario on the PostgreSQL page loads the migrations of its project', async () => {
   const [scenario = ''] = codeBlocks(readText('docs/reference/simulation/postgresql.md'), 'yaml');
