@@ -28,6 +28,8 @@ export interface ProgramModule {
   readonly unusedWrites: readonly SourceSite[];
   /** The errors that have crashed it in any run, by id; absent until the first one. */
   uncaughtErrors?: Map<string, UncaughtError>;
+  /** The same for an entry, whose verdict they do not change. */
+  crashWarnings?: Map<string, UncaughtError>;
   /** Whether it has set a timer in any run. */
   readonly usesTimers: boolean;
   /** Whether it is a poller that has returned a function. */

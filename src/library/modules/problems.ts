@@ -1,7 +1,7 @@
 // The ways in which a module ends a run without a verdict.
 
 import { limits } from '../../common/base/limits.js';
-import { ModuleFailed } from '../../common/model/program-module.js';
+import { findModule, ModuleFailed } from '../../common/model/program-module.js';
 import type { LocalText } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { locateError } from './call-stack.js';
@@ -10,6 +10,22 @@ import { locateError } from './call-stack.js';
 export interface Culprit {
   readonly name: string;
   readonly location: string | null;
+}
+
+/** Advice for a function does not fit a whole service. */
+export function runsEntry({ name }: Culprit): boolean {
+  return findModule(name, 'poller')?.isEntry === true;
+}
+
+const verifyAdvice: LocalText = {
+  en: 'To test the service as a real process, use "inbox-sim verify".',
+  ru: 'Чтобы проверить сервис как настоящий процесс, используйте "inbox-sim verify".',
+};
+
+/** For what a real process could do. The message of an entry also points to `verify`. */
+export function failUnsupported(culprit: Culprit, text: LocalText): ModuleFailed {
+  if (!runsEntry(culprit)) return fail('unsupported', culprit, text);
+  return fail('unsupported', culprit, { en: `${text.en}\n${verifyAdvice.en}`, ru: `${text.ru}\n${verifyAdvice.ru}` });
 }
 
 export function fail(
@@ -35,6 +51,11 @@ const sleepAdvice: LocalText = { en: 'Use a timer instead.', ru: 'Использ
 const migrationAdvice: LocalText = {
   en: 'If it is part of a migration, put that SQL into the "schema" of the database, and turn the migration off.',
   ru: 'Если это часть миграции, перенесите её SQL в ключ "schema" базы и отключите миграцию.',
+};
+
+const entryMigrationAdvice: LocalText = {
+  en: `If it is part of a migration, put the migrated schema into the "schema" of the database. Then skip the migration: turn it off in the service's settings (such as "synchronize" in TypeORM), or add the rows of its history table to "schema", so that it finds nothing to do.`,
+  ru: 'Если это часть миграции, перенесите готовую схему в ключ "schema" базы. Затем пропустите миграцию: отключите её в настройках сервиса (например, "synchronize" в TypeORM) или добавьте в "schema" строки её таблицы истории, чтобы ей нечего было применять.',
 };
 
 export const problems = {
@@ -97,18 +118,29 @@ export const problems = {
       ru: 'закончил работу, но оставил транзакцию открытой. Завершайте её через COMMIT или ROLLBACK на том же клиенте.',
     }),
   tooManySessions: (culprit: Culprit) =>
-    fail('unsupported', culprit, {
+    failUnsupported(culprit, {
       en: `opened more than ${maxSessions} connections at once, which is the limit for a module.`,
       ru: `открыл больше ${maxSessions} соединений одновременно, а это предел для модуля.`,
     }),
   unsupportedProtocol: (culprit: Culprit, feature: string) =>
-    fail('unsupported', culprit, {
+    failUnsupported(culprit, {
       en: `uses a feature of the PostgreSQL protocol that a module does not have: ${feature}.`,
       ru: `использует возможность протокола PostgreSQL, которой нет у модулей: ${feature}.`,
     }),
+  twoDatabases: (culprit: Culprit, first: string, second: string) =>
+    failUnsupported(culprit, {
+      en: `connects to two databases, but a process has only one:\n  ${first}\n  ${second}\nIf one database can serve as both, give both connections the same host, port and database name.`,
+      ru: `подключается к двум базам, а у процесса она только одна:\n  ${first}\n  ${second}\nЕсли их может заменить одна база, задайте обоим соединениям одинаковые хост, порт и имя базы.`,
+    }),
+  otherDatabase: (culprit: Culprit, requested: string, own: string) =>
+    fail('unsupported', culprit, {
+      en: `connects to the scenario's database "${requested}", but its process has "database: ${own}". Change one of the two.`,
+      ru: `подключается к базе сценария "${requested}", а у его процесса указано "database: ${own}". Измените одно из двух.`,
+    }),
   refusedSql(culprit: Culprit, words: string, code: string): ModuleFailed {
-    const advice = code === 'sleep' ? sleepAdvice : migrationAdvice;
-    return fail('unsupported', culprit, {
+    const schemaAdvice = runsEntry(culprit) ? entryMigrationAdvice : migrationAdvice;
+    const advice = code === 'sleep' ? sleepAdvice : schemaAdvice;
+    return failUnsupported(culprit, {
       en: `sent ${words}, which inbox-sim does not run for a program. ${advice.en}`,
       ru: `отправил ${words}, а программам inbox-sim этого не разрешает. ${advice.ru}`,
     });

@@ -1,8 +1,10 @@
 // The ways in which a program leaves the simulation: through real resources, or through state that outlives it.
 
+import { basename } from 'node:path';
+import { findPackageName } from './call-stack.js';
 import type { ModuleFailed } from '../../common/model/program-module.js';
 import type { LocalText } from '../../common/model/text.js';
-import { type Culprit, fail } from './problems.js';
+import { type Culprit, fail, failUnsupported, runsEntry } from './problems.js';
 import { workerResource } from './sandbox/guards.js';
 
 /** What has changed outside the exported function since the first run. */
@@ -13,13 +15,18 @@ export interface ChangedState {
 }
 
 export function describeRealResource(culprit: Culprit, resource: string): ModuleFailed {
+  if (runsEntry(culprit) && resource !== workerResource)
+    return failUnsupported(culprit, {
+      en: `does real I/O (${resource}), which cannot be simulated. A service can use only PostgreSQL and Kafka, read files and write logs. Turn this call off for the test, for example with an environment variable.`,
+      ru: `выполняет настоящий ввод-вывод (${resource}), а его нельзя симулировать. Сервису доступны только PostgreSQL, Kafka, чтение файлов и запись логов. Отключите этот вызов в тесте, например переменной окружения.`,
+    });
   if (/^(?:Timeout$|Immediate$|RANDOM)/.test(resource))
     return fail('unsupported', culprit, {
       en: `uses a real timer or real random numbers (${resource}), probably through a reference that was saved at import. Look the function up at each call, or import that code after the simulation starts, as --module does.`,
       ru: `использует настоящий таймер или настоящие случайные числа (${resource}), вероятно через ссылку, сохранённую при импорте. Обращайтесь к функции при каждом вызове или импортируйте этот код после старта симуляции, как делает --module.`,
     });
   if (resource === workerResource)
-    return fail('unsupported', culprit, {
+    return failUnsupported(culprit, {
       en: `uses a worker thread, which cannot be simulated. If it is a logger's transport, turn it off for the test, and log to standard output: in pino, leave out the option "transport". Otherwise, call the worker's code directly.`,
       ru: 'использует worker thread, а его нельзя симулировать. Если это транспорт логгера, отключите его в тесте и пишите логи в стандартный вывод: в pino уберите опцию "transport". В остальных случаях вызывайте код воркера напрямую.',
     });
@@ -29,6 +36,19 @@ export function describeRealResource(culprit: Culprit, resource: string): Module
   });
 }
 
+export function describeNativeCode(culprit: Culprit, file: string): ModuleFailed {
+  const addon = findPackageName(file) ?? basename(file);
+  return failUnsupported(culprit, {
+    en: `calls a native addon (${addon}). inbox-sim did not load it, because native code could reach real servers. Only JavaScript clients, such as pg and kafkajs, can be simulated.`,
+    ru: `вызывает нативный аддон (${addon}). inbox-sim не стал его загружать: нативный код мог бы подключиться к настоящим серверам. Симулировать можно только клиенты на JavaScript, такие как pg и kafkajs.`,
+  });
+}
+
+const entryCause: LocalText = {
+  en: "The likely cause is a value that inbox-sim does not control, such as memory usage, a file that has changed, or state that is kept on one of Node's built-in objects.",
+  ru: 'Вероятная причина — значение, которым inbox-sim не управляет: например, объём занятой памяти, изменившийся файл или состояние во встроенном объекте Node.',
+};
+
 export function describeDivergence(
   culprit: Culprit,
   firstRun: string,
@@ -37,8 +57,8 @@ export function describeDivergence(
 ): ModuleFailed {
   const first = quoteDifference(firstRun, laterRun);
   const later = quoteDifference(laterRun, firstRun);
-  const cause = describeCause(changed ?? { variables: [], packages: [] });
-  return fail('unsupported', culprit, {
+  const cause = runsEntry(culprit) ? entryCause : describeCause(changed ?? { variables: [], packages: [] });
+  return failUnsupported(culprit, {
     en: `behaved differently in two runs with the same inputs.\n  first: ${first || 'nothing'}\n  later: ${later || 'nothing'}\n${cause.en}`,
     ru: `повёл себя по-разному в двух прогонах с одинаковыми входными данными.\n  сначала: ${first || 'ничего'}\n  потом: ${later || 'ничего'}\n${cause.ru}`,
   });

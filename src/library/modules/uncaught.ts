@@ -53,13 +53,17 @@ export function handleUncaught(instance: FailingProgram, error: unknown, isRejec
     instance.fail(toModuleFailure([uncaught]));
     return;
   }
-  recorder.uncaughtErrors.push(uncaught);
-  module.uncaughtErrors ??= new Map();
-  if (!module.uncaughtErrors.has(uncaught.id)) module.uncaughtErrors.set(uncaught.id, uncaught);
+  // A whole service may rely on its restart, so only the invariants decide its verdict.
+  if (!module.isEntry) recorder.uncaughtErrors.push(uncaught);
+  const list = module.isEntry ? 'crashWarnings' : 'uncaughtErrors';
+  module[list] ??= new Map();
+  if (!module[list].has(uncaught.id)) module[list].set(uncaught.id, uncaught);
+  crashCounts.set(recorder, (crashCounts.get(recorder) ?? 0) + 1);
   crashedInstances.add(instance);
   instance.exit();
 }
 
+const crashCounts = new WeakMap<Recorder, number>();
 const crashedInstances = new WeakSet<FailingProgram>();
 
 /** Tells an uncaught error from a call of `process.exit`. */
@@ -67,13 +71,15 @@ export function hasCrashed(instance: FailingProgram): boolean {
   return crashedInstances.has(instance);
 }
 
-function mayRestart({ events, uncaughtErrors }: Recorder): boolean {
+function mayRestart(recorder: Recorder): boolean {
+const { events } = recorder;
+const crashes = crashCounts.get(recorder) ?? 0;
   const drainStart = events.findIndex(({ kind }) => kind === 'drain-began');
   // The drain limits its own restarts.
   if (drainStart >= 0) return events.slice(0, drainStart).some(isFault);
   // Each of these crashes is in the trace too.
-  const faults = events.filter(isFault).length - uncaughtErrors.length;
-  return uncaughtErrors.length < faults * maxCrashesPerFault;
+  const faults = events.filter(isFault).length - crashes;
+  return crashes < faults * maxCrashesPerFault;
 }
 
 /** A full disk or an unavailable topic is no error of the program. */

@@ -7,6 +7,8 @@ import { running, type Sandbox } from '../sandbox/sandbox.js';
 
 /** One start of a whole service. */
 export interface EntrySandbox extends Sandbox, SocketOwner {
+  /** The same for every start. */
+  readonly module: object;
   readonly caller: Culprit;
   openKafka(peer: KafkaPeer): KafkaConnection;
   /** Runs `act` in a later turn. */

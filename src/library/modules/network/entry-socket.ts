@@ -1,13 +1,20 @@
 import type { KafkaConnection } from '../kafka/peer.js';
 import { MemorySocket, type SocketHost, simulatedHost } from '../postgres/socket.js';
+import { asksForReplication } from '../../../servers/wire/postgres-framing/handshake.js';
+import { type Culprit, problems } from '../problems.js';
+import { SaslServer } from './sasl.js';
 import { describeRealResource } from '../sandbox-problems.js';
 import type { EntrySandbox } from './entry-sandbox.js';
 import { recognizeProtocol } from './first-bytes.js';
 
 const sizeBytes = 4;
+const loopbackHost = /^(?:127\.0\.0\.1|::1)(?=:)/;
 
 /** The addresses at which each start has spoken Kafka. A client may connect there long before its next request. */
 const brokerAddresses = new WeakMap<EntrySandbox, Set<string>>();
+
+/** The server and the database that each start has named first. */
+const databaseAddresses = new WeakMap<EntrySandbox, string>();
 
 interface Address {
   readonly host?: string | undefined;
@@ -25,7 +32,9 @@ export function readAddress([first, second]: readonly unknown[]): Address {
 /** A connection of a service to any address. Its first bytes decide whether PostgreSQL or Kafka is behind it. */
 export class EntrySocket extends MemorySocket {
   connecting = false;
+  readonly #sasl = new SaslServer();
   #address = '';
+  #caller: Culprit | null = null;
   #input: Buffer = Buffer.alloc(0);
   #isPostgres = false;
   #kafka: KafkaConnection | null = null;
@@ -74,7 +83,10 @@ export class EntrySocket extends MemorySocket {
     while (this.#kafka && this.#input.length >= sizeBytes) {
       const size = sizeBytes + this.#input.readUInt32BE(0);
       if (this.#input.length < size) break;
-      this.#kafka.receive(this.#take(size).subarray(sizeBytes));
+      const frame = this.#take(size).subarray(sizeBytes);
+      const reply = this.#sasl.answer(frame);
+      if (reply) this.deliver(reply);
+      else this.#kafka.receive(frame);
     }
     done();
   }
@@ -84,8 +96,17 @@ export class EntrySocket extends MemorySocket {
     super._destroy(error, done);
   }
 
-  protected override chooseDatabase(parameters: Map<string, string>, host: SocketHost): void {
-    parameters.set('database', host.database);
+  protected override chooseDatabase(parameters: ReadonlyMap<string, string>, host: SocketHost): string {
+    if (asksForReplication(parameters)) this.refuse('replication');
+    const name = parameters.get('database') || (parameters.get('user') ?? '');
+    const address = `${this.#address.replace(loopbackHost, 'localhost')}/${name}`;
+    const first = databaseAddresses.get(this.owner) ?? address;
+    databaseAddresses.set(this.owner, first);
+    const caller = this.#caller ?? this.owner.caller;
+    if (first !== address) this.owner.fail(problems.twoDatabases(caller, first, address));
+    else if (name !== 'postgres' && host.isOtherDatabase(name))
+      this.owner.fail(problems.otherDatabase(caller, name, host.database));
+    return name;
   }
 
   #take(size = this.#input.length): Buffer {
@@ -119,7 +140,8 @@ export class EntrySocket extends MemorySocket {
     const isUnknown = () =>
       !this.#isPostgres && !this.#kafka && (this.#input.length > 0 || (this.writable && !mayIdle));
     if (!isUnknown()) return;
-    const { caller } = owner;
+    this.#caller ??= owner.caller;
+    const caller = this.#caller;
     const check = () => isUnknown() && owner.fail(describeRealResource(caller, this.#address));
     owner.defer(() => (this.#input.length > 0 ? check() : isUnknown() && owner.post('silent connection', check)));
   }

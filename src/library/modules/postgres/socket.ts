@@ -133,10 +133,11 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     done(error);
   }
 
-  /** Checks the database in the startup parameters. */
-  protected chooseDatabase(parameters: Map<string, string>, host: SocketHost): void {
+  /** Checks the database in the startup parameters, and returns the name under which the client sees it. */
+  protected chooseDatabase(parameters: ReadonlyMap<string, string>, host: SocketHost): string {
     const requested = parameters.get('database') ?? '';
     if (host.isOtherDatabase(requested)) this.refuse(`database "${requested}"`);
+return host.database;
   }
 
   #takeMessage(): Buffer | null {
@@ -176,14 +177,13 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     const host = this.owner.openSession(this);
     this.host = host;
     this.#enqueue(() => {
-      const { database, number: processId } = host;
-      this.chooseDatabase(parameters, host);
+      const database = this.chooseDatabase(parameters, host);
       const settings = readSettings(parameters, database);
       host.applicationName = settings.get('application_name') ?? '';
       settings.delete('application_name');
       // node-postgres reads and writes UTF-8, whatever it announces.
       settings.delete('client_encoding');
-      const names = { user: parameters.get('user') ?? '', database, processId };
+      const names = { user: parameters.get('user') ?? '', database, processId: host.number };
       this.#session = new ProtocolSession(this, host, names, settings);
       return this.#session.start();
     });

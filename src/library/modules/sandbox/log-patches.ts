@@ -7,7 +7,7 @@ import { type AnyFunction, type Patch, patchFunction, wrapFunction } from './pat
 import { outsideSandbox, running } from './sandbox.js';
 
 const standardOutput = 1;
-const standardError = 2;
+export const standardError = 2;
 
 /** Set while a module's top-level code may log. */
 let divertsAll = false;

@@ -72,9 +72,9 @@ export function wrapFunction(target: object, key: string, wrapper: Wrapper): Pat
   });
 }
 
-/** `convert` gets the real value of the property, also outside a program. */
-export function patchGetter(target: object, key: string, convert: (real: unknown) => unknown): Patch {
-  const accessor = {
+/** Returns an object whose property `getter` stands for the getter of the given property. */
+export function accessGetter(target: object, key: string): object {
+  return {
     get getter() {
       return Object.getOwnPropertyDescriptor(target, key)?.get;
     },
@@ -82,7 +82,11 @@ export function patchGetter(target: object, key: string, convert: (real: unknown
       if (get) Object.defineProperty(target, key, { get });
     },
   };
-  return wrapFunction(accessor, 'getter', (_parameters, real) => convert(real()));
+}
+
+/** `convert` gets the real value of the property, also outside a program. */
+export function patchGetter(target: object, key: string, convert: (real: unknown) => unknown): Patch {
+  return wrapFunction(accessGetter(target, key), 'getter', (_parameters, real) => convert(real()));
 }
 
 /** Returns a function that applies the patches, and in turn returns one that reverts them. Calls may overlap. */

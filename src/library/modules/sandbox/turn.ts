@@ -4,7 +4,10 @@
 
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
-import { clientPatches } from '../network/client-patches.js';
+import { networkPatches } from '../network/network-patches.js';
+import { logFilePatches } from './log-file-patches.js';
+import { servicePatches, swapExitCode } from './service-patches.js';
+import { threadPoolPatches } from './thread-pool-patches.js';
 import { guards, programContext } from './guards.js';
 import { consolePatches, logPatches } from './log-patches.js';
 import { sharePatches } from './patches.js';
@@ -29,7 +32,10 @@ const applySimulations = sharePatches([
   ...builtInTimePatches,
   ...builtInRandomPatches,
   ...listenerPatches,
-  ...clientPatches,
+  ...networkPatches,
+...servicePatches,
+...threadPoolPatches,
+...logFilePatches,
   ...logPatches,
 ]);
 
@@ -54,9 +60,11 @@ export function runTurn(sandbox: Sandbox, act: () => void): Promise<void> {
   return new Promise((resolve) => {
     let revertGlobals = () => {};
     let leaveTurn = () => {};
+let restoreExitCode = () => {};
     setRealImmediate(() => {
       revertGlobals = patchGlobals();
       leaveTurn = sandbox.enterTurn();
+if (sandbox.isEntry) restoreExitCode = swapExitCode(sandbox);
       resourceHook.enable();
       Atomics.add(turnCounter, 0, 1);
       running.sandbox = sandbox;
@@ -70,6 +78,7 @@ export function runTurn(sandbox: Sandbox, act: () => void): Promise<void> {
       running.sandbox = null;
       Atomics.add(turnCounter, 0, 1);
       resourceHook.disable();
+restoreExitCode();
       leaveTurn();
       revertGlobals();
       resolve();
