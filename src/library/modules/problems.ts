@@ -58,17 +58,22 @@ const entryMigrationAdvice: LocalText = {
   ru: 'Если это часть миграции, перенесите готовую схему в ключ "schema" базы. Затем пропустите миграцию: отключите её в настройках сервиса (например, "synchronize" в TypeORM) или добавьте в "schema" строки её таблицы истории, чтобы ей нечего было применять.',
 };
 
+const functionExit: LocalText = {
+  en: 'called process.exit(), although none of its operations failed.',
+  ru: 'вызвал process.exit(), хотя все его операции прошли успешно.',
+};
+const entryExit: LocalText = {
+  en: 'ended its own process, although none of its operations failed. It may lack an environment variable. To see its log, use "inbox-sim run" with the same --entry.',
+  ru: 'сам завершил свой процесс, хотя все его операции прошли успешно. Возможно, ему не хватает переменной окружения. Чтобы увидеть его лог, запустите "inbox-sim run" с тем же --entry.',
+};
+
 export const problems = {
   threw: (name: string, error: unknown) =>
     failWithError(name, error, {
       en: 'threw an error, although none of its operations failed:',
       ru: 'выбросил исключение, хотя все его операции прошли успешно:',
     }),
-  exited: (culprit: Culprit) =>
-    fail('defect', culprit, {
-      en: 'called process.exit(), although none of its operations failed.',
-      ru: 'вызвал process.exit(), хотя все его операции прошли успешно.',
-    }),
+  exited: (culprit: Culprit) => fail('defect', culprit, runsEntry(culprit) ? entryExit : functionExit),
   noFunction: (name: string, input: 'record' | 'request') =>
     fail(
       'unsupported',

@@ -1,9 +1,9 @@
 // The ways in which a program leaves the simulation: through real resources, or through state that outlives it.
 
 import { basename } from 'node:path';
-import { findPackageName } from './call-stack.js';
 import type { ModuleFailed } from '../../common/model/program-module.js';
 import type { LocalText } from '../../common/model/text.js';
+import { findPackageName } from './call-stack.js';
 import { type Culprit, fail, failUnsupported, runsEntry } from './problems.js';
 import { workerResource } from './sandbox/guards.js';
 
@@ -41,6 +41,13 @@ export function describeNativeCode(culprit: Culprit, file: string): ModuleFailed
   return failUnsupported(culprit, {
     en: `calls a native addon (${addon}). inbox-sim did not load it, because native code could reach real servers. Only JavaScript clients, such as pg and kafkajs, can be simulated.`,
     ru: `вызывает нативный аддон (${addon}). inbox-sim не стал его загружать: нативный код мог бы подключиться к настоящим серверам. Симулировать можно только клиенты на JavaScript, такие как pg и kafkajs.`,
+  });
+}
+
+export function describeReadLog(culprit: Culprit, file: string): ModuleFailed {
+  return failUnsupported(culprit, {
+    en: `reads a file that it also appends to (${basename(file)}). inbox-sim treats such a file as a log and does not write it, so it cannot hold state.`,
+    ru: `читает файл, в который сам дописывает данные (${basename(file)}). inbox-sim считает такой файл логом и не записывает его, поэтому хранить в нём состояние нельзя.`,
   });
 }
 

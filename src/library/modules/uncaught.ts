@@ -72,8 +72,8 @@ export function hasCrashed(instance: FailingProgram): boolean {
 }
 
 function mayRestart(recorder: Recorder): boolean {
-const { events } = recorder;
-const crashes = crashCounts.get(recorder) ?? 0;
+  const { events } = recorder;
+  const crashes = crashCounts.get(recorder) ?? 0;
   const drainStart = events.findIndex(({ kind }) => kind === 'drain-began');
   // The drain limits its own restarts.
   if (drainStart >= 0) return events.slice(0, drainStart).some(isFault);

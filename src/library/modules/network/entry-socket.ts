@@ -1,11 +1,11 @@
+import { asksForReplication } from '../../../servers/wire/postgres-framing/handshake.js';
 import type { KafkaConnection } from '../kafka/peer.js';
 import { MemorySocket, type SocketHost, simulatedHost } from '../postgres/socket.js';
-import { asksForReplication } from '../../../servers/wire/postgres-framing/handshake.js';
 import { type Culprit, problems } from '../problems.js';
-import { SaslServer } from './sasl.js';
 import { describeRealResource } from '../sandbox-problems.js';
 import type { EntrySandbox } from './entry-sandbox.js';
 import { recognizeProtocol } from './first-bytes.js';
+import { SaslServer } from './sasl.js';
 
 const sizeBytes = 4;
 const loopbackHost = /^(?:127\.0\.0\.1|::1)(?=:)/;

@@ -137,7 +137,7 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
   protected chooseDatabase(parameters: ReadonlyMap<string, string>, host: SocketHost): string {
     const requested = parameters.get('database') ?? '';
     if (host.isOtherDatabase(requested)) this.refuse(`database "${requested}"`);
-return host.database;
+    return host.database;
   }
 
   #takeMessage(): Buffer | null {

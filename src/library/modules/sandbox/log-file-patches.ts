@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type EntrySandbox, patchForEntry } from '../network/entry-sandbox.js';
-import { refuse } from './guards.js';
+import { describeReadLog } from '../sandbox-problems.js';
 import { standardError } from './log-patches.js';
 import type { Patch } from './patches.js';
 
@@ -26,7 +26,8 @@ export const logFilePatches: readonly Patch[] = [
     patchForEntry(fs, name, (entry, [file, flags], _receiver, real) => {
       if (name === 'openSync' && flags === 'a') return openLog(entry, file);
       for (const log of logFiles.get(entry.module) ?? [])
-        if (toPath(file) === (name === 'readdirSync' ? dirname(log) : log)) refuse(`fs.open + fs.${name}`);
+        if (toPath(file) === (name === 'readdirSync' ? dirname(log) : log))
+          entry.fail(describeReadLog(entry.caller, log));
       return real();
     }),
   ),

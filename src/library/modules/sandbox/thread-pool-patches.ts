@@ -31,6 +31,7 @@ function patchCallbacks(target: object, names: readonly string[]): Patch[] {
 
 export const threadPoolPatches: readonly Patch[] = [
   ...patchCallbacks(fs, [...pathReads, ...descriptorReads]),
+  patchForEntry(fs, 'createReadStream', (_entry, parameters) => Reflect.construct(fs.ReadStream, parameters)),
   ...patchCallbacks(zlib, codecs),
   ...patchCallbacks(crypto, ['pbkdf2', 'scrypt', 'hkdf']),
   ...pathReads.map((name) =>

@@ -5,16 +5,16 @@
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import { networkPatches } from '../network/network-patches.js';
-import { logFilePatches } from './log-file-patches.js';
-import { servicePatches, swapExitCode } from './service-patches.js';
-import { threadPoolPatches } from './thread-pool-patches.js';
 import { guards, programContext } from './guards.js';
+import { logFilePatches } from './log-file-patches.js';
 import { consolePatches, logPatches } from './log-patches.js';
 import { sharePatches } from './patches.js';
 import { listenerPatches, processPatches } from './process-patches.js';
 import { builtInRandomPatches, globalRandomPatches } from './random-patches.js';
 import { createResourceHook } from './resource-hook.js';
 import { running, type Sandbox } from './sandbox.js';
+import { servicePatches, swapExitCode } from './service-patches.js';
+import { threadPoolPatches } from './thread-pool-patches.js';
 import { builtInTimePatches, globalTimePatches } from './time-patches.js';
 
 const { setImmediate: setRealImmediate } = timers;
@@ -33,9 +33,9 @@ const applySimulations = sharePatches([
   ...builtInRandomPatches,
   ...listenerPatches,
   ...networkPatches,
-...servicePatches,
-...threadPoolPatches,
-...logFilePatches,
+  ...servicePatches,
+  ...threadPoolPatches,
+  ...logFilePatches,
   ...logPatches,
 ]);
 
@@ -60,11 +60,11 @@ export function runTurn(sandbox: Sandbox, act: () => void): Promise<void> {
   return new Promise((resolve) => {
     let revertGlobals = () => {};
     let leaveTurn = () => {};
-let restoreExitCode = () => {};
+    let restoreExitCode = () => {};
     setRealImmediate(() => {
       revertGlobals = patchGlobals();
       leaveTurn = sandbox.enterTurn();
-if (sandbox.isEntry) restoreExitCode = swapExitCode(sandbox);
+      if (sandbox.isEntry) restoreExitCode = swapExitCode(sandbox);
       resourceHook.enable();
       Atomics.add(turnCounter, 0, 1);
       running.sandbox = sandbox;
@@ -78,7 +78,7 @@ if (sandbox.isEntry) restoreExitCode = swapExitCode(sandbox);
       running.sandbox = null;
       Atomics.add(turnCounter, 0, 1);
       resourceHook.disable();
-restoreExitCode();
+      restoreExitCode();
       leaveTurn();
       revertGlobals();
       resolve();
