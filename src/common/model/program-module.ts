@@ -43,6 +43,13 @@ export function isModulePoller({ program, module }: { readonly program: string; 
   return program === 'poller' && module !== undefined;
 }
 
+export function isEntryConsumer(process: {
+  readonly consumer: unknown;
+  readonly module?: ProgramModule | undefined;
+}): boolean {
+  return process.consumer !== null && process.module?.isEntry === true;
+}
+
 /** Returns the module for a key under `processes`, or for an instance such as `billing-2`, if its program can run one. */
 export type ModuleLookup = (process: string, program: string) => ProgramModule | undefined;
 

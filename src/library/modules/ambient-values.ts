@@ -4,6 +4,7 @@ import { isCalledByLibrary } from './call-stack.js';
 import type { AmbientSource, InputHistory } from './input-history.js';
 
 interface AmbientOwner {
+  readonly isEntry: boolean;
   readonly history: InputHistory;
   readonly process: { readonly world: { newId(): string } };
   now(): Instant;
@@ -57,6 +58,8 @@ export class AmbientValues {
 
   /** If the user's own code reads a source in one run only, it has probably kept the value at the top level. */
   #noteReader(source: AmbientSource): void {
+    // An entry's top level does not outlive a start.
+    if (this.owner.isEntry) return;
     if (this.#readByUser.has(source) || ++this.#callerChecks > maxCallerChecks || isCalledByLibrary()) return;
     this.#readByUser.add(source);
     this.owner.history.addOutput(source, source);

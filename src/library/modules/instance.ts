@@ -59,6 +59,10 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   isStopping = false;
   /** How far the program's clock is ahead of the world's. Only a shutdown sets it. */
   clockSkew = 0;
+  turns = 0;
+  isListening = false;
+  /** Set by the loop of an entry. */
+  openKafka!: (peer: KafkaPeer) => KafkaConnection;
   readonly #inputs: Input[] = [];
   readonly #deferred: (() => unknown)[] = [];
   readonly #ambient = new AmbientValues(this);
@@ -110,6 +114,24 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     this.#deferred.push(work);
   }
 
+  /** Runs `work` outside the sandbox, before any operation is sent. `toInput` returns what else its result depends on. */
+  compute<Result>(work: () => Result | Promise<Result>, toInput = (_result: Result): unknown => null): Promise<Result> {
+    const timerOrigin = this.#timerOrigin;
+    return new Promise((resolve) => {
+      this.defer(async () => {
+        const result = await work();
+        this.#inputs.push({ input: toInput(result), act: () => resolve(result), timerOrigin });
+      });
+    });
+  }
+
+  /** Reads plain data from the broker without an operation. */
+  readBroker<Result>(read: () => Result): Promise<Result> {
+    const { modules } = this.process.world;
+    if (modules) modules.brokerReads++;
+    return this.compute(read, (result) => result);
+  }
+
   request<Call extends ServerCall, Reply>(request: OperationRequest<Call, Reply>): Promise<Reply> {
     const { content, summary } = request;
     if (!running.sandbox) this.reportRealResource('a callback from outside the simulation');
@@ -149,6 +171,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
       const next = this.#takeImmediate() ?? this.#inputs.shift() ?? this.#takeTimer();
       if (!next && this.#deferred.length === 0) return;
       if (!next) continue;
+      this.turns++;
       this.#ambient.beginTurn();
       this.history.addInput(next.input);
       this.#clockReadsInTurn = 0;
@@ -194,11 +217,6 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     });
     this.sessions.set(number, session);
     return session;
-  }
-
-  openKafka(peer: KafkaPeer): KafkaConnection {
-    this.reportUnsupported('Kafka');
-    return { receive: () => peer.hangUp(), close() {} };
   }
 
   exit(): void {

@@ -1,5 +1,6 @@
 import { recordName } from '../../common/model/record.js';
 import type { World } from '../../simulator/engine/world/world.js';
+import { kafkaProblems } from './kafka/problems.js';
 import type { ModuleProcess } from './module-process.js';
 import { getSocket } from './postgres/pool.js';
 import type { ProgramSession } from './postgres/session.js';
@@ -31,7 +32,13 @@ export function checkFinished(process: ModuleProcess, world: World): void {
   // A loop that is still starting may hold its client on purpose.
   const mayKeepClient = work.isBusy && instance.timers.pending.some(movesClock);
   if (leak && !mayKeepClient) throw problems.leakedClient({ name, location: leak.location });
-  if (work.isBusy && !maySleep) throw problems.neverFinished({ name, location: instance.lastLocation });
+  const members = process.entryLoop?.broker.members;
+  if (members && process.group && !members.hasSubscribed && !work.hasSeenError)
+    throw kafkaProblems.noConsumer({ name, location: null }, process.group.name);
+  // The invariants judge a consumer that retries, has paused or has stopped.
+  const isLeftToInvariants = members && (hasTimer || members.tested.length === 0);
+  if (work.isBusy && !maySleep && !isLeftToInvariants)
+    throw problems.neverFinished({ name, location: instance.lastLocation });
   const open = sessions.find(({ transaction, connection }) => transaction !== 'none' && connection?.inTransaction);
   if (open && !mayKeepClient) throw problems.openTransaction({ name, location: open.location });
 }
@@ -50,8 +57,8 @@ function findLeak({ module }: ModuleProcess, { context }: WorkLoop): { readonly 
  * Call it when a recovery has run the timers. The missing work may still come, so it is not a violation.
  * @throws ModuleFailed
  */
-export function checkGivenUp({ name, current }: ModuleProcess): void {
+export function checkGivenUp({ name, current, isStalled }: ModuleProcess): void {
   const record = current?.work.uncommittedRecord;
-  if (record && current.instance.timers.pending.some(({ origin }) => origin !== null))
+  if (record && !isStalled && current.instance.timers.pending.some(({ origin }) => origin !== null))
     throw problems.stillBuffered(name, recordName(record));
 }

@@ -1,7 +1,7 @@
 import { present } from '../../common/base/assert.js';
 import { limits } from '../../common/base/limits.js';
-import type { FaultKind } from '../../common/model/fault.js';
-import { IMPLICIT_COMMIT } from '../../common/model/names.js';
+import type { Fault, FaultKind } from '../../common/model/fault.js';
+import { IMPLICIT_COMMIT, type Operation } from '../../common/model/names.js';
 import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import type { ModuleLoop, OrderedStep } from '../../simulator/explore/free-run/module-loop.js';
@@ -23,6 +23,8 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   #reviewedUnit = 0;
   /** Whether `isIdle` was set for a loop that never sleeps. */
   #isHeld = false;
+  /** An entry's restarts since its last fault. Each start has new random numbers, so a crash loop repeats no state. */
+  #restarts = 0;
   /** What the last move did with its statement's implicit commit. */
   #split: 'none' | 'paused' | 'waiting' = 'none';
   /** The operations of the step that is being recorded, and whether its last statement has yet to commit. */
@@ -40,7 +42,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
 
   get choices(): ModuleChoice[] {
     const { choices, current, state } = this.process;
-    if (state === 'frozen') return [];
+    if (state === 'frozen' || this.#isInCrashLoop) return [];
     const { attempts = 0, conflicts = 0 } = current?.work.failures ?? {};
     const givesUp = attempts >= limits.explore.failedAttempts || conflicts >= limits.explore.serializationFailures;
     const lacksRequest = current?.work.role === 'endpoint' && this.#requests.length === 0;
@@ -48,7 +50,15 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   }
 
   get awaitsTimer(): boolean {
-    return this.process.current?.instance.timers.pending.some(movesClock) ?? false;
+    return !this.#isInCrashLoop && Boolean(this.process.current?.instance.timers.pending.some(movesClock));
+  }
+
+  get mayRebalance(): boolean {
+    return this.process.state !== 'frozen' && this.process.entryLoop?.hasWorkInFlight === true;
+  }
+
+  get #isInCrashLoop(): boolean {
+    return this.#restarts > limits.explore.failedAttempts;
   }
 
   get hasFoundWork(): boolean {
@@ -66,7 +76,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
 
   override get fingerprint(): unknown {
     const { current, name, volatileState } = this.process;
-    const outside = [this.#requests, this.isIdle, this.replies.fingerprint(name, -1)];
+    const outside = [this.#requests, this.isIdle, this.#restarts, this.replies.fingerprint(name, -1)];
     if (!current) return outside;
     const { instance, work, timers, waitingCalls } = current;
     return [
@@ -81,7 +91,18 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
     ];
   }
 
+  override restart(): void {
+    super.restart();
+    if (this.process.module.entry) this.#restarts++;
+  }
+
+  override shutDown(): Promise<void> {
+    this.#restarts = 0;
+    return super.shutDown();
+  }
+
   override retry(): void {
+    this.#restarts = 0;
     const { current } = this.process;
     if (current) current.work.failures = { record: '', attempts: 0, conflicts: 0 };
     this.process.keepPolling();
@@ -100,7 +121,8 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
       process.submitRequest(request);
     }
     const faults =
-      kind === null ? [] : [{ line: 0, operation: action, fault: createFault(kind, action), occurrence: 1 }];
+      kind === null ? [] : [{ line: 0, operation: action, fault: this.#createFault(kind, action), occurrence: 1 }];
+    if (kind !== null) this.#restarts = 0;
     const hasCompany = this.sharesDatabase || process.choices.length > 1 || waitingCalls.size > 0 || this.awaitsTimer;
     const splits = kind === null && hasCompany && process.canSplit(index);
     const pending = instance.calls[index];
@@ -118,6 +140,12 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
     if (work?.role !== 'poller' || work.isBusy || !work.hasPolled || this.#reviewedUnit === process.unit) return;
     this.#reviewedUnit = process.unit;
     this.isIdle = work.result === 'idle' && !work.hadFault;
+  }
+
+  /** The usual error of a fetch is a missing permission, after which a real client rightly stops. */
+  #createFault(kind: FaultKind, operation: Operation): Fault {
+    const isRealFetch = operation === 'fetch' && this.process.module.entry;
+    return isRealFetch && kind === 'error' ? { kind, code: 'KAFKA_STORAGE_ERROR' } : createFault(kind, operation);
   }
 
   /** The run clears `isIdle` when the data or the time changes. */
@@ -147,7 +175,8 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
     if (firstPartition !== undefined) step.firstPartition = firstPartition;
     if (action === 'start' && this.currentRequest) step.request = this.currentRequest;
     const occurrence = actions.filter((other) => other === action).length;
-    if (fault) step.faults.push({ operation: action, occurrence, fault: createFault(fault as FaultKind, action) });
+    if (fault)
+      step.faults.push({ operation: action, occurrence, fault: this.#createFault(fault as FaultKind, action) });
     return step;
   }
 }

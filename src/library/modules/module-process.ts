@@ -15,6 +15,8 @@ import { type Pause, PauseCounter } from '../../simulator/engine/participants/pa
 import { Process, type UnitRunResult } from '../../simulator/engine/participants/process.js';
 import { touchedRows } from '../../simulator/explore/free-run/run-state.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
+import { EntryLoop } from './entry-loop.js';
+import { FunctionLoop } from './function-loop.js';
 import { type PendingCall, ProgramInstance } from './instance.js';
 import type { ModuleState } from './module-state.js';
 import type { ObservedModule } from './observed-module.js';
@@ -23,7 +25,6 @@ import { isQueuedBehind } from './request-order.js';
 import { shutDown } from './shutdown.js';
 import { TimerActivity } from './timer-activity.js';
 import { hasCrashed } from './uncaught.js';
-import { WorkLoop } from './work-loop.js';
 
 /** How far one `runUnit` call has got. */
 interface UnitProgress {
@@ -68,7 +69,16 @@ export class ModuleProcess extends Process {
   }
 
   override get closesGracefully(): boolean {
-    return super.closesGracefully || Boolean(this.#state?.work.context?.shutdownHooks.length);
+    return super.closesGracefully || Boolean(this.#state?.work.hasShutdownHook);
+  }
+
+  /** Null for a function, and if the process is dead. */
+  get entryLoop(): EntryLoop | null {
+    return this.#state?.work instanceof EntryLoop ? this.#state.work : null;
+  }
+
+  override get isStalled(): boolean {
+    return this.state === 'ready' && this.entryLoop?.isStalled === true;
   }
 
   /** The pending operations in the order in which they were issued, and then the start of the next unit of work. */
@@ -102,7 +112,11 @@ export class ModuleProcess extends Process {
     this.countUnit();
     const timers = new TimerActivity();
     const instance = new ProgramInstance(this, this.module, (timer) => timers.countFiring(timer));
-    const work = new WorkLoop(instance);
+    const { program } = this.module;
+    const work =
+      typeof program === 'function'
+        ? new FunctionLoop(instance, program)
+        : new EntryLoop(instance, present(instance.entryStart, 'start of an entry'));
     this.#state = {
       instance,
       work,
@@ -151,7 +165,7 @@ export class ModuleProcess extends Process {
   async settle(): Promise<void> {
     const state = this.#state;
     if (!state || this.state === 'frozen') return;
-    await state.instance.settle();
+    await state.work.settle();
     const { exitedAt } = state.instance;
     if (!exitedAt || state.instance.isStopping) return;
     if (!state.work.hasSeenError && !hasCrashed(state.instance)) throw problems.exited(exitedAt);
@@ -250,10 +264,8 @@ export class ModuleProcess extends Process {
 
   #beginUnit({ instance, work }: ModuleState): void {
     const incarnation = this.requireIncarnation();
-    if (work.role === 'handler') instance.calls.push(work.beginFetch());
-    else if (work.role === 'poller') work.beginPoll();
-    else if (incarnation.request) work.beginRequest(incarnation.request);
-    else work.result = 'idle';
+    const fetch = work.beginNext(incarnation.request);
+    if (fetch) instance.calls.push(fetch);
     incarnation.request = null;
   }
 
@@ -334,5 +346,5 @@ function isInHandler({ work, waitingCalls }: ModuleState, pending: PendingCall):
   const awaitsConsumer = [...waitingCalls.keys()].some(({ signal }) =>
     ['fetch', 'commit-offset'].includes(signal.call.name),
   );
-  return work.isBusy && !awaitsConsumer && !(pending.statement ?? pending).timerOrigin;
+  return work.isInHandler && !awaitsConsumer && !(pending.statement ?? pending).timerOrigin;
 }

@@ -1,6 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import type { Outcome } from '../../common/model/names.js';
-import type { NewRecord } from '../../common/model/record.js';
+import { type LogRecord, type NewRecord, type PartitionOffset, recordName } from '../../common/model/record.js';
 import { KafkaRefusal } from '../../servers/kafka/errors.js';
 import { commitOne } from '../../simulator/engine/operations/consumer-calls.js';
 import type { ConsumedRecord } from '../../simulator/programs/ports.js';
@@ -8,6 +8,8 @@ import type { IncomingRecord } from '../types/programs.js';
 import { locateError } from './call-stack.js';
 import { perform } from './context.js';
 import type { ProgramInstance } from './instance.js';
+
+export type HeldRecord = Omit<LogRecord, 'timestamp'>;
 
 function parseValue(text: string | null): unknown {
   try {
@@ -22,7 +24,7 @@ function parseValue(text: string | null): unknown {
  * as applied once the handler commits an offset that covers it.
  */
 export class HeldRecords {
-  #held: { readonly record: ConsumedRecord; outcome: Outcome }[] = [];
+  #held: { readonly record: HeldRecord; outcome: Outcome; hasFailed?: true }[] = [];
 
   constructor(readonly instance: ProgramInstance) {}
 
@@ -30,9 +32,9 @@ export class HeldRecords {
     return present(this.instance.process.consumer, 'consumer');
   }
 
-  /** The first record that is not committed. */
-  get oldest(): ConsumedRecord | undefined {
-    return this.#held[0]?.record;
+  /** The first record that is neither committed nor given back. */
+  get oldest(): HeldRecord | undefined {
+    return this.#held.find(({ hasFailed }) => !hasFailed)?.record;
   }
 
   /** Call it inside the sandbox. */
@@ -42,7 +44,7 @@ export class HeldRecords {
     const commitOffset = () => {
       const next = { topic, partition, offset: offset + 1 };
       return perform(this.instance, 'commit offset', next, () => {
-        this.#concludeUpTo(record);
+        this.concludeUpTo(record);
         return commitOne(this.#consumer, next);
       });
     };
@@ -62,7 +64,7 @@ export class HeldRecords {
   markDeadLettered(copy: NewRecord): void {
     const { recorder } = this.instance.process.world;
     const event = recorder.eventIdOf(copy);
-    const isOriginal = (record: ConsumedRecord) =>
+    const isOriginal = (record: HeldRecord) =>
       record.value === copy.value || (event !== null && recorder.eventIdOf(record) === event);
     const original = this.#held.length === 1 ? this.#held[0] : this.#held.findLast(({ record }) => isOriginal(record));
     if (original) original.outcome = 'rejected';
@@ -73,7 +75,7 @@ export class HeldRecords {
     // An earlier failure would make the engine think that the process is stuck on this record.
     if (this.#held.some((entry) => entry.record === record)) world.recorder.lastConcluded.delete(name);
     // With auto-commit, the next poll may commit the record.
-    if (this.#consumer.spec.config['enable.auto.commit'] === true) this.#concludeUpTo(record);
+    if (this.#consumer.spec.config['enable.auto.commit'] === true) this.concludeUpTo(record);
   }
 
   /** Makes the consumer fetch the record again. */
@@ -91,7 +93,27 @@ export class HeldRecords {
     }
   }
 
-  #concludeUpTo({ topic, partition, offset }: ConsumedRecord): void {
+  /** Call it when the client of an entry gets the records. */
+  holdBatch(records: readonly HeldRecord[]): void {
+    const { world, name } = this.instance.process;
+    const names = new Set(records.map(recordName));
+    const others = this.#held.filter(({ record }) => !names.has(recordName(record)));
+    this.#held = [...others, ...records.map((record) => ({ record, outcome: 'applied' as const }))];
+    world.recorder.lastConcluded.delete(name);
+  }
+
+  /** Call it when that client gives a partition's records back. Work that is under way may still commit them. */
+  failFrom({ topic, partition, offset }: PartitionOffset, operation: number | null): void {
+    const failed = this.#held.filter(
+      ({ record }) => record.topic === topic && record.partition === partition && record.offset >= offset,
+    );
+    const [first] = failed;
+    const error = { errorFrom: operation, reason: null };
+    if (first && !first.hasFailed) this.#consumer.conclude(first.record, 'unknown', this.instance.process.unit, error);
+    for (const entry of failed) entry.hasFailed = true;
+  }
+
+  concludeUpTo({ topic, partition, offset }: PartitionOffset): void {
     const covered = this.#held.filter(
       ({ record }) => record.topic === topic && record.partition === partition && record.offset <= offset,
     );

@@ -22,6 +22,7 @@ type RunStep = Step & { action: 'run' };
 export class WorldModules implements ModuleRuntime {
   isSearching = false;
   skipsSilentTimers = false;
+  brokerReads = 0;
   readonly #processes: ModuleProcess[] = [];
   #isDraining = false;
 
@@ -48,6 +49,13 @@ export class WorldModules implements ModuleRuntime {
     } finally {
       process.passTime = null;
     }
+  }
+
+  async evict(name: string): Promise<void> {
+    const process = this.#processes.find((candidate) => candidate.name === name);
+    await process?.settle();
+    process?.entryLoop?.evict();
+    await process?.settle();
   }
 
   planTick(scope: TickScope): number | null {
@@ -90,7 +98,7 @@ export class WorldModules implements ModuleRuntime {
 
   /** Changes when a unit of work ends. */
   #describeUnits(): string {
-    return this.#processes.map(({ current }) => current?.work.isBusy).join();
+    return JSON.stringify(this.#processes.map(({ current }) => current?.work.progress));
   }
 
   async sendHeartbeats(): Promise<void> {

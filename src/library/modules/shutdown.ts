@@ -1,5 +1,6 @@
 import { limits } from '../../common/base/limits.js';
 import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
+import { FunctionLoop } from './function-loop.js';
 import type { ModuleState } from './module-state.js';
 
 interface StoppingProcess {
@@ -9,18 +10,21 @@ interface StoppingProcess {
 
 /**
  * Runs a program's shutdown hooks, without faults and without other processes in between. A handler or an endpoint first
- * finishes its unit of work. A program without a hook just ends, as Node does on SIGTERM.
+ * finishes its unit of work, but an entry gets SIGTERM at once. A program without a hook just ends, as Node does on SIGTERM.
  */
 export async function shutDown(process: StoppingProcess, state: ModuleState): Promise<void> {
   const { instance, work } = state;
-  const hooks = work.context?.shutdownHooks ?? [];
-  if (hooks.length === 0) return;
+  if (!work.hasShutdownHook) return;
   instance.isStopping = true;
   state.resume = null;
+  if (!(work instanceof FunctionLoop)) {
+    instance.post('SIGTERM', () => instance.processEvents.emit('SIGTERM', 'SIGTERM'));
+    return runUntil(process, state, () => false);
+  }
   if (work.role !== 'poller') await runUntil(process, state, () => !work.isBusy);
   let hasFinished = false;
   const callHooks = async () => {
-    for (const hook of hooks) await hook();
+    for (const hook of work.context?.shutdownHooks ?? []) await hook();
   };
   work.callHooks(callHooks, () => {
     hasFinished = true;
@@ -34,7 +38,7 @@ async function runUntil(process: StoppingProcess, { instance }: ModuleState, isD
   const deadline = world.now() + limits.modules.shutdownMilliseconds;
   await process.settle();
   for (let count = 0; count < limits.modules.operations && !isDone() && !instance.exitedAt; count++) {
-    const [timer] = instance.timers.pending;
+    const timer = instance.timers.pending.find(({ origin }) => origin !== null || !instance.isEntry);
     if (instance.calls.length > 0) await process.take(0, new FaultPlan([]));
     else if (timer && timer.dueAt <= deadline) {
       instance.clockSkew = timer.dueAt - world.now();

@@ -20,12 +20,15 @@ export function findEventColumn({ info }: TableRows): number {
 
 /** The committed rows, the sent record or the external call. Empty unless a handler module sent the operation. */
 export function listModuleWrites(operation: OperationDone, world: WorldState): ModuleWrite[] {
-  const { moduleWork, name, server, subject, values: [event = null] = [] } = operation;
+  const { moduleWork, name, server, subject, values = [] } = operation;
+  const [event = null] = values;
   if (!moduleWork) return [];
   if (name !== 'produce' && name !== 'effect') return moduleWork.commits.flatMap((commit) => listRows(commit, world));
   // The subject of a call is the system's name, followed by the event id.
   const destination = name === 'effect' ? `effect ${subject?.slice(0, subject.length - (event?.length ?? 0))}` : null;
-  return server === 'done' ? [{ event, destination }] : [];
+  // An entry sends several records in one batch.
+  const events = name === 'produce' && values.length > 1 ? values : [event];
+  return server === 'done' ? events.map((id) => ({ event: id, destination })) : [];
 }
 
 function listRows({ database, changes }: RowsCommitted, world: WorldState): ModuleWrite[] {

@@ -24,10 +24,14 @@ export interface ModuleRuntime {
   isSearching: boolean;
   /** Makes `runTimers` give up as early as a search on a poller's timer that sends nothing, such as an uncleared timeout. */
   skipsSilentTimers: boolean;
+  /** Counts the lookups of entries, such as that of a committed offset. The trace does not show them. */
+  brokerReads: number;
   createProcess(...parameters: ConstructorParameters<typeof Process>): Process;
   runStep(process: Process, step: Step & { action: 'run' }, plan: FaultPlan, origin: StepOrigin): Promise<void>;
   /** Lets each module react to what has happened: its start, a notification, a closed session or a due timer. */
   settle(): Promise<void>;
+  /** Removes an entry's consumer from its group. Does nothing to another process. */
+  evict(process: string): Promise<void>;
   /** The time until the next timer in the scope; null if there is none. */
   planTick(scope: TickScope): number | null;
   /**

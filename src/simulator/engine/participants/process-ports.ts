@@ -31,7 +31,7 @@ export interface ProcessWorld extends ParticipantWorld {
   newId(): string;
   readonly slots: Slots;
   /** See `ModuleRuntime`. */
-  readonly modules?: { isSearching: boolean } | null;
+  readonly modules?: { isSearching: boolean; brokerReads: number } | null;
 }
 
 /** The state behind a program's ports. A Kafka client that the program does not need is null. */

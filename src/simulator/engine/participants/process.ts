@@ -139,6 +139,11 @@ export class Process extends Participant<ProcessIncarnation> {
     return this.incarnation?.wait.isAsleep ?? false;
   }
 
+  /** Whether it is an entry that keeps running, but no longer asks for records. */
+  get isStalled(): boolean {
+    return false;
+  }
+
   /** Takes the notifications of one commit. Returns whether they end a `wait`. */
   receiveNotifications(connection: Connection, _notifications: readonly ChannelNotification[]): boolean {
     return this.incarnation?.wait.receive(connection) ?? false;

@@ -63,10 +63,11 @@ export class StepExecutor {
     this.world.modules?.checkFinished();
   }
 
-  /** A restart would hide a lost wake-up, or that a module's loop has died. */
+  /** A restart would hide a lost wake-up, or that a module's loop or consumer has died. */
   async #restartUnlessAsleep(process: Process): Promise<void> {
     const isAsleep = process.notificationWait?.isAsleepWithoutTimeout;
-    if (process.state === 'dead' || !(isAsleep || isModulePoller(process.spec))) return process.restart();
+    if (process.state === 'dead' || !(isAsleep || process.isStalled || isModulePoller(process.spec)))
+      return process.restart();
     if (process.state === 'frozen') await process.thaw();
     if (isAsleep) this.world.recorder.emit({ kind: 'still-asleep', actor: process.name });
   }

@@ -1,6 +1,7 @@
 import { present } from '../../../common/base/assert.js';
 import { type FaultKind, SHUTDOWN } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
+import { isEntryConsumer } from '../../../common/model/program-module.js';
 import { sessionName } from '../../../common/model/session-name.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
 import { invariantSessionName } from '../../engine/expectations/custom-invariants.js';
@@ -98,6 +99,8 @@ export class FreeRun {
   readonly #lastUnitWithRows = new Map<string, number>();
   readonly #sharingReaders: ReadonlyMap<string, string>;
   readonly #standbys = new Set<string>();
+  /** Its client sees the timestamps of records. */
+  readonly #hasEntryConsumer: boolean;
   #settledEventCount = 0;
 
   constructor(
@@ -110,6 +113,7 @@ export class FreeRun {
     const pause = hasPause && world.modules ? new ModulePause(this.moduleLoops) : null;
     this.clock = new ClockLoop(world, time.isClockRead ? script.advances : [], time, lateTime, pause);
     this.#script = script;
+    this.#hasEntryConsumer = world.options.scenario.processes.some(isEntryConsumer);
     this.#executor = new StepExecutor(world, expectations);
     for (const [name, plan] of plans) {
       const actor = world.participant(name);
@@ -150,9 +154,10 @@ export class FreeRun {
     const slotBacklogs = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
     const { time } = this.clock;
     const dependsOnTime = time.inSql || time.timedClients.length > 0;
+    const scope = computeBrokerScope(this.#script, time);
     return {
       fingerprint: [
-        this.world.broker.fingerprint(computeBrokerScope(this.#script, time)),
+        this.world.broker.fingerprint(this.#hasEntryConsumer ? { ...scope, timestamps: true } : scope),
         world.fingerprint(),
         idCount,
         slotBacklogs,

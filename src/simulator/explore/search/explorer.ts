@@ -164,13 +164,14 @@ export class Explorer {
     assert(isExpected, `${moveText(move)} starts in an unexpected state`);
     this.#isStateObserved = true;
     this.server.takeQueries();
+    const brokerReads = run.world.modules?.brokerReads;
     const result = await tryMove(run, move);
     const queries = this.server.takeQueries();
     this.work.addMoves(run);
     const { events, wakesIdle } = typeof result === 'string' ? emptyResult : result;
     this.space.recordMove(state, edge, {
       to: typeof result === 'string' ? result : this.interner.capture(run),
-      isDatabaseOnly: isDatabaseOnly(events),
+      isDatabaseOnly: isDatabaseOnly(events) && brokerReads === run.world.modules?.brokerReads,
       wakesIdle,
       interests: run.world.recorder.monitor.interests(events),
       queries,
