@@ -121,7 +121,7 @@ function searchTrial(
   const maxFaults = Math.min(trialBound.maxFaults, ordinary.bound.maxFaults);
   let lastSchedule: number | undefined;
   return search(base, server, {
-    bound: { ...trialBound, faults, maxFaults, crashes: Math.min(crashes, maxFaults) },
+    bound: { faults, ...trialBound, maxFaults, crashes: Math.min(crashes, maxFaults) },
     programs: assignPrograms(base, ordinary.base, programs),
     signal,
     isOverdue,

@@ -62,9 +62,12 @@ export const defaultFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => 
 /** A graceful shutdown before an operation. Only a search injects it; in a scenario, it is a `restart` step. */
 export const SHUTDOWN = 'shutdown';
 
-export type SearchFault = FaultKind | typeof SHUTDOWN;
+/** The consumer of an entry loses its partitions. Only a search injects it; in a scenario, it is a `rebalance` step. */
+export const REBALANCE = 'rebalance';
 
-export const SEARCH_FAULTS: readonly SearchFault[] = [...FAULT_KINDS, SHUTDOWN];
+export type SearchFault = FaultKind | typeof SHUTDOWN | typeof REBALANCE;
+
+export const SEARCH_FAULTS: readonly SearchFault[] = [...FAULT_KINDS, SHUTDOWN, REBALANCE];
 
 export const defaultSearchFaults: readonly SearchFault[] = [...defaultFaults, SHUTDOWN];
 

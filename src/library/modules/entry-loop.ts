@@ -51,11 +51,15 @@ export class EntryLoop extends WorkLoop {
     return isMember && (isCommitting || this.uncommittedRecord !== undefined);
   }
 
-  /** Whether its consumer has stopped or paused, although Node would keep running. Nothing restarts such a service. */
-  get isStalled(): boolean {
-    const { process, timers, sessions, isListening } = this.instance;
-    const { polls, hasConnection } = this.broker;
-    if (polls.positions.length >= (process.consumer?.client.assigned().length ?? 0)) return false;
+  /** False if its consumer has stopped or paused. */
+  get pollsAllPartitions(): boolean {
+    return this.broker.polls.positions.length >= (this.instance.process.consumer?.client.assigned().length ?? 0);
+  }
+
+  /** Otherwise Node would exit, and the service would be restarted. */
+  get keepsNodeRunning(): boolean {
+    const { timers, sessions, isListening } = this.instance;
+    const { hasConnection } = this.broker;
     const hasTimer = timers.pending.some((timer) => timer.origin !== null && timer.hasRef());
     // A pool closes each idle session with a timer.
     const keepsSession = sessions.size > timers.pending.filter(({ origin }) => origin === null).length;

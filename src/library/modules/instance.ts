@@ -7,6 +7,7 @@ import type { ServerCall } from '../../simulator/engine/operations/server-call.j
 import type { CallSignal } from '../../simulator/engine/participants/unit-of-work.js';
 import { AmbientValues } from './ambient-values.js';
 import { locateCaller } from './call-stack.js';
+import type { EntryLoadError } from './entry/load-error.js';
 import type { EntryStart } from './entry/loaded-entry.js';
 import { InputHistory } from './input-history.js';
 import type { KafkaConnection, KafkaPeer } from './kafka/peer.js';
@@ -66,7 +67,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   readonly #inputs: Input[] = [];
   readonly #deferred: (() => unknown)[] = [];
   readonly #ambient = new AmbientValues(this);
-  #failure: ModuleFailed | null = null;
+  #failure: ModuleFailed | EntryLoadError | null = null;
   #timerOrigin: string | null = null;
   #callCount = 0;
   #clockReadsInTurn = 0;
@@ -80,7 +81,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
       DATABASE_URL: buildConnectionString(process.database.name),
       KAFKA_BROKERS: `${simulatedHost}:9092`,
     };
-    this.entryStart = module.entry?.createStart(addresses) ?? null;
+    this.entryStart = module.entry?.createStart(addresses, (error) => this.fail(error)) ?? null;
     this.history = new InputHistory(
       module.reactions,
       (source) => this.#ambient.take(source),
@@ -186,7 +187,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     if (this.#failure) throw this.#failure;
   }
 
-  fail(failure: ModuleFailed): void {
+  fail(failure: ModuleFailed | EntryLoadError): void {
     this.#failure ??= failure;
   }
 

@@ -57,8 +57,8 @@ function findLeak({ module }: ModuleProcess, { context }: WorkLoop): { readonly 
  * Call it when a recovery has run the timers. The missing work may still come, so it is not a violation.
  * @throws ModuleFailed
  */
-export function checkGivenUp({ name, current, isStalled }: ModuleProcess): void {
+export function checkGivenUp({ name, current, isLeftRunning }: ModuleProcess): void {
   const record = current?.work.uncommittedRecord;
-  if (record && !isStalled && current.instance.timers.pending.some(({ origin }) => origin !== null))
+  if (record && !isLeftRunning && current.instance.timers.pending.some(({ origin }) => origin !== null))
     throw problems.stillBuffered(name, recordName(record));
 }

@@ -77,8 +77,10 @@ export class ModuleProcess extends Process {
     return this.#state?.work instanceof EntryLoop ? this.#state.work : null;
   }
 
-  override get isStalled(): boolean {
-    return this.state === 'ready' && this.entryLoop?.isStalled === true;
+  override get isLeftRunning(): boolean {
+    const { entryLoop } = this;
+    if (this.spec.program === 'poller') return entryLoop?.keepsNodeRunning ?? true;
+    return this.state === 'ready' && entryLoop?.keepsNodeRunning === true && !entryLoop.pollsAllPartitions;
   }
 
   /** The pending operations in the order in which they were issued, and then the start of the next unit of work. */

@@ -88,6 +88,7 @@ const outageErrors = ['53100', 'NOT_ENOUGH_REPLICAS'];
 function isFault(event: TraceEvent): boolean {
   if (event.kind === 'operation')
     return event.fault !== null || event.client === 'no-reply' || outageErrors.includes(event.error?.code ?? '');
+  if (event.kind === 'membership-lost') return true;
   return event.kind === 'session-ended' || (event.kind === 'process' && event.state !== 'started');
 }
 

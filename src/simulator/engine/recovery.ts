@@ -106,7 +106,8 @@ class Recovery {
     if (hasProgressed) await this.#check();
     if (findUnreadEvents(world.recorder.monitor.world).size === 0) return;
     // Only a restart redelivers a record that a consumer left uncommitted.
-    for (const process of world.processes.values()) if (process.consumer && !process.isStalled) await process.restart();
+    for (const process of world.processes.values())
+      if (process.consumer && !process.isLeftRunning) await process.restart();
     await world.settleGroups();
   }
 

@@ -3,7 +3,7 @@
 import type { ModuleFailed } from '../../../common/model/program-module.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { ProgramProcess } from '../operation-source.js';
-import { type Culprit, fail } from '../problems.js';
+import { type Culprit, fail, failUnsupported } from '../problems.js';
 
 function toYaml(name: string): string {
   return /^[a-z][\w.-]*$/i.test(name) ? name : JSON.stringify(name);
@@ -62,14 +62,14 @@ export function checkSubscription(
 
 export const kafkaProblems = {
   transactions: (culprit: Culprit) =>
-    fail('unsupported', culprit, {
-      en: 'uses Kafka transactions, which an entry cannot use. Test this service with "inbox-sim verify".',
-      ru: 'использует транзакции Kafka, а --entry их не поддерживает. Проверьте этот сервис командой "inbox-sim verify".',
+    failUnsupported(culprit, {
+      en: 'uses Kafka transactions, which an entry cannot use.',
+      ru: 'использует транзакции Kafka, а --entry их не поддерживает.',
     }),
   unsupportedRequest: (culprit: Culprit, request: string) =>
-    fail('unsupported', culprit, {
-      en: `sent the Kafka request ${request}, which an entry cannot use. Test this service with "inbox-sim verify".`,
-      ru: `отправил запрос Kafka ${request}, а --entry его не поддерживает. Проверьте этот сервис командой "inbox-sim verify".`,
+    failUnsupported(culprit, {
+      en: `sent the Kafka request ${request}, which an entry cannot use.`,
+      ru: `отправил запрос Kafka ${request}, а --entry его не поддерживает.`,
     }),
   isolation: (culprit: Culprit, level: string) =>
     fail('unsupported', culprit, {

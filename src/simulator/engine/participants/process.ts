@@ -139,8 +139,8 @@ export class Process extends Participant<ProcessIncarnation> {
     return this.incarnation?.wait.isAsleep ?? false;
   }
 
-  /** Whether it is an entry that keeps running, but no longer asks for records. */
-  get isStalled(): boolean {
+  /** Whether the end of a run must not restart it, because that would hide a module's dead loop or consumer. */
+  get isLeftRunning(): boolean {
     return false;
   }
 

@@ -1,7 +1,6 @@
 import { Bug, unreachable } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import { acceptsProcess, type ProcessStep } from '../../../common/model/actor-step-traits.js';
-import { isModulePoller } from '../../../common/model/program-module.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { ActorAction } from '../../scenario/steps/registry.js';
 import type { ExpectationChecker } from '../expectations/expectation-checker.js';
@@ -66,8 +65,7 @@ export class StepExecutor {
   /** A restart would hide a lost wake-up, or that a module's loop or consumer has died. */
   async #restartUnlessAsleep(process: Process): Promise<void> {
     const isAsleep = process.notificationWait?.isAsleepWithoutTimeout;
-    if (process.state === 'dead' || !(isAsleep || process.isStalled || isModulePoller(process.spec)))
-      return process.restart();
+    if (process.state === 'dead' || !(isAsleep || process.isLeftRunning)) return process.restart();
     if (process.state === 'frozen') await process.thaw();
     if (isAsleep) this.world.recorder.emit({ kind: 'still-asleep', actor: process.name });
   }

@@ -75,8 +75,9 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
     if (!replayed) skipStep(world.recorder, { why: 'nothing-to-replay', subject: replica });
   },
 
-  rebalance({ group, without }, { world }) {
+  async rebalance({ group, without }, { world }) {
     world.rebalance(group, without);
+    for (const name of without) await world.modules?.evict(name);
   },
 
   'add-partitions'({ topic, partitions }, { world }) {

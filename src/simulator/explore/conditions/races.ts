@@ -1,6 +1,9 @@
 // Each program in turn gets a second instance. The searches inject no faults, which keeps them small.
+// The consumer of an entry also goes through a rebalance, with a single instance.
 
+import { REBALANCE } from '../../../common/model/fault.js';
 import { declaredName } from '../../../common/model/instance-name.js';
+import { isEntryConsumer } from '../../../common/model/program-module.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { describeRepeat } from './duplicates.js';
 import { hasScriptedReader } from './gaps.js';
@@ -19,6 +22,11 @@ const texts = {
   tested: (names: string) => ({
     en: `two instances of ${names}, without faults`,
     ru: `по два инстанса ${names}, без сбоев`,
+  }),
+  testedRebalance: (name: string) => ({ en: `a rebalance of ${name}`, ru: `ребалансировка ${name}` }),
+  rebalance: (name: string) => ({
+    en: `${name} lost its partitions in a rebalance, before it had committed its work.`,
+    ru: `${name} потерял партиции при ребалансировке, не успев закоммитить свою работу.`,
   }),
   sameRecords: {
     en: 'Both read the same partition, as they can during a rebalance.',
@@ -50,8 +58,9 @@ export function planRaces(plan: PlanContext): ConditionPlan {
   const tested = texts.tested(racers.map(({ name }) => name).join(', '));
   // Different inputs come first: their race needs neither a rebalance nor a repeat, so it is the better example.
   const trials = racers.flatMap((racer) =>
-    [...planDifferentInputs(workload, racer), ...planSameInput(plan, racer)].map(({ id, spec, ...details }) =>
-      createSearchTrial(plan, { id: `${racer.name} ${id}`, tested, needs: [], ...details }, spec),
+    [...planDifferentInputs(workload, racer), ...planSameInput(plan, racer), ...planRebalance(workload, racer)].map(
+      ({ id, spec, ...details }) =>
+        createSearchTrial(plan, { id: `${racer.name} ${id}`, tested, needs: [], ...details }, spec),
     ),
   );
   const singletons = workload.scenario.processes
@@ -73,6 +82,21 @@ function toRace(workload: Workload, racer: Racer, inputs: readonly Input[], ...s
     maxFaults: 0,
     runsLast: interleaveWithNeighbors(workload.scenario, racer.spec),
   };
+}
+
+function planRebalance(workload: Workload, { name, spec }: Racer): RaceSearch[] {
+  if (!isEntryConsumer(spec)) return [];
+  const derivation = { steps: toSteps(workload, workload.inputs) };
+  const search: SearchSpec = {
+    derivation,
+    situation: [texts.rebalance(name)],
+    testedWithFault: texts.testedRebalance(name),
+    controls: [{ derivation }],
+    faults: [REBALANCE],
+    maxFaults: 1,
+    runsLast: interleaveWithNeighbors(workload.scenario, spec),
+  };
+  return [{ id: 'rebalance', spec: search }];
 }
 
 /** Two pollers choose their rows themselves, so one search covers the same and different inputs. */

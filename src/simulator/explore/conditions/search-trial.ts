@@ -56,11 +56,11 @@ export async function performSearch(plan: PlanContext, spec: SearchSpec, context
 }
 
 async function searchWithControls(plan: PlanContext, spec: SearchSpec, context: TrialContext): Promise<TrialOutcome> {
-  const { maxFaults, runsLast, situation } = spec;
-  const search = (derivation: Derivation) =>
-    context.search(deriveScenario(plan.base, derivation), { maxFaults, runsLast });
+  const { maxFaults, runsLast, faults, situation } = spec;
+  const search = (derivation: Derivation, bound: TrialBound) =>
+    context.search(deriveScenario(plan.base, derivation), bound);
   const knownErrors = listUncaughtErrors(plan.base.scenario.processes).map(({ id }) => id);
-  const exploration = await search(spec.derivation);
+  const exploration = await search(spec.derivation, { maxFaults, runsLast, ...(faults && { faults }) });
   const violated = listViolated(exploration);
   const counterexample = exploration.counterexample ?? exploration.stall ?? null;
   const failure: TrialFailure = { base: exploration.base, counterexample, violated, situation, exploration };
@@ -69,7 +69,7 @@ async function searchWithControls(plan: PlanContext, spec: SearchSpec, context: 
     return hasNewError || exploration.stall ? { kind: 'failed', failure } : judgePass(plan, spec, exploration);
   }
   for (const { derivation, explain } of spec.controls) {
-    const control = await search(derivation);
+    const control = await search(derivation, { maxFaults: faults ? 0 : maxFaults, runsLast });
     const violatedAnyway = listViolated(control);
     if (violatedAnyway.length === 0) {
       if (control.complete) continue;

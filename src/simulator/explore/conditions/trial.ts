@@ -1,6 +1,7 @@
 // A condition is tested by a few small trials. A trial is a search or some single runs, of a scenario that is derived
 // from the user's.
 
+import type { SearchFault } from '../../../common/model/fault.js';
 import type { Condition } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
@@ -31,6 +32,8 @@ export interface PlanContext {
 export interface TrialBound {
   readonly maxFaults: number;
   readonly runsLast: readonly string[];
+  /** The faults that are the condition itself. They replace the caller's. */
+  readonly faults?: readonly SearchFault[];
 }
 
 export interface TrialContext {

@@ -1,6 +1,6 @@
 import { assert, present } from '../../../common/base/assert.js';
 import { formatDuration } from '../../../common/base/time.js';
-import { type DelayKind, type FaultKind, isDelay, SHUTDOWN } from '../../../common/model/fault.js';
+import { type DelayKind, type FaultKind, isDelay, REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js';
 import { countAtSite, type OperationSite } from '../../../common/model/operation-site.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
@@ -78,6 +78,7 @@ export class ScheduleRecorder {
     const operation = [...allOperations, IMPLICIT_COMMIT].find((name) => name === action);
     const moduleLoop = run.moduleLoops.get(actor);
     if (action === 'tick') return this.#takeTick(move);
+    if (fault === REBALANCE) return this.#takeRebalance(move);
     if (moduleLoop && fault !== SHUTDOWN && (operation || action === 'start'))
       return this.#takeChoice(move, moduleLoop);
     const uncommittedWrite = run.uncommittedStep(actor);
@@ -104,6 +105,13 @@ export class ScheduleRecorder {
       Object.assign(present(this.#steps.at(-1), 'step'), { faults }, interruption);
       if (isDelay(move.fault)) this.#inFlight.set(actor, [{ faults, index: 0, kind: move.fault }]);
     }
+    this.#updateTurns();
+  }
+
+  async #takeRebalance(move: Move): Promise<void> {
+    const group = JSON.stringify(this.run.world.participant(move.actor).group?.name);
+    this.#add({ yaml: `rebalance: { group: ${group}, without: [${move.actor}] }`, evicted: move.actor });
+    await this.run.take(move);
     this.#updateTurns();
   }
 

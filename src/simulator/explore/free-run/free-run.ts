@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import { type FaultKind, SHUTDOWN } from '../../../common/model/fault.js';
+import { type FaultKind, REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import { isEntryConsumer } from '../../../common/model/program-module.js';
 import { sessionName } from '../../../common/model/session-name.js';
@@ -195,7 +195,7 @@ export class FreeRun {
       return { fingerprint, ...actor.nextMove, closesGracefully, occurrence: 1, changedBy, hasTimer, errors };
     }
     const loop = this.#loopOf(name);
-    const { choices, awaitsTimer = false } = this.moduleLoops.get(name) ?? {};
+    const { choices, awaitsTimer = false, mayRebalance = false } = this.moduleLoops.get(name) ?? {};
     const isStandby = this.#standbys.has(name);
     const group = isStandby ? undefined : this.#sharingReaders.get(name);
     const next = isStandby ? null : (choices?.[0]?.action ?? nextActionOf(loop.process));
@@ -206,7 +206,7 @@ export class FreeRun {
       isWaiting: loop.process.state === 'waiting',
       ...(group && { standby: { group, isUnused: loop.process.state === 'ready' && !this.#replies.hasPolled(name) } }),
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
-      ...(choices && { awaitsTimer, ...(choices.length > 0 && { choices }) }),
+      ...(choices && { awaitsTimer, mayRebalance, ...(choices.length > 0 && { choices }) }),
       ...(clock.pause?.mayStraggle(name) && { mayStraggle: true }),
       occurrence: choices ? 1 : this.#replies.count(name, loop.process.unit, next) + 1,
       codeLine: loop.process.codeLine,
@@ -228,6 +228,7 @@ export class FreeRun {
     if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
     let stepFaults: ScheduledFault[] = [];
     if (fault === SHUTDOWN) await (this.#actorLoops.get(actor) ?? this.#loopOf(actor)).shutDown();
+    else if (fault === REBALANCE) await this.world.modules?.evict(actor);
     else if (action === 'step') stepFaults = await this.#step(move, fault);
     else if (action === 'late-advance') await this.#advanceLate(present(move.milliseconds, 'duration'));
     else if (action === 'advance') await this.clock.advance();

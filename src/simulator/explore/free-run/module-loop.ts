@@ -25,6 +25,8 @@ export interface ModuleLoop extends ProcessLoop {
   readonly awaitsTimer: boolean;
   /** Whether another participant can end its lock wait, or notify it. */
   readonly awaitsServer: boolean;
+  /** Whether it is an entry whose consumer has uncommitted records. */
+  readonly mayRebalance: boolean;
   /** False for a poller that has neither read nor written a row since its start. */
   readonly hasFoundWork: boolean;
   /** Call it after the move. Adds the move to `previous`, the process's step right before it, or else returns a new step. */

@@ -74,6 +74,8 @@ export interface LocalState {
   readonly changedBy: 'nothing' | 'unblocking' | 'wake-up' | 'anything';
   /** Whether the clock can change this state in any way, as a timeout does. */
   readonly hasTimer: boolean;
+  /** See `ModuleLoop.mayRebalance`. */
+  readonly mayRebalance?: boolean;
   readonly errors?: readonly UninjectedError[];
 }
 

@@ -1,4 +1,4 @@
-import { isCrash, isDelay, type SearchFault, SHUTDOWN } from '../../../common/model/fault.js';
+import { isCrash, isDelay, REBALANCE, type SearchFault, SHUTDOWN } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { allOperations } from '../../programs/operations.js';
 import { whyImpossible } from '../../scenario/grammar/fault.js';
@@ -42,6 +42,8 @@ export function withFaults(
   if (!operation || used.faults >= maxFaults) return [move];
   const mayCrash = used.crashes < crashes;
   const possibleFaults = faults.filter((kind) => {
+    // It needs no enabled operation; see `EnabledMoves`.
+    if (kind === REBALANCE) return false;
     if (kind === SHUTDOWN) return closesGracefully;
     if (isCrash(kind) && !mayCrash) return false;
     return whyImpossible(operation, createFault(kind, operation)) === null;

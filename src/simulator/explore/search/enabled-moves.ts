@@ -1,3 +1,4 @@
+import { REBALANCE } from '../../../common/model/fault.js';
 import { isInstanceOf } from '../../../common/model/instance-name.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import type { FreeRun } from '../free-run/free-run.js';
@@ -35,6 +36,33 @@ function listStragglerTicks(
   });
 }
 
+function listStandbys(
+  participants: readonly ParticipantSessions[],
+  locals: readonly { readonly state: LocalState }[],
+  moves: readonly Move[],
+): Move[] {
+  if (!locals.some(({ state }) => state.standby?.isUnused)) return [];
+  // Standing by earlier would lead to the same ends, through more states.
+  const readers = listSharingReaders(participants, locals);
+  const movers = new Set(moves.flatMap(({ actor }) => (actor === clockName ? [] : actor)));
+  const hasIdlePeer = (group: string) => readers.some((peer) => peer.group === group && !movers.has(peer.name));
+  const spare = readers.filter(({ name, group, isUnused }) => isUnused && movers.has(name) && hasIdlePeer(group));
+  return spare.length === movers.size ? spare.map(standBy) : [];
+}
+
+/** A rebalance comes before the consumer's next operation, which may be a fetch that still waits for a record. */
+function listRebalances(
+  participants: readonly ParticipantSessions[],
+  locals: readonly { readonly state: LocalState }[],
+): Move[] {
+  return participants.flatMap(({ name: actor }, index) => {
+    const { mayRebalance, choices } = locals[index]?.state ?? {};
+    const { action, codeLine } = choices?.[0] ?? {};
+    if (!mayRebalance || !action || action === IMPLICIT_COMMIT) return [];
+    return { actor, action, fault: REBALANCE, ...(codeLine && { codeLine }) };
+  });
+}
+
 export class EnabledMoves {
   readonly #moveLists = new Map<string, readonly Move[]>();
 
@@ -64,13 +92,11 @@ export class EnabledMoves {
     faultsUsed: FaultsUsed,
   ): Move[] {
     const moves = this.#listWork(participants, locals, shared, faultsUsed);
-    if (!locals.some(({ state }) => state.standby?.isUnused)) return moves;
-    // Standing by earlier would lead to the same ends, through more states.
-    const readers = listSharingReaders(participants, locals);
-    const movers = new Set(moves.flatMap(({ actor }) => (actor === clockName ? [] : actor)));
-    const hasIdlePeer = (group: string) => readers.some((peer) => peer.group === group && !movers.has(peer.name));
-    const spare = readers.filter(({ name, group, isUnused }) => isUnused && movers.has(name) && hasIdlePeer(group));
-    return spare.length === movers.size ? [...moves, ...spare.map(standBy)] : moves;
+    const mayRebalance = this.bound.faults.includes(REBALANCE) && faultsUsed.faults < this.bound.maxFaults;
+    // A state without other moves must remain the end of a schedule.
+    const rebalances = mayRebalance && moves.length > 0 ? listRebalances(participants, locals) : [];
+    moves.push(...listStandbys(participants, locals, moves), ...rebalances);
+    return moves;
   }
 
   #listWork(

@@ -2,7 +2,7 @@
 // schedule. The two send different statements, so their moves are matched by transaction stage.
 
 import { limits } from '../../../common/base/limits.js';
-import { SHUTDOWN, withoutExecution } from '../../../common/model/fault.js';
+import { REBALANCE, SHUTDOWN, withoutExecution } from '../../../common/model/fault.js';
 import { IMPLICIT_COMMIT, isSqlOperation } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { listExternalHandlers, withBuiltInHandlers } from '../../scenario/external-handlers.js';
@@ -81,7 +81,7 @@ class ReferenceRun {
     if (next === null) return;
     if (isInHandler(next) && stageOf(next) === stage) await this.takeIfEnabled({ actor, action: next, fault });
     // A fault in a statement that only the external handler sends hits the next operation, which must not be executed.
-    else if (fault && fault !== SHUTDOWN)
+    else if (fault && fault !== SHUTDOWN && fault !== REBALANCE)
       await this.takeIfEnabled({ actor, action: next, fault: withoutExecution(fault) });
   }
 

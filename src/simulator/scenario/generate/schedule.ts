@@ -44,6 +44,8 @@ export type ScheduledStep = {
       readonly isEarly?: true;
       /** Marks the `advance` of the condition `pauses`. */
       readonly isPause?: true;
+      /** The process that the fault `rebalance` hits. */
+      readonly evicted?: string;
       /** The instances that the scenario leaves out. The step only says so. */
       readonly absent?: readonly string[];
       readonly errors?: readonly string[];

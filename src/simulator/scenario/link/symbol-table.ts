@@ -1,4 +1,5 @@
 import type { NameKind } from '../../../common/model/expected.js';
+import { isEntryConsumer } from '../../../common/model/program-module.js';
 import { parseSessionName, sessionName } from '../../../common/model/session-name.js';
 import type { Entry } from '../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
@@ -114,9 +115,10 @@ export class SymbolTable {
 
   /** The subscribers of a group. Consumers with manually assigned partitions take no part in a rebalance. */
   membersOf(group: string): string[] {
-    return [...this.processes, ...this.actors].flatMap(({ name, consumer }) =>
-      consumer?.group === group && consumer.partitions === null ? [name] : [],
-    );
+    return [...this.processes, ...this.actors].flatMap((participant) => {
+      const { name, consumer } = participant;
+      return consumer?.group === group && (consumer.partitions === null || isEntryConsumer(participant)) ? [name] : [];
+    });
   }
 
   isParticipant(name: string): boolean {
