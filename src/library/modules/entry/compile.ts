@@ -87,6 +87,8 @@ function isDeclaredModule(file: string): boolean {
 
 /** @throws EntryLoadError */
 export function compileFile(file: string, transformer: Transformer): CompiledFile {
+  if (file.endsWith('.node'))
+    return compileCommonJs(file, '', { code: 'process.dlopen(module, __filename);', maps: [] });
   const source = readText(file);
   if (file.endsWith('.json')) {
     const literal = JSON.stringify(JSON.stringify(parseJson(file, source)));

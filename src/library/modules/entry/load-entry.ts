@@ -1,14 +1,14 @@
 // Every start evaluates all the files of a service again, including those of its packages: no inspection could prove
 // that a package keeps no state. Only the compiled code is shared.
 
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import Module from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { parseEnv } from 'node:util';
+import { running } from '../sandbox/sandbox.js';
 import { type EntryLoadError, loadErrors, MissingModule } from './load-error.js';
 import type { EntryStart, LoadedEntry } from './loaded-entry.js';
 import { ModuleRegistry } from './module-registry.js';
-import { isFile } from './project-files.js';
 import { ServiceFiles } from './service-files.js';
 import { SharedObjects } from './shared-objects.js';
 import { StartGlobals } from './start-globals.js';
@@ -25,7 +25,7 @@ function replaceEnvironment(globals: StartGlobals, variables: NodeJS.ProcessEnv)
   });
 }
 
-function replaceMainModule(globals: StartGlobals, registry: ModuleRegistry): void {
+function replaceLoader(globals: StartGlobals, registry: ModuleRegistry): void {
   const { files } = registry;
   globals.set(process, 'argv', [process.execPath, files.main.path]);
   globals.set(process, 'mainModule', undefined);
@@ -33,6 +33,23 @@ function replaceMainModule(globals: StartGlobals, registry: ModuleRegistry): voi
     const path = String(parent).startsWith('file:') ? fileURLToPath(parent) : String(parent);
     return registry.createRequire(files.get(path.replace(/[\\/]$/, '$&index.js')));
   });
+  // Every other way to Node's loader ends here, and its cache would outlive the start.
+  const { _load: loadInNode, _extensions: extensions } = Object(Module);
+  globals.set(Module, '_extensions', { ...extensions });
+  globals.set(Module, '_load', (specifier: string, parent?: { readonly filename?: string }) =>
+    running.sandbox
+      ? registry.createRequire(files.get(parent?.filename ?? files.main.path))(specifier)
+      : loadInNode(specifier, parent),
+  );
+}
+
+/** A listener that a logger adds would keep the whole start in memory. */
+function replaceStreamListeners(globals: StartGlobals): void {
+  for (const stream of [process.stdout, process.stderr]) {
+    const listeners = stream.eventNames().map((name) => [name, stream.rawListeners(name)]);
+    globals.set(stream, '_events', Object.fromEntries(listeners));
+    globals.set(stream, '_eventsCount', listeners.length);
+  }
 }
 
 class Entry implements LoadedEntry {
@@ -55,7 +72,8 @@ class Entry implements LoadedEntry {
         globals.keepPropertiesRemovable();
         hooks.install(globals);
         replaceEnvironment(globals, { ...defaults, ...this.#variables });
-        replaceMainModule(globals, registry);
+        replaceLoader(globals, registry);
+        replaceStreamListeners(globals);
         try {
           await registry.evaluateMain();
         } catch (error) {
@@ -64,14 +82,12 @@ class Entry implements LoadedEntry {
         }
       },
       enterTurn: () => {
-        const { exitCode } = process;
         const restoreGlobals = globals.enterTurn();
         const disableHooks = hooks.enterTurn();
         if (this.#turns++ < watchedTurns) globals.watchTurn();
         return () => {
           disableHooks();
           restoreGlobals();
-          process.exitCode = exitCode;
         };
       },
     };
@@ -83,10 +99,9 @@ class Entry implements LoadedEntry {
 }
 
 /**
- * Runs none of the service's code.
+ * The file must exist. This runs none of the service's code.
  * @throws EntryLoadError
  */
 export async function loadEntry(path: string): Promise<LoadedEntry> {
-  if (!isFile(path)) throw existsSync(path) ? loadErrors.folder(path) : loadErrors.noFile(path);
   return new Entry(realpathSync(path));
 }

@@ -30,12 +30,6 @@ function describe(place: string, { en, ru }: LocalText): LocalText {
 const createError = (place: string, text: LocalText) => new EntryLoadError(describe(place, text));
 
 export const loadErrors = {
-  noFile: (file: string) => createError(file, { en: 'there is no such file', ru: 'такого файла нет' }),
-  folder: (file: string) =>
-    createError(file, {
-      en: 'this is a folder; name the main file of the service',
-      ru: 'это папка; укажите главный файл сервиса',
-    }),
   missing: ({ specifier, parent }: MissingModule) =>
     createError(parent, {
       en: `cannot find "${specifier}". Install the service's dependencies, and build any generated files.`,

@@ -50,7 +50,7 @@ export class ModuleRegistry {
 
   async evaluateMain(): Promise<void> {
     const { main } = this.files;
-    if (this.#isModule(main)) await this.#evaluate(this.#link(main));
+    if (this.#isModule(main)) await this.#import(main);
     else this.#require(main, null);
   }
 
@@ -65,7 +65,7 @@ export class ModuleRegistry {
     load.resolve = resolve;
     load.cache = this.#cache;
     load.main = this.#main;
-    load.extensions = file.nodeRequire.extensions;
+    load.extensions = Object(Module)._extensions;
     return load;
   }
 
@@ -88,14 +88,14 @@ export class ModuleRegistry {
   }
 
   #isModule(file: ServiceFile): boolean {
-    return !file.isShared && this.#compile(file).imports !== null;
+    return !file.isBuiltIn && this.#compile(file).imports !== null;
   }
 
   #require(file: ServiceFile, parent?: CommonModule | null): unknown {
     const { path } = file;
     const known = this.#cache[path];
     if (known) return known.exports;
-    if (file.isShared) return this.#requireShared(file);
+    if (file.isBuiltIn) return this.globals.shared.getBuiltIn(path, () => withoutGuards(() => file.nodeRequire(path)));
     if (this.#isModule(file)) return this.#requireModule(file);
     const module = this.#createModule(file, parent);
     this.#cache[path] = module;
@@ -108,11 +108,6 @@ export class ModuleRegistry {
     module.loaded = true;
     patchLoadedFile(path, module.exports);
     return module.exports;
-  }
-
-  #requireShared({ path, nodeRequire }: ServiceFile): unknown {
-    if (!path.startsWith('node:')) return nodeRequire(path);
-    return this.globals.shared.getBuiltIn(path, () => withoutGuards(() => nodeRequire(path)));
   }
 
   #requireModule(file: ServiceFile): unknown {
@@ -151,7 +146,7 @@ export class ModuleRegistry {
   #run(file: ServiceFile, module: CommonModule, imports?: object, onExports?: (namespace: Namespace) => void) {
     const { run, usesMeta } = this.#compile(file);
     const { exports, require } = module;
-    const load = (specifier: unknown) => this.#import(String(specifier), file);
+    const load = async (specifier: unknown) => this.#import(this.#resolve(String(specifier), file, 'import'));
     const meta = usesMeta && this.#createMeta(file);
     return run.call(exports, load, meta, imports, onExports, exports, require, module, file.path, file.folder);
   }
@@ -166,10 +161,10 @@ export class ModuleRegistry {
     return { url, filename: file.path, dirname: file.folder, main: file === this.files.main, resolve };
   }
 
-  async #import(specifier: string, parent: ServiceFile): Promise<Namespace> {
-    // The importer finishes first.
+  async #import(file: ServiceFile): Promise<Namespace> {
+    const module = this.#link(file);
+    // The importer finishes first. And only after a tick does an async generator resume without a delay.
     await null;
-    const module = this.#link(this.#resolve(specifier, parent, 'import'));
     await this.#evaluate(module);
     return module.namespace;
   }
@@ -179,7 +174,7 @@ export class ModuleRegistry {
     const known = this.#linked.get(file);
     if (known) return known;
     const module: LinkedModule = { file, namespace: {}, dependencies: [], reexported: [], body: null };
-    const imports = file.isShared ? null : this.#compile(file).imports;
+    const imports = file.isBuiltIn ? null : this.#compile(file).imports;
     this.#linked.set(file, module);
     if (!imports) return module;
     const namespaces: Record<string, Namespace> = {};

@@ -12,8 +12,7 @@ import { Transformer } from './transform.js';
 export interface ServiceFile {
   readonly path: string;
   readonly folder: string;
-  /** A built-in module or a native addon, which only Node can load, and only once. */
-  readonly isShared: boolean;
+  readonly isBuiltIn: boolean;
   readonly nodeRequire: NodeJS.Require;
   readonly resolved: Record<ImportKind, Map<string, ServiceFile | null>>;
   compiled?: CompiledFile;
@@ -40,7 +39,7 @@ export class ServiceFiles {
     const file = this.#files.get(path) ?? {
       path,
       folder: dirname(path),
-      isShared: isBuiltIn || path.endsWith('.node'),
+      isBuiltIn,
       nodeRequire: isBuiltIn ? this.main.nodeRequire : createRequire(path),
       resolved: { import: new Map(), require: new Map() },
     };

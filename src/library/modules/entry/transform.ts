@@ -44,6 +44,14 @@ function loadCompiler(file: string, mainFile: string): typeof esbuild {
 const toBlankLines = (statement: string) => statement.replace(/.+/g, '');
 const quote = (name: string) => (name.startsWith('"') ? name : `"${name}"`);
 
+/** Without `esModuleInterop`, TypeScript lets a file call the `express` of `import * as express`. */
+function keepNamespacesCallable(code: string, warnings: readonly esbuild.Message[]): string {
+  const called = warnings.filter(({ id }) => id === 'call-import-namespace').map(({ text }) => text.split('"')[1]);
+  return code.replace(/^var (\S+) = __toESM\((require\(.*?\)).*/gm, (line, name: string, call: string) =>
+    called.includes(name) ? `var ${name} = ${call};` : line,
+  );
+}
+
 export class Transformer {
   #compiler: typeof esbuild | null = null;
 
@@ -70,7 +78,7 @@ export class Transformer {
         imports.push({ specifier: specifier.slice(1, -1), exportsAll: keyword === 'export' });
         const names = keyword === 'export' ? '' : (clause ?? '').replace(/^(?=[^{*])/, 'default as ');
         for (const [, name = '', local = name] of names.matchAll(listedName))
-          bindings.set(local, name === '*' ? namespace : namespace + (name.startsWith('"') ? `[${name}]` : `.${name}`));
+          bindings.set(local, name === '*' ? namespace : `${namespace}.${name}`);
         return toBlankLines(statement);
       })
       .replace(exportStatement, (statement, names: string) => {
@@ -102,7 +110,7 @@ export class Transformer {
   #run(file: string, source: string, options: esbuild.TransformOptions): Transformed {
     try {
       this.#compiler ??= loadCompiler(file, this.mainFile);
-      const { code, map } = this.#compiler.transformSync(source, {
+      const { code, map, warnings } = this.#compiler.transformSync(source, {
         ...options,
         platform: 'node',
         charset: 'utf8',
@@ -111,7 +119,7 @@ export class Transformer {
         sourcemap: findPackageName(file) === null,
         sourcesContent: false,
       });
-      return { code, maps: map ? [map] : [] };
+      return { code: keepNamespacesCallable(code, warnings), maps: map ? [map] : [] };
     } catch (error) {
       const [message] = (error as Partial<esbuild.TransformFailure>).errors ?? [];
       throw message ? loadErrors.syntax(file, message.location?.line, message.text) : error;
