@@ -15,7 +15,7 @@ export interface ChangedState {
 }
 
 export function describeRealResource(culprit: Culprit, resource: string): ModuleFailed {
-  if (runsEntry(culprit) && resource !== workerResource)
+  if (runsEntry(culprit))
     return failUnsupported(culprit, {
       en: `does real I/O (${resource}), which cannot be simulated. A service can use only PostgreSQL and Kafka, read files and write logs. Turn this call off for the test, for example with an environment variable.`,
       ru: `выполняет настоящий ввод-вывод (${resource}), а его нельзя симулировать. Сервису доступны только PostgreSQL, Kafka, чтение файлов и запись логов. Отключите этот вызов в тесте, например переменной окружения.`,
@@ -26,7 +26,7 @@ export function describeRealResource(culprit: Culprit, resource: string): Module
       ru: `использует настоящий таймер или настоящие случайные числа (${resource}), вероятно через ссылку, сохранённую при импорте. Обращайтесь к функции при каждом вызове или импортируйте этот код после старта симуляции, как делает --module.`,
     });
   if (resource === workerResource)
-    return failUnsupported(culprit, {
+    return fail('unsupported', culprit, {
       en: `uses a worker thread, which cannot be simulated. If it is a logger's transport, turn it off for the test, and log to standard output: in pino, leave out the option "transport". Otherwise, call the worker's code directly.`,
       ru: 'использует worker thread, а его нельзя симулировать. Если это транспорт логгера, отключите его в тесте и пишите логи в стандартный вывод: в pino уберите опцию "transport". В остальных случаях вызывайте код воркера напрямую.',
     });

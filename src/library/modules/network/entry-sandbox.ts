@@ -10,6 +10,8 @@ export interface EntrySandbox extends Sandbox, SocketOwner {
   /** The same for every start. */
   readonly module: object;
   readonly caller: Culprit;
+  /** Whether a server would keep its Node process alive. */
+  isListening: boolean;
   openKafka(peer: KafkaPeer): KafkaConnection;
   /** Runs `act` in a later turn. */
   post(input: unknown, act: () => void): void;

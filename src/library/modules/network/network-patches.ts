@@ -7,7 +7,7 @@ import net from 'node:net';
 import tls from 'node:tls';
 import { refuse } from '../sandbox/guards.js';
 import type { AnyFunction, Patch } from '../sandbox/patches.js';
-import { patchForEntry } from './entry-sandbox.js';
+import { type EntrySandbox, patchForEntry } from './entry-sandbox.js';
 import { EntrySocket, readAddress } from './entry-socket.js';
 import { scramPatch } from './sasl.js';
 
@@ -16,13 +16,26 @@ const firstDynamicPort = 49_152;
 /** With these, Node starts a real timer that checks the server's connections. */
 const builtInListeners = new http.Server().listeners('listening') as AnyFunction[];
 
+const referencedServers = new WeakMap<EntrySandbox, Set<net.Server>>();
+
+function setReferenced(entry: EntrySandbox, server: net.Server, isReferenced: boolean): void {
+  const servers = referencedServers.get(entry) ?? new Set();
+  referencedServers.set(entry, servers);
+  if (isReferenced) servers.add(server);
+  else servers.delete(server);
+  entry.isListening = servers.size > 0;
+}
+
 /** Node's own `address`, `close` and `listening` work with the handle that this sets. */
-function listen(server: net.Server, parameters: readonly unknown[]): net.Server {
+function listen(entry: EntrySandbox, server: net.Server, parameters: readonly unknown[]): net.Server {
   const { host = '::', port, path } = readAddress(parameters);
   const address = net.isIP(host) ? host : loopback;
   const getsockname = (result: object) =>
     void Object.assign(result, { address, family: `IPv${net.isIP(address)}`, port: Number(port) || firstDynamicPort });
-  const handle = { close() {}, ref() {}, unref() {}, ...(path ? {} : { getsockname }) };
+  const ref = () => setReferenced(entry, server, true);
+  const unref = () => setReferenced(entry, server, false);
+  if (!Reflect.get(server, '_unref')) ref();
+  const handle = { close: unref, ref, unref, ...(path ? {} : { getsockname }) };
   for (const listener of builtInListeners) server.off('listening', listener);
   const callback = parameters.at(-1);
   if (typeof callback === 'function') server.once('listening', callback as AnyFunction);
@@ -40,7 +53,7 @@ export const networkPatches: readonly Patch[] = [
     return socket instanceof EntrySocket ? socket.startTls(callback) : refuse('tls.connect');
   }),
   patchForEntry(http2, 'connect', () => refuse('http2.connect')),
-  patchForEntry(net.Server.prototype, 'listen', (_entry, parameters, server) => listen(server, parameters)),
+  patchForEntry(net.Server.prototype, 'listen', (entry, parameters, server) => listen(entry, server, parameters)),
   // A web framework looks up the addresses to listen on.
   patchForEntry(dns, 'lookup', (_entry, parameters, _receiver, real) => {
     if (parameters[0] !== 'localhost') return real();

@@ -2,6 +2,7 @@
 
 import fs from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { type EntrySandbox, patchForEntry } from '../network/entry-sandbox.js';
 import { describeReadLog } from '../sandbox-problems.js';
@@ -16,6 +17,18 @@ const toPath = (file: unknown) => resolve(file instanceof URL ? fileURLToPath(fi
 function openLog({ module }: EntrySandbox, file: unknown): number {
   logFiles.set(module, (logFiles.get(module) ?? new Set<string>()).add(toPath(file)));
   return standardError;
+}
+
+const pinoTransport = /[\\/]node_modules[\\/]pino[\\/]lib[\\/]transport\.js$/;
+
+/** Call it for each file that an entry has evaluated. A transport of pino only passes the log to a worker thread. */
+export function replaceLogTransport(file: string, module: { exports: unknown }): void {
+  if (!pinoTransport.test(file)) return;
+  module.exports = () => {
+    const stream = new Writable({ write: (line, _encoding, done) => void process.stderr.write(line, done) });
+    process.nextTick(() => stream.emit('ready'));
+    return Object.assign(stream, { flushSync() {} });
+  };
 }
 
 /** `stat` is not among them, because a logger asks for the size of its file. */

@@ -1,4 +1,5 @@
-// Runs a service's file reads, compression and key derivation on the main thread, so that they end in a repeatable order.
+// Node reads files, compresses, derives keys and compiles WebAssembly on other threads. For a service, that work runs
+// on the main thread, so that it ends within a turn and in a repeatable order.
 
 import crypto from 'node:crypto';
 import fs from 'node:fs';
@@ -29,12 +30,22 @@ function patchCallbacks(target: object, names: readonly string[]): Patch[] {
   );
 }
 
+const webAssembly = Reflect.get(globalThis, 'WebAssembly');
+
+async function instantiate([source, imports]: readonly unknown[]): Promise<unknown> {
+  if (source instanceof webAssembly.Module) return new webAssembly.Instance(source, imports);
+  const module = new webAssembly.Module(source);
+  return { module, instance: new webAssembly.Instance(module, imports) };
+}
+
 export const threadPoolPatches: readonly Patch[] = [
-  ...patchCallbacks(fs, [...pathReads, ...descriptorReads]),
+  ...patchCallbacks(fs, [...pathReads, ...descriptorReads, 'mkdir']),
   patchForEntry(fs, 'createReadStream', (_entry, parameters) => Reflect.construct(fs.ReadStream, parameters)),
+  patchForEntry(webAssembly, 'compile', async (_entry, [bytes]) => new webAssembly.Module(bytes)),
+  patchForEntry(webAssembly, 'instantiate', (_entry, parameters) => instantiate(parameters)),
   ...patchCallbacks(zlib, codecs),
   ...patchCallbacks(crypto, ['pbkdf2', 'scrypt', 'hkdf']),
-  ...pathReads.map((name) =>
+  ...[...pathReads, 'mkdir'].map((name) =>
     patchForEntry(fs.promises, name, (entry, parameters) => {
       return new Promise((resolve, reject) =>
         runSync(entry, fs, name, parameters, (error, result) => (error ? reject(error) : resolve(result))),

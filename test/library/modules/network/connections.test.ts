@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import { expect, test } from 'vitest';
-import { notes, runService } from './service.js';
+import { runScenario } from '../../../../src/index.js';
+import { notes, runService, withService } from './service.js';
 
 test.each([
   { connectionString: 'postgres://admin:secret@db.invalid:6432/production?sslmode=verify-full' },
@@ -16,6 +17,30 @@ test('a session has the names from the PG* variables', async () => {
   const code = `Object.assign(process.env, { PGUSER: 'anna', PGPASSWORD: 'x', PGDATABASE: 'live', PGSSLMODE: 'require' });
     await note((await notePool.query('SELECT current_user, current_database()')).rows);`;
   expect(await runService(code)).toEqual([[{ current_user: 'anna', current_database: 'live' }]]);
+});
+
+test.each(['plain', 'scram-sha-256', 'scram-sha-512', 'oauthbearer', 'aws'])(
+  'kafkajs produces with TLS, GZIP and SASL %s',
+  async (mechanism) => {
+    const code = `const { Kafka, CompressionTypes } = require('kafkajs');
+    const sasl = {
+      mechanism: '${mechanism}', username: 'a,r=b', password: 'secret', oauthBearerProvider: async () => ({ value: 't' }),
+      authorizationIdentity: 'id', accessKeyId: 'key', secretAccessKey: 'secret',
+    };
+    const producer = new Kafka({ brokers: ['a.invalid:9093', 'b.invalid:9093'], ssl: true, sasl, logLevel: 0 }).producer();
+    for (const key of ['first', 'second']) {
+      await producer.connect();
+      await producer.send({ topic: 'orders', compression: CompressionTypes.GZIP, messages: [{ key, value: '{}' }] });
+      await producer.disconnect();
+    }`;
+    const { trace } = await withService(code, {}, (entries) => runScenario({ yaml: notes }, { entries }));
+    expect(trace.final.log.orders?.[0]?.map(({ key }) => key)).toEqual(['first', 'second']);
+  },
+);
+
+test('a query that has waited for the pool keeps its line', async () => {
+  const code = "notePool.query('SELECT 1');\nnotePool.query('SELECT 2');\nnotePool.query('DROP TABLE notes');";
+  expect(await runService(`process.env.PGSSLMODE = 'require'; ${code}`)).toContain('(main.cjs:3) sent DROP TABLE');
 });
 
 test('two databases are not merged', async () => {

@@ -17,6 +17,13 @@ test('a service reads files and compresses asynchronously', async () => {
   expect(await runService(code, { data: 'text' })).toEqual(['text', 4, 'ENOENT', ['text'], 'packed']);
 });
 
+test('WebAssembly compiles inside the simulation', async () => {
+  const code = `const bytes = Buffer.from('0061736d01000000', 'hex');
+    await note((await WebAssembly.instantiate(await WebAssembly.compile(bytes))).exports);
+    await note(Object.keys(await WebAssembly.instantiate(bytes)));`;
+  expect(await runService(code)).toEqual([{}, ['module', 'instance']]);
+});
+
 test('a log file is not written', async () => {
   const code = `${imports}
     fs.mkdirSync(__dirname + '/logs');
