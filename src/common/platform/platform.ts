@@ -18,8 +18,8 @@ export interface Platform {
   startThread(file: URL, data: unknown, listener: ThreadListener): Thread;
   /** Call this only in a worker thread. */
   parentThread(): Promise<ParentThread>;
-  /** Whether a message between threads may hold a compiled WebAssembly module. */
-  readonly canShareWasm: boolean;
+  /** Returns the WebAssembly module of an earlier thread if possible, or calls `compile`. Call it once in a worker thread. */
+  reuseWasm(compile: () => Promise<object>): Promise<object>;
   /** The version of the installed PGlite package. */
   pgliteVersion(): string;
   /** A copy of PGlite's `pglite.wasm`, which the caller may change. */

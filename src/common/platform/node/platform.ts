@@ -7,6 +7,7 @@ import type { ParentThread, Platform, Thread, ThreadListener } from '../platform
 import { nodeFiles } from './files.js';
 import { nodeHost } from './host.js';
 import { preloadStringWidth, stringWidth } from './string-width.js';
+import { createHandover, takeOrCompile } from './wasm-handover.js';
 
 // These modules load on first use, so that a command such as `list` does not pay for them.
 const require = createRequire(import.meta.url);
@@ -23,7 +24,7 @@ export const platform: Platform = {
   preloadStringWidth,
   startThread,
   parentThread,
-  canShareWasm: true,
+  reuseWasm: (compile) => takeOrCompile(threads(), compile),
   getEnv: (name) => (Object.hasOwn(process.env, name) ? process.env[name] : undefined),
   warn: (message) => process.emitWarning(message, 'InboxSimWarning'),
   pgliteVersion,
@@ -42,8 +43,10 @@ const youngGenerationMebibytes = 16;
 
 function startThread(file: URL, data: unknown, listener: ThreadListener): Thread {
   const { Worker } = threads();
+  const handover = createHandover(threads());
   const worker = new Worker(file, {
-    workerData: data,
+    workerData: { data, handover },
+    transferList: handover,
     // Flags of the main thread, such as --input-type, must not apply to the worker.
     execArgv: [],
     resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMebibytes },
@@ -72,7 +75,7 @@ async function parentThread(): Promise<ParentThread> {
   if (typeof flags === 'string') v8().setFlagsFromString(flags);
   const port = present(parentPort, 'parent port');
   return {
-    data: workerData,
+    data: workerData.data,
     post: (message) => port.postMessage(message),
     onMessage: (listener) => port.on('message', listener),
   };

@@ -20,7 +20,7 @@ export const platform: Platform = {
   startThread: (_file, data, listener) => startPostgresThread(data, listener),
   parentThread: async () => connectToSimulator(),
   // Each worker has its own origin.
-  canShareWasm: false,
+  reuseWasm: (compile) => compile(),
   getEnv: () => undefined,
   // The playground does not call the library.
   warn: () => {},

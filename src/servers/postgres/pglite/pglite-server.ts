@@ -49,9 +49,6 @@ export interface PgliteOptions {
 
 const startupReplyId = 0;
 
-/** The WASM module that the last thread compiled, which lets the next one start faster; null at first. */
-let compiledModule: object | null = null;
-
 /**
  * The main thread's client for PGlite, which runs in a worker thread. If PostgreSQL breaks or exceeds a time or memory
  * limit, the thread is terminated: nothing else stops a runaway statement or frees its memory. Pending and later
@@ -225,27 +222,18 @@ export class PgliteServer implements DatabaseServer {
     const ifCurrent = (handle: () => void) => {
       if (worker === this.#worker) handle();
     };
-    const worker = platform.startThread(
-      this.#file,
-      { ...this.#startOptions, module: compiledModule } satisfies WorkerStart,
-      {
-        onMessage: (reply) => ifCurrent(() => this.#handleReply(reply as WorkerReply)),
-        onError: (error) => ifCurrent(() => this.#markEnded(new EngineBroken(error.message, { cause: error }))),
-        onExit: () => ifCurrent(() => this.#markEnded(new EngineBroken('the database thread exited'))),
-      },
-    );
+    const worker = platform.startThread(this.#file, this.#startOptions satisfies WorkerStart, {
+      onMessage: (reply) => ifCurrent(() => this.#handleReply(reply as WorkerReply)),
+      onError: (error) => ifCurrent(() => this.#markEnded(new EngineBroken(error.message, { cause: error }))),
+      onExit: () => ifCurrent(() => this.#markEnded(new EngineBroken('the database thread exited'))),
+    });
     return worker;
   }
 
   #waitForStart(): Promise<WorkerStarted> {
     const started = this.#awaitReply(startupReplyId) as Promise<WorkerStarted>;
     // Requests report a failed start too, so this promise must not cause an unhandled rejection.
-    started.then(
-      ({ module }) => {
-        compiledModule = module;
-      },
-      () => {},
-    );
+    started.catch(() => {});
     return started;
   }
 

@@ -8,14 +8,11 @@ import type { Instance } from './instance.js';
 export interface WorkerStart {
   readonly useArchive: boolean;
   readonly limits: ReplyLimits;
-  /** The WASM module that an earlier thread compiled; null for the first thread. */
-  readonly module: object | null;
 }
 
 /** The worker's first reply. */
 export interface WorkerStarted {
   readonly fromArchive: boolean;
-  readonly module: object | null;
 }
 
 /** The methods of {@link Instance} that another thread may call. */

@@ -21,8 +21,8 @@ type StartupPromise = Promise<WorkerStarted & { readonly instance: Instance }>;
 void platform.parentThread().then((parent) => {
   const started = start(parent.data as WorkerStart);
   void started.then(
-    ({ fromArchive, module }) => {
-      const value: WorkerStarted = { fromArchive, module: platform.canShareWasm ? module : null };
+    ({ fromArchive }) => {
+      const value: WorkerStarted = { fromArchive };
       parent.post({ id: 0, kind: 'done', value } satisfies WorkerReply);
     },
     (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: serializeError(error) } satisfies WorkerReply),
@@ -49,17 +49,17 @@ function callMethod(instance: Instance, { method, args }: WorkerCall): unknown {
   return call.apply(instance, [...args]);
 }
 
-async function start({ useArchive, limits, module: compiled }: WorkerStart): StartupPromise {
-  const compiling = compiled ?? compilePostgres();
+async function start({ useArchive, limits }: WorkerStart): StartupPromise {
+  const compiling = platform.reuseWasm(compilePostgres);
   const archive = useArchive ? readArchive() : null;
   const module = await compiling;
   const open = async (archiveBytes: Uint8Array) => new Instance(await startCluster(module, archiveBytes), limits);
   if (archive) {
     try {
-      return { instance: await open(archive), fromArchive: true, module };
+      return { instance: await open(archive), fromArchive: true };
     } catch {
       // The archive is damaged: fall back to initdb.
     }
   }
-  return { instance: await open(await createArchive()), fromArchive: false, module };
+  return { instance: await open(await createArchive()), fromArchive: false };
 }
