@@ -99,6 +99,9 @@ export async function caseOf(name: string, changed: Partial<Service> = {}): Prom
   };
 }
 
+/** Only a hung verification should reach this. Ten share each core, so one that needs 30 CPU seconds takes minutes. */
+export const testBudget = 480_000;
+
 export function runTestVerification(service: Service, databases: Databases, changed: Partial<PipelineOptions> = {}) {
   const quiet = {
     onProgress() {},
@@ -108,7 +111,7 @@ export function runTestVerification(service: Service, databases: Databases, chan
     onSuspected() {},
     onResult() {},
   };
-  const all = { replay: null, shard: null, budget: 230_000, workers: null, kafka: null, stress: 0 };
+  const all = { replay: null, shard: null, budget: testBudget, workers: null, kafka: null, stress: 0 };
   return verify(service, databases, { ...all, signal: new AbortController().signal, ...quiet, ...changed });
 }
 

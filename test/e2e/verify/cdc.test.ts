@@ -8,6 +8,7 @@ import { type Databases, openDatabases } from '../../../src/verify/database/data
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { startServer } from '../../support/embedded-server.js';
 import { runTestVerification, shop, verdictsOf } from '../../verify/shop.js';
+import { timeout } from './own-server.js';
 
 function relay(words: string): Service {
   const service = shop('outbox', { recoveryTimeout: 3000 });
@@ -30,7 +31,7 @@ describe('a CDC relay', { tags: 'slow' }, () => {
     return () => databases.close().finally(() => server.stop());
   });
 
-  describe.concurrent('that confirms', { timeout: 240_000 }, () => {
+  describe.concurrent('that confirms', { timeout }, () => {
     for (const way of ['stream', 'functions', 'stream deletes'])
       test(`after the ack passes, without a warning and always from a fresh start: ${way}`, {
         tags: 'slow',

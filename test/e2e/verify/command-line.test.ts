@@ -4,13 +4,14 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { inFolder, program } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
+import { timeout } from './own-server.js';
 
 const shop = fileURLToPath(new URL('../../support/services/shop.mjs', import.meta.url));
 const records = '{"id":"e1","product":"tea","amount":2}\n';
 
 test.concurrent(
   'a bug is listed, replayed, accepted with the suggested entry, and fixed',
-  { tags: ['slow', 'posix'], timeout: 240_000 },
+  { tags: ['slow', 'posix'], timeout },
   () =>
     inFolder(async (cwd) => {
       const { url } = await sharedServer();
@@ -50,7 +51,7 @@ test.concurrent(
 
 test.concurrent(
   'a service without an inbox is caught, and every reporter says so',
-  { tags: ['slow', 'posix'], timeout: 120_000 },
+  { tags: ['slow', 'posix'], timeout },
   () =>
     inFolder(async (cwd) => {
       writeFileSync(join(cwd, 'e.jsonl'), records);

@@ -14,6 +14,7 @@ import { CannotVerify, type RejectedRequest } from '../../../src/verify/model/se
 import { inFolder } from '../../support/cli.js';
 import { startServer } from '../../support/embedded-server.js';
 import { runTestVerification, verdictsOf } from '../../verify/shop.js';
+import { timeout } from './own-server.js';
 
 const services = fileURLToPath(new URL('../../support/services/with-helpers', import.meta.url));
 const node = (command: string) => `node ${services}/${command}`;
@@ -51,7 +52,7 @@ describe('a production-style service', { tags: 'slow' }, () => {
   const setupError = (text: string, options: Partial<PipelineOptions> = {}) =>
     run(text, '1a', options).catch((error: unknown) => (error instanceof CannotVerify ? error.setupError : error));
 
-  describe.concurrent('is verified', { timeout: 240_000 }, () => {
+  describe.concurrent('is verified', { timeout }, () => {
     test('with JWT authentication set up as in the manual', { tags: 'slow' }, async () =>
       expect(await verdicts(api('outbox') + blockAfter('### A service behind JWT', 'yaml'), '1a 3c')).toEqual({
         same: '1a 3c',
@@ -125,7 +126,7 @@ describe('a production-style service', { tags: 'slow' }, () => {
     });
   });
 
-  describe.concurrent('cannot be verified', { timeout: 120_000 }, () => {
+  describe.concurrent('cannot be verified', { timeout }, () => {
     test('if a command fails without faults', { tags: 'slow' }, async () =>
       expect(await setupError(`${api('outbox')}input: [{ run: "echo out; echo no such user >&2; exit 3" }]`)).toEqual({
         kind: 'command-failed',

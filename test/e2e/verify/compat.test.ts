@@ -6,13 +6,14 @@ import { describe, expect, test } from 'vitest';
 import { pathOf, stored } from '../../compat/stored.js';
 import { missingPaths } from '../../compat/typed-paths.js';
 import { inFolder, program } from '../../support/cli.js';
+import { timeout } from './own-server.js';
 
 describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
   for (const [name, mode, schedule, exitCode] of [
     ['lost', 'two-transactions', '1a', 1],
     ['parked', 'dead-letter', 'outage-1', 0],
   ] as const)
-    test(`keeps its keys for the outcome ${name}`, { tags: 'slow', timeout: 180_000 }, async () => {
+    test(`keeps its keys for the outcome ${name}`, { tags: 'slow', timeout }, async () => {
       const { code, out } = await inFolder((cwd) => {
         const events = ['e1', 'e2'].map((id) => `${JSON.stringify({ id, product: 'tea', amount: 2 })}\n`);
         writeFileSync(join(cwd, 'events.jsonl'), events.join(''));
@@ -43,14 +44,14 @@ function parseSchedules(list: string) {
 test.concurrent.each([
   { folder: 'v0.4.0/service', count: 55 },
   { folder: 'v0.5.0/job-queue', count: 70 },
-])('$folder keeps its schedule ids', { tags: ['slow', 'posix'] }, async ({ folder, count }) => {
+])('$folder keeps its schedule ids', { tags: ['slow', 'posix'], timeout }, async ({ folder, count }) => {
   const then = parseSchedules(stored(`${folder}/list.txt`));
   expect(Object.keys(then)).toHaveLength(count);
   const { out } = await program(['verify', 'service.yaml', '--yes', '--list'], { cwd: pathOf(folder) });
   expect(parseSchedules(out)).toMatchObject(then);
 });
 
-describe.concurrent('a service file with known bugs', { tags: ['slow', 'posix'] }, () => {
+describe.concurrent('a service file with known bugs', { tags: ['slow', 'posix'], timeout }, () => {
   const verify = (...flags: string[]) =>
     program(['verify', 'service.yaml', '--yes', ...flags], { cwd: pathOf('v0.4.0/service') });
 
@@ -63,24 +64,20 @@ describe.concurrent('a service file with known bugs', { tags: ['slow', 'posix'] 
         return key === 'text' || key === 'durationMs' ? typeof value : value;
       });
     expect({ code, report: withoutWording(out) }).toMatchObject({ code: 0, report: withoutWording(then) });
-  }, 180_000);
+  });
 
-  test.each(['v0.7.0/two-services', 'v0.8.0/origin'])(
-    '%s accepts a bug in each of two services',
-    async (folder) => {
-      const flags = ['--yes', '--replay', '1a,4a', '--reporter', 'json'];
-      const { code, out } = await program(['verify', 'service.yaml', ...flags], { cwd: pathOf(folder) });
-      expect({ code, report: JSON.parse(out) }).toMatchObject({
-        code: 0,
-        report: {
-          cases: [],
-          skipped: [
-            { name: expect.stringMatching(/^1a:.*billing\/inbox/), code: 'known' },
-            { name: expect.stringMatching(/^4a:.*shop\/orders/), code: 'known' },
-          ],
-        },
-      });
-    },
-    180_000,
-  );
+  test.each(['v0.7.0/two-services', 'v0.8.0/origin'])('%s accepts a bug in each of two services', async (folder) => {
+    const flags = ['--yes', '--replay', '1a,4a', '--reporter', 'json'];
+    const { code, out } = await program(['verify', 'service.yaml', ...flags], { cwd: pathOf(folder) });
+    expect({ code, report: JSON.parse(out) }).toMatchObject({
+      code: 0,
+      report: {
+        cases: [],
+        skipped: [
+          { name: expect.stringMatching(/^1a:.*billing\/inbox/), code: 'known' },
+          { name: expect.stringMatching(/^4a:.*shop\/orders/), code: 'known' },
+        ],
+      },
+    });
+  });
 });

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { codeBlocks, proseOf, readText, root } from '../../project/docs/pages.js';
 import { cli, inFolder, program } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
+import { timeout } from './own-server.js';
 
 const pages = { en: readText('docs/guide/05-verify.md'), ru: readText('docs/ru/guide/05-verify.md') };
 
@@ -74,7 +75,7 @@ test('the command that writes an example works', () =>
 // The translation has the same service file, as structure.test.ts checks.
 test('the first command prints the documented bug in both languages, and the service file passes', {
   tags: ['slow', 'posix'],
-  timeout: 300_000,
+  timeout,
 }, async () => {
   const [en, ru, withFile] = await Promise.all([follow('en', 0), follow('ru', 0), follow('en', 1)]);
   expect.soft(en.out).toContain(codeBlocks(pages.en, 'console')[0]);

@@ -7,6 +7,7 @@ import { type Databases, openDatabases } from '../../../src/verify/database/data
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { startServer } from '../../support/embedded-server.js';
 import { runTestVerification, shop, verdictsOf } from '../../verify/shop.js';
+import { timeout } from './own-server.js';
 
 describe('on a reused instance', { tags: 'slow' }, () => {
   let databases: Databases;
@@ -29,7 +30,7 @@ describe('on a reused instance', { tags: 'slow' }, () => {
     return { ...verdictsOf(verification), reuses };
   }
 
-  describe.concurrent('a service', { timeout: 240_000 }, () => {
+  describe.concurrent('a service', { timeout }, () => {
     test('that is correct passes, even after a kill and a second instance', { tags: 'slow' }, async () => {
       const ids = '1a 1c 3d twice two-copies-1 backlog-1';
       expect(await result(shop('right', { recoveryTimeout: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });

@@ -9,9 +9,9 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
 import { bin, ended, inFolder } from '../../support/cli.js';
 import { sharedServer, startServer } from '../../support/embedded-server.js';
+import { timeout } from './own-server.js';
 
 const shop = `"${process.execPath}" "${fileURLToPath(new URL('../../support/services/shop.mjs', import.meta.url))}"`;
-const timeout = 180_000;
 
 function startVerify(cwd: string, command: string, flags: readonly string[]) {
   writeFileSync(

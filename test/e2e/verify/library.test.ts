@@ -8,6 +8,7 @@ import { runWatched } from '../../library/watched-process.js';
 import { inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { writeFiles } from '../../support/write-files.js';
+import { timeout } from './own-server.js';
 
 const shop = fileURLToPath(new URL('../../support/services/shop.mjs', import.meta.url));
 /** The unused last argument lets `runWatched` find the process. */
@@ -35,7 +36,7 @@ test('a data risk rejects before anything starts', { tags: 'posix' }, () =>
   }),
 );
 
-describe.concurrent('in a silent process', { tags: ['slow', 'posix'], timeout: 180_000 }, () => {
+describe.concurrent('in a silent process', { tags: ['slow', 'posix'], timeout }, () => {
   const call = (options: string) => `sim.verifyService('service.yaml', { allowDataRisks: true, ${options} })`;
 
   test('a bug is returned with its secrets masked', () =>

@@ -3,9 +3,10 @@ import { type Databases, openDatabases } from '../../../src/verify/database/data
 import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { startServer } from '../../support/embedded-server.js';
-import { runTestVerification, verdictsOf } from '../../verify/shop.js';
+import { runTestVerification, testBudget, verdictsOf } from '../../verify/shop.js';
 
-export const timeout = 240_000;
+/** The budget runs out first, so that the failure shows how far the verification got. */
+export const timeout = testBudget + 120_000;
 
 /** Verifies services on a temporary server that only the calling `describe` uses. */
 export function useOwnServer() {

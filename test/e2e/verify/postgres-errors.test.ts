@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { runTestVerification, shop, verdictsOf } from '../../verify/shop.js';
+import { timeout } from './own-server.js';
 
 describe('with PostgreSQL', { tags: 'slow' }, () => {
   let databases: Databases;
@@ -14,7 +15,7 @@ describe('with PostgreSQL', { tags: 'slow' }, () => {
   });
   afterAll(() => databases.close());
 
-  describe.concurrent('a correct service', { timeout: 180_000 }, () => {
+  describe.concurrent('a correct service', { timeout }, () => {
     test.each([
       { mode: 'trusts-tag', codes: { '1d': ['57014'], 'outage-1': ['53100'] } },
       { mode: 'checks-triggers', codes: { '1a': [], '1d': ['57P01'] } },

@@ -12,6 +12,7 @@ import type { Input } from '../../../src/verify/service-file/service.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { withSlowRows } from '../../support/slow.js';
 import { record, runTestVerification, shop, verdictsOf } from '../../verify/shop.js';
+import { timeout } from './own-server.js';
 
 let databases: Databases;
 beforeAll(async () => {
@@ -23,7 +24,6 @@ afterAll(async () => {
   await databases.close();
 });
 
-const timeout = 180_000;
 /** A shard without any schedule. */
 const nothing = { index: 1000, count: 1000 };
 

@@ -24,6 +24,7 @@ import { type OwnServer, startServer } from '../../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../../support/namespaces.js';
 import { writeFiles } from '../../support/write-files.js';
 import { runTestVerification, verdictsOf } from '../../verify/shop.js';
+import { timeout } from './own-server.js';
 
 const folder = fileURLToPath(new URL('../../support/services/two-databases', import.meta.url));
 const path = join(folder, 'service.yaml');
@@ -56,7 +57,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
     return { name, ...lines, fix: bug?.fix, picture: schedulePicture(results[0]!, baselineSummary!, subject) };
   }
 
-  describe.concurrent('a shop and a billing service', { timeout: 240_000 }, () => {
+  describe.concurrent('a shop and a billing service', { timeout }, () => {
     test('pass on a reused instance, and each table has its own role', { tags: 'slow' }, async () => {
       const service = pair(['patience:', 'ignore: [billing/outbox.key, outbox.sent_at]\npatience:']);
       let compared: Parameters<PipelineOptions['onCompared']>[0] | undefined;

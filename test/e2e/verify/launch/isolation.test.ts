@@ -18,6 +18,7 @@ import { sharedServer } from '../../../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../../../support/namespaces.js';
 import { childrenOf, stateOf } from '../../../support/processes.js';
 import { writeFiles } from '../../../support/write-files.js';
+import { timeout } from '../own-server.js';
 import { addresses, eventually, ports, processOf, serviceWith } from './support.js';
 
 const closers: (() => unknown)[] = [];
@@ -325,6 +326,6 @@ processes: {shop: {run: '${node} "${shop}" right', port: 21080}}\ninput: [${send
           report: { totals: { passed: 2, skipped: 0 } },
         });
       }),
-    120_000,
+    timeout,
   );
 });
