@@ -2,9 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { inFolder, program } from '../../support/cli.js';
+import { inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { timeout } from './own-server.js';
+import { runProgram } from './run-program.js';
 
 const shop = fileURLToPath(new URL('../../support/services/shop.mjs', import.meta.url));
 const records = '{"id":"e1","product":"tea","amount":2}\n';
@@ -19,7 +20,7 @@ test.concurrent(
         const run = JSON.stringify(`exec "${process.execPath}" "${shop}" ${mode}`);
         const input = 'input: [{ send: { topic: orders, value: { id: e1, product: tea, amount: 2 } } }]';
         writeFileSync(join(cwd, 's.yaml'), `processes: { shop: ${run} }\n${input}\npatience: 1s\n${more}`);
-        return program(['verify', 's.yaml', '--yes', '--lang', 'en', '--postgres', url, ...flags], {
+        return runProgram(['verify', 's.yaml', '--yes', '--lang', 'en', '--postgres', url, ...flags], {
           cwd,
           env: { ...process.env, XDG_STATE_HOME: cwd },
         });
@@ -72,7 +73,7 @@ test.concurrent(
         '--format=html',
         '--out=run.html',
       ];
-      const { code, out, err } = await program(
+      const { code, out, err } = await runProgram(
         [...args, '--shard', '1/100', '--stress', '0', '--postgres', (await sharedServer()).url, ...reporters],
         { cwd },
       );

@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { pathOf, stored } from '../../compat/stored.js';
 import { missingPaths } from '../../compat/typed-paths.js';
-import { inFolder, program } from '../../support/cli.js';
+import { inFolder } from '../../support/cli.js';
 import { timeout } from './own-server.js';
+import { runProgram } from './run-program.js';
 
 describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
   for (const [name, mode, schedule, exitCode] of [
@@ -19,7 +20,7 @@ describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
         writeFileSync(join(cwd, 'events.jsonl'), events.join(''));
         const command = `"${process.execPath}" "${pathOf('../support/services/shop.mjs')}" ${mode}`;
         const flags = ['--yes', '--patience', '1s', '--replay', schedule, '--reporter', 'json'];
-        return program(['verify', command, '--send', 'orders=events.jsonl', ...flags], { cwd });
+        return runProgram(['verify', command, '--send', 'orders=events.jsonl', ...flags], { cwd });
       });
       const now = JSON.parse(out);
       const then = JSON.parse(stored(`v0.3.0/verify/${name}.json`));
@@ -47,13 +48,13 @@ test.concurrent.each([
 ])('$folder keeps its schedule ids', { tags: ['slow', 'posix'], timeout }, async ({ folder, count }) => {
   const then = parseSchedules(stored(`${folder}/list.txt`));
   expect(Object.keys(then)).toHaveLength(count);
-  const { out } = await program(['verify', 'service.yaml', '--yes', '--list'], { cwd: pathOf(folder) });
+  const { out } = await runProgram(['verify', 'service.yaml', '--yes', '--list'], { cwd: pathOf(folder) });
   expect(parseSchedules(out)).toMatchObject(then);
 });
 
 describe.concurrent('a service file with known bugs', { tags: ['slow', 'posix'], timeout }, () => {
   const verify = (...flags: string[]) =>
-    program(['verify', 'service.yaml', '--yes', ...flags], { cwd: pathOf('v0.4.0/service') });
+    runProgram(['verify', 'service.yaml', '--yes', ...flags], { cwd: pathOf('v0.4.0/service') });
 
   test('keeps its verdicts and the keys of its JSON report', async () => {
     const { code, out } = await verify('--replay', '1a,2b,3a', '--reporter', 'json');
@@ -68,7 +69,7 @@ describe.concurrent('a service file with known bugs', { tags: ['slow', 'posix'],
 
   test.each(['v0.7.0/two-services', 'v0.8.0/origin'])('%s accepts a bug in each of two services', async (folder) => {
     const flags = ['--yes', '--replay', '1a,4a', '--reporter', 'json'];
-    const { code, out } = await program(['verify', 'service.yaml', ...flags], { cwd: pathOf(folder) });
+    const { code, out } = await runProgram(['verify', 'service.yaml', ...flags], { cwd: pathOf(folder) });
     expect({ code, report: JSON.parse(out) }).toMatchObject({
       code: 0,
       report: {

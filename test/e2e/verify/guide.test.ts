@@ -4,9 +4,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { codeBlocks, proseOf, readText, root } from '../../project/docs/pages.js';
-import { cli, inFolder, program } from '../../support/cli.js';
+import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { timeout } from './own-server.js';
+import { runProgram } from './run-program.js';
 
 const pages = { en: readText('docs/guide/05-verify.md'), ru: readText('docs/ru/guide/05-verify.md') };
 
@@ -45,7 +46,7 @@ function follow(lang: keyof typeof pages, at: number) {
   return inFolder(async (cwd) => {
     writeProject(cwd, pages[lang]);
     const more = ['--shard', '1/1000', '--yes', '--lang', lang, '--postgres', (await sharedServer()).url];
-    const { code, out, err } = await program([...args, ...more], { cwd });
+    const { code, out, err } = await runProgram([...args, ...more], { cwd });
     return { code, out: out.replaceAll(/ --(?:postgres|lang) \S+/g, ''), err };
   });
 }

@@ -19,12 +19,13 @@ import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import type { CannotVerify } from '../../../src/verify/model/setup-error.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { ofFile } from '../../output/report/verify/result-fixtures.js';
-import { inFolder, program } from '../../support/cli.js';
+import { inFolder } from '../../support/cli.js';
 import { type OwnServer, startServer } from '../../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../../support/namespaces.js';
 import { writeFiles } from '../../support/write-files.js';
 import { runTestVerification, verdictsOf } from '../../verify/shop.js';
 import { timeout } from './own-server.js';
+import { runProgram } from './run-program.js';
 
 const folder = fileURLToPath(new URL('../../support/services/two-databases', import.meta.url));
 const path = join(folder, 'service.yaml');
@@ -159,7 +160,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
             ),
         });
         const args = ['service.yaml', '--isolate', '--replay', '1a', '--postgres', own.url, '--reporter', 'json'];
-        const { code, out, err } = await program(['verify', ...args], { cwd });
+        const { code, out, err } = await runProgram(['verify', ...args], { cwd });
         const left = await own
           .ask(
             `SELECT datname FROM pg_database WHERE oid >= 16384 UNION SELECT rolname FROM pg_roles WHERE oid >= 16384`,
