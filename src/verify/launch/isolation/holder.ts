@@ -119,7 +119,11 @@ function reply(message: HolderReply, handle?: Server | Socket): void {
 }
 
 async function runTask(id: number, task: HolderTask): Promise<void> {
-  if ('connect' in task) return reply({ id }, (await connectToLoopback(task.connect)) ?? undefined);
+  if ('connect' in task) {
+    // Node keeps reading a sent socket until the receiver acknowledges it, and discards those bytes.
+    const socket = await connectToLoopback(task.connect, { isPaused: true });
+    return reply({ id }, socket ?? undefined);
+  }
   if ('listen' in task) {
     const listener = createServer();
     await once(listener.listen(task.listen, '127.0.0.1'), 'listening');

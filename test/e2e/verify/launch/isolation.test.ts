@@ -1,8 +1,9 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sendRequest } from '../../../../src/verify/harness/http-input.js';
@@ -212,6 +213,22 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
       socket.write('hello');
       closers.push(() => socket.destroy());
       expect(`${await once(socket, 'data')}`).toBe('hello');
+    }));
+
+  test('a connection keeps the bytes that arrive while the holder hands it over', () =>
+    inFolder(async (folder) => {
+      const greeter = `net.createServer((socket) => socket.end('hello', () => fs.writeFileSync(process.argv[1], '')))
+        .listen(21001, '127.0.0.1', () => console.log('listening'))`;
+      const namespace = await Namespace.open(folder, new Map());
+      closers.push(() => namespace.close());
+      const [command, ...prefix] = namespace.commandPrefix;
+      const server = spawn(command, [...prefix, process.execPath, '-e', greeter, join(folder, 'sent')]);
+      closers.push(() => server.kill('SIGKILL'));
+      await once(server.stdout, 'data');
+      const connected = namespace.connect(21_001);
+      // While this process is blocked, it cannot take the socket.
+      execFileSync('sh', ['-c', 'until [ -e sent ]; do sleep 0.1; done; sleep 0.2'], { cwd: folder, timeout });
+      expect(await text((await connected) as Socket)).toBe('hello');
     }));
 
   test('localhost resolves for a client that requests only configured address families', async () => {
