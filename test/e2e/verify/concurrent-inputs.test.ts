@@ -14,7 +14,10 @@ describe('a busy service', { tags: 'slow' }, () => {
   describe.concurrent('in its schedules', { timeout }, () => {
     test('loses an event if only its relay crashes', { tags: 'slow' }, async () =>
       expect(
-        await verdicts(pairedService('hand-over-relay, hand-over', requests().slice(0, 1)), 'process-1 process-2'),
+        await verdicts(
+          pairedService('hand-over-relay, hand-over', requests().slice(0, 1), patient),
+          'process-1 process-2',
+        ),
       ).toEqual({
         'half-done lost': 'process-1',
         same: 'process-2',
