@@ -128,7 +128,12 @@ async function runInputs(
     const latency = harness.now - sentAt;
     const isFirstWork = index === 0 || (index === 1 && checkpoints[1]?.sideEffects.length === 0);
     const inputQuietTime = isFirstWork ? Math.max(quietTime, coldQuietTime) : quietTime;
-    const checkpoint = await waitForCheckpoint(harness, index, inputQuietTime, checkpoints.at(-1)?.lagging ?? []);
+    const previousLags = checkpoints.at(-1)?.lagging ?? [];
+    const checkpoint = await waitForCheckpoint(harness, index, {
+      quietTime: inputQuietTime,
+      isSecondRun,
+      previousLags,
+    });
     await requireLazyLogin(harness);
     if (isSecondRun) await awaitTopicRetries(harness);
     checkpoints.push({ ...checkpoint, ...response, milliseconds: latency + checkpoint.milliseconds });
@@ -238,7 +243,7 @@ async function watchIdle(
   // Pauses between migration statements must not be mistaken for a polling interval.
   journal.statementTimes.clear();
   const startQuietTime = Math.max(quietTime, idleWatchTime) + (isSecondRun ? timing.secondRunDelay : 0);
-  const start = await waitForCheckpoint(harness, beforeFirstInput, startQuietTime);
+  const start = await waitForCheckpoint(harness, beforeFirstInput, { quietTime: startQuietTime, isSecondRun });
   checkpoints.push(start);
   const pauses = journal.statementTimesFor(start.state.tables).map(({ longestPause }) => longestPause);
   const [firstQuietTime, secondQuietTime] = timing.firstQuietTimes;

@@ -19,16 +19,27 @@ export class BackgroundWritesError extends Error {
   }
 }
 
+interface CheckpointWait {
+  readonly quietTime: number;
+  readonly isSecondRun: boolean;
+  readonly previousLags?: readonly Lag[];
+}
+
+/**
+ * On a busy machine, the round trips before a side effect may outlast the quiet times of both runs, which would then
+ * agree on unfinished work. Only the second run waits for them, so that the runs differ and the quiet time grows.
+ */
+function mayBeWorking({ journal }: Harness, { quietTime, isSecondRun }: CheckpointWait): boolean {
+  const hasNewRequest = journal.newRequests.idleFor < timing.afterNewRequest;
+  return isSecondRun && hasNewRequest && journal.idleFor < quietTime + timing.tail;
+}
+
 /**
  * Waits until the service is idle, and returns a checkpoint. A consumer with uncommitted records gets extra time,
  * unless it also lagged at the previous checkpoint.
  */
-export async function waitForCheckpoint(
-  harness: Harness,
-  input: number,
-  quietTime: number,
-  previousLags: readonly Lag[] = [],
-): Promise<Checkpoint> {
+export async function waitForCheckpoint(harness: Harness, input: number, wait: CheckpointWait): Promise<Checkpoint> {
+  const { quietTime, previousLags = [] } = wait;
   const { journal, service } = harness;
   const startedAt = harness.now;
   const isBeforeInput = input === beforeFirstInput;
@@ -43,7 +54,8 @@ export async function waitForCheckpoint(
     if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
     if (journal.idleFor < lastIdleTime) longestPause = Math.max(longestPause, lastIdleTime);
     lastIdleTime = awaitsCommit ? 0 : journal.idleFor;
-    const isIdle = journal.idleFor >= (awaitsCommit ? Math.max(quietTime, timing.tail) : quietTime);
+    const isQuiet = journal.idleFor >= (awaitsCommit ? Math.max(quietTime, timing.tail) : quietTime);
+    const isIdle = isQuiet && !mayBeWorking(harness, wait);
     if (isIdle && !(await harness.readinessProblem())) {
       const milliseconds = Math.max(0, journal.activeAt - startedAt);
       return {

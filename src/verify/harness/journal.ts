@@ -12,6 +12,7 @@ import type { TimelineEvent } from '../model/timeline.js';
 import { timing } from '../model/timing.js';
 import { FaultLog } from './fault-log.js';
 import { KafkaView, type Lag } from './kafka-view.js';
+import { NewRequests } from './new-requests.js';
 import { SlotView } from './slot-view.js';
 import type { Exit } from './supervisor.js';
 
@@ -52,6 +53,7 @@ export class Journal {
   readonly kafka = new KafkaView();
   readonly slots = new SlotView();
   readonly faultLog = new FaultLog();
+  readonly newRequests = new NewRequests(() => this.observedTime);
   readonly calls: Call[] = [];
   /** The timeline, starting at the first input. */
   readonly timeline: TimelineEvent[] = [];
@@ -181,6 +183,7 @@ export class Journal {
   recordLogin(database?: string): void {
     if (database !== undefined) this.connectedDatabases.add(database);
     this.logins++;
+    this.newRequests.onLoginEnd();
     this.#hasLoggedIn = true;
   }
 
@@ -203,6 +206,7 @@ export class Journal {
     this.recordPoll(timing.tick);
     this.activeAt = this.clock.now();
     this.#observedTimeAtLastActivity = this.observedTime;
+    this.newRequests.onProgress();
   }
 
   /** The observed time since the last activity. */
@@ -214,6 +218,7 @@ export class Journal {
     const shape = normalizeStatement({ text, database });
     const now = this.clock.now();
     const previous = this.statementTimes.get(shape);
+    this.newRequests.record(shape);
     if (!previous) this.newStatementAt = now;
     if (previous || this.statementTimes.size < journalLimits.statements)
       this.statementTimes.set(shape, {

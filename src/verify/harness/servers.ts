@@ -219,7 +219,10 @@ export class Servers {
       async change() {
         for (const watcher of watchers) await watcher.change?.();
       },
-      login: () => watchers.map((watcher) => watcher.login?.()).find(Boolean) ?? null,
+      login() {
+        journal.newRequests.onLoginStart();
+        return watchers.map((watcher) => watcher.login?.()).find(Boolean) ?? null;
+      },
     };
   }
 
@@ -236,7 +239,10 @@ export class Servers {
         this.#loginGate.pass().then(() => (api === 'Fetch' ? this.fetchGate.pass() : undefined)),
       beforeFetch: (topic) => this.beforeFetch.get(topic)?.(),
       maxFetchBytes: () => this.maxFetchBytes,
-      onRequest: () => journal.kafkaRequests++,
+      onRequest(api) {
+        journal.kafkaRequests++;
+        journal.newRequests.record(api);
+      },
       // Ignore errors here: the broker itself rejects an invalid topic name.
       onSubscribe: (topics) => this.#createTopics(topics).catch(() => {}),
       onSideEffect: (effect, clientPort) => journal.recordSideEffect(effect, [], clientPort),

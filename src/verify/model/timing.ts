@@ -20,6 +20,8 @@ export const timing = {
    * The minimum quiet time after the first input of the slower baseline run. A service is slowest before it warms up.
    */
   coldQuietTime: 4000,
+  /** How long the slower baseline run still waits after a new kind of request, even if its quiet time is over. */
+  afterNewRequest: 600,
   /**
    * How long a baseline run observes the idle service before the first input. This is enough to detect one-second
    * polling.

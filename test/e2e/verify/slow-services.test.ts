@@ -2,13 +2,15 @@
 
 // Each service pauses where a busy machine could delay it. The pause must not change the verdict.
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+import type { PipelineOptions } from '../../../src/verify/model/result.js';
+import { firstFaultPoint } from '../../../src/verify/model/schedule.js';
 import { shop } from '../../verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 import { pairedService, requests, testServicePairs } from './service-pairs.js';
 
 describe.concurrent('a slow service', { tags: 'slow', timeout }, () => {
-  const { verdicts } = useOwnServer();
+  const { verdicts, verify } = useOwnServer();
 
   test.each([
     { mode: 'drop-after-pause', verdict: 'lost' },
@@ -23,6 +25,18 @@ describe.concurrent('a slow service', { tags: 'slow', timeout }, () => {
   ])('whose relay is notified long before the reply to COMMIT: $relay', async ({ relay, verdict }) => {
     const service = pairedService(`${relay}, late-commit-reply`, requests().slice(0, 1), { recoveryTimeout: 3000 });
     expect(await verdicts(service, 'process-1')).toEqual({ [verdict]: 'process-1' });
+  });
+
+  test('whose relay waits for its login for longer than the quiet time has its event in the baseline', async () => {
+    const service = pairedService('slow-login-relay, hand-over', requests().slice(0, 1));
+    const onBaseline = vi.fn<PipelineOptions['onBaseline']>();
+    await verify(service, { isListOnly: true, onBaseline });
+    const schedules = onBaseline.mock.lastCall![2].filter(({ id }) => /^\d+a$/.test(id));
+    expect(schedules.map((schedule) => firstFaultPoint(schedule)?.change.kind)).toEqual([
+      'commit',
+      'commit',
+      'produce',
+    ]);
   });
 
   test.each([

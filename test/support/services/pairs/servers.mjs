@@ -164,4 +164,16 @@ export const servers = {
     }
     return { relay };
   },
+  // Its first query after a notification needs a new connection, and PostgreSQL takes two seconds to accept that.
+  'slow-login-relay'() {
+    async function relay() {
+      const client = new pg.Client({ connectionString: process.env.DATABASE_URL });
+      await client.connect();
+      // Takes the pool's only idle connection.
+      await pool.connect();
+      pool.options.options = '-c post_auth_delay=2';
+      await client.on('notification', () => void drain()).query('LISTEN outbox');
+    }
+    return { relay };
+  },
 };
