@@ -32,7 +32,7 @@ function patchCallbacks(target: object, names: readonly string[]): Patch[] {
 
 const webAssembly = Reflect.get(globalThis, 'WebAssembly');
 
-async function instantiate([source, imports]: readonly unknown[]): Promise<unknown> {
+async function instantiate([source, imports]: Parameters<AnyFunction>): Promise<unknown> {
   if (source instanceof webAssembly.Module) return new webAssembly.Instance(source, imports);
   const module = new webAssembly.Module(source);
   return { module, instance: new webAssembly.Instance(module, imports) };
