@@ -168,6 +168,8 @@ export const limits = {
     },
     /** Outside a search, the other timers of a process with a heartbeat this frequent get this many idle firings. */
     leasedWork: { heartbeatMilliseconds: 60_000, idle: 30 },
+    /** The most `silent` firings of a timer of kafkajs. Each step of a recovery fires it once more. */
+    clientTimerFirings: 20,
     /** The clock does not move for a longer timer, except in a recovery. */
     timerMilliseconds: 3_600_000,
     /** The virtual time that a graceful shutdown may take. */

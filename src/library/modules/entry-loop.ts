@@ -3,6 +3,7 @@ import { recordName } from '../../common/model/record.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import type { EntryStart } from './entry/loaded-entry.js';
 import type { PendingCall, ProgramInstance } from './instance.js';
+import { stopRequestChecks } from './kafka/client-timers.js';
 import { ServiceBroker } from './kafka/service-broker.js';
 import { WorkLoop } from './work-loop.js';
 
@@ -51,9 +52,11 @@ export class EntryLoop extends WorkLoop {
     return isMember && (isCommitting || this.uncommittedRecord !== undefined);
   }
 
-  /** False if its consumer has stopped or paused. */
-  get pollsAllPartitions(): boolean {
-    return this.broker.polls.positions.length >= (this.instance.process.consumer?.client.assigned().length ?? 0);
+  /** Whether its consumer has stopped, has paused, or keeps retrying a record. */
+  get isStalled(): boolean {
+    const { positions } = this.broker.polls;
+    const assigned = this.instance.process.consumer?.client.assigned() ?? [];
+    return positions.length < assigned.length || positions.some((position) => this.records.hasFailedAt(position));
   }
 
   /** Otherwise Node would exit, and the service would be restarted. */
@@ -85,9 +88,9 @@ export class EntryLoop extends WorkLoop {
     const { instance } = this;
     const { polls, members } = this.broker;
     if (members.hasOutdatedAssignment) this.#evictMembers();
-    polls.endExpired();
     await instance.settle();
     await polls.refresh();
+    stopRequestChecks(instance.timers);
     if (instance.exitedAt) this.#concludeOldest();
     else if (!instance.isStopping) this.#followConsumer();
   }

@@ -7,7 +7,7 @@ import type { ServerCall } from '../../simulator/engine/operations/server-call.j
 import type { CallSignal } from '../../simulator/engine/participants/unit-of-work.js';
 import { AmbientValues } from './ambient-values.js';
 import { locateCaller } from './call-stack.js';
-import type { EntryLoadError } from './entry/load-error.js';
+import { type EntryLoadError, loadErrors, MissingModule } from './entry/load-error.js';
 import type { EntryStart } from './entry/loaded-entry.js';
 import { InputHistory } from './input-history.js';
 import type { KafkaConnection, KafkaPeer } from './kafka/peer.js';
@@ -17,7 +17,7 @@ import { buildConnectionString } from './postgres/pool.js';
 import { ProgramSession } from './postgres/session.js';
 import { MemorySocket, type SocketOwner, simulatedHost } from './postgres/socket.js';
 import { type Culprit, problems } from './problems.js';
-import { ProgramEnded, running, type Sandbox } from './sandbox/sandbox.js';
+import { outsideSandbox, ProgramEnded, running, type Sandbox } from './sandbox/sandbox.js';
 import { TimerQueue, type VirtualTimer } from './sandbox/timers.js';
 import { runTurn } from './sandbox/turn.js';
 import { describeDivergence, describeRealResource } from './sandbox-problems.js';
@@ -115,22 +115,24 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     this.#deferred.push(work);
   }
 
-  /** Runs `work` outside the sandbox, before any operation is sent. `toInput` returns what else its result depends on. */
-  compute<Result>(work: () => Result | Promise<Result>, toInput = (_result: Result): unknown => null): Promise<Result> {
+  /** Runs `work` outside the sandbox, before any operation is sent. Its result must follow from the earlier inputs. */
+  compute<Result>(work: () => Promise<Result>): Promise<Result> {
     const timerOrigin = this.#timerOrigin;
     return new Promise((resolve) => {
       this.defer(async () => {
         const result = await work();
-        this.#inputs.push({ input: toInput(result), act: () => resolve(result), timerOrigin });
+        this.#inputs.push({ input: 'computed', act: () => resolve(result), timerOrigin });
       });
     });
   }
 
-  /** Reads plain data from the broker without an operation. */
-  readBroker<Result>(read: () => Result): Promise<Result> {
+  /** Reads plain data from the broker without an operation. It becomes an input of the current turn. */
+  readBroker<Result>(read: () => Result): Result {
     const { modules } = this.process.world;
     if (modules) modules.brokerReads++;
-    return this.compute(read, (result) => result);
+    const result = outsideSandbox(read);
+    this.history.addInput(result);
+    return result;
   }
 
   request<Call extends ServerCall, Reply>(request: OperationRequest<Call, Reply>): Promise<Reply> {
@@ -226,6 +228,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
 
   /** As in Node, a program may handle such an error with a listener on `process`. */
   reportUncaught(error: unknown, isRejection = false): void {
+    if (error instanceof MissingModule) this.fail(loadErrors.missing(error));
     if (this.exitedAt) return;
     const events = isRejection ? ['unhandledRejection', 'uncaughtException'] : ['uncaughtException'];
     const event = events.find((name) => this.processEvents.listenerCount(name) > 0);

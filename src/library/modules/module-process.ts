@@ -80,7 +80,7 @@ export class ModuleProcess extends Process {
   override get isLeftRunning(): boolean {
     const { entryLoop } = this;
     if (this.spec.program === 'poller') return entryLoop?.keepsNodeRunning ?? true;
-    return this.state === 'ready' && entryLoop?.keepsNodeRunning === true && !entryLoop.pollsAllPartitions;
+    return this.state === 'ready' && entryLoop?.keepsNodeRunning === true && entryLoop.isStalled;
   }
 
   /** The pending operations in the order in which they were issued, and then the start of the next unit of work. */

@@ -113,6 +113,10 @@ export class HeldRecords {
     for (const entry of failed) entry.hasFailed = true;
   }
 
+  hasFailedAt(position: PartitionOffset): boolean {
+    return this.#held.some(({ record, hasFailed }) => hasFailed && recordName(record) === recordName(position));
+  }
+
   concludeUpTo({ topic, partition, offset }: PartitionOffset): void {
     const covered = this.#held.filter(
       ({ record }) => record.topic === topic && record.partition === partition && record.offset <= offset,

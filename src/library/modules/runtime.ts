@@ -9,6 +9,7 @@ import { runOneUnit, runUnits, runUntilIdle } from '../../simulator/engine/steps
 import { type StepOrigin, skipStep } from '../../simulator/engine/steps/skip-step.js';
 import type { World } from '../../simulator/engine/world/world.js';
 import type { Step } from '../../simulator/scenario/scenario.js';
+import { isClientTimer } from './kafka/client-timers.js';
 import { checkFinished, checkGivenUp } from './leftovers.js';
 import { ModuleProcess } from './module-process.js';
 import type { ModuleState } from './module-state.js';
@@ -164,6 +165,7 @@ export class WorldModules implements ModuleRuntime {
       const skipsSilent = this.skipsSilentTimers && isRestingPoller(state);
       for (const timer of state.instance.timers.pending) {
         const max = { ...chooseLimits(phase, state, timer) };
+        if (isClientTimer(timer)) max.silent = Math.min(max.silent, limits.modules.clientTimerFirings);
         if (skipsSilent) max.silent = limits.modules.timers.search.resting.silent;
         const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, max);
         hasActiveTimer ||= isActive && drivers.includes(state);

@@ -14,8 +14,13 @@ import { groupLogs } from './read-offsets.js';
 import { forgetTruncated, recordKey } from './record-key.js';
 import { openTransactions } from './transactions.js';
 
-/** `module` is the process that has received the record, if it runs a module. */
-function describeStall(module: string | undefined): LocalText {
+/** `module` is the process that has received the record, if it runs a function, and `entry` if it runs a service. */
+function describeStall({ module, entry }: { readonly module?: string; readonly entry?: string }): LocalText {
+  if (entry !== undefined)
+    return {
+      en: `${entry} receives it, but never commits an offset past it`,
+      ru: `${entry} получает запись, но не коммитит следующий за ней offset`,
+    };
   if (module === undefined) return { en: 'it is never processed', ru: 'запись остаётся необработанной' };
   return {
     en: `${module} receives it, but never commits its offset with record.commitOffset()`,
@@ -34,9 +39,9 @@ const texts = {
     ru: 'В логе нет записей, а в таблицах с ролью source нет строк.',
   },
   evidence: {
-    'record-unresolved': ({ record, event, group, error, module }) => ({
-      en: `group ${group} is stuck at ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? describeStall(module).en : `each delivery fails (${error})`}.`,
-      ru: `Группа ${group} застряла на ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? describeStall(module).ru : `обработка каждый раз падает с ошибкой ${error}`}.`,
+    'record-unresolved': ({ record, event, group, error, ...holder }) => ({
+      en: `group ${group} is stuck at ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? describeStall(holder).en : `each delivery fails (${error})`}.`,
+      ru: `Группа ${group} застряла на ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? describeStall(holder).ru : `обработка каждый раз падает с ошибкой ${error}`}.`,
     }),
     'no-position': ({ group, partition }) => ({
       en: `group ${group} has no offset in ${partition} to continue from, and auto.offset.reset=none picks no offset.`,
@@ -77,7 +82,7 @@ export interface State {
   /** For each process, the key in `failedAttempts` of the last record that it rejected and must dead-letter. */
   readonly lastRejectedKeys: Record<string, string>;
   /** The module that has received a record and has not failed on it since, by group and record. */
-  readonly holders: Record<string, string>;
+  readonly holders: Record<string, { readonly module: string } | { readonly entry: string }>;
   readonly recordErrors: RecordErrors;
   unfinished: readonly string[];
 }
@@ -122,7 +127,8 @@ export const drained: BuiltInInvariant<State, Code> = {
       case 'operation':
         if (event.error) trackError(state, event, event.error.code);
         for (const record of event.moduleWork ? fetchedRecords(event) : [])
-          state.holders[recordKey(world.groupOf(event.actor)?.name ?? '', record)] = event.actor;
+          state.holders[recordKey(world.groupOf(event.actor)?.name ?? '', record)] =
+            event.result?.kind === 'records' ? { entry: event.actor } : { module: event.actor };
         break;
       case 'log-truncated':
         for (const byRecordKey of [state.resolved, state.holders, state.failedAttempts, state.recordErrors.errorCodes])
@@ -228,8 +234,10 @@ function explainLag(
       step: lastAttempt?.step ?? world.step,
       args: { group, record: recordName(first.record), event: first.event ?? '-', error: lastAttempt?.code ?? '-' },
     };
-    const module = state.holders[recordKey(group, first.record)];
-    if (module) return { ...evidence, shownArgs: { ...evidence.args, error: '-', module } };
+    const holder = state.holders[recordKey(group, first.record)];
+    // The failure of an entry shows only when its client asks for the record again, after a backoff.
+    const isRetrying = holder && 'entry' in holder && evidence.args.error !== '-';
+    if (holder && !isRetrying) return { ...evidence, shownArgs: { ...evidence.args, error: '-', ...holder } };
     if (lastAttempt) return evidence;
     const errorOf = (key: string) => state.recordErrors.errorCodes[key] ?? state.failedAttempts[key]?.code;
     const shownArgs = findBlockingRecord(unresolved, group, errorOf, world);

@@ -63,10 +63,13 @@ export class Members {
     exchange.reply({ generationId, protocolName, memberId, leader: memberId, members: [{ memberId, metadata }] });
   }
 
-  async sync(exchange: Exchange<'SyncGroup'>): Promise<void> {
+  sync(exchange: Exchange<'SyncGroup'>): void {
     const member = this.#members.get(exchange.body.memberId);
-    if (!member) return exchange.fail('UNKNOWN_MEMBER_ID');
-    member.partitions = await this.instance.readBroker(() => this.#listPartitions(member));
+    if (!member) {
+      exchange.fail('UNKNOWN_MEMBER_ID');
+      return;
+    }
+    member.partitions = this.instance.readBroker(() => this.#listPartitions(member));
     const byTopic = new Map<string, number[]>();
     for (const { topic, partition } of member.partitions)
       byTopic.set(topic, [...(byTopic.get(topic) ?? []), partition]);

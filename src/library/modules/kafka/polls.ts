@@ -1,7 +1,6 @@
 // A Fetch request waits here until a step or the search takes the operation `fetch`. An empty poll is no operation.
 
 import { present } from '../../../common/base/assert.js';
-import type { Instant } from '../../../common/base/time.js';
 import type { LogRecord, PartitionOffset } from '../../../common/model/record.js';
 import { pollException } from '../../../servers/kafka/client/exceptions.js';
 import { partitionName } from '../../../servers/kafka/client/topic-partition.js';
@@ -24,7 +23,6 @@ interface Poll {
   /** Undefined for a consumer that the scenario does not test. */
   readonly member: Member | undefined;
   readonly positions: readonly PartitionOffset[];
-  readonly expiresAt: Instant;
   /** The latest turn whose effects the request reflects. */
   turn: number;
 }
@@ -65,7 +63,7 @@ export class Polls {
   }
 
   add(exchange: Exchange<'Fetch'>): void {
-    const { topics, maxWaitMs } = exchange.body;
+    const { topics } = exchange.body;
     const member = this.members.findReader(topics[0]?.topic ?? '');
     if (member?.isEvicted) {
       // A real client hears this from its next heartbeat, and reacts in the same way. That would take time.
@@ -75,19 +73,17 @@ export class Polls {
     const positions = topics.flatMap(({ topic, partitions }) =>
       partitions.map(({ partition, fetchOffset: offset }) => ({ topic, partition, offset })),
     );
-    const { instance } = this;
-    this.#polls.push({ exchange, member, positions, expiresAt: instance.now() + maxWaitMs, turn: instance.turns });
-  }
-
-  /** Call it before the timers fire, or the client would take a jump of the clock for a timeout. */
-  endExpired(): void {
-    this.#endEmpty(({ expiresAt, member }) => expiresAt < this.instance.now() || member?.isEvicted === true);
+    this.#polls.push({ exchange, member, positions, turn: this.instance.turns });
   }
 
   /** A client acts on a resume, a seek or a stop only between polls, so they end whenever other code has run. */
   async refresh(): Promise<void> {
     const { instance } = this;
-    if (this.#endEmpty(({ turn }) => turn !== instance.turns)) await instance.settle();
+    const outdated = this.#polls.filter(({ turn }) => turn !== instance.turns);
+    if (outdated.length === 0) return;
+    this.#polls = this.#polls.filter((poll) => !outdated.includes(poll));
+    for (const { exchange, positions } of outdated) instance.post(['empty poll', positions], () => exchange.reply({}));
+    await instance.settle();
     for (const poll of this.#polls) poll.turn = instance.turns;
   }
 
@@ -131,14 +127,6 @@ export class Polls {
 
   get #tested(): Poll[] {
     return this.#polls.filter(({ member, exchange }) => member && exchange.channel.state === 'open');
-  }
-
-  #endEmpty(isOver: (poll: Poll) => boolean): boolean {
-    const ended = this.#polls.filter(isOver);
-    this.#polls = this.#polls.filter((poll) => !ended.includes(poll));
-    for (const { exchange, positions } of ended)
-      this.instance.post(['empty poll', positions], () => exchange.reply({}));
-    return ended.length > 0;
   }
 
   #answer(poll: Poll, records: readonly LogRecord[]): void {

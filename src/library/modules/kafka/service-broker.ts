@@ -115,18 +115,18 @@ const handlers: { readonly [A in ApiName]?: Handler<A> } = {
     for (const { memberId } of [exchange.body, ...exchange.body.members]) members.leave(memberId);
     exchange.reply({});
   },
-  async ListOffsets(exchange, { instance }) {
-    exchange.reply(await instance.readBroker(() => listOffsets(instance.process, exchange.body)));
+  ListOffsets(exchange, { instance }) {
+    exchange.reply(instance.readBroker(() => listOffsets(instance.process, exchange.body)));
   },
-  async Metadata(exchange, { instance }) {
-    exchange.reply(await instance.readBroker(() => describeTopics(instance.process, exchange.body)));
+  Metadata(exchange, { instance }) {
+    exchange.reply(instance.readBroker(() => describeTopics(instance.process, exchange.body)));
   },
   OffsetCommit(exchange, broker) {
     const location = locateService();
     return exchange.channel.inOrder(() => commitOffsets(broker, exchange, location));
   },
-  async OffsetFetch(exchange, { instance }) {
-    exchange.reply(await instance.readBroker(() => fetchOffsets(instance.process, exchange.body)));
+  OffsetFetch(exchange, { instance }) {
+    exchange.reply(instance.readBroker(() => fetchOffsets(instance.process, exchange.body)));
   },
   Produce(exchange, { producers }) {
     const location = locateService();

@@ -1,0 +1,106 @@
+import { describe, expect, test } from 'vitest';
+import { runScenario } from '../../../../src/index.js';
+import { batch, consumer, outbox, relay, withSteps } from './services.js';
+
+type Entries = ReturnType<typeof consumer>;
+
+/** The operations of the steps, with the result of those that failed, and the final offsets. */
+async function summarize(yaml: string, entries: Entries): Promise<string> {
+  const { trace } = await runScenario({ yaml }, { entries });
+  const operations = trace.steps.flatMap((step) => step.operations);
+  const names = operations.map(({ name, client }) => (client === 'ok' ? name : `${name}:${client}`));
+  const { log, groups } = trace.final;
+  const committed = groups.billing?.orders?.[0]?.committed ?? 'none';
+  return `${names.join(' ')}; records: ${log.orders?.[0]?.length}, committed: ${committed}`;
+}
+
+async function readRefusal(yaml: string, entries: Entries): Promise<string> {
+  return runScenario({ yaml }, { entries }).then(String, (error: Error) => error.message);
+}
+
+describe('the consumer of an entry', () => {
+  test('commits a batch once, and its heartbeats and empty polls are no operations', async () => {
+    const yaml = withSteps(batch, 'run: billing', 'advance: 1h');
+    expect(await summarize(yaml, consumer())).toMatchInlineSnapshot(
+      `"fetch sql sql commit-offset fetch fetch fetch; records: 2, committed: 2"`,
+    );
+  });
+
+  test('has its commit rejected after a rebalance, and starts again at the committed offset', async () => {
+    const steps = [
+      'run: { process: billing, until: commit-offset }',
+      'rebalance: { group: billing, without: [billing] }',
+    ];
+    expect(await summarize(withSteps(batch, ...steps), consumer())).toMatchInlineSnapshot(
+      `"fetch sql sql commit-offset:error fetch sql sql commit-offset fetch fetch fetch fetch; records: 2, committed: 2"`,
+    );
+  });
+
+  test('finishes its current record on SIGTERM, and leaves the rest of the batch', async () => {
+    const yaml = withSteps(batch, 'run: { process: billing, until: sql }', 'restart: billing');
+    expect(await summarize(yaml, consumer({ STOPS_GRACEFULLY: 'yes' }))).toMatchInlineSnapshot(
+      `"fetch sql commit-offset fetch sql commit-offset fetch fetch fetch fetch; records: 2, committed: 2"`,
+    );
+  });
+
+  test('waits for its partitions if its process subscribes', async () => {
+    const yaml = withSteps(batch.replace('group: billing }', 'group: billing, subscribe: true }'), 'advance: 5s');
+    expect(await summarize(yaml, consumer())).toMatchInlineSnapshot(
+      `"fetch sql sql commit-offset fetch fetch fetch fetch; records: 2, committed: 2"`,
+    );
+  });
+
+  test('decides where to start if the group resets to the latest offset', async () => {
+    expect(await summarize(batch.replace('earliest', 'latest'), consumer())).toMatchInlineSnapshot(
+      `"fetch fetch fetch; records: 2, committed: none"`,
+    );
+  });
+
+  test('gets the lines for a missing topic and group', async () => {
+    expect(await readRefusal(batch, consumer({ TOPIC: 'shop.paid', GROUP: 'pay' }))).toMatchInlineSnapshot(`
+      "billing reads shop.paid in the group "pay". The scenario needs:
+        topics:
+          shop.paid: { partitions: 1 }
+        groups:
+          pay: { topic: shop.paid, reset: earliest }
+      To test this consumer, also give the process "group: pay"."
+    `);
+  });
+
+  test('does not pass if it never subscribes', async () => {
+    expect(await readRefusal(batch, consumer({ TOPIC: '' }))).toMatchInlineSnapshot(
+      `"billing never subscribed to a topic in the group "billing". Check its groupId, subscribe() and run(). "inbox-sim run" with the same --entry shows its logs."`,
+    );
+  });
+});
+
+describe('the producer of an entry', () => {
+  const lostReply = withSteps(outbox, '{ run: relay, fault: { produce: lost-reply } }');
+
+  test('duplicates a batch whose reply is lost', async () => {
+    expect(await summarize(lostReply, relay())).toMatchInlineSnapshot(
+      `"sql produce:no-reply produce sql sql sql; records: 4, committed: none"`,
+    );
+  });
+
+  test('does not if it is idempotent', async () => {
+    expect(await summarize(lostReply, relay({ DESIGN: 'idempotent' }))).toMatchInlineSnapshot(
+      `"sql produce:no-reply produce sql sql sql; records: 2, committed: none"`,
+    );
+  });
+
+  test('gets the lines for a missing topic', async () => {
+    expect(await readRefusal(outbox, relay({ TOPIC: 'paid' }))).toMatchInlineSnapshot(`
+      "relay (relay.cjs:25) sends to the topic "paid", which the scenario lacks. Add:
+        topics:
+          paid: { partitions: 1 }"
+    `);
+  });
+
+  test('is stopped at a transaction', async () => {
+    expect(await readRefusal(outbox, relay({ DESIGN: 'transactional' }))).toMatchInlineSnapshot(`
+      "relay (relay.cjs:22) uses Kafka transactions, which an entry cannot use.
+      To test the service as a real process, use "inbox-sim verify"."
+    `);
+  });
+});
