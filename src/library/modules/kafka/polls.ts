@@ -1,4 +1,5 @@
-// A Fetch request waits here until a step or the search takes the operation `fetch`. An empty poll is no operation.
+// A Fetch request waits here until a step or the search takes the operation `fetch`. The client's own empty polls are
+// not operations.
 
 import { present } from '../../../common/base/assert.js';
 import type { LogRecord, PartitionOffset } from '../../../common/model/record.js';

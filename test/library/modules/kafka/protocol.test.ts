@@ -19,7 +19,7 @@ async function readRefusal(yaml: string, entries: Entries): Promise<string> {
 }
 
 describe('the consumer of an entry', () => {
-  test('commits a batch once, and its heartbeats and empty polls are no operations', async () => {
+  test('commits a batch once, and keeps polling after a jump of the clock', async () => {
     const yaml = withSteps(batch, 'run: billing', 'advance: 1h');
     expect(await summarize(yaml, consumer())).toMatchInlineSnapshot(
       `"fetch sql sql commit-offset fetch fetch fetch; records: 2, committed: 2"`,
