@@ -27,11 +27,11 @@ export class Searcher {
 
   search(
     base: BaseScenario,
-    { maxFaults, runsLast }: TrialBound,
+    { maxFaults, runsLast, faults = this.record.challenge.faults }: TrialBound,
     onFirstCounterexample?: (soFar: Exploration) => void,
   ): Promise<Exploration> {
     return explore(base, this.server, {
-      bound: { ...resolveBound({ faults: this.record.challenge.faults, maxFaults }), runsLast },
+      bound: { ...resolveBound({ faults, maxFaults }), runsLast },
       shouldStop: this.#createStopCheck(),
       signal: this.signal,
       onFirstCounterexample,
@@ -72,7 +72,7 @@ export class Searcher {
 
   /** Branches with a common input derive equal searches. */
   async #searchOnce(base: BaseScenario, bound: TrialBound): Promise<Exploration> {
-    const key = JSON.stringify([base.source, bound.maxFaults, bound.runsLast]);
+    const key = JSON.stringify([base.source, bound.maxFaults, bound.runsLast, bound.faults]);
     const { derivedSearches } = this.record;
     const search = derivedSearches.get(key) ?? (await this.search(base, bound));
     if (search.complete && !this.signal.aborted && !derivedSearches.has(key)) {

@@ -1,8 +1,11 @@
 import { defaultBudget } from '../../../app/explore-defaults.js';
 import type { SearchOptions } from '../../../app/playground/search.js';
-import { defaultSearchFaults, SEARCH_FAULTS, type SearchFault } from '../../../common/model/fault.js';
+import { defaultSearchFaults, REBALANCE, SEARCH_FAULTS, type SearchFault } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { searchLabels } from './labels.js';
+
+/** Only an entry can rebalance, and the page cannot run one. */
+const offeredFaults = SEARCH_FAULTS.filter((kind) => kind !== REBALANCE);
 
 export const defaultOptions: SearchOptions = {
   faults: defaultSearchFaults,
@@ -50,7 +53,7 @@ export function OptionFields({ options, lang, onChange }: Props) {
       ))}
       <fieldset disabled={options.maxFaults === 0}>
         <legend class="playground-heading">{labels.whichFaults}</legend>
-        {SEARCH_FAULTS.map((kind) => (
+        {offeredFaults.map((kind) => (
           <label key={kind}>
             <input
               type="checkbox"
