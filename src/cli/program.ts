@@ -298,6 +298,6 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .addHelpText('after', exitCodesHelp('explore'))
     .action(async (scenario: string, flags: ExploreFlags) => {
       const start = async () => (await import('./commands/explore/explore.js')).explore(scenario, flags);
-      setExitCode(await withModuleFlag(flags, { target: scenario, showsConsole: false }, start));
+      setExitCode(await withModuleFlag(flags, { target: scenario, showsConsole: false, reportsCrashes: true }, start));
     });
 }

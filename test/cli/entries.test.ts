@@ -25,7 +25,11 @@ steps:
 const files = {
   'reports.yaml': reports,
   'api.yaml': reports.replace('processes:', 'processes:\n  api: { program: endpoint, database: app }'),
-  'main.cjs': "const pool = new (require('pg').Pool)();\npool.query('INSERT INTO reports VALUES (1)');",
+  'main.cjs': `const pool = new (require('pg').Pool)();
+    pool.query('INSERT INTO reports VALUES (1)');
+    require('http').createServer().listen(0);`,
+  'lost.yaml': `${reports}    fault: { sql: lost-request }\n`,
+  'broken.cjs': "require('./missing.cjs');",
   'reporter.mjs': 'export const reporter = () => {};',
   'api.mjs': 'export const api = () => () => {};',
 };
@@ -57,6 +61,20 @@ test('a pass names its assumptions, and the thorough search', { tags: 'slow' }, 
   }),
 );
 
+test('a crash after a fault is a warning', { tags: 'slow' }, () =>
+  withFiles(async (run, cwd) => {
+    const warning = expect.stringContaining('Warning: after a fault, reporter (main.cjs:2) crashes');
+    const search = 'explore reports.yaml --entry reporter=main.cjs --faults lost-request';
+    expect(await run(search)).toMatchObject({ code: 0, out: warning, err: '' });
+    expect(JSON.parse((await run(`${search} --format json`)).out).crashWarnings).toMatchObject([
+      { process: 'reporter', location: 'main.cjs:2' },
+    ]);
+    expect(await run('test lost.yaml --entry reporter=main.cjs')).toMatchObject({ code: 0, err: warning });
+    const { notes } = await runScenario(join(cwd, 'lost.yaml'), { entries: { reporter: join(cwd, 'main.cjs') } });
+    expect(notes).toEqual(warning);
+  }),
+);
+
 test.each(['run', 'test', 'validate'])('%s takes an entry together with a module', (command) =>
   withFiles(async (run) => {
     expect(await run(`${command} api.yaml --entry reporter=main.cjs --module api.mjs`)).toMatchObject({ code: 0 });
@@ -70,6 +88,7 @@ test.each([
   ['run reports.yaml --entry reporter=.', '--entry: . is a folder'],
   ['run reports.yaml --entry reportr=main.cjs', 'no handler or poller "reportr"; did you mean "reporter"?'],
   ['validate reports.yaml --entry reportr=main.cjs --lang ru', 'может быть, "reporter"?'],
+  ['explore reports.yaml --entry reporter=broken.cjs', './missing.cjs'],
   ['run api.yaml --entry api=main.cjs', '"api" is an endpoint'],
   ['run duplicate-900 --entry history=main.cjs', '"history" runs the built-in program history'],
   ['run reports.yaml --entry reporter=main.cjs --entry reporter=main.cjs', '"reporter" is given twice'],
@@ -84,7 +103,10 @@ test.each([
 test('the library searches and replays an entry', { tags: 'slow' }, () =>
   withFiles(async (_, cwd) => {
     const entries = { reporter: pathToFileURL(join(cwd, 'main.cjs')) };
-    const { violated, counterexample, text } = await exploreScenario({ yaml: reports }, { entries, faults: ['crash-after'] });
+    const { violated, counterexample, text } = await exploreScenario(
+      { yaml: reports },
+      { entries, faults: ['crash-after'] },
+    );
     expect(violated).toEqual(['one-report']);
     expect(text).toContain('runScenario(scenario, { entries, replay:');
     const replayed = await runScenario({ yaml: reports }, { entries, replay: counterexample?.token ?? '' });
@@ -94,9 +116,11 @@ test('the library searches and replays an entry', { tags: 'slow' }, () =>
 
 test('the library rejects a wrong entry', () =>
   withFiles(async (_, cwd) => {
-    await expect(runScenario({ yaml: reports }, { entries: { reportr: join(cwd, 'main.cjs') } })).rejects.toMatchObject({
-      name: 'ScenarioError',
-      message: 'entries: there is no handler or poller "reportr"; did you mean "reporter"?',
-    });
+    await expect(runScenario({ yaml: reports }, { entries: { reportr: join(cwd, 'main.cjs') } })).rejects.toMatchObject(
+      {
+        name: 'ScenarioError',
+        message: 'entries: there is no handler or poller "reportr"; did you mean "reporter"?',
+      },
+    );
     await expect(runScenario({ yaml: reports }, { entries: { reporter: 1 as never } })).rejects.toThrow(TypeError);
   }));

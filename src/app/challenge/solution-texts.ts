@@ -9,13 +9,13 @@ const resultPhrases = {
 };
 
 export const solutionMessages = {
-  moduleInClass: {
-    en: '--module grades one solution; it cannot be used with a folder of solutions, or with the options for one',
-    ru: '--module проверяет одно решение; его нельзя использовать с папкой решений и с параметрами для неё',
-  },
-  fixedCode: (process: string) => ({
-    en: `--module: this challenge does not let you change the code of ${process}`,
-    ru: `--module: в этом задании нельзя менять код ${process}`,
+  moduleInClass: (flag: string) => ({
+    en: `${flag} grades one solution; it cannot be used with a folder of solutions, or with the options for one`,
+    ru: `${flag} проверяет одно решение; его нельзя использовать с папкой решений и с параметрами для неё`,
+  }),
+  fixedCode: (flag: string, process: string) => ({
+    en: `${flag}: this challenge does not let you change the code of ${process}`,
+    ru: `${flag}: в этом задании нельзя менять код ${process}`,
   }),
   notChallenge: (name: string) => ({
     en: `${name} is not a challenge, so --solution has nothing to grade`,

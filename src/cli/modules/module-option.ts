@@ -3,6 +3,7 @@
 import { InvalidArgumentError, Option } from 'commander';
 import { currentLanguage } from '../../app/cli-messages.js';
 import type { NamedEntry } from '../../library/modules/named-entries.js';
+import type { ModuleCommand } from './run-with-modules.js';
 
 export interface ModuleFlags {
   /** The path of each module, as the user typed it. */
@@ -43,10 +44,10 @@ export function findModulePath({ module, entry }: ModuleFlags): string | undefin
   return module?.[0] ?? entry?.[0]?.[1];
 }
 
-/** Runs a command with the modules that its flags name. `target` is its scenario, if it has only one. */
+/** Runs a command with the modules that its flags name. */
 export async function withModuleFlag(
   flags: ModuleFlags,
-  command: { readonly target: string | null; readonly showsConsole: boolean },
+  command: ModuleCommand,
   run: () => Promise<number>,
 ): Promise<number> {
   if (!flags.module && !flags.entry) return run();

@@ -12,14 +12,24 @@ import { limits } from '../../common/base/limits.js';
 import { formatDuration } from '../../common/base/time.js';
 import type { LocalText } from '../../common/model/text.js';
 import { escapeControlChars, escapeMultiline } from '../../common/text/visible.js';
-import { listUnusedPrograms, withModules } from '../../library/modules/loaded-module.js';
+import { listCurrentModules, listUnusedPrograms, withModules } from '../../library/modules/loaded-module.js';
 import { checkEntriesUsed, loadEntries, type NamedEntry } from '../../library/modules/named-entries.js';
 import { divertLogs } from '../../library/modules/sandbox/log-patches.js';
 import { patchBuiltInModules, patchGlobals, turnCounter } from '../../library/modules/sandbox/turn.js';
 import type { Programs } from '../../library/types/programs.js';
+import { describeCrashWarning, listCrashWarnings } from '../../output/report/findings/crash-warnings.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
+import { writeStderr } from '../stderr.js';
 import type { WatchdogSettings } from './watchdog.js';
+
+export interface ModuleCommand {
+  /** Its scenario, if it has only one. */
+  readonly target: string | null;
+  readonly showsConsole: boolean;
+  /** Whether its report includes the crashes of entries. Otherwise they go to standard error. */
+  readonly reportsCrashes?: boolean;
+}
 
 const typeScriptFile = /\.[cm]?tsx?$/;
 const typeScriptErrors = /UNKNOWN_FILE_EXTENSION|TYPESCRIPT|TYPE_STRIPPING/;
@@ -35,7 +45,7 @@ function entryError(text: LocalText): UsageError {
 export async function runWithModules(
   paths: readonly string[],
   entries: readonly NamedEntry[],
-  { target, showsConsole }: { readonly target: string | null; readonly showsConsole: boolean },
+  { target, showsConsole, reportsCrashes }: ModuleCommand,
   run: () => Promise<number>,
 ): Promise<number> {
   const watchdog = startWatchdog();
@@ -51,6 +61,7 @@ export async function runWithModules(
       if (parsed && (parsed.kind === 'scenario' || lacksCode(parsed.diagnostics))) checkUsed();
       const exitCode = await run();
       if (target === null) checkUsed();
+      if (!reportsCrashes) printCrashWarnings();
       return exitCode;
     });
   } catch (error) {
@@ -59,6 +70,11 @@ export async function runWithModules(
     process.removeListener('exit', divertFinalLogs).prependListener('exit', divertFinalLogs);
     await watchdog?.terminate();
   }
+}
+
+function printCrashWarnings(): void {
+  for (const crash of listCrashWarnings(listCurrentModules().map((module) => ({ module }))))
+    writeStderr(`${describeCrashWarning(crash, currentLanguage())}\n`);
 }
 
 /** A logger may flush its buffer when the process exits. */

@@ -55,9 +55,13 @@ export function listSeenProcesses(): ReadonlyMap<string, string> {
   return currentScope.getStore()?.seenProcesses ?? new Map();
 }
 
+export function listCurrentModules(): ObservedModule[] {
+  return [...(currentScope.getStore()?.modules.values() ?? [])];
+}
+
 /** The programs for which no scenario that was loaded so far has a process. */
 export function listUnusedPrograms(): string[] {
-  return [...(currentScope.getStore()?.modules.values() ?? [])].flatMap(({ name, isUsed }) => (isUsed ? [] : name));
+  return listCurrentModules().flatMap(({ name, isUsed }) => (isUsed ? [] : name));
 }
 
 /** Every scenario that `work` loads runs these programs. With `isQuiet`, their `console` output is dropped. */

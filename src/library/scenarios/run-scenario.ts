@@ -9,6 +9,7 @@ import { checkVariant } from '../../app/variants.js';
 import { enableYielding } from '../../common/base/event-loop.js';
 import { escapeControlChars, escapeMultiline } from '../../common/text/visible.js';
 import { findSimilarNames } from '../../common/yaml/nearest.js';
+import { describeCrashWarning, listCrashWarnings } from '../../output/report/findings/crash-warnings.js';
 import { evidenceNotes } from '../../output/report/findings/evidence-notes.js';
 import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
 import { createCase, findVariantCase } from '../../simulator/suite/cases.js';
@@ -96,7 +97,8 @@ async function run(loaded: LoadedScenario, options: ScenarioOptions): Promise<Co
   const uncaught = runs.flatMap(({ uncaughtErrors = [] }) => uncaughtErrors);
   if (uncaught.length > 0)
     throw new ModuleStopped(failureMessage(loaded, runs, variant ?? null), toModuleFailure(uncaught));
-  const notes = warnings + renderStoredNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name);
+  const crashes = listCrashWarnings(scenario.processes).map((crash) => `${describeCrashWarning(crash, 'en')}\n`);
+  const notes = warnings + renderStoredNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name) + crashes.join('');
   return {
     result: toScenarioResult(suiteCase, runs, variant ?? null, escapeMultiline(notes)),
     explainFailure: () => failureMessage(loaded, runs, variant ?? null),

@@ -1,5 +1,4 @@
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { isModulePoller } from '../../../common/model/program-module.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
@@ -16,9 +15,15 @@ import { operationName } from '../narration/reply.js';
 import { findViolatingStep } from '../run-report/verdicts.js';
 import { findSharedReaders } from './assumptions.js';
 import { describeBugPattern, findHandlerBugs } from './bug-patterns.js';
-import { worksBeforeRestart } from './drain.js';
+import { restartsEveryProcess, worksBeforeRestart } from './drain.js';
 import { numberedOperation } from './matrix.js';
-import { describeModuleShutdown, nameWithSource, shutsDownOnlyModules, slowStepText } from './modules.js';
+import {
+  describeEviction,
+  describeModuleShutdown,
+  nameWithSource,
+  shutsDownOnlyModules,
+  slowStepText,
+} from './modules.js';
 import { violatedInvariants } from './verdict.js';
 
 /** One step of a counterexample. */
@@ -101,6 +106,7 @@ export function summarizeSteps(
           : [],
       );
       if (isSlowStep(scheduled)) faults.push(slowStepText[language]);
+      if (scheduled && 'evicted' in scheduled) faults.push(describeEviction(scheduled.evicted)[language]);
       const isImplicitBegin = scheduled && 'part' in scheduled && scheduled.part === 'begin';
       const detail = isImplicitBegin ? wording.exploration.implicitTransaction : '';
       return {
@@ -145,9 +151,7 @@ export function violationTexts(example: Counterexample, result: Exploration, wor
   const { run, schedule, faults, violated, isWritten } = example;
   const { exploration } = wording;
   const counted = [...result.ends.flatMap((end) => end.violated), ...violatedInvariants(result)];
-  const skipsRestart =
-    eventsOf(run.trace, 'still-asleep').length > 0 || example.scenario.processes.some(isModulePoller);
-  const afterSteps = skipsRestart || worksBeforeRestart(run.trace) ? '' : exploration.afterRestart;
+  const afterSteps = restartsEveryProcess(example) && !worksBeforeRestart(run.trace) ? exploration.afterRestart : '';
   const describeWhen = (step: number) => (step > schedule.steps.length ? afterSteps : wording.atStep(step));
   const findings = run.invariants
     .filter(({ name, verdict }) => verdict === 'violated' && counted.includes(name))

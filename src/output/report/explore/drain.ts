@@ -9,7 +9,7 @@ import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import { measureRecovery } from '../../../simulator/trace/recovery-events.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Wording } from '../../wording/wordings.js';
-import { describeModuleDrain, nameWithSource } from './modules.js';
+import { describeModuleDrain, listUnrestarted, nameWithSource } from './modules.js';
 
 const continuedText = { en: 'Then the running processes continue.', ru: 'Потом живые процессы продолжают работу.' };
 
@@ -28,6 +28,12 @@ export function worksBeforeRestart(trace: readonly TraceEvent[]): boolean {
   return listEffectiveUnits(splitDrain(trace).before).length > 0;
 }
 
+export function restartsEveryProcess({ run: { trace }, scenario }: Counterexample): boolean {
+  return (
+    eventsOf(trace, 'still-asleep').length === 0 && listUnrestarted(scenario, splitDrain(trace).drain).length === 0
+  );
+}
+
 /** For each phase after the steps of a counterexample: a sentence, and then the units of work that change something. */
 export function drainTexts(
   { run: { trace }, scenario }: Counterexample,
@@ -40,7 +46,7 @@ export function drainTexts(
   const duration = milliseconds === 0 ? null : durationText(milliseconds, language);
   const sleepers = eventsOf(drain, 'still-asleep').map(({ actor }) => actor);
   const usualText = duration === null ? exploration.drained : exploration.recovered(duration);
-  const restartText = describeModuleDrain(scenario, duration)?.[language] ?? usualText;
+  const restartText = describeModuleDrain(listUnrestarted(scenario, drain), duration)?.[language] ?? usualText;
   const describePhase = (sentence: string, events: readonly TraceEvent[]) => {
     const units = listEffectiveUnits(events).map(describeUnit);
     const omittedCount = units.length - limits.report.drainUnits;

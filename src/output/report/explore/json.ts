@@ -11,6 +11,7 @@ import type { BugPattern, BugPatternKind } from '../../../simulator/grade/bug-pa
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { wordings } from '../../wording/wordings.js';
+import { listCrashWarnings } from '../findings/crash-warnings.js';
 import { stepText } from '../listing/step-text.js';
 import { findHandlerBugs } from './bug-patterns.js';
 import type { CheckedCondition } from './checked.js';
@@ -82,6 +83,13 @@ interface VariantDocument {
   readonly coverage: SearchCoverage;
   /** What a pass relies on; present only with a module. */
   readonly assumptions?: readonly string[];
+  /** The errors that crashed an entry, which do not change the verdict; absent if there are none. */
+  readonly crashWarnings?: readonly {
+    readonly process: string;
+    readonly location: string | null;
+    readonly message: string;
+    readonly fix: string;
+  }[];
   /** The errors that crashed a module; absent if there are none. */
   readonly uncaughtErrors?: readonly {
     readonly process: string;
@@ -150,6 +158,9 @@ function variantDocument({
   uncaught = [],
 }: ExplorationWithToken): VariantDocument {
   const { base, complete, schedules, states, executedSchedules, queries, ends, cells, counterexample } = exploration;
+  const crashWarnings = listCrashWarnings(exploration.scenario.processes).map(
+    ({ process, location, message, fix }) => ({ process, location, message, fix: fix.en }),
+  );
   const conditions = exploration.checklist?.conditions.map(conditionDocument);
   const conditionExample = conditions?.find((condition) => condition.counterexample)?.counterexample ?? null;
   const assumptions = listModuleAssumptions(exploration, 'en');
@@ -170,6 +181,7 @@ function variantDocument({
     coverage: exploration.coverage,
     ...(assumptions.length > 0 && { assumptions }),
     ...(uncaught.length > 0 && { uncaughtErrors: uncaughtDocuments(uncaught) }),
+    ...(crashWarnings.length > 0 && { crashWarnings }),
     writtenSteps: exploration.written ?? null,
     errors: exploration.errors.map(({ error, example }, index) => ({
       ...error,

@@ -2,12 +2,14 @@
 
 import { limits } from '../../../common/base/limits.js';
 import type { InvariantName } from '../../../common/model/names.js';
-import { isModulePoller } from '../../../common/model/program-module.js';
+import { isEntryConsumer, isModulePoller } from '../../../common/model/program-module.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { OperationDone } from '../../../simulator/trace/event.js';
+import type { ProcessSpec } from '../../../simulator/scenario/setup.js';
+import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
 import { operationName } from '../narration/reply.js';
 import { type CheckedExploration, hasHeld } from './checked.js';
 
@@ -33,9 +35,19 @@ const noRequests: LocalText = {
   ru: 'сервис не получает HTTP-запросов, поэтому их обработчики не проверены',
 };
 
+const supervised: LocalText = {
+  en: 'a service that exits gets restarted',
+  ru: 'завершившийся сервис будет перезапущен',
+};
+
 const reliableHousekeeping: LocalText = {
   en: 'of the Kafka requests, only a fetch, a produce or an offset commit can fail',
   ru: 'из запросов к Kafka сбои бывают только у fetch, produce и коммита offset',
+};
+
+const wholeBatches: LocalText = {
+  en: 'a fetch returns all records that have arrived',
+  ru: 'fetch возвращает все уже пришедшие записи',
 };
 
 const idleTimers: LocalText = {
@@ -100,7 +112,8 @@ export function listModuleAssumptions(exploration: CheckedExploration, language:
   const assumptions = [
     ...(bound.faults.includes('late-reply') ? [] : [hasEntry ? entryReplyOrder : replyOrder]),
     ...(specs.some(({ program, module }) => program !== 'poller' && !module?.isEntry) ? [oneAtATime] : []),
-    ...(hasEntry ? [noRequests] : []),
+    ...(specs.some(isEntryConsumer) ? [wholeBatches] : []),
+    ...(hasEntry ? [noRequests, supervised] : []),
     ...(hasEntry && scenario.topics.length > 0 ? [reliableHousekeeping] : []),
     ...(specs.some(({ module }) => module?.usesTimers) ? timerAssumptions : []),
     ...(specs.some(({ program, module }) => program !== 'poller' && module?.usesTimers) ? [finalRestart] : []),
@@ -120,7 +133,9 @@ export const listMarker = '- ';
 export function moduleAssumptionTexts(exploration: Exploration, language: Language): string[] {
   const assumptions = listModuleAssumptions(exploration, language);
   const label = { en: 'Assumed', ru: 'Допущения' };
-  const pollers = exploration.scenario.processes.filter(isModulePoller).map(({ name }) => name);
+  const pollers = exploration.scenario.processes
+    .filter((spec) => isModulePoller(spec) && !spec.module?.isEntry)
+    .map(({ name }) => name);
   const notRestarted = { en: 'Not restarted at the end', ru: 'В конце не перезапускаются' };
   return [
     ...(pollers.length === 0 ? [] : [`${notRestarted[language]}: ${pollers.join(', ')}.`]),
@@ -139,13 +154,33 @@ export function nameWithSource(operation: OperationDone): string {
   return operation.source ? `${name} (${escapeControlChars(operation.source)})` : name;
 }
 
+/** The modules that `drain`, the events after the steps, does not restart. */
+export function listUnrestarted({ processes }: Scenario, drain: readonly TraceEvent[]): ProcessSpec[] {
+  const started = eventsOf(drain, 'process').flatMap(({ name, state }) => (state === 'started' ? name : []));
+  return processes.filter((spec) => (spec.module?.isEntry ? !started.includes(spec.name) : isModulePoller(spec)));
+}
+
 /** Says what follows the steps of a counterexample; null if every process restarts. */
-export function describeModuleDrain({ processes }: Scenario, duration: string | null): LocalText | null {
-  const pollers = processes.filter(isModulePoller).map(({ name }) => name);
-  if (pollers.length === 0) return null;
+export function describeModuleDrain(unrestarted: readonly ProcessSpec[], duration: string | null): LocalText | null {
+  if (unrestarted.length === 0) return null;
+  const names = unrestarted.map(({ name }) => name).join(', ');
+  const stalled = unrestarted.filter(({ consumer }) => consumer).map(({ name }) => name);
   return {
-    en: `Then the processes run ${duration ? `for ${duration}` : 'until idle'}. Not restarted: ${pollers.join(', ')}.`,
-    ru: `Потом процессы ${duration ? `работают ${duration}` : 'доделывают работу'}. Без перезапуска: ${pollers.join(', ')}.`,
+    en: [
+      `Then the processes run ${duration ? `for ${duration}` : 'until idle'}. Not restarted: ${names}.`,
+      ...stalled.map((name) => `${name} keeps running, but its consumer is stopped, paused or stuck.`),
+    ].join(' '),
+    ru: [
+      `Потом процессы ${duration ? `работают ${duration}` : 'доделывают работу'}. Без перезапуска: ${names}.`,
+      ...stalled.map((name) => `Процесс ${name} жив, но его консьюмер остановился, стоит на паузе или застрял.`),
+    ].join(' '),
+  };
+}
+
+export function describeEviction(name: string): LocalText {
+  return {
+    en: `${name} loses its partitions, and its offset commits are rejected until it rejoins.`,
+    ru: `${name} теряет партиции, и его коммиты offset отклоняются, пока он не вернётся в группу.`,
   };
 }
 

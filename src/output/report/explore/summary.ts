@@ -1,5 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
-import { SHUTDOWN } from '../../../common/model/fault.js';
+import { REBALANCE, SHUTDOWN } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { EngineRefusal } from '../../../servers/postgres/database.js';
@@ -306,8 +306,10 @@ export function coverageTexts(exploration: CheckedExploration, wording: Wording,
   const canFail = scenario.processes.length > 0 || exploration.actors.some(({ role }) => role !== null);
   const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && canFail;
   const hasSubscriber = exploration.base.scenario.processes.some(({ consumer }) => consumer?.partitions === null);
-  // In most scenarios, a shutdown is the same as a crash, and not worth a mention.
-  const namedFaults = bound.faults.filter((kind) => kind !== SHUTDOWN || fired.includes(kind) || fired.length === 0);
+  // In most scenarios, a shutdown is the same as a crash, and not worth a mention. A rebalance needs an entry.
+  const namedFaults = bound.faults
+    .filter((kind) => kind !== SHUTDOWN || fired.includes(kind) || fired.length === 0)
+    .filter((kind) => kind !== REBALANCE || fired.includes(kind) || bound.faults.length === 1);
   const untriggeredFaults = namedFaults.filter((kind) => !fired.includes(kind));
   const replacedSteps = listSteps(
     exploration.omittedSteps.filter((step) => !isUnsupported(step)),

@@ -8,6 +8,7 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
+import { describeCrashWarning, listCrashWarnings } from '../findings/crash-warnings.js';
 import { logLines } from '../findings/external-handler.js';
 import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
@@ -83,6 +84,9 @@ function resultLines(
     ...checklistLines(exploration, context),
     ...untestedTexts(exploration, 'warning', wording).flatMap((text) =>
       wrapParagraph(text, 3, columns).map(paint.warning),
+    ),
+    ...listCrashWarnings(exploration.scenario.processes).flatMap((crash) =>
+      wrapParagraph(describeCrashWarning(crash, lang), 3, columns).map(paint.warning),
     ),
     ...passCoverageTexts(exploration, wording, lang).flatMap((text) =>
       text.startsWith(listMarker) ? wrapHanging(text, 3, columns) : wrapParagraph(text, 3, columns),

@@ -44,7 +44,7 @@ export function describeRun(base: BaseScenario, { processes }: Scenario, { branc
       return faults.length === 1 ? `${title} (${faults[0]})` : title;
     }),
     teaches: inBothLanguages((words) => {
-      const variants = processes.map(({ name, variant }) => `${variant} (${name})`);
+      const variants = processes.flatMap(({ name, variant, module }) => (module ? [] : `${variant} (${name})`));
       const faults = branch.steps.flatMap((step, index) =>
         describeFaults(step, words).map((fault) => `${fault} (${words.step} ${index + 1})`),
       );
@@ -63,6 +63,7 @@ const failureSteps: readonly Step['action'][] = ['crash', 'freeze', 'kill-sessio
 
 function describeFaults(step: Step, words: typeof en): string[] {
   if (failureSteps.includes(step.action) && 'actor' in step) return [`${step.action} ${step.actor}`];
+  if (step.action === 'rebalance') return step.without.map((member) => `rebalance ${member}`);
   return step.faults.map(({ fault, operation, occurrence }) =>
     words.fault(fault.kind, occurrence === 1 ? operation : `${operation} ${occurrence}`),
   );

@@ -45,7 +45,7 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
   if (format !== 'text' && format !== 'json' && format !== 'csv')
     throw new UsageError(solutionMessages.wrongFormat(format)[lang]);
   const isClass = moreSolutions.length > 0 || isFolderOrPattern(path) || findClassOnlyOption(flags) !== null;
-  if (modulePath !== undefined) checkModules(loaded, isClass);
+  if (modulePath !== undefined) checkModules(loaded, flags.module ? '--module' : '--entry', isClass);
   if (isClass) return gradeClass(command, loaded, [path, ...moreSolutions], format);
   if (save !== undefined && out !== undefined && resolve(save) === resolve(out))
     throw new UsageError(cliMessages().sameFile('--out', '--save'));
@@ -76,15 +76,15 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
 }
 
 /** A module is one student's solution to a fix challenge. @throws UsageError */
-function checkModules({ scenario, lang }: LoadedScenario, isClass: boolean): void {
+function checkModules({ scenario, lang }: LoadedScenario, flag: string, isClass: boolean): void {
   const { challenge, processes } = scenario;
   const isEditable = (name: string) =>
     challenge?.kind === 'mend' &&
     challenge.parts.some(({ id, solution }) => id === `code:${name}` && solution !== null);
   const fixedProcess = listDeclared(processes).find(({ name, module }) => module && !isEditable(name));
   const problem = isClass
-    ? solutionMessages.moduleInClass
-    : fixedProcess && solutionMessages.fixedCode(fixedProcess.name);
+    ? solutionMessages.moduleInClass(flag)
+    : fixedProcess && solutionMessages.fixedCode(flag, fixedProcess.name);
   if (problem) throw new UsageError(problem[lang]);
 }
 

@@ -116,7 +116,10 @@ export const run = defineWorldStep({
         ? withPause({ en: 'continues', ru: 'продолжает' })
         : withPause({ en: 'runs', ru: 'работает' });
     }
-    const [record] = fetchedRecords(fetch);
+    const records = fetchedRecords(fetch);
+    if (records.length > 1)
+      return withPause(describeBatch(records.map(({ event, offset }) => event ?? `offset ${offset}`)));
+    const [record] = records;
     if (!record) return { en: 'finds nothing to read', ru: 'не находит новых записей' };
     const { event, offset } = record;
     return event === null
@@ -124,6 +127,11 @@ export const run = defineWorldStep({
       : withPause({ en: `reads ${event} at offset ${offset}`, ru: `читает ${event}, offset ${offset}` });
   },
 });
+
+function describeBatch(names: readonly string[]): LocalText {
+  const shown = (names.length > 3 ? [names[0], '…', names.at(-1)] : names).join(', ');
+  return { en: `reads a batch (${shown})`, ru: `читает батч (${shown})` };
+}
 
 /** The fetch that the heading of a `run` step already reports. */
 export function findFetchInHeading(step: StepEvents): OperationDone | undefined {
