@@ -65,6 +65,8 @@ type Wrapper = (parameters: any[], real: () => unknown, receiver: any) => unknow
 /** Unlike with `patchFunction`, the wrapper also runs outside a program. The function keeps all its properties. */
 export function wrapFunction(target: object, key: string, wrapper: Wrapper): Patch {
   return new Patch(target, key, (original) => {
+    // Not every process has the function, and a test may have replaced a getter with a value.
+    if (original === undefined) return undefined;
     return new Proxy(original, {
       apply: (_original, receiver, parameters) =>
         wrapper(parameters, () => Reflect.apply(original, receiver, parameters), receiver),

@@ -1,6 +1,6 @@
 // Reports the real asynchronous resources that a program creates, and that no guard has refused.
 
-import { createHook } from 'node:async_hooks';
+import { AsyncResource, createHook } from 'node:async_hooks';
 import { refuse, workerResource } from './guards.js';
 import { wrapFunction } from './patches.js';
 import { running } from './sandbox.js';
@@ -19,6 +19,8 @@ export function createResourceHook(onStray: () => void) {
   return createHook({
     init(_id, type, _trigger, resource: Record<string, unknown>) {
       if (type === 'PROMISE' || !running.sandbox || !realResource.test(type) || passiveResource.test(type)) return;
+      // It only carries a context, as in the streams of a newer Node.
+      if (running.sandbox.isEntry && resource instanceof AsyncResource) return;
       if (type === 'WORKER') {
         running.sandbox.reportRealResource(workerResource);
         resource.startThread = () => refuse(workerResource);

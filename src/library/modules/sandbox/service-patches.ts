@@ -56,7 +56,7 @@ export const servicePatches: readonly Patch[] = [
     module.exports = createAddonStandIn(file);
   }),
   // A message for a process manager would reach the test runner.
-  ...(process.send ? [patchForEntry(process, 'send', () => true)] : []),
+  patchForEntry(process, 'send', () => true),
   patchForEntry(accessGetter(process, 'stdin'), 'getter', () => new PassThrough()),
   // Metrics of the real event loop would arrive outside a turn, and would keep every start in memory.
   patchForEntry(performanceHooks.PerformanceObserver.prototype, 'observe', () => {}),
