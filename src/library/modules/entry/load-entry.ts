@@ -63,7 +63,7 @@ class Entry implements LoadedEntry {
     this.#files.compile(this.#files.main);
   }
 
-  createStart(defaults: Readonly<Record<string, string>>, onLoadError = (_: EntryLoadError) => {}): EntryStart {
+  createStart(defaults: Readonly<Record<string, string>>, onLoadError: (error: EntryLoadError) => void): EntryStart {
     const globals = new StartGlobals(this.#shared);
     const hooks = new StartHooks();
     return {

@@ -13,6 +13,6 @@ export interface LoadedEntry {
   /** An absolute path. */
   readonly file: string;
   /** `defaults` are the environment variables that the start gets unless the user has set them. */
-  createStart(defaults: Readonly<Record<string, string>>, onLoadError?: (error: EntryLoadError) => void): EntryStart;
+  createStart(defaults: Readonly<Record<string, string>>, onLoadError: (error: EntryLoadError) => void): EntryStart;
   close(): void;
 }
