@@ -2,9 +2,12 @@
 
 import { basename, dirname } from 'node:path';
 import { findOriginalPosition, sourceMaps } from './entry/source-maps.js';
+import { running } from './sandbox/sandbox.js';
 
 /** An ORM can put dozens of frames between the user's code and the driver. */
 const maxFrames = 60;
+/** Enough to get past the frames of the sandbox. */
+const directCallerFrames = 8;
 /** Enough to tell the callers of a shared `sleep` function apart. */
 const timerOriginFrames = 3;
 
@@ -16,17 +19,20 @@ const packageName = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
 const ownSourceFile = /[\\/](?:src[\\/]library[\\/]modules|node_modules[\\/]inbox-sim)[\\/]/;
 const driverFile = /node_modules[\\/]pg(?:-pool|-protocol)?[\\/]/;
 const poolFile = /node_modules[\\/](?:pg-pool|tarn)[\\/]/;
+/** Such as sequelize-pool. Only for entries, because the replay tokens of functions count those timers. */
+const anyPoolFile = /node_modules[\\/](?:[\w-]+-pool|tarn)[\\/]/;
+const kafkaRetryFile = /node_modules[\\/]kafkajs[\\/]src[\\/]retry[\\/]/;
 /** Sets the timeouts of connections and requests, and checks the request queue. */
 const kafkaNetworkFile = /node_modules[\\/]kafkajs[\\/]src[\\/]network[\\/]/;
 
 /** Maps a position in the running code to its location in the source. Applying a source map is slow. */
 const locations = new Map<string, string>();
 
-function captureStack<Stack>(prepare: typeof Error.prepareStackTrace): Stack {
+function captureStack<Stack>(prepare: typeof Error.prepareStackTrace, limit = maxFrames): Stack {
   const { prepareStackTrace, stackTraceLimit } = Error;
   const holder: { stack?: unknown } = {};
   Error.prepareStackTrace = prepare;
-  Error.stackTraceLimit = maxFrames;
+  Error.stackTraceLimit = limit;
   try {
     Error.captureStackTrace(holder, captureStack);
     return holder.stack as Stack;
@@ -120,6 +126,13 @@ export function isCalledByLibrary(): boolean {
   return files.find((file) => isForeign(file) && !driverFile.test(file))?.includes('node_modules') ?? false;
 }
 
+export function isCalledByKafkaRetry(): boolean {
+  const files = captureStack<NodeJS.CallSite[]>(keepFrames, directCallerFrames).map(
+    (frame) => frame.getFileName() ?? '',
+  );
+  return kafkaRetryFile.test(files.find(isForeign) ?? '');
+}
+
 /** Returns the location in the user's code at which an error was created. */
 export function locateError(error: unknown): string | null {
   const lines = error instanceof Error ? listFrameLines(error.stack) : [];
@@ -133,7 +146,8 @@ export function locateError(error: unknown): string | null {
 export function identifyTimerOrigin(delay: unknown): string | null {
   const frames = captureStack<NodeJS.CallSite[]>(keepFrames).filter((frame) => isForeign(frame.getFileName() ?? ''));
   const file = frames[0]?.getFileName() ?? '';
-  if (kafkaNetworkFile.test(file) || (Number(delay) >= housekeepingMilliseconds && poolFile.test(file))) return null;
+  const isPool = (running.sandbox?.isEntry ? anyPoolFile : poolFile).test(file);
+  if (kafkaNetworkFile.test(file) || (Number(delay) >= housekeepingMilliseconds && isPool)) return null;
   return frames
     .filter((frame) => !frame.isAsync())
     .slice(0, timerOriginFrames)

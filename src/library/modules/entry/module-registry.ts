@@ -3,6 +3,7 @@
 import Module from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { patchLoadedFile } from '../postgres/query-origins.js';
+import { replaceLogTransport } from '../sandbox/log-file-patches.js';
 import { EntryLoadError, MissingModule } from './load-error.js';
 import { type ImportKind, typeScriptFile } from './resolve.js';
 import { type ServiceFile, type ServiceFiles, withoutGuards } from './service-files.js';
@@ -107,6 +108,7 @@ export class ModuleRegistry {
     }
     module.loaded = true;
     patchLoadedFile(path, module.exports);
+    replaceLogTransport(path, module);
     return module.exports;
   }
 

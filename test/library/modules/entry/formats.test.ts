@@ -54,7 +54,9 @@ const nodeServices: Record<string, Files> = {
     'old.cjs': counter,
   },
   'top-level await and cycles': {
-    'main.mjs': `import './slow.mjs'; import * as all from './all.mjs'; report(Object.keys(all).sort(), all.b);`,
+    'main.mjs': `import './slow.mjs'; import * as all from './all.mjs';
+      // Only a newer Node has this name.
+      report(Object.keys(all).filter((name) => name !== 'module.exports').sort(), all.b);`,
     'slow.mjs': `report('before'); for await (const value of [1]) report(value); await (0); report('after');`,
     'all.mjs': `export * from './a.mjs'; export * from './b.mjs'; export * as space from './a.mjs';
       export * from './old.cjs'; export { default as other } from './a.mjs'; export function hoisted() { return 2; }`,

@@ -67,6 +67,18 @@ test('a package loads under the guards, and saves simulated timers', async () =>
   expect(timers.pending.map(({ delay }) => delay)).toEqual([50]);
 });
 
+test('the long timers of a pool and the network timers of kafkajs are housekeeping', async () => {
+  const timer = 'module.exports = (delay) => setTimeout(() => {}, delay);';
+  const files = {
+    'main.js': `require('kafkajs/src/network')(1); require('orm-pool')(2); require('orm-pool')(1000); require('cron')(2000);`,
+    'node_modules/kafkajs/src/network/index.js': timer,
+    'node_modules/orm-pool/index.js': timer,
+    'node_modules/cron/index.js': timer,
+  };
+  const { timers } = await withService(files, (start) => start());
+  expect(timers.pending.map(({ origin }) => origin === null)).toEqual([true, false, true, false]);
+});
+
 test('a store of AsyncLocalStorage lasts across turns', () => {
   const main = `const storage = new (require('async_hooks').AsyncLocalStorage)();
     storage.run('kept', async () => {
