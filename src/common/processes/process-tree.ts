@@ -25,6 +25,7 @@ interface ProcessEntry {
   /** Whether the process has exited and closed its files and ports, even if its parent has not reaped it yet. */
   readonly hasEnded: boolean;
   readonly isStopped: boolean;
+  readonly isRunnable: boolean;
 }
 
 const tickMilliseconds = 10;
@@ -111,9 +112,19 @@ export class ProcessTree {
 
   /** Whether a signal has stopped one of the processes. Cheap enough to poll, and always false without `/proc`. */
   hasStoppedProcess(): boolean {
+    return this.#hasProcess(({ isStopped }) => isStopped);
+  }
+
+  /** Whether the main thread of one of the processes uses the CPU or waits for it. Always false without `/proc`. */
+  hasRunnableProcess(): boolean {
+    return this.#hasProcess(({ isRunnable }) => isRunnable);
+  }
+
+  #hasProcess(matches: (entry: ProcessEntry) => boolean): boolean {
     const pids = new Set([this.root.pid, ...this.#members.map(({ pid }) => pid)]);
     for (const pid of pids) {
-      if (readProcessEntry(pid)?.isStopped) return true;
+      const entry = readProcessEntry(pid);
+      if (entry && matches(entry)) return true;
       for (const child of readProc(pid, `task/${pid}/children`).match(/\d+/g) ?? []) pids.add(Number(child));
     }
     return false;
@@ -270,5 +281,6 @@ function readProcessEntry(pid: number): ProcessEntry | null {
     // The main thread is a zombie before the other threads have ended.
     hasEnded: isZombieOrDead && field('num_threads') <= 1,
     isStopped: state === 'T',
+    isRunnable: state === 'R',
   };
 }

@@ -19,6 +19,9 @@ export class BackgroundWritesError extends Error {
   }
 }
 
+/** Late polls extend the time limit by at most this factor, because a service that floods us also makes them late. */
+const maxSlowdown = 4;
+
 interface CheckpointWait {
   readonly quietTime: number;
   readonly isSecondRun: boolean;
@@ -42,6 +45,7 @@ export async function waitForCheckpoint(harness: Harness, input: number, wait: C
   const { quietTime, previousLags = [] } = wait;
   const { journal, service } = harness;
   const startedAt = harness.now;
+  const observedAtStart = journal.observedTime;
   const isBeforeInput = input === beforeFirstInput;
   const timeLimit = 3 * quietTime + (isBeforeInput ? timing.tail : timing.tail + service.recoveryTimeout);
   let midwayState = await harness.state();
@@ -68,8 +72,10 @@ export async function waitForCheckpoint(harness: Harness, input: number, wait: C
         lagging: lags,
       };
     }
-    // On a busy machine, waiting for the quiet time may by itself exceed the limit.
-    const busyTime = (isIdle ? harness.now : journal.activeAt) - startedAt;
+    const busyTime = Math.max(
+      journal.observedTime - (isIdle ? 0 : journal.idleFor) - observedAtStart,
+      ((isIdle ? harness.now : journal.activeAt) - startedAt) / maxSlowdown,
+    );
     const commitAllowance = awaitsCommit ? service.startTimeout : 0;
     if (busyTime > timeLimit + commitAllowance) {
       const idleEffects = isBeforeInput ? journal.drainSideEffects() : [];
@@ -77,7 +83,7 @@ export async function waitForCheckpoint(harness: Harness, input: number, wait: C
       if (tables.length > 0) throw new BackgroundWritesError(tables, extractCommits(idleEffects));
       throw neverIdleError(service, input, harness.checker.compare(midwayState, state));
     }
-    if (harness.now - startedAt < timeLimit / 2) midwayState = state;
+    if (busyTime < timeLimit / 2) midwayState = state;
     await harness.pause();
   }
 }

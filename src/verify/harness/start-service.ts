@@ -47,6 +47,7 @@ export async function startService(harness: Harness, { detectsLazyLogin = false 
     if (index < service.processes.length - 1) await waitForProcessActivity(harness, name);
   }
   const startedAt = harness.now;
+  const observedAtStart = journal.observedTime;
   let consumingSince: number | null = null;
   let mayBeLazy = detectsLazyLogin;
   let receivingSince = startedAt;
@@ -66,9 +67,9 @@ export async function startService(harness: Harness, { detectsLazyLogin = false 
     const consumingFor = now - (consumingSince ?? now);
     const shouldGiveUp = harness.subscriptions.topics.length === 0 && consumingFor > startupGraceMilliseconds;
     if (!shouldGiveUp && now - startedAt <= service.startTimeout) continue;
-    if (shouldGiveUp || !(await isBusy(harness))) {
+    if (shouldGiveUp || !(await isStarting(harness))) {
       if (await harness.readinessProblem()) throw new CannotVerify(toSetupError(harness, problem));
-    } else if (now - startedAt > maxStartTimeouts * service.startTimeout)
+    } else if (journal.observedTime - observedAtStart > maxStartTimeouts * service.startTimeout)
       throw new CannotVerify({ kind: 'still-starting', milliseconds: maxStartTimeouts * service.startTimeout });
   }
 }
@@ -107,6 +108,18 @@ async function isBusy(
   const before = instance.processorTime();
   await harness.waitWhile(shouldKeepWaiting, busyCpuThreshold.window);
   return instance.processorTime() - before > busyCpuThreshold.share * busyCpuThreshold.window;
+}
+
+/** On a loaded machine, a starting service uses little CPU time, because it waits for the CPU or for our replies. */
+async function isStarting(harness: Harness): Promise<boolean> {
+  let polls = 0;
+  let runnablePolls = 0;
+  const usesCpu = await isBusy(harness, async () => {
+    polls++;
+    if (harness.first.instance.isRunnable()) runnablePolls++;
+    return (await harness.readinessProblem()) !== null;
+  });
+  return usesCpu || runnablePolls > polls / 2 || harness.journal.newRequests.idleFor < busyCpuThreshold.window;
 }
 
 async function waitForProcessActivity(harness: Harness, process: string): Promise<void> {

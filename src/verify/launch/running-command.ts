@@ -72,6 +72,10 @@ export class RunningCommand {
     return !this.#isFrozen && (this.#tree?.hasStoppedProcess() ?? false);
   }
 
+  isRunnable(): boolean {
+    return this.#tree?.hasRunnableProcess() ?? false;
+  }
+
   ownsPort(port: number): boolean {
     return this.#tree?.ownsPort(port) ?? false;
   }

@@ -195,6 +195,10 @@ export class ServiceInstance {
     return [...this.#runningCommands.values()].some((running) => running.isSuspended());
   }
 
+  isRunnable(): boolean {
+    return [...this.#runningCommands.values()].some((running) => running.isRunnable());
+  }
+
   freeze(processName?: string): void {
     for (const [name, running] of this.#runningCommands)
       if (processName === undefined || processName === name) running.signal('SIGSTOP');
