@@ -99,7 +99,7 @@ export async function caseOf(name: string, changed: Partial<Service> = {}): Prom
   };
 }
 
-/** Only a hung verification should reach this. Ten share each core, so one that needs 30 CPU seconds takes minutes. */
+/** Only a hung verification should reach this. Many share a core, so one that needs 30 CPU seconds takes minutes. */
 export const testBudget = 480_000;
 
 export function runTestVerification(service: Service, databases: Databases, changed: Partial<PipelineOptions> = {}) {

@@ -45,5 +45,5 @@ export function serviceWith(parts: Partial<Service>): Service {
 }
 
 export function eventually(check: () => void): Promise<void> {
-  return vi.waitFor(check, { timeout: 30_000, interval: 5 });
+  return vi.waitFor(check, { timeout: 120_000, interval: 5 });
 }
