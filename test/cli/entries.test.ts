@@ -29,6 +29,7 @@ const files = {
     pool.query('INSERT INTO reports VALUES (1)');
     require('http').createServer().listen(0);`,
   'lost.yaml': `${reports}    fault: { sql: lost-request }\n`,
+  'idle.cjs': "new (require('pg').Pool)().query('SELECT 1');",
   'broken.cjs': "require('./missing.cjs');",
   'reporter.mjs': 'export const reporter = () => {};',
   'api.mjs': 'export const api = () => () => {};',
@@ -72,6 +73,13 @@ test('a crash after a fault is a warning', { tags: 'slow' }, () =>
     expect(await run('test lost.yaml --entry reporter=main.cjs')).toMatchObject({ code: 0, err: warning });
     const { notes } = await runScenario(join(cwd, 'lost.yaml'), { entries: { reporter: join(cwd, 'main.cjs') } });
     expect(notes).toEqual(warning);
+  }),
+);
+
+test('a service that writes nothing gets a hint about its routes', { tags: 'slow' }, () =>
+  withFiles(async (run) => {
+    const { code, out } = await run('explore reports.yaml --entry reporter=idle.cjs --faults none');
+    expect([code, out.replaceAll('\n', ' ')]).toEqual([3, expect.stringContaining('An entry gets no HTTP requests')]);
   }),
 );
 

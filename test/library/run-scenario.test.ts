@@ -245,7 +245,7 @@ describe('the second argument', () => {
     ['statement-timeout', 'did you mean statementTimeout?'],
     [
       'kafka',
-      'the options are variant, statementTimeout, scenarioTimeout, memoryLimit, maxRows, postgres, signal, programs, replay.',
+      'the options are variant, statementTimeout, scenarioTimeout, memoryLimit, maxRows, postgres, signal, programs, entries, replay.',
     ],
   ])('with the unknown option %s gives a warning', async (name, advice) => {
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});

@@ -144,6 +144,11 @@ export function moduleAssumptionTexts(exploration: Exploration, language: Langua
   ];
 }
 
+export const routesHint: LocalText = {
+  en: 'An entry gets no HTTP requests; test its routes with "inbox-sim verify".',
+  ru: 'Точка входа не получает HTTP-запросов; их обработчики проверяет "inbox-sim verify".',
+};
+
 export const slowStepText: LocalText = {
   en: 'The operations that are in progress take this long.',
   ru: 'Столько времени выполняются уже начатые операции.',

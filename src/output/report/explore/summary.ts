@@ -16,7 +16,7 @@ import { stepText } from '../listing/step-text.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { type CheckedExploration, listFailures, listOpenConditions } from './checked.js';
 import { describeObstacle, failedConditionTexts } from './checklist.js';
-import { describeUndecided, shutsDownOnlyModules } from './modules.js';
+import { describeUndecided, routesHint, shutsDownOnlyModules } from './modules.js';
 import { hasUncaughtError, uncaughtVerdict } from './uncaught.js';
 import {
   isGuaranteed,
@@ -182,8 +182,11 @@ function resultTexts(exploration: Exploration, wording: Wording): string[] {
     describeLimit(exploration, wording) ?? (exploration.hitStateLimit ? outcome.tooManyStates : outcome.incomplete);
   const budgetHint = complete ? [] : [whyIncomplete];
   if (hasUndecided(coverage)) return budgetHint;
-  if (exercisedNothing(coverage)) return [outcome.nothingExercised, ...budgetHint];
-  if (coverage.ranNoWrite) return [outcome.noWriteRan, ...budgetHint];
+  const entryHint = exploration.scenario.processes.some(({ module }) => module?.isEntry)
+    ? [routesHint[wording.language]]
+    : [];
+  if (exercisedNothing(coverage)) return [outcome.nothingExercised, ...entryHint, ...budgetHint];
+  if (coverage.ranNoWrite) return [outcome.noWriteRan, ...entryHint, ...budgetHint];
   if (coverage.invariants.every(({ isDeclared }) => !isDeclared)) {
     const hasCheckedDrain = coverage.invariants.some(({ isExercised }) => isExercised);
     return [hasCheckedDrain ? outcome.onlyDrained : outcome.noInvariants, ...budgetHint];
