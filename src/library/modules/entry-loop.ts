@@ -47,7 +47,7 @@ export class EntryLoop extends WorkLoop {
 
   /** Whether a rebalance would interrupt anything. */
   get hasWorkInFlight(): boolean {
-    const isMember = this.broker.members.tested.some(({ isEvicted }) => !isEvicted);
+    const isMember = this.broker.members.tested?.isEvicted === false;
     const isCommitting = this.instance.calls.some(({ signal }) => signal.call.name === 'commit-offset');
     return isMember && (isCommitting || this.uncommittedRecord !== undefined);
   }
@@ -87,7 +87,7 @@ export class EntryLoop extends WorkLoop {
   override async settle(): Promise<void> {
     const { instance } = this;
     const { polls, members } = this.broker;
-    if (members.hasOutdatedAssignment) this.#evictMembers();
+    if (members.hasOutdatedAssignment) this.#evictMember();
     await instance.settle();
     await polls.refresh();
     stopRequestChecks(instance.timers);
@@ -95,28 +95,29 @@ export class EntryLoop extends WorkLoop {
     else if (!instance.isStopping) this.#followConsumer();
   }
 
-  beginNext(): PendingCall {
+  beginNext(_request: unknown, isPartial: boolean): PendingCall {
     this.beginUnit();
     this.#failedOperation = null;
-    return this.broker.polls.createFetch((records) => {
+    return this.broker.polls.createFetch(isPartial, (records) => {
       this.#hasBatch = Boolean(records?.length);
       if (records?.length) this.records.holdBatch(records);
     });
   }
 
-  /** Removes its consumers from their group, as a session timeout does. */
+  /** Removes its consumer from its group, as a session timeout does. */
   evict(): void {
     const { name, group, world } = this.instance.process;
     if (!group) return;
     const cause = 'UNKNOWN_MEMBER_ID';
     world.recorder.emit({ kind: 'membership-lost', process: name, group: group.name, topic: group.topic, cause });
-    this.#evictMembers();
+    this.#evictMember();
   }
 
-  #evictMembers(): void {
+  #evictMember(): void {
     this.hasSeenError = true;
     this.facts.hadFault = true;
-    for (const member of this.broker.members.tested) member.isEvicted = true;
+    const { tested } = this.broker.members;
+    if (tested) tested.isEvicted = true;
     // It changes the replies that need no operation, so it belongs in the history.
     this.instance.post('evicted', () => {});
   }
@@ -135,9 +136,9 @@ export class EntryLoop extends WorkLoop {
       this.countFailure(repeated.join());
     }
     const { tested } = members;
-    if (tested.length === 0) this.#concludeOldest();
-    const isResting = tested.every((member) => polls.isWaiting(member) || member.partitions?.length === 0);
-    if (tested.length === 0 || !isResting) this.isBusy = true;
+    if (!tested) this.#concludeOldest();
+    const isResting = polls.positions.length > 0 || tested?.partitions?.length === 0;
+    if (!isResting) this.isBusy = true;
     else if (this.isBusy) {
       this.hasStarted = true;
       this.endUnit(this.#hasBatch ? 'handled' : 'idle');

@@ -90,6 +90,11 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     );
   }
 
+  /** Whether the current turn is its last. */
+  get hasEnded(): boolean {
+    return this.#failure !== null || this.exitedAt !== null;
+  }
+
   get isEntry(): boolean {
     return this.entryStart !== null;
   }

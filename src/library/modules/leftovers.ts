@@ -1,6 +1,7 @@
 import { recordName } from '../../common/model/record.js';
 import type { World } from '../../simulator/engine/world/world.js';
-import { kafkaProblems } from './kafka/problems.js';
+import type { Members } from './kafka/members.js';
+import { checkOtherGroup, kafkaProblems } from './kafka/problems.js';
 import type { ModuleProcess } from './module-process.js';
 import { getSocket } from './postgres/pool.js';
 import type { ProgramSession } from './postgres/session.js';
@@ -33,14 +34,22 @@ export function checkFinished(process: ModuleProcess, world: World): void {
   const mayKeepClient = work.isBusy && instance.timers.pending.some(movesClock);
   if (leak && !mayKeepClient) throw problems.leakedClient({ name, location: leak.location });
   const members = process.entryLoop?.broker.members;
-  if (members && process.group && !members.hasSubscribed && !work.hasSeenError)
-    throw kafkaProblems.noConsumer({ name, location: null }, process.group.name);
+  if (members) checkGroups(process, members, work);
   // The invariants judge a consumer that retries, has paused or has stopped.
-  const isLeftToInvariants = members && (hasTimer || members.tested.length === 0);
+  const isLeftToInvariants = members && (hasTimer || !members.tested);
   if (work.isBusy && !maySleep && !isLeftToInvariants)
     throw problems.neverFinished({ name, location: instance.lastLocation });
   const open = sessions.find(({ transaction, connection }) => transaction !== 'none' && connection?.inTransaction);
   if (open && !mayKeepClient) throw problems.openTransaction({ name, location: open.location });
+}
+
+function checkGroups(process: ModuleProcess, { hasSubscribed, otherGroups }: Members, work: WorkLoop): void {
+  const { name, group } = process;
+  if (group && !hasSubscribed && !work.hasSeenError)
+    throw kafkaProblems.noConsumer({ name, location: null }, group.name);
+  if (process.entryLoop?.broker.polls.hasUncommittedSeek) throw kafkaProblems.ownOffsets({ name, location: null });
+  const failure = [...otherGroups].map((other) => checkOtherGroup(process, other)).find(Boolean);
+  if (failure) throw failure;
 }
 
 function findLeak({ module }: ModuleProcess, { context }: WorkLoop): { readonly location: string | null } | undefined {

@@ -92,7 +92,9 @@ export class ModuleProcess extends Process {
       codeLine: pending.codeLine,
       ...(this.#isQueued(pending) && { isQueued: true }),
     }));
-    return work.canStartUnit ? [...calls, { action: work.role === 'handler' ? 'fetch' : 'start' }] : calls;
+    if (!work.canStartUnit) return calls;
+    if (instance.isEntry) return [...calls, { action: 'fetch' }, { action: 'fetch', isPartial: true }];
+    return [...calls, { action: work.role === 'handler' ? 'fetch' : 'start' }];
   }
 
   #isQueued(pending: PendingCall): boolean {
@@ -185,8 +187,9 @@ export class ModuleProcess extends Process {
   async take(index: number, plan: FaultPlan, splits = false): Promise<void> {
     const state = present(this.#state, `life of ${this.name}`);
     const { calls } = state.instance;
-    if (index === calls.length) this.#beginUnit(state);
-    const pending = calls[index];
+    const position = Math.min(index, calls.length);
+    if (position === calls.length) this.#beginUnit(state, index > position);
+    const pending = calls[position];
     if (pending) await this.#send(state, pending, plan, splits && this.canSplit(index));
     await this.settle();
   }
@@ -264,9 +267,9 @@ export class ModuleProcess extends Process {
     if (operations > limits.modules.operations) throw problems.endless({ name: this.name, location });
   }
 
-  #beginUnit({ instance, work }: ModuleState): void {
+  #beginUnit({ instance, work }: ModuleState, isPartial = false): void {
     const incarnation = this.requireIncarnation();
-    const fetch = work.beginNext(incarnation.request);
+    const fetch = work.beginNext(incarnation.request, isPartial);
     if (fetch) instance.calls.push(fetch);
     incarnation.request = null;
   }

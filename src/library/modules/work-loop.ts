@@ -59,8 +59,8 @@ export abstract class WorkLoop {
 
   abstract get hasShutdownHook(): boolean;
 
-  /** Begins a unit of work. For a handler, it returns the fetch. */
-  abstract beginNext(request: Request | null): PendingCall | null;
+  /** Begins a unit of work. For a handler, it returns the fetch; see `ModuleChoice.isPartial`. */
+  abstract beginNext(request: Request | null, isPartial: boolean): PendingCall | null;
 
   get isInHandler(): boolean {
     return this.isBusy;

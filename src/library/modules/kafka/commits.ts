@@ -1,6 +1,7 @@
 import { present } from '../../../common/base/assert.js';
 import type { PartitionOffset } from '../../../common/model/record.js';
 import { commitException } from '../../../servers/kafka/client/exceptions.js';
+import { partitionName } from '../../../servers/kafka/client/topic-partition.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
 import type { ConsumerSession } from '../../../simulator/engine/clients/consumer-session.js';
 import { kafkaClient } from '../../../simulator/engine/operations/client-library.js';
@@ -10,7 +11,6 @@ import type { ProgramInstance } from '../instance.js';
 import type { HeldRecords } from '../records.js';
 import { type Exchange, loseRequest, toFailure } from './exchange.js';
 import type { Members } from './members.js';
-import { kafkaProblems } from './problems.js';
 
 /** Commits the offsets of one request together. The operation's result names the last one. */
 class CommitCall extends KafkaCall {
@@ -46,23 +46,28 @@ interface Committer {
   readonly instance: ProgramInstance;
   readonly members: Members;
   readonly held: HeldRecords;
+  readonly resetPartitions: Set<string>;
 }
 
 export async function commitOffsets(
-  { instance, members, held }: Committer,
+  { instance, members, held, resetPartitions }: Committer,
   exchange: Exchange<'OffsetCommit'>,
   location: string | null,
 ): Promise<void> {
   const { groupId, memberId, topics } = exchange.body;
-  const { consumer, name } = instance.process;
-  const offsets = topics.flatMap(({ name: topic, partitions }) =>
+  const { consumer } = instance.process;
+  const requested = topics.flatMap(({ name: topic, partitions }) =>
     partitions.map(({ partitionIndex: partition, committedOffset: offset, committedMetadata }) => {
       return { topic, partition, offset, metadata: committedMetadata ?? '' };
     }),
   );
-  if (consumer?.group.name !== groupId || offsets.length === 0) return exchange.reply({ topics });
-  if (offsets.some(({ offset }) => offset < 0))
-    return instance.fail(kafkaProblems.unsupportedRequest({ name, location }, 'OffsetCommit (offset < 0)'));
+  if (consumer?.group.name !== groupId) return exchange.reply({ topics });
+  for (const next of requested) {
+    if (next.offset < 0) resetPartitions.add(partitionName(next));
+    else resetPartitions.delete(partitionName(next));
+  }
+  const offsets = requested.filter(({ offset }) => offset >= 0);
+  if (offsets.length === 0) return exchange.reply({ topics });
   const failure = await instance.request({
     locate: () => ({ label: 'commit offset', location }),
     content: offsets,

@@ -1,6 +1,7 @@
 // The requests that only read the broker's state. Call these functions outside the sandbox.
 
 import { BrokerLink } from '../../../servers/kafka/client/broker-link.js';
+import { partitionName } from '../../../servers/kafka/client/topic-partition.js';
 import type { Draft, ReplyBody, RequestBody } from '../../../servers/wire/kafka/codec/messages.js';
 import { withErrorNumbersByTopic } from '../../../servers/wire/kafka/simulated/exchange.js';
 import type { ProgramProcess } from '../operation-source.js';
@@ -49,9 +50,12 @@ export function listOffsets(
 export function fetchOffsets(
   { world }: ProgramProcess,
   { groupId, topics }: RequestBody<'OffsetFetch'>,
+  resetPartitions: ReadonlySet<string>,
 ): Draft<ReplyBody<'OffsetFetch'>> {
   const { groups, partitions } = world.recorder.monitor.world;
   const describe = (topic: string, partitionIndex: number) => {
+    if (resetPartitions.has(partitionName({ topic, partition: partitionIndex })))
+      return { partitionIndex, committedOffset: noOffset };
     const committed = world.broker.committed(groupId, topic, partitionIndex);
     const start = groups.get(groupId)?.reset === 'earliest' ? partitions.get(topic)?.[partitionIndex]?.start : null;
     return { partitionIndex, committedOffset: committed?.offset ?? start ?? noOffset, metadata: committed?.metadata };

@@ -6,13 +6,11 @@ import { decodeSubscribedTopics, encodeAssignment } from '../../../servers/kafka
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { ProgramInstance } from '../instance.js';
 import type { Channel, Exchange } from './exchange.js';
-import { checkSubscription } from './problems.js';
+import { checkSubscription, kafkaProblems } from './problems.js';
 
 export interface Member {
-  /** False in another group than that of the process. Such a member gets no records. */
-  readonly isTested: boolean;
+  readonly id: string;
   readonly channel: Channel;
-  /** The subscribed topics that no other member of this process reads. */
   readonly topics: readonly string[];
   /** Null until it has its assignment. */
   partitions: readonly TopicPartition[] | null;
@@ -21,45 +19,41 @@ export interface Member {
 }
 
 export class Members {
-  /** Whether a member has ever subscribed to a topic in the group of the process. */
+  /** The member in the group of the process. Only it gets records. */
+  tested: Member | null = null;
+  /** Whether there has ever been such a member. */
   hasSubscribed = false;
+  readonly otherGroups = new Set<string>();
   readonly #members = new Map<string, Member>();
   #generation = 0;
 
   constructor(readonly instance: ProgramInstance) {}
 
-  get tested(): Member[] {
-    return [...this.#members.values()].filter(({ isTested, topics }) => isTested && topics.length > 0);
+  /** Whether the scenario has changed the partitions of the process since the member joined. */
+  get hasOutdatedAssignment(): boolean {
+    const { tested } = this;
+    if (!tested?.partitions || tested.isEvicted) return false;
+    return JSON.stringify(tested.partitions) !== JSON.stringify(this.#listPartitions(tested));
   }
 
   isCurrent(memberId: string): boolean {
     return this.#members.get(memberId)?.isEvicted === false;
   }
 
-  /** A fetch names no member. */
-  findReader(topic: string): Member | undefined {
-    return this.tested.find(({ topics }) => topics.includes(topic));
-  }
-
   join(exchange: Exchange<'JoinGroup'>): void {
     const { body, channel } = exchange;
-    const { process } = this.instance;
+    const { instance } = this;
     const { name: protocolName = '', metadata = new Uint8Array() } = body.protocols[0] ?? {};
-    const subscribed = decodeSubscribedTopics(metadata) ?? [];
-    const failure = checkSubscription(process, body.groupId, subscribed);
-    if (failure) {
-      this.instance.fail(failure);
-      return;
-    }
-    const isTested = body.groupId === process.group?.name;
+    const topics = decodeSubscribedTopics(metadata) ?? [];
+    const failure = checkSubscription(instance.process, body.groupId, topics);
+    if (failure) instance.fail(failure);
     this.leave(body.memberId);
-    if (isTested) this.#dropPredecessors(subscribed);
-    const groupTopics = process.group ? topicsOf(process.group) : [];
-    const topics = subscribed.filter((topic) => (isTested ? !this.findReader(topic) : !groupTopics.includes(topic)));
     const generationId = ++this.#generation;
     const memberId = body.memberId || `member-${generationId}`;
-    this.#members.set(memberId, { isTested, channel, topics, partitions: null, isEvicted: false });
-    this.hasSubscribed ||= isTested && topics.length > 0;
+    const member = { id: memberId, channel, topics, partitions: null, isEvicted: false };
+    this.#members.set(memberId, member);
+    if (body.groupId !== instance.process.group?.name) this.otherGroups.add(body.groupId);
+    else if (topics.length > 0) this.#replaceTested(member, body.groupId);
     exchange.reply({ generationId, protocolName, memberId, leader: memberId, members: [{ memberId, metadata }] });
   }
 
@@ -78,26 +72,26 @@ export class Members {
 
   leave(memberId: string): void {
     this.#members.delete(memberId);
-  }
-
-  /** Whether the scenario has changed the partitions of the process since a member joined. */
-  get hasOutdatedAssignment(): boolean {
-    return this.tested
-      .filter(({ partitions, isEvicted }) => partitions && !isEvicted)
-      .some((member) => JSON.stringify(member.partitions) !== JSON.stringify(this.#listPartitions(member)));
-  }
-
-  #listPartitions({ isTested, topics }: Member): TopicPartition[] {
-    // A client without any partition polls with a timer, which would move the clock.
-    if (!isTested) return topics.map((topic) => ({ topic, partition: 0 }));
-    return this.instance.process.consumer?.client.assigned().filter(({ topic }) => topics.includes(topic)) ?? [];
+    if (this.tested?.id === memberId) this.tested = null;
   }
 
   /** A client that was evicted or disconnected joins again without its member id. */
-  #dropPredecessors(subscribed: readonly string[]): void {
-    for (const [id, { isEvicted, channel, topics }] of this.#members) {
-      const isGone = isEvicted || channel.state !== 'open';
-      if (isGone && topics.some((topic) => subscribed.includes(topic))) this.leave(id);
-    }
+  #replaceTested(member: Member, group: string): void {
+    const { tested, instance } = this;
+    if (tested && !tested.isEvicted && tested.channel.state === 'open')
+      instance.fail(kafkaProblems.sharedGroup(instance.caller, group));
+    if (tested) this.leave(tested.id);
+    this.tested = member;
+    this.hasSubscribed = true;
+  }
+
+  #listPartitions(member: Member): TopicPartition[] {
+    const { consumer, group } = this.instance.process;
+    const { topics } = member;
+    if (member === this.tested) return consumer?.client.assigned().filter(({ topic }) => topics.includes(topic)) ?? [];
+    // A client without any partition polls with a timer, which would move the clock. But a fetch names no member, so
+    // only its topics show whose it is.
+    const testedTopics = group ? topicsOf(group) : [];
+    return topics.filter((topic) => !testedTopics.includes(topic)).map((topic) => ({ topic, partition: 0 }));
   }
 }

@@ -9,20 +9,22 @@ import { isolationLevels } from '../../../servers/kafka/protocol/fetch.js';
 import type { RecordBatch } from '../../../servers/kafka/protocol/record-batch.js';
 import { bytesToText, createBatch } from '../../../servers/kafka/protocol/record-text.js';
 import { encodeBatches } from '../../../servers/wire/kafka/codec/batches.js';
+import { errorNumber } from '../../../servers/wire/kafka/codec/error-codes.js';
 import type { ConsumerSession } from '../../../simulator/engine/clients/consumer-session.js';
 import { FetchCall } from '../../../simulator/engine/operations/consumer-calls.js';
 import { injectedFailure } from '../../../simulator/engine/operations/kafka-call.js';
 import type { ClientResult } from '../../../simulator/engine/operations/send-with-fault.js';
 import type { ServerResult } from '../../../simulator/engine/operations/server-call.js';
+import { restartPosition } from '../../../simulator/trace/restart-position.js';
 import type { PendingCall, ProgramInstance } from '../instance.js';
 import { type Exchange, loseRequest, toFailure } from './exchange.js';
-import type { Member, Members } from './members.js';
+import type { Members } from './members.js';
 import { kafkaProblems } from './problems.js';
 
 interface Poll {
   readonly exchange: Exchange<'Fetch'>;
-  /** Undefined for a consumer that the scenario does not test. */
-  readonly member: Member | undefined;
+  /** False for a consumer of another group. */
+  readonly isTested: boolean;
   readonly positions: readonly PartitionOffset[];
   /** The latest turn whose effects the request reflects. */
   turn: number;
@@ -33,8 +35,8 @@ const maxRecords = 1000;
 
 /** Leaves every failure to the service's own client. */
 class PollCall extends FetchCall {
-  constructor(consumer: ConsumerSession) {
-    super(consumer, maxRecords, { topic: null, partition: null }, 'many');
+  constructor(consumer: ConsumerSession, limit: number) {
+    super(consumer, limit, { topic: null, partition: null }, 'many');
     this.client.noReply = loseRequest;
   }
 
@@ -48,33 +50,38 @@ export class Polls {
   /** Whether the operation `fetch` has begun, and has no result yet. */
   isFetching = false;
   #polls: Poll[] = [];
+  /** The positions that the client has chosen, although its group had not committed the records before them. */
+  readonly #ownPositions: PartitionOffset[] = [];
 
   constructor(
     readonly instance: ProgramInstance,
     readonly members: Members,
   ) {}
 
-  /** Where the tested consumers want to continue. */
-  get positions(): PartitionOffset[] {
-    return this.#tested.flatMap(({ positions }) => positions);
+  /** Where the tested consumer wants to continue; empty unless it waits in a poll. */
+  get positions(): readonly PartitionOffset[] {
+    return this.#tested?.positions ?? [];
   }
 
-  isWaiting(member: Member): boolean {
-    return this.#tested.some((poll) => poll.member === member);
+  /** Whether the service seems to keep its offsets outside Kafka. */
+  get hasUncommittedSeek(): boolean {
+    return this.#ownPositions.some((position) => this.#isAheadOfGroup(position));
   }
 
   add(exchange: Exchange<'Fetch'>): void {
     const { topics } = exchange.body;
-    const member = this.members.findReader(topics[0]?.topic ?? '');
-    if (member?.isEvicted) {
-      // A real client hears this from its next heartbeat, and reacts in the same way. That would take time.
-      exchange.fail('UNKNOWN_MEMBER_ID');
-      return;
-    }
+    const { tested } = this.members;
+    const isTested = topics.some(({ topic }) => tested?.topics.includes(topic));
     const positions = topics.flatMap(({ topic, partitions }) =>
       partitions.map(({ partition, fetchOffset: offset }) => ({ topic, partition, offset })),
     );
-    this.#polls.push({ exchange, member, positions, turn: this.instance.turns });
+    const invalid = isTested && positions.find((position) => this.#isOutOfRange(position));
+    // A real client hears of an eviction from its next heartbeat, and reacts in the same way. That would take time.
+    if (isTested && tested?.isEvicted) exchange.fail('UNKNOWN_MEMBER_ID');
+    else if (invalid) {
+      const partitions = [{ partitionIndex: invalid.partition, errorCode: errorNumber('OFFSET_OUT_OF_RANGE') }];
+      exchange.reply({ responses: [{ topic: invalid.topic, partitions }] });
+    } else this.#polls.push({ exchange, isTested, positions, turn: this.instance.turns });
   }
 
   /** A client acts on a resume, a seek or a stop only between polls, so they end whenever other code has run. */
@@ -102,38 +109,56 @@ export class Polls {
       const current = client.gapStart(partition, topic) ?? 0;
       if (!position || (position.offset === current && client.position(partition, topic) !== null)) continue;
       if (position.offset < current) onRewind(position);
+      else if (this.#isAheadOfGroup(position)) this.#ownPositions.push(position);
       consumer.seek(partition, position.offset, topic);
     }
   }
 
-  /** One operation serves all waiting polls. `onResult` gets the records, or null after a failure. */
-  createFetch(onResult: (records: readonly LogRecord[] | null) => void): PendingCall {
+  /** `onResult` gets the records, or null after a failure. */
+  createFetch(isPartial: boolean, onResult: (records: readonly LogRecord[] | null) => void): PendingCall {
     const consumer = present(this.instance.process.consumer, 'consumer');
-    const polls = this.#tested;
-    this.#polls = this.#polls.filter((poll) => !polls.includes(poll));
+    const poll = present(this.#tested, 'poll');
+    this.#polls = this.#polls.filter((other) => other !== poll);
     this.isFetching = true;
     const settle = (result: ClientResult) => {
       this.isFetching = false;
       const failure = toFailure(result);
       const records = result.kind === 'value' ? (result.value as LogRecord[]) : [];
-      for (const poll of polls) {
-        this.#checkIsolation(poll, consumer);
-        if (failure) this.instance.post(failure, () => poll.exchange.fail(failure));
-        else this.#answer(poll, records);
-      }
+      this.#checkIsolation(poll, consumer);
+      if (failure) this.instance.post(failure, () => poll.exchange.fail(failure));
+      else this.#answer(poll, records);
       onResult(failure ? null : records);
     };
-    return { signal: { kind: 'call', call: new PollCall(consumer), settle }, state: 'fetch' };
+    return {
+      signal: { kind: 'call', call: new PollCall(consumer, isPartial ? 1 : maxRecords), settle },
+      state: 'fetch',
+    };
   }
 
-  get #tested(): Poll[] {
-    return this.#polls.filter(({ member, exchange }) => member && exchange.channel.state === 'open');
+  get #tested(): Poll | undefined {
+    return this.#polls.findLast(({ isTested, exchange }) => isTested && exchange.channel.state === 'open');
+  }
+
+  #isAheadOfGroup({ topic, partition, offset }: PartitionOffset): boolean {
+    const { world, name } = this.instance.process;
+    const state = world.recorder.monitor.world;
+    const group = present(state.groupOf(name), 'group');
+    // After an offset past the end of the log, the client's own reset policy decides.
+    const committed = state.committed(group.name, topic, partition);
+    return offset > (committed ?? restartPosition(state, group, partition, topic) ?? offset);
+  }
+
+  #isOutOfRange({ topic, partition, offset }: PartitionOffset): boolean {
+    return this.instance.readBroker(() => {
+      const { start, end } = this.instance.process.world.broker.partition(topic, partition);
+      return offset < start || offset > end;
+    });
   }
 
   #answer(poll: Poll, records: readonly LogRecord[]): void {
     const { broker } = this.instance.process.world;
     const logs = new Map<string, { topic: string; partition: number; end: number; records: LogRecord[] }>();
-    for (const record of records.filter(({ topic }) => poll.member?.topics.includes(topic))) {
+    for (const record of records) {
       const { topic, partition } = record;
       const end = broker.partition(topic, partition).highWatermark;
       const log = logs.get(partitionName(record)) ?? { topic, partition, end, records: [] };

@@ -60,7 +60,32 @@ export function checkSubscription(
   return fail('unsupported', { name: process.name, location: null }, text);
 }
 
+/** Returns null if a process of the scenario reads for this other group of the service, or if there is nothing to read. */
+export function checkOtherGroup({ world, name, database }: ProgramProcess, group: string): ModuleFailed | null {
+  const state = world.recorder.monitor.world;
+  const declared = state.groups.get(group);
+  const logs = declared ? topicsOf(declared).flatMap((topic) => state.partitions.get(topic) ?? []) : [];
+  if (state.consumersOf(group).length > 0 || logs.every(({ records }) => records.length === 0)) return null;
+  const line = `${name}-consumer: { program: handler, database: ${database.name}, group: ${toYaml(group)} }`;
+  const lines = indent(section('processes', [line]));
+  const text = {
+    en: `also has a consumer in the group "${group}", whose records no process reads. Add a process for it, with the same file as its --entry:\n${lines}`,
+    ru: `запускает ещё и консьюмер в группе "${group}", записи которой не читает ни один процесс. Добавьте для него процесс с тем же файлом в --entry:\n${lines}`,
+  };
+  return fail('unsupported', { name, location: null }, text);
+}
+
 export const kafkaProblems = {
+  ownOffsets: (culprit: Culprit) =>
+    fail('unsupported', culprit, {
+      en: 'seeks past records that its group has not committed, so it seems to keep its offsets outside Kafka. The invariants read the committed offsets, and cannot judge it. To test it, also commit each offset that it seeks to.',
+      ru: 'делает seek за записи, которые его группа не закоммитила: похоже, он хранит offset вне Kafka. Инварианты читают закоммиченные offset и не могут его оценить. Для проверки коммитьте и каждый offset, на который делаете seek.',
+    }),
+  sharedGroup: (culprit: Culprit, group: string) =>
+    failUnsupported(culprit, {
+      en: `runs two consumers in the group "${group}", which is not simulated. If they do different work, give each its own groupId: otherwise each gets only some of its records.`,
+      ru: `запускает два консьюмера в группе "${group}", а это не моделируется. Если у них разная работа, дайте каждому свой groupId, иначе каждый получит лишь часть своих записей.`,
+    }),
   transactions: (culprit: Culprit) =>
     failUnsupported(culprit, {
       en: 'uses Kafka transactions, which an entry cannot use.',

@@ -1,9 +1,11 @@
+import { limits } from '../../../common/base/limits.js';
 import { UnsupportedRequest } from '../../../servers/wire/kafka/codec/codec-errors.js';
 import { decodeRequest, type WireRequest } from '../../../servers/wire/kafka/codec/frames.js';
 import { keyNames } from '../../../servers/wire/kafka/codec/generated/keys.js';
 import { type ApiName, apis, coordinatorTypes } from '../../../servers/wire/kafka/codec/messages.js';
 import { isUserLocation, locateCaller } from '../call-stack.js';
 import type { ProgramInstance } from '../instance.js';
+import { problems } from '../problems.js';
 import type { HeldRecords } from '../records.js';
 import { commitOffsets } from './commits.js';
 import { Channel, Exchange } from './exchange.js';
@@ -44,7 +46,10 @@ export class ServiceBroker {
   readonly members: Members;
   readonly polls: Polls;
   readonly producers: Producers;
+  /** kafkajs commits a negative offset to start at either end of a log. Only this start sees such a commit. */
+  readonly resetPartitions = new Set<string>();
   readonly #channels = new Set<Channel>();
+  #requests = { turn: 0, count: 0 };
 
   constructor(
     readonly instance: ProgramInstance,
@@ -79,6 +84,11 @@ export class ServiceBroker {
 
   #serve(channel: Channel, request: WireRequest): Promise<void> | void {
     const { api, version } = request;
+    const { instance } = this;
+    // Most replies come within the turn, so a client that keeps asking would never let it end.
+    if (this.#requests.turn !== instance.turns) this.#requests = { turn: instance.turns, count: 0 };
+    if (++this.#requests.count > limits.modules.operations) instance.fail(problems.endless(instance.caller));
+    if (instance.hasEnded) return;
     if (version > (maxVersions[api] ?? version)) return this.#refuse(`${api} v${version}`);
     return this.#dispatch(new Exchange(channel, request));
   }
@@ -125,8 +135,8 @@ const handlers: { readonly [A in ApiName]?: Handler<A> } = {
     const location = locateService();
     return exchange.channel.inOrder(() => commitOffsets(broker, exchange, location));
   },
-  OffsetFetch(exchange, { instance }) {
-    exchange.reply(instance.readBroker(() => fetchOffsets(instance.process, exchange.body)));
+  OffsetFetch(exchange, { instance, resetPartitions }) {
+    exchange.reply(instance.readBroker(() => fetchOffsets(instance.process, exchange.body, resetPartitions)));
   },
   Produce(exchange, { producers }) {
     const location = locateService();

@@ -13,6 +13,8 @@ export interface ModuleChoice {
   readonly codeLine?: number | undefined;
   /** It waits for an earlier request, or is an idle poll of a busy loop. It keeps its position, which the `order` of a step refers to. */
   readonly isQueued?: boolean;
+  /** Marks an entry's fetch of a single record, as if the later ones had not arrived yet. */
+  readonly isPartial?: true;
 }
 
 /** The timers that move the clock: all, those that are not idle, or only those of an unfinished record or request. */

@@ -63,6 +63,17 @@ function listRebalances(
   });
 }
 
+/** Only a partition's batch is split: a client handles and commits the batches of different partitions separately anyway. */
+function listPartialFetches(move: Move, { fetchPositions }: LocalState, { logEnds }: SharedState): Move[] {
+  const positions = fetchPositions ?? [];
+  const withBatch = positions.filter(
+    ({ log, offset }) => offset !== null && offset + 1 < (logEnds[log]?.afterLast ?? 0),
+  );
+  const readable = withBatch.filter((position) => !hasNothingToFetch(position, logEnds));
+  const partitions = new Set(readable.map(({ partition }) => partition));
+  return [...partitions].map((firstPartition) => (positions.length > 1 ? { ...move, firstPartition } : move));
+}
+
 export class EnabledMoves {
   readonly #moveLists = new Map<string, readonly Move[]>();
 
@@ -108,8 +119,9 @@ export class EnabledMoves {
     const moves = locals.flatMap(({ state }, index) => {
       const actor = participants[index]?.name ?? '';
       if (!state.choices) return this.#movesOf(actor, state, shared, faultsUsed);
-      return state.choices.flatMap(({ action, codeLine = null, isQueued }, choice) => {
+      return state.choices.flatMap(({ action, codeLine = null, isQueued, isPartial }, choice) => {
         if (isQueued) return [];
+        if (isPartial) return listPartialFetches({ actor, action, fault: null, choice }, state, shared);
         const fetchPositions = action === 'fetch' ? state.fetchPositions : null;
         // A shutdown does not depend on the choice.
         const closesGracefully = choice === 0 && state.closesGracefully === true;

@@ -4,7 +4,15 @@ const { createServer } = require('node:http');
 const { Kafka, logLevel } = require('kafkajs');
 const { Pool } = require('pg');
 
-const { DESIGN = 'correct', GROUP = 'billing', TOPIC = 'orders', LISTENS, STOPS_GRACEFULLY } = process.env;
+const {
+  DESIGN = 'correct',
+  GROUP = 'billing',
+  TOPIC = 'orders',
+  LISTENS,
+  STOPS_GRACEFULLY,
+  SEEK,
+  SECOND_GROUP,
+} = process.env;
 const kafka = new Kafka({ brokers: ['kafka.invalid:9092'], logLevel: logLevel.NOTHING });
 const consumer = kafka.consumer({ groupId: GROUP });
 const pool = new Pool({ host: 'postgres.invalid' });
@@ -78,6 +86,7 @@ const designs = {
   'never-resumes': { eachMessage: pauseAfterError(() => {}) },
   // kafkajs does not restart a consumer after a TypeError.
   stops: { eachMessage: ({ message }) => charge(parse(message)).catch((error) => error.response.status) },
+  'waits-for-two': { eachMessage: async (payload) => buffer.push(payload) === 2 && flush() },
   buffers: {
     autoCommit: false,
     async eachMessage(payload) {
@@ -92,5 +101,10 @@ async function main() {
   await consumer.connect();
   if (TOPIC) await consumer.subscribe({ topic: TOPIC });
   await consumer.run(designs[DESIGN]);
+  if (SEEK) consumer.seek({ topic: TOPIC, partition: 0, offset: SEEK });
+  if (!SECOND_GROUP) return;
+  const second = kafka.consumer({ groupId: SECOND_GROUP });
+  await second.subscribe({ topic: TOPIC });
+  await second.run(designs.correct);
 }
 main();

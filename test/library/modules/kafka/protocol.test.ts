@@ -56,6 +56,35 @@ describe('the consumer of an entry', () => {
     );
   });
 
+  test('resets by its own setting after a seek past the end', async () => {
+    const yaml = batch.replace('  - drained\n', '');
+    expect(await summarize(yaml, consumer({ SEEK: '11' }))).toMatchInlineSnapshot(
+      `"commit-offset fetch; records: 2, committed: 11"`,
+    );
+  });
+
+  test('gets no verdict if it keeps its offsets outside Kafka', async () => {
+    expect(await readRefusal(batch, consumer({ DESIGN: 'manual', SEEK: '2' }))).toMatchInlineSnapshot(
+      `"billing seeks past records that its group has not committed, so it seems to keep its offsets outside Kafka. The invariants read the committed offsets, and cannot judge it. To test it, also commit each offset that it seeks to."`,
+    );
+  });
+
+  test('gets no verdict beside a second consumer of its group', async () => {
+    expect(await readRefusal(batch, consumer({ SECOND_GROUP: 'billing' }))).toMatchInlineSnapshot(`
+      "billing (consumer.cjs:99) runs two consumers in the group "billing", which is not simulated. If they do different work, give each its own groupId: otherwise each gets only some of its records.
+      To test the service as a real process, use "inbox-sim verify"."
+    `);
+  });
+
+  test('gets the lines for a process that runs its other group', async () => {
+    const yaml = batch.replace('groups:', 'groups:\n  audit: { topic: orders }');
+    expect(await readRefusal(yaml, consumer({ SECOND_GROUP: 'audit' }))).toMatchInlineSnapshot(`
+      "billing also has a consumer in the group "audit", whose records no process reads. Add a process for it, with the same file as its --entry:
+        processes:
+          billing-consumer: { program: handler, database: shop, group: audit }"
+    `);
+  });
+
   test('gets the lines for a missing topic and group', async () => {
     expect(await readRefusal(batch, consumer({ TOPIC: 'shop.paid', GROUP: 'pay' }))).toMatchInlineSnapshot(`
       "billing reads shop.paid in the group "pay". The scenario needs:

@@ -51,6 +51,13 @@ describe('a search of a kafkajs consumer', { tags: 'slow', timeout: 120_000 }, (
     expect(await search(onePayment, consumer({ DESIGN }), { faults: ['rebalance'] })).toEqual(expected);
   });
 
+  test.each([
+    ['correct', held],
+    ['waits-for-two', wrongBalance],
+  ])('also delivers a batch record by record to the design %s', async (DESIGN, expected) => {
+    expect(await search(batch, consumer({ DESIGN }), { faults: ['crash-before'] })).toEqual(expected);
+  });
+
   test('tries a rebalance as a part of races', async () => {
     const yaml = `${onePayment}survives: [races]`;
     const entries = consumer({ DESIGN: 'buffers' });
