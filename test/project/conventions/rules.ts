@@ -244,7 +244,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   '@lezer/highlight': ['page'],
   '@noble/hashes': ['page'],
   fflate: ['page'],
-  esbuild: ['build', 'library/modules/entry'],
+  esbuild: ['build', 'library'],
 };
 
 export function isPackage({ file, specifier }: Import): boolean {
