@@ -45,9 +45,14 @@ const reliableHousekeeping: LocalText = {
   ru: 'из запросов к Kafka сбои бывают только у fetch, produce и коммита offset',
 };
 
-const wholeBatches: LocalText = {
-  en: 'a fetch returns all records that have arrived',
-  ru: 'fetch возвращает все уже пришедшие записи',
+const batchSizes: LocalText = {
+  en: 'a fetch returns one record, or all that have arrived',
+  ru: 'fetch возвращает одну запись или все уже пришедшие',
+};
+
+const keptSession: LocalText = {
+  en: 'a slow handler does not cause a rebalance',
+  ru: 'медленный обработчик не вызывает ребалансировку',
 };
 
 const idleTimers: LocalText = {
@@ -112,7 +117,7 @@ export function listModuleAssumptions(exploration: CheckedExploration, language:
   const assumptions = [
     ...(bound.faults.includes('late-reply') ? [] : [hasEntry ? entryReplyOrder : replyOrder]),
     ...(specs.some(({ program, module }) => program !== 'poller' && !module?.isEntry) ? [oneAtATime] : []),
-    ...(specs.some(isEntryConsumer) ? [wholeBatches] : []),
+    ...(specs.some(isEntryConsumer) ? [batchSizes, keptSession] : []),
     ...(hasEntry ? [noRequests, supervised] : []),
     ...(hasEntry && scenario.topics.length > 0 ? [reliableHousekeeping] : []),
     ...(specs.some(({ module }) => module?.usesTimers) ? timerAssumptions : []),
