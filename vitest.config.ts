@@ -73,8 +73,9 @@ const projects: TestUserConfig[] = [
     name: 'verify',
     dir: 'test/e2e/verify',
     env: offline,
-    // A verification mostly waits. Two files with five concurrent tests each keep one core busy.
+    // A verification mostly waits. Six keep one core busy, and more only delay the replies to the services.
     maxWorkers: Math.min(2 * cores, 8),
+    maxConcurrency: 3,
   },
   {
     name: 'package',
