@@ -1,6 +1,6 @@
 import { seededRandom } from '../../common/base/random.js';
 import type { Instant } from '../../common/base/time.js';
-import { isCalledByKafkaRetry, isCalledByLibrary } from './call-stack.js';
+import { isCalledByLibrary, isKafkaJitter } from './call-stack.js';
 import type { AmbientSource, InputHistory } from './input-history.js';
 
 interface AmbientOwner {
@@ -50,8 +50,8 @@ export class AmbientValues {
   }
 
   openRandom(): () => number {
-    // Otherwise every start would draw a seed for the jitter of its backoff, and no two starts would be alike.
-    if (this.owner.isEntry && isCalledByKafkaRetry()) return () => 2 ** 31;
+    // Otherwise every start would draw a seed, and no two starts would be alike.
+    if (this.owner.isEntry && isKafkaJitter()) return () => 2 ** 31;
     this.#noteReader('Math.random()');
     if (!this.#random) this.owner.history.addRead('Math.random()');
     const random = this.#random ?? this.#spareRandom;

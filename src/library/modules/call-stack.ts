@@ -21,7 +21,8 @@ const driverFile = /node_modules[\\/]pg(?:-pool|-protocol)?[\\/]/;
 const poolFile = /node_modules[\\/](?:pg-pool|tarn)[\\/]/;
 /** Such as sequelize-pool. Only for entries, because the replay tokens of functions count those timers. */
 const anyPoolFile = /node_modules[\\/](?:[\w-]+-pool|tarn)[\\/]/;
-const kafkaRetryFile = /node_modules[\\/]kafkajs[\\/]src[\\/]retry[\\/]/;
+/** Draws the jitter of a backoff, or the order of the partitions in a request, which the broker ignores. */
+const kafkaJitterFile = /node_modules[\\/]kafkajs[\\/]src[\\/](?:retry[\\/]|utils[\\/]shuffle)/;
 /** Sets the timeouts of connections and requests, and checks the request queue. */
 const kafkaNetworkFile = /node_modules[\\/]kafkajs[\\/]src[\\/]network[\\/]/;
 
@@ -126,11 +127,11 @@ export function isCalledByLibrary(): boolean {
   return files.find((file) => isForeign(file) && !driverFile.test(file))?.includes('node_modules') ?? false;
 }
 
-export function isCalledByKafkaRetry(): boolean {
+export function isKafkaJitter(): boolean {
   const files = captureStack<NodeJS.CallSite[]>(keepFrames, directCallerFrames).map(
     (frame) => frame.getFileName() ?? '',
   );
-  return kafkaRetryFile.test(files.find(isForeign) ?? '');
+  return kafkaJitterFile.test(files.find(isForeign) ?? '');
 }
 
 /** Returns the location in the user's code at which an error was created. */
