@@ -46,6 +46,8 @@ it('moves a line on a phone without a keyboard, keeps the text, and highlights t
   await page.keyboard.press('Alt+ArrowUp');
   await page.keyboard.type(';');
   expect(await student.textOf(code)).toBe('BEGIN\nCOMMIT;\n<b>INSRT</b>');
+  // The hint appears after a pause and moves the button, so a tap at that moment could miss it.
+  await page.locator('[data-code-hint]').first().waitFor();
   expect(await student.attack()).toBe('mistake');
   expect(await student.wrongLines()).toEqual(['3']);
   expect(await axeFindings(page)).toEqual([]);
