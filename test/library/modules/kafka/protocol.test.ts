@@ -71,7 +71,7 @@ describe('the consumer of an entry', () => {
 
   test('gets no verdict beside a second consumer of its group', async () => {
     expect(await readRefusal(batch, consumer({ SECOND_GROUP: 'billing' }))).toMatchInlineSnapshot(`
-      "billing (consumer.cjs:99) runs two consumers in the group "billing", which is not simulated. If they do different work, give each its own groupId: otherwise each gets only some of its records.
+      "billing (consumer.cjs:108) runs two consumers in the group "billing", which is not simulated. If they do different work, give each its own groupId: otherwise each gets only some of its records.
       To test the service as a real process, use "inbox-sim verify"."
     `);
   });
