@@ -55,6 +55,11 @@ const keptSession: LocalText = {
   ru: 'медленный обработчик не вызывает ребалансировку',
 };
 
+const existingGroup: LocalText = {
+  en: 'a group with "reset: earliest" existed before the records, so fromBeginning is not tested',
+  ru: 'группа с "reset: earliest" существовала до появления записей, поэтому fromBeginning не проверен',
+};
+
 const idleTimers: LocalText = {
   en: `a timer that fires ${idleFirings} times in a row without a change to the data, or ${firings} times in all, has nothing new to do, unless its process has an unfinished record or request`,
   ru: `у таймера, который сработал ${idleFirings} раза подряд без изменений в данных или ${firings} раз всего, нет новой работы, если только у процесса не осталась незаконченная запись или запрос`,
@@ -114,10 +119,13 @@ export function listModuleAssumptions(exploration: CheckedExploration, language:
   const specs = scenario.processes.filter(({ module }) => module);
   if (specs.length === 0) return [];
   const hasEntry = specs.some(({ module }) => module?.isEntry);
+  const entryGroups = specs.filter(isEntryConsumer).map(({ consumer }) => consumer?.group);
+  const startsEarliest = branch.groups.some(({ name, reset }) => reset === 'earliest' && entryGroups.includes(name));
   const assumptions = [
     ...(bound.faults.includes('late-reply') ? [] : [hasEntry ? entryReplyOrder : replyOrder]),
     ...(specs.some(({ program, module }) => program !== 'poller' && !module?.isEntry) ? [oneAtATime] : []),
     ...(specs.some(isEntryConsumer) ? [batchSizes, keptSession] : []),
+    ...(startsEarliest ? [existingGroup] : []),
     ...(hasEntry ? [noRequests, supervised] : []),
     ...(hasEntry && scenario.topics.length > 0 ? [reliableHousekeeping] : []),
     ...(specs.some(({ module }) => module?.usesTimers) ? timerAssumptions : []),
