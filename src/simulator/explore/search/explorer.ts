@@ -1,6 +1,8 @@
 import { assert } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
+import { isEntryConsumer } from '../../../common/model/program-module.js';
 import { type DatabaseServer, EngineRefusal } from '../../../servers/postgres/database.js';
+import { groupInstances } from '../../scenario/generate/instances.js';
 import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
 import { isDatabaseOnly } from '../free-run/run-state.js';
@@ -16,7 +18,7 @@ import { finishAndCheck } from './end-check.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
 import { InnerRaceDetector } from './inner-races.js';
 import { LateWorkPlanner } from './late-work.js';
-import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';
+import { type Focus, type SearchEdge, type SearchState, StateSpace, withoutFaults } from './state-space.js';
 import { type MoveFailure, TransitionCache } from './transition-cache.js';
 
 /**
@@ -67,8 +69,8 @@ export class Explorer {
   async explore(): Promise<boolean> {
     const { space, root } = this;
     // Schedules with a fault are the vast majority, so a race that needs none would otherwise be found late.
-    const prefersNoFaults = this.executedCounts.schedules % 2 === 0;
-    let path = this.#findPath(root, 0, prefersNoFaults);
+    const focus = this.executedCounts.schedules % 2 === 0 ? withoutFaults : focusOnOneInstance(this.setup);
+    let path = this.#findPath(root, 0, focus);
     if (!path || space.pendingQueries.size >= limits.explore.queriesPerBatch) {
       await this.#runPendingQueries();
       return !root.done;
@@ -87,17 +89,17 @@ export class Explorer {
         await this.#checkEndState(run, state);
         break;
       }
-      path = this.#findPath(state, depth, prefersNoFaults);
+      path = this.#findPath(state, depth, focus);
       if (path || state.done) continue;
       await this.#runPendingQueries();
-      path = this.#findPath(state, depth, prefersNoFaults);
+      path = this.#findPath(state, depth, focus);
     }
     return true;
   }
 
-  #findPath(state: SearchState, depth: number, prefersNoFaults: boolean): SearchEdge[] | null {
-    if (prefersNoFaults && !state.isDoneWithoutFaults) {
-      const path = this.space.findPathToUnexplored(state, depth, prefersNoFaults);
+  #findPath(state: SearchState, depth: number, focus: Focus | null): SearchEdge[] | null {
+    if (focus && !state[focus.doneKey]) {
+      const path = this.space.findPathToUnexplored(state, depth, focus);
       if (path || this.space.pendingQueries.size > 0) return path;
     }
     return this.space.findPathToUnexplored(state, depth);
@@ -201,4 +203,14 @@ async function tryMove(run: FreeRun, move: Move): Promise<MoveResult | MoveFailu
     if (error instanceof EngineRefusal) return error.key;
     throw error;
   }
+}
+
+/** In nearly all schedules, a second instance reads the records again, and so repairs what the first one has lost. */
+function focusOnOneInstance({ scenario }: RunSetup): Focus | null {
+  const spare = groupInstances(scenario.processes.filter(isEntryConsumer)).flatMap((instances) => instances.slice(1));
+  if (spare.length === 0) return null;
+  return {
+    doneKey: 'isDoneAlone',
+    skips: ({ actor, action }) => action !== 'stand-by' && spare.some(({ name }) => name === actor),
+  };
 }

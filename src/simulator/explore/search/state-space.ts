@@ -18,9 +18,19 @@ export interface SearchState extends State {
   readonly faultsUsed: FaultsUsed;
   /** Whether everything that is reachable from it without another fault is explored. */
   isDoneWithoutFaults: boolean;
+  /** The same, without a move of a spare instance. */
+  isDoneAlone?: boolean;
   /** The number of the last search pass that visited this state. */
   lastSearch: number;
 }
+
+/** A part of the graph that a search explores early, because it is small and has many of the bugs. */
+export interface Focus {
+  readonly doneKey: 'isDoneWithoutFaults' | 'isDoneAlone';
+  skips(move: Move): boolean;
+}
+
+export const withoutFaults: Focus = { doneKey: 'isDoneWithoutFaults', skips: countsAsFault };
 
 export interface SearchEdge extends Edge {
   to: SearchState | null;
@@ -79,9 +89,9 @@ export class StateSpace {
    * of `start` from the root. Returns null if there is no such path or this pass reaches its limit. On the way it
    * collects pending queries and marks fully explored states as done.
    */
-  findPathToUnexplored(start: SearchState, depth: number, skipsFaults = false): SearchEdge[] | null {
+  findPathToUnexplored(start: SearchState, depth: number, focus: Focus | null = null): SearchEdge[] | null {
     const searchNumber = ++this.#searchCount;
-    const isFinished = skipsFaults ? isExploredOrFault : isExplored;
+    const isFinished = focus ? (edge: SearchEdge) => isExploredIn(focus, edge) : isExplored;
     const states = [start];
     const path: SearchEdge[] = [];
     for (let visits = 0; visits < limits.explore.statesPerSearch; visits++) {
@@ -99,7 +109,8 @@ export class StateSpace {
       const next = state.edges?.find((edge) => edge.to && !isFinished(edge) && edge.to.lastSearch !== searchNumber);
       if (!next?.to) {
         state.done ||= state.edges?.every(isExplored) ?? false;
-        state.isDoneWithoutFaults ||= state.edges?.every(isExploredOrFault) ?? false;
+        state.isDoneWithoutFaults ||= state.edges?.every((edge) => isExploredIn(withoutFaults, edge)) ?? false;
+        if (focus) state[focus.doneKey] ||= state.edges?.every(isFinished) ?? false;
         states.pop();
         path.pop();
       } else if (depth + states.length > limits.explore.moves) this.markEndless(next);
@@ -202,9 +213,9 @@ function isExplored({ to, pruned }: Edge): boolean {
   return pruned || to?.done === true;
 }
 
-/** Whether a search without faults has nothing left to do behind this edge. */
-function isExploredOrFault(edge: SearchEdge): boolean {
-  return isExplored(edge) || countsAsFault(edge.move) || edge.to?.isDoneWithoutFaults === true;
+/** Whether a search with this focus has nothing left to do behind the edge. */
+function isExploredIn({ skips, doneKey }: Focus, edge: SearchEdge): boolean {
+  return isExplored(edge) || skips(edge.move) || edge.to?.[doneKey] === true;
 }
 
 function globalStateKey({ serverStateId, shared, locals, invariants }: GlobalState): string {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { exploreScenario } from '../../../../src/index.js';
-import { held, violated } from '../scenarios.js';
+import { charges, held, violated } from '../scenarios.js';
 import { batch, consumer, outbox, relay, search } from './services.js';
 
 const wrongBalance = violated(1, 'counter-matches-events');
@@ -56,6 +56,11 @@ describe('a search of a kafkajs consumer', { tags: 'slow', timeout: 120_000 }, (
     ['waits-for-two', wrongBalance],
   ])('also delivers a batch record by record to the design %s', async (DESIGN, expected) => {
     expect(await search(batch, consumer({ DESIGN }), { faults: ['crash-before'] })).toEqual(expected);
+  });
+
+  test('finds a loss early with two instances, although the second one repairs most schedules', async () => {
+    const options = { processes: 2, faults: ['crash-after'], budget: { schedules: 30 } } as const;
+    expect(await search(charges, consumer({ DESIGN: 'not-awaited' }), options)).toEqual(wrongBalance);
   });
 
   test('tries a rebalance as a part of races', async () => {
