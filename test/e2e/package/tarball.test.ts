@@ -34,6 +34,7 @@ function manifest(folder: string): Manifest {
 interface Manifest {
   readonly version: string;
   readonly dependencies: Readonly<Record<string, string>>;
+  readonly peerDependencies?: Readonly<Record<string, string>>;
   readonly devDependencies: Readonly<Record<string, string>>;
 }
 
@@ -105,8 +106,9 @@ describe('the packed package', () => {
       .filter(({ path }) => !/^(page\/|build\/|build\.ts$)/.test(path))
       .flatMap(importsOf);
     const packages = imports.filter(isPackage);
-    const { dependencies } = manifest(root);
-    expect(packages.map(packageOf).filter((name) => !(name in dependencies))).toEqual([]);
+    const { dependencies, peerDependencies } = manifest(root);
+    const declared = { ...dependencies, ...peerDependencies };
+    expect(packages.map(packageOf).filter((name) => !(name in declared))).toEqual([]);
   });
 
   test('passes publint without suggestions', async () => {
