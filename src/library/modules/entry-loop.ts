@@ -3,7 +3,7 @@ import { recordName } from '../../common/model/record.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import type { EntryStart } from './entry/loaded-entry.js';
 import type { PendingCall, ProgramInstance } from './instance.js';
-import { stopRequestChecks } from './kafka/client-timers.js';
+import { clearRequestTimeouts } from './kafka/client-timers.js';
 import { ServiceBroker } from './kafka/service-broker.js';
 import { WorkLoop } from './work-loop.js';
 
@@ -90,7 +90,7 @@ export class EntryLoop extends WorkLoop {
     if (members.hasOutdatedAssignment) this.#evictMember();
     await instance.settle();
     await polls.refresh();
-    stopRequestChecks(instance.timers);
+    clearRequestTimeouts(instance.timers);
     if (instance.exitedAt) this.#concludeOldest();
     else if (!instance.isStopping) this.#followConsumer();
   }

@@ -8,10 +8,16 @@ const requestCheckMilliseconds = 100;
 /** An origin begins with the frame that has set the timer. */
 const clientOrigin = /^(?:(?!:\d+:\d+,).)*node_modules[\\/]kafkajs[\\/]/;
 
+/** Limits how long a request waits for an earlier one, whose own timeout would end that wait first. */
+const lockOrigin = /node_modules[\\/]kafkajs[\\/]src[\\/]utils[\\/]lock\.js/;
+
+function isRequestTimeout({ origin, delay }: VirtualTimer): boolean {
+  return origin === null ? delay <= requestCheckMilliseconds : lockOrigin.test(origin);
+}
+
 /** A request then fails only through a fault, and never because the clock has jumped. */
-export function stopRequestChecks(timers: TimerQueue): void {
-  for (const timer of timers.pending)
-    if (timer.origin === null && timer.delay <= requestCheckMilliseconds) timers.clear(timer);
+export function clearRequestTimeouts(timers: TimerQueue): void {
+  for (const timer of timers.pending) if (isRequestTimeout(timer)) timers.clear(timer);
 }
 
 /** Whether it is a backoff, or the sleep of a paused consumer. Both can repeat forever. */

@@ -118,9 +118,16 @@ describe('the producer of an entry', () => {
     );
   });
 
+  test('does not time out a send that waits behind a slow one', async () => {
+    const yaml = withSteps(outbox, 'run: { process: relay, until: produce }', 'advance: 2m');
+    expect(await summarize(yaml, relay({ DESIGN: 'concurrent' }))).toBe(
+      'sql produce produce sql sql sql; records: 2, committed: none',
+    );
+  });
+
   test('gets the lines for a missing topic', async () => {
     expect(await readRefusal(outbox, relay({ TOPIC: 'paid' }))).toMatchInlineSnapshot(`
-      "relay (relay.cjs:25) sends to the topic "paid", which the scenario lacks. Add:
+      "relay (relay.cjs:26) sends to the topic "paid", which the scenario lacks. Add:
         topics:
           paid: { partitions: 1 }"
     `);

@@ -8,7 +8,7 @@ const { DESIGN = 'correct', TOPIC = 'orders' } = process.env;
 const kafka = new Kafka({ brokers: ['kafka.invalid:9092'], logLevel: logLevel.NOTHING });
 const producer = kafka.producer({
   createPartitioner: Partitioners.DefaultPartitioner,
-  idempotent: DESIGN === 'idempotent' || DESIGN === 'transactional',
+  idempotent: ['idempotent', 'concurrent', 'transactional'].includes(DESIGN),
   transactionalId: DESIGN === 'transactional' ? 'relay' : undefined,
 });
 const pool = new Pool({ host: 'postgres.invalid' });
@@ -22,7 +22,10 @@ async function publish() {
   if (DESIGN === 'transactional') await producer.transaction();
   if (DESIGN === 'marks-first') await markSent();
   const messages = rows.map((row) => ({ key: 'anna', value: JSON.stringify(row) }));
-  await producer.send({ topic: TOPIC, messages, acks: DESIGN === 'no-acks' ? 0 : -1 });
+  const send = async (batch) =>
+    await producer.send({ topic: TOPIC, messages: batch, acks: DESIGN === 'no-acks' ? 0 : -1 });
+  if (DESIGN === 'concurrent') await Promise.all(messages.map((message) => send([message])));
+  else await send(messages);
   if (DESIGN !== 'marks-first') await markSent();
 }
 
