@@ -70,7 +70,7 @@ steps:
 export async function search(yaml: string, programs: Programs, options: ExploreOptions = {}) {
   const { verdict, violated, counterexample } = await exploreScenario({ yaml }, { programs, ...options });
   if (!counterexample) return { verdict, violated };
-  const { trace } = await runScenario({ yaml }, { programs, replay: counterexample.token });
+  const { trace } = await runScenario({ yaml }, { programs, entries: options.entries, replay: counterexample.token });
   const invariants = trace.invariants;
   const replayed = invariants.filter((invariant) => invariant.verdict === 'violated').map(({ name }) => name);
   return { verdict, faults: counterexample.faults, replayed };

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { onTestFinished, vi } from 'vitest';
-import { type ExploreOptions, exploreScenario, runScenario } from '../../../../src/index.js';
-import { charges } from '../scenarios.js';
+import type { ExploreOptions } from '../../../../src/index.js';
+import { charges, search as searchPrograms } from '../scenarios.js';
 
 type Entries = Readonly<Record<string, string>>;
 type Variables = Readonly<Record<string, string>>;
@@ -41,11 +41,6 @@ export function withSteps(yaml: string, ...steps: string[]): string {
   return yaml.replace('steps:\n', `steps:\n${steps.map((step) => `  - ${step}\n`).join('')}`);
 }
 
-/** Returns the number of faults in the counterexample, and what a replay of its token violates. */
-export async function search(yaml: string, entries: Entries, options: ExploreOptions = {}) {
-  const { verdict, violated, counterexample } = await exploreScenario({ yaml }, { entries, ...options });
-  if (!counterexample) return { verdict, violated };
-  const { trace } = await runScenario({ yaml }, { entries, replay: counterexample.token });
-  const replayed = trace.invariants.filter((invariant) => invariant.verdict === 'violated').map(({ name }) => name);
-  return { verdict, faults: counterexample.faults, replayed };
+export function search(yaml: string, entries: Entries, options: ExploreOptions = {}) {
+  return searchPrograms(yaml, {}, { entries, ...options });
 }
