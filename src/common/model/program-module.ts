@@ -38,7 +38,7 @@ export interface ProgramModule {
   readonly leaksAfterFailedBegin: boolean;
 }
 
-/** Such a process is not restarted at the end of a run. */
+/** Such a process is not restarted at the end of a run, unless it is an entry whose Node process would have exited. */
 export function isModulePoller({ program, module }: { readonly program: string; readonly module?: unknown }): boolean {
   return program === 'poller' && module !== undefined;
 }

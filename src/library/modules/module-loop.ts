@@ -23,7 +23,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   #reviewedUnit = 0;
   /** Whether `isIdle` was set for a loop that never sleeps. */
   #isHeld = false;
-  /** An entry's restarts since its last fault. Each start has new random numbers, so a crash loop repeats no state. */
+  /** An entry's restarts since its last fault. They end a crash loop, which may never repeat a state. */
   #restarts = 0;
   /** What the last move did with its statement's implicit commit. */
   #split: 'none' | 'paused' | 'waiting' = 'none';
