@@ -4,6 +4,7 @@ import { cli } from '../support/cli.js';
 import { pathOf, stored } from './stored.js';
 import { parseWithoutWording } from './without-wording.js';
 
+const releases = ['v0.6.0', 'v0.8.0', 'v0.9.0'];
 const sentences = ['message', 'reason', 'details'];
 
 async function gradeClass(release: string, ...flags: string[]) {
@@ -17,7 +18,7 @@ function withoutSentences(csv: string): string {
   return csv.replace(/(?<=[,;][01][,;]).*/g, (cells) => cells.replace(/"(?:[^"]|"")*"/g, '""'));
 }
 
-test.each(['v0.6.0', 'v0.8.0'])('the class report of %s keeps its JSON', { tags: 'slow' }, async (release) => {
+test.each(releases)('the class report of %s keeps its JSON', { tags: 'slow' }, async (release) => {
   const { code, report } = await gradeClass(release, '--format', 'json');
   expect({ code, report: parseWithoutWording(report, sentences) }).toMatchObject({
     code: 1,
@@ -44,4 +45,10 @@ test('the gradebook keeps its JSON', async () => {
 
 test.each(['en', 'ru'])('the gradebook keeps its CSV in %s', async (lang) => {
   expect(await buildGradebook('--format', 'csv', '--lang', lang)).toBe(stored(`v0.8.0/class/gradebook.${lang}.csv`));
+});
+
+test.each(['en', 'ru'])('the summary for a roster keeps its CSV in %s', async (lang) => {
+  const args = ['results', 'grades.json', '--roster', 'roster.csv', '--lang', lang];
+  const { out } = await cli(args, { cwd: pathOf('v0.9.0/class') });
+  expect(normalizeSource(out)).toBe(stored(`v0.9.0/class/summary.${lang}.csv`));
 });

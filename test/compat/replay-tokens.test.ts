@@ -10,6 +10,11 @@ interface Replay {
   readonly token: string;
 }
 
+interface UserCode {
+  readonly module?: string;
+  readonly entry?: string;
+}
+
 describe.each(['v0.5.0', 'v0.6.0', 'v0.7.0'])('release %s', (release) => {
   const replays: Replay[] = JSON.parse(stored(`${release}/replay-tokens.json`));
 
@@ -23,13 +28,15 @@ describe.each(['v0.5.0', 'v0.6.0', 'v0.7.0'])('release %s', (release) => {
   });
 });
 
-describe('release v0.8.0', { tags: 'slow' }, () => {
-  const replays: (Replay & { readonly module: string })[] = JSON.parse(stored('v0.8.0/replay-tokens.json'));
+describe.each(['v0.8.0', 'v0.9.0'])('release %s', { tags: 'slow' }, (release) => {
+  const replays: (Replay & UserCode)[] = JSON.parse(stored(`${release}/replay-tokens.json`));
 
-  test.each(replays)('a token for $module replays the same schedule', async (replay) => {
-    const { target, module, options, token, ...expected } = replay;
-    const args = ['run', target, '--module', module, '--replay', token, '--format', 'json'];
-    const { code, out, err } = await program(args, { cwd: pathOf('v0.8.0') });
+  test.each(replays)('token %$, for $target, replays the same schedule', async (replay) => {
+    const { target, module, entry, options, token, ...expected } = replay;
+    const args = ['run', target, '--replay', token, '--format', 'json'];
+    if (module) args.push('--module', module);
+    if (entry) args.push('--entry', entry);
+    const { code, out, err } = await program(args, { cwd: pathOf(release) });
     expect(out, err).not.toBe('');
     expect({ exitCode: code, ...summarizePicture(JSON.parse(out).picture) }, options).toEqual(expected);
   });

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { parseServiceFile } from '../../src/app/load-service.js';
+import { createSecretMask } from '../../src/library/verify/secret-mask.js';
 import { pathOf, stored } from './stored.js';
 
 test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) => {
@@ -35,4 +36,14 @@ test('a draft needs only its "todo" items resolved', () => {
       processes: [{ name: 'api', ...draft.processes.api }],
     },
   });
+});
+
+test('a draft reads its secret from the env file', () => {
+  const file = 'v0.9.0/draft/service.yaml';
+  const draft = parse(stored(file));
+  const text = stringify({ ...draft, todo: undefined, input: [{ send: { topic: 'orders', value: 'e1' } }] });
+  const loaded = parseServiceFile({ path: pathOf(file), text }, 'run');
+  expect(loaded).toMatchObject({ warnings: [], service: { processes: [{ name: 'api', ...draft.processes.api }] } });
+  const masked = loaded.kind === 'service' && createSecretMask(loaded.service)('made-up-secret');
+  expect(masked).toBe('${env-files.app.JWT_SECRET}');
 });

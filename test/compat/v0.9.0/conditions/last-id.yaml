@@ -1,0 +1,30 @@
+id: last-id
+databases:
+  shop:
+    schema: |
+      CREATE TABLE payments (event_id text);
+      CREATE TABLE inbox (event_id text PRIMARY KEY, at timestamptz DEFAULT now());
+topics:
+  orders: { partitions: 1, records: [{ value: { event_id: e1 } }, { value: { event_id: e2 } }] }
+groups:
+  billing: { topic: orders, reset: earliest }
+processes:
+  billing:
+    program: handler
+    database: shop
+    group: billing
+    code: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+      if row
+        INSERT INTO payments VALUES (:event_id)
+      end
+      COMMIT
+      commit offset
+      DELETE FROM inbox WHERE event_id <> :event_id
+invariants:
+  - once-per-fact: { table: shop.payments, fact: event_id, topic: orders }
+  - drained
+survives: [replay]
+steps:
+  - run: { process: billing, until: idle }

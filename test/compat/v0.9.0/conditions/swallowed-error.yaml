@@ -1,0 +1,24 @@
+id: swallowed-error
+databases:
+  shop:
+    schema: CREATE TABLE payments (event_id text)
+topics:
+  orders: { partitions: 1, records: [{ value: { event_id: e1 } }, { value: { event_id: e2 } }] }
+groups:
+  billing: { topic: orders, reset: earliest }
+processes:
+  billing:
+    program: handler
+    database: shop
+    group: billing
+    code: |
+      INSERT INTO payments VALUES (:event_id)
+      commit offset
+      on any error
+        commit offset
+invariants:
+  - once-per-fact: { table: shop.payments, fact: event_id, topic: orders }
+  - drained
+survives: [outages]
+steps:
+  - run: { process: billing, until: idle }
