@@ -1,10 +1,11 @@
 // Runs every command of the packed package with Node for Windows. Needs Wine: apt-get install wine wine64.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { createCommandLine } from '../../../src/cli/program.js';
+import { pathOf } from '../../compat/stored.js';
 import { cli } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
 import { installPackages, simpleShim, Wine } from './wine.js';
@@ -155,6 +156,17 @@ test.each(['duplicate-900', `"${lesson}"`])(
     await expectRun(findCommand(report, 'compare'), 'no-inbox', { folder: 'мой код' });
   },
 );
+
+test.each([
+  ['v0.9.0/entries', 'payments.yaml', '--entry "billing=мой сервис\\no-inbox.cjs"', 'no-inbox.cjs:11'],
+  ['v0.8.0/modules', 'two-records.yaml', '--module "мой сервис\\offset-first.mjs"', 'offset-first.mjs:'],
+])('explore finds and replays a bug in the code of %s', async (samples, scenario, flag, location) => {
+  cpSync(pathOf(samples), inProject('мой сервис'), { recursive: true });
+  await installPackages(inProject('мой сервис'), 'pg@8', 'kafkajs@2');
+  const search = `${sim} explore "мой сервис\\${scenario}" ${flag} --faults crash-after`;
+  const report = await expectRun(search, location, { code: 1 });
+  await expectRun(findCommand(report, '--replay'), 'once-per-fact');
+});
 
 test('check exits even if the handler ignores its input and taskkill fails', async () => {
   writeFiles(wine.project, { 'hang.js': 'setInterval(() => {}, 1000);' });
