@@ -28,7 +28,8 @@ challenge:
     main: { instances: { worker: 2 }, max-faults: 0 }
     two-workers: { instances: { worker: 2 }, runs-last: [worker], max-faults: 0 }
     one-worker: { instances: { worker: 1 }, runs-last: [worker] }
-  scripted: [takeover, short-stall, other-orders, two-customers]
+    two-customers: { instances: { worker: 1 }, runs-last: [worker] }
+  scripted: [takeover, short-stall, other-orders, second-takeover]
   losses:
     every-order-ships-once:
       duplicated:
@@ -109,6 +110,36 @@ challenge:
             end
             COMMIT
           end
+    transaction-for-the-first-job-only:
+      code:
+        worker: |
+          UPDATE jobs SET token = token + 1, lease_until = now() + interval '30s'
+            WHERE NOT done AND (lease_until IS NULL OR lease_until < now())
+            RETURNING event_id, customer, token
+          BEGIN
+          for each row
+            effect label key :event_id
+            UPDATE jobs SET done = true WHERE event_id = :event_id AND token = :token
+            if row
+              INSERT INTO shipments VALUES (:event_id, :customer)
+            end
+            COMMIT
+          end
+    one-transaction-for-all-jobs:
+      code:
+        worker: |
+          UPDATE jobs SET token = token + 1, lease_until = now() + interval '30s'
+            WHERE NOT done AND (lease_until IS NULL OR lease_until < now())
+            RETURNING event_id, customer, token
+          BEGIN
+          for each row
+            effect label key :event_id
+            UPDATE jobs SET done = true WHERE event_id = :event_id AND token = :token
+            if row
+              INSERT INTO shipments VALUES (:event_id, :customer)
+            end
+          end
+          COMMIT
 
 databases:
   warehouse:
@@ -241,5 +272,32 @@ branches:
       - shop: { produce: order-7 }
       - shop: { produce: order-2 }
       - run: intake
+      - run: intake
+      - run: worker-1
+  second-takeover:
+    title: { en: A worker is stuck on its second order, ru: Воркер завис на втором заказе }
+    invariants:
+      - name: expired-lease-is-taken-over
+        when: always
+        sql: |
+          SELECT event_id FROM jobs LEFT JOIN shipments USING (event_id)
+          WHERE event_id = 'order-7' AND coalesce(shipped_at, now()) > created_at + interval '3 minutes'
+        message:
+          en: worker-1 was stuck on its second order for an hour, and worker-2 did not take it over in time.
+          ru: worker-1 на час завис на втором заказе, а worker-2 не забрал этот заказ вовремя.
+    steps:
+      - shop: { produce: order-2 }
+      - shop: { produce: order-7 }
+      - run: intake
+      - run: intake
+      # Code that handles one job per poll does not pause here, and leaves the second order to worker-2.
+      - run: { process: worker-1, until: { operation: effect, occurrence: 2 } }
+      - advance: 31s
+      - run: worker-2
+      - advance: 119s
+      - run: worker-2
+      - run: worker-2
+      - advance: 1h
+      - shop: { produce: order-3 }
       - run: intake
       - run: worker-1

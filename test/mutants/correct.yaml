@@ -249,3 +249,28 @@
   mutants:
     code:worker:
       - delete [for each row] and [end (2)]
+      - move [for each row] below [INSERT INTO shipments]
+      - move [for each row] below [COMMIT]
+      - move [end] above [effect label key]
+      - move [end (2)] above [effect label key]
+
+- reason: >-
+    A worker that has lost its lease skips the COMMIT, but has written nothing. The next job uses the open transaction,
+    or it is rolled back at the end of the code. The win has a warning about it.
+  challenges: [outlive-the-lease]
+  mutants:
+    code:worker:
+      - move [end] below [COMMIT]
+
+- reason: The section never runs, because every job is valid, and no transient error counts as bad data.
+  challenges: [outlive-the-lease]
+  mutants:
+    code:worker:
+      - add an empty [on bad data]
+      - add [on bad data] with [INSERT INTO shipments]
+
+- reason: An unfinished job is leased again when its lease expires, whether or not the error was caught.
+  challenges: [outlive-the-lease]
+  mutants:
+    code:worker:
+      - add an empty [on any error]
