@@ -28,8 +28,9 @@ challenge:
     main: { instances: { worker: 2 }, max-faults: 0 }
     two-workers: { instances: { worker: 2 }, runs-last: [worker], max-faults: 0 }
     one-worker: { instances: { worker: 1 }, runs-last: [worker] }
+    other-orders: { instances: { worker: 1 }, runs-last: [worker] }
     two-customers: { instances: { worker: 1 }, runs-last: [worker] }
-  scripted: [takeover, short-stall, other-orders, second-takeover]
+  scripted: [takeover, short-stall, second-takeover]
   losses:
     every-order-ships-once:
       duplicated:

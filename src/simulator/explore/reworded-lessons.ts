@@ -51,7 +51,7 @@ export const rewordedLessons: readonly (readonly [id: string, currentHash: strin
   ['optimistic-ui', 'b32c8d78157d', '731e4ac1d78d', '7edd149a6946', '2079f69eb745'],
   ['order-without-event', '39d02ba3776f', '0826a17abadd', '7b5c9994fc2d'],
   ['outbox-keeps-the-order', 'ad479811384c', '7544c16912a4', '55366bbf666a'],
-  ['outlive-the-lease', '299d15136f88', '5b54c9167518', 'fc5c9bbf7174'],
+  ['outlive-the-lease', '5ccd308af0fd', '5b54c9167518', 'fc5c9bbf7174'],
   ['poison-record', 'c65f9873b48f', '58d61abd4917', '1a4f9021b632'],
   ['processed-events', 'c69ce6e0c1ed', '159fc9b5c56c', 'eb347f6d7041'],
   ['published-on-paper', '619411f482b6', '3069abd3e6c6', '53034eab3837', 'c4b2a2d09448'],
