@@ -46,7 +46,7 @@ const offline = { NODE_EXTRA_CA_CERTS: '' };
 
 /** Most tests in these folders need a database or a socket, or run whole scenarios. `npm test` leaves them out. */
 const integrationFolders = [
-  '{app,library,cli}',
+  '{app,modules,library,cli}',
   'servers/{postgres,wire}',
   'simulator/{engine,explore,grade,stepping}',
   'output/report',

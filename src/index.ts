@@ -17,7 +17,7 @@ export type {
   Poller,
   ProgramContext,
   Programs,
-} from './library/types/programs.js';
+} from './modules/program-types.js';
 export type {
   BranchDocument,
   ChangesDocument,

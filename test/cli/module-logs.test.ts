@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { charges } from '../library/modules/scenarios.js';
+import { charges } from '../modules/scenarios.js';
 import { inFolder, program } from '../support/cli.js';
 import { writeFiles } from '../support/write-files.js';
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { charges } from '../library/modules/scenarios.js';
+import { charges } from '../modules/scenarios.js';
 import { bin, type CliResult, cli, ended, inFolder, program } from '../support/cli.js';
 import { writeFiles } from '../support/write-files.js';
 

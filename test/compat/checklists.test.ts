@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { program } from '../support/cli.js';
 import { pathOf, stored } from './stored.js';
-import { typedPaths } from './typed-paths.js';
+import { missingPaths } from './typed-paths.js';
 
 interface Checklist {
   readonly conditions: readonly { readonly condition: string; readonly status: string; readonly violated: string[] }[];
@@ -20,6 +20,6 @@ test.each([
   expect(code, err).toBe(1);
   const released = JSON.parse(stored(`v0.9.0/checklists/${name}.json`));
   const current = JSON.parse(out);
-  expect(typedPaths(current)).toEqual(expect.arrayContaining(typedPaths(released)));
+  expect(missingPaths(current, released)).toEqual([]);
   expect(listVerdicts(current)).toEqual(listVerdicts(released));
 });

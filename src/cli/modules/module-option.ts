@@ -2,7 +2,7 @@
 
 import { InvalidArgumentError, Option } from 'commander';
 import { currentLanguage } from '../../app/cli-messages.js';
-import type { NamedEntry } from '../../library/modules/named-entries.js';
+import type { NamedEntry } from '../../modules/scope/named-entries.js';
 import type { ModuleCommand } from './run-with-modules.js';
 
 export interface ModuleFlags {

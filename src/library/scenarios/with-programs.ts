@@ -34,8 +34,8 @@ export async function withPrograms<T>(
 ): Promise<T> {
   if (!options.programs && !options.entries) return withScenario(source, options, work);
   const { programs = {} } = options;
-  const { listSeenProcesses, listUnusedPrograms, withModules } = await import('../modules/loaded-module.js');
-  const { checkEntriesUsed, loadEntries } = await import('../modules/named-entries.js');
+  const { listSeenProcesses, listUnusedPrograms, withModules } = await import('../../modules/scope/loaded-module.js');
+  const { checkEntriesUsed, loadEntries } = await import('../../modules/scope/named-entries.js');
   const entries = Object.entries(options.entries ?? {}).map(
     ([process, file]) => [process, typeof file === 'string' ? file : platform.files.urlToPath(file)] as const,
   );

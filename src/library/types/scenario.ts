@@ -1,5 +1,5 @@
+import type { Programs } from '../../modules/program-types.js';
 import type { DocumentVerdict, TraceDocument } from '../../output/json-trace/document.js';
-import type { Programs } from './programs.js';
 
 /**
  * The path of a YAML file; the id of a lesson; a file URL, such as `new URL('./my.yaml', import.meta.url)`; or the text

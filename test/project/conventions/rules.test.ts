@@ -97,8 +97,8 @@ describe('the level rule', () => {
     expect(found(levelRule, files)).toEqual([
       `src/common/base/a.ts:1: common/base (level 0) imports src/common/model/b.ts; ${instead}`,
       `src/servers/kafka/a.ts:2: servers/kafka (level 3) imports src/servers/postgres/b.ts; ${instead}`,
-      `src/cli/a.ts:1: cli (level 19) imports src/index.ts; ${instead}`,
-      `src/index.ts:1: index.ts (level 19) imports src/cli/a.ts; ${instead}`,
+      `src/cli/a.ts:1: cli (level 20) imports src/index.ts; ${instead}`,
+      `src/index.ts:1: index.ts (level 20) imports src/cli/a.ts; ${instead}`,
       `src/app/a.ts:1: app (level 17) imports src/cli/a.ts; ${instead}`,
       `src/simulator/engine/a.ts:1: simulator/engine (level 8) imports src/helpers/b.ts; ${instead}`,
       'src/helpers/b.ts: its folder has no level; give it one in the table of docs/development/architecture.md and in test/project/conventions/rules.ts',

@@ -35,13 +35,14 @@ export const levels: Readonly<Record<string, number>> = {
   'output/explain': 16,
   app: 17,
   build: 17,
-  library: 18,
+  modules: 18,
+  library: 19,
   // The entry points have the same level, so none can import another.
-  cli: 19,
-  page: 19,
-  'build.ts': 19,
-  'index.ts': 19,
-  'servers.ts': 19,
+  cli: 20,
+  page: 20,
+  'build.ts': 20,
+  'index.ts': 20,
+  'servers.ts': 20,
 };
 
 function layerOf(path: string): string {
@@ -109,7 +110,7 @@ export const determinismRule: Rule = (sources) =>
   sources
     .filter(
       ({ path }) =>
-        !['cli', 'library', 'common/processes', 'servers/wire', 'verify'].includes(folderOf(path)) &&
+        !['cli', 'library', 'modules', 'common/processes', 'servers/wire', 'verify'].includes(folderOf(path)) &&
         path !== 'build.ts',
     )
     .flatMap((source) =>
@@ -219,7 +220,7 @@ export const translationRule: Rule = (sources) =>
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],
-  pg: ['servers/postgres', 'servers/wire', 'library'],
+  pg: ['servers/postgres', 'servers/wire', 'modules', 'library'],
   hysnappy: ['servers/wire'],
   lz4js: ['servers/wire'],
   zstddec: ['servers/wire'],
@@ -244,7 +245,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   '@lezer/highlight': ['page'],
   '@noble/hashes': ['page'],
   fflate: ['page'],
-  esbuild: ['build', 'library'],
+  esbuild: ['build', 'modules'],
 };
 
 export function isPackage({ file, specifier }: Import): boolean {

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { mutateCode } from '../../../src/app/challenge/mutants/mutations.js';
 import { seededRandom } from '../../../src/common/base/random.js';
 import { type ExploreOptions, exploreScenario, type Handler, ScenarioError } from '../../../src/index.js';
-import { designs } from '../../library/modules/mutants/designs.js';
-import { search, violated } from '../../library/modules/scenarios.js';
+import { designs } from '../../modules/mutants/designs.js';
+import { search, violated } from '../../modules/scenarios.js';
 
 const insert = 'INSERT INTO stored VALUES (:event_id) ON CONFLICT DO NOTHING';
 

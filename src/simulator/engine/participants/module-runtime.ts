@@ -1,4 +1,4 @@
-// What the engine needs from the code that runs modules. That code needs Node, so it is in `src/library/modules`.
+// What the engine needs from the code that runs modules. That code needs Node, so it is in `src/modules`.
 
 import type { Operation } from '../../../common/model/names.js';
 import type { ProgramModule } from '../../../common/model/program-module.js';

@@ -1,4 +1,4 @@
-// What a search needs from the code that runs modules. That code needs Node, so it is in `src/library/modules`.
+// What a search needs from the code that runs modules. That code needs Node, so it is in `src/modules`.
 
 import type { ModuleChoice, RunnableModule } from '../../engine/participants/module-runtime.js';
 import type { World } from '../../engine/world/world.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { charges } from '../../../library/modules/scenarios.js';
+import { charges } from '../../../modules/scenarios.js';
 import { exploreJson, exploreText } from './explore-file.js';
 
 const subscribers = `id: one-owner

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import type { Condition } from '../../../../../src/common/model/survives.js';
-import { withModules } from '../../../../../src/library/modules/loaded-module.js';
-import type { Endpoint, Handler, IncomingRecord, Poller, Programs } from '../../../../../src/library/types/programs.js';
+import type { Endpoint, Handler, IncomingRecord, Poller, Programs } from '../../../../../src/modules/program-types.js';
+import { withModules } from '../../../../../src/modules/scope/loaded-module.js';
 import { openServer } from '../../../../support/server.js';
 import { chargedOnce, check, consumerScenario, workerScenario } from './check.js';
 

@@ -1,0 +1,55 @@
+import { relative } from 'node:path';
+import { currentLanguage } from '../../app/cli-messages.js';
+import { UsageError } from '../../app/errors.js';
+import type { LocalText } from '../../common/model/text.js';
+import { escapeMultiline } from '../../common/text/visible.js';
+
+/** A file of the service cannot be found or compiled. `loadEntry` throws it, and so may a later run. */
+export class EntryLoadError extends UsageError {
+  constructor(readonly text: LocalText) {
+    super(escapeMultiline(text[currentLanguage()]));
+  }
+}
+
+/** A service may catch this error, as it does for an optional dependency, so it has Node's message and code. */
+export class MissingModule extends Error {
+  constructor(
+    readonly specifier: string,
+    readonly parent: string,
+    readonly code: string,
+  ) {
+    super(`Cannot find module '${specifier}'`);
+  }
+}
+
+function describe(place: string, { en, ru }: LocalText): LocalText {
+  const name = relative('.', place).replaceAll('\\', '/') || '.';
+  return { en: `${name}: ${en}`, ru: `${name}: ${ru}` };
+}
+
+const createError = (place: string, text: LocalText) => new EntryLoadError(describe(place, text));
+
+export const loadErrors = {
+  missing: ({ specifier, parent }: MissingModule) =>
+    createError(parent, {
+      en: `cannot find "${specifier}". Install the service's dependencies, and build any generated files.`,
+      ru: `не удалось найти "${specifier}". Установите зависимости сервиса и соберите генерируемые файлы.`,
+    }),
+  unreadable: (file: string, details: string) =>
+    createError(file, { en: `cannot read the file:\n  ${details}`, ru: `не удалось прочитать файл:\n  ${details}` }),
+  syntax: (file: string, line: number | string | undefined, details: string) =>
+    createError(line ? `${file}:${line}` : file, {
+      en: `syntax error:\n  ${details}`,
+      ru: `синтаксическая ошибка:\n  ${details}`,
+    }),
+  noCompiler: (file: string) =>
+    createError(file, {
+      en: 'TypeScript and ES modules need esbuild 0.18 or later. Install it in your project:\n  npm install --save-dev esbuild',
+      ru: 'для TypeScript и ES-модулей нужен esbuild 0.18 или новее. Установите его в свой проект:\n  npm install --save-dev esbuild',
+    }),
+  decoratorMetadata: (file: string) =>
+    createError(file, {
+      en: 'its decorators need "emitDecoratorMetadata", which esbuild does not support. Build the service, and use the compiled main file, such as dist/main.js. With "sourceMap" on, reports still point at the TypeScript.',
+      ru: 'его декораторам нужен "emitDecoratorMetadata", а esbuild этого не умеет. Соберите сервис и укажите скомпилированный главный файл, например dist/main.js. Если включён "sourceMap", отчёты будут ссылаться на TypeScript.',
+    }),
+};

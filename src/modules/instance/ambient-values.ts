@@ -1,0 +1,69 @@
+import { seededRandom } from '../../common/base/random.js';
+import type { Instant } from '../../common/base/time.js';
+import { isCalledByLibrary, isKafkaJitter } from '../call-stack.js';
+import type { AmbientSource, InputHistory } from './input-history.js';
+
+interface AmbientOwner {
+  readonly isEntry: boolean;
+  readonly history: InputHistory;
+  readonly process: { readonly world: { newId(): string } };
+  now(): Instant;
+}
+
+/** An id of the world ends with a counter. */
+const seedDigits = 8;
+/** Finding a caller is slow, and a library may read the clock in a loop. */
+const maxCallerChecks = 200;
+
+/** The clock and the random numbers of one start of a program. Each becomes an input when the program reads it. */
+export class AmbientValues {
+  #isClockInput = false;
+  #callerChecks = 0;
+  #random: ((count: number) => number) | null = null;
+  /** For a library that draws in a turn in which it did not draw in an earlier run. */
+  readonly #spareRandom = seededRandom(0);
+  readonly #readByUser = new Set<AmbientSource>();
+
+  constructor(readonly owner: AmbientOwner) {}
+
+  beginTurn(): void {
+    this.#isClockInput = false;
+    this.#callerChecks = 0;
+    this.#readByUser.delete('Date.now()');
+  }
+
+  /** Each start of each process gets its own random sequence, or a retry would generate the same id again. */
+  take(source: AmbientSource): number {
+    if (source === 'Date.now()') {
+      this.#isClockInput = true;
+      return this.owner.now();
+    }
+    const seed = Number.parseInt(this.owner.process.world.newId().slice(-seedDigits), 16);
+    this.#random = seededRandom(seed);
+    return seed;
+  }
+
+  readClock(): Instant {
+    this.#noteReader('Date.now()');
+    if (!this.#isClockInput) this.owner.history.addRead('Date.now()');
+    return this.owner.now();
+  }
+
+  openRandom(): () => number {
+    // Otherwise every start would draw a seed, and no two starts would be alike.
+    if (this.owner.isEntry && isKafkaJitter()) return () => 2 ** 31;
+    this.#noteReader('Math.random()');
+    if (!this.#random) this.owner.history.addRead('Math.random()');
+    const random = this.#random ?? this.#spareRandom;
+    return () => random(2 ** 32);
+  }
+
+  /** If the user's own code reads a source in one run only, it has probably kept the value at the top level. */
+  #noteReader(source: AmbientSource): void {
+    // An entry's top level does not outlive a start.
+    if (this.owner.isEntry) return;
+    if (this.#readByUser.has(source) || ++this.#callerChecks > maxCallerChecks || isCalledByLibrary()) return;
+    this.#readByUser.add(source);
+    this.owner.history.addOutput(source, source);
+  }
+}

@@ -1,0 +1,83 @@
+import { present } from '../../common/base/assert.js';
+import type { PartitionOffset } from '../../common/model/record.js';
+import { commitException } from '../../servers/kafka/client/exceptions.js';
+import { partitionName } from '../../servers/kafka/client/topic-partition.js';
+import { KafkaRefusal } from '../../servers/kafka/errors.js';
+import type { ConsumerSession } from '../../simulator/engine/clients/consumer-session.js';
+import { kafkaClient } from '../../simulator/engine/operations/client-library.js';
+import { injectedFailure, KafkaCall } from '../../simulator/engine/operations/kafka-call.js';
+import { type ServerResult, successResult } from '../../simulator/engine/operations/server-call.js';
+import type { ProgramInstance } from '../instance/instance.js';
+import type { HeldRecords } from '../loops/records.js';
+import { type Exchange, loseRequest, toFailure } from './exchange.js';
+import type { Members } from './members.js';
+
+/** Commits the offsets of one request together. The operation's result names the last one. */
+class CommitCall extends KafkaCall {
+  readonly name = 'commit-offset';
+  override readonly client = { ...kafkaClient, noReply: loseRequest };
+
+  constructor(
+    readonly consumer: ConsumerSession,
+    readonly offsets: readonly (PartitionOffset & { readonly metadata: string })[],
+    readonly isMember: () => boolean,
+  ) {
+    super(consumer.world);
+  }
+
+  execute(): ServerResult {
+    const { consumer, offsets, world } = this;
+    if (!this.isMember())
+      throw new KafkaRefusal('UNKNOWN_MEMBER_ID', 'the group has removed the member', 'CommitFailedException');
+    for (const { topic, partition, offset, metadata } of offsets) {
+      consumer.client.commit(partition, offset, world.now(), metadata, topic);
+      consumer.recordEvents();
+    }
+    const { topic, partition, offset } = present(offsets.at(-1), 'offset');
+    return successResult({ kind: 'offset', topic, partition, offset });
+  }
+
+  async refuse(code: string): Promise<ServerResult> {
+    return injectedFailure(code, commitException(code, 'sync'));
+  }
+}
+
+interface Committer {
+  readonly instance: ProgramInstance;
+  readonly members: Members;
+  readonly held: HeldRecords;
+  readonly resetPartitions: Set<string>;
+}
+
+export async function commitOffsets(
+  { instance, members, held, resetPartitions }: Committer,
+  exchange: Exchange<'OffsetCommit'>,
+  location: string | null,
+): Promise<void> {
+  const { groupId, memberId, topics } = exchange.body;
+  const { consumer } = instance.process;
+  const requested = topics.flatMap(({ name: topic, partitions }) =>
+    partitions.map(({ partitionIndex: partition, committedOffset: offset, committedMetadata }) => {
+      return { topic, partition, offset, metadata: committedMetadata ?? '' };
+    }),
+  );
+  if (consumer?.group.name !== groupId) return exchange.reply({ topics });
+  for (const next of requested) {
+    if (next.offset < 0) resetPartitions.add(partitionName(next));
+    else resetPartitions.delete(partitionName(next));
+  }
+  const offsets = requested.filter(({ offset }) => offset >= 0);
+  if (offsets.length === 0) return exchange.reply({ topics });
+  const failure = await instance.request({
+    locate: () => ({ label: 'commit offset', location }),
+    content: offsets,
+    summary: `commit offset ${JSON.stringify(offsets)}`,
+    createCall: () => {
+      for (const next of offsets) held.concludeUpTo({ ...next, offset: next.offset - 1 });
+      return new CommitCall(consumer, offsets, () => members.isCurrent(memberId));
+    },
+    toReply: toFailure,
+  });
+  if (failure) exchange.fail(failure);
+  else exchange.reply({ topics });
+}

@@ -1,0 +1,68 @@
+import type { ErrorName } from '../../servers/wire/kafka/codec/error-codes.js';
+import { errorReply } from '../../servers/wire/kafka/codec/error-reply.js';
+import { encodeReply, type WireRequest } from '../../servers/wire/kafka/codec/frames.js';
+import { errorNumbers } from '../../servers/wire/kafka/codec/generated/errors.js';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../../servers/wire/kafka/codec/messages.js';
+import { kafkaClient } from '../../simulator/engine/operations/client-library.js';
+import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
+import type { KafkaPeer } from './peer.js';
+
+/** The broker's error, or `lost` if no reply comes. */
+export type RequestFailure = ErrorName | 'lost';
+
+const lostRequests = new WeakSet<Error>();
+
+/** The `noReply` of a client library. `toFailure` tells its error from a timeout that the broker has reported. */
+export function loseRequest(): ReturnType<typeof kafkaClient.noReply> {
+  const noReply = kafkaClient.noReply();
+  if ('error' in noReply) lostRequests.add(noReply.error);
+  return noReply;
+}
+
+/** The simulated client refuses to send only if it has lost its place in the group. */
+export function toFailure(result: ClientResult): RequestFailure | null {
+  if (result.kind !== 'error') return null;
+  if (lostRequests.has(result.error)) return 'lost';
+  const { code } = result.error as Error & { readonly code: string };
+  return code in errorNumbers ? (code as ErrorName) : 'UNKNOWN_MEMBER_ID';
+}
+
+/** One connection of a client. */
+export class Channel {
+  /** A broker still executes the requests that a client has sent before it closed the connection. */
+  state: 'open' | 'closed' | 'broken' = 'open';
+  #work: Promise<void> = Promise.resolve();
+
+  constructor(readonly peer: KafkaPeer) {}
+
+  /** A broker handles the requests of a connection one at a time. */
+  inOrder(serve: () => Promise<void>): Promise<void> {
+    this.#work = this.#work.then(() => (this.state === 'broken' ? undefined : serve()));
+    return this.#work;
+  }
+}
+
+/** A request, and the ways to end it. Use them inside the sandbox. */
+export class Exchange<A extends ApiName> {
+  constructor(
+    readonly channel: Channel,
+    readonly request: WireRequest<A>,
+  ) {}
+
+  get body(): RequestBody<A> {
+    return this.request.body;
+  }
+
+  reply(body: Draft<ReplyBody<A>>): void {
+    if (this.channel.state === 'open') this.channel.peer.send(encodeReply<A>(this.request, body));
+  }
+
+  fail(failure: RequestFailure): void {
+    const { channel } = this;
+    if (failure !== 'lost') this.reply(errorReply(this.request, failure));
+    else {
+      if (channel.state === 'open') channel.peer.hangUp();
+      channel.state = 'broken';
+    }
+  }
+}

@@ -1,0 +1,109 @@
+// The ways in which a service's use of Kafka ends a run without a verdict.
+
+import type { ModuleFailed } from '../../common/model/program-module.js';
+import { topicsOf } from '../../simulator/trace/world-event.js';
+import type { ProgramProcess } from '../instance/operation-source.js';
+import { type Culprit, fail, failUnsupported } from '../problems/problems.js';
+
+function toYaml(name: string): string {
+  return /^[a-z][\w.-]*$/i.test(name) ? name : JSON.stringify(name);
+}
+
+function section(key: string, lines: readonly string[]): string[] {
+  return lines.length > 0 ? [`${key}:`, ...lines.map((line) => `  ${line}`)] : [];
+}
+
+function listTopicLines({ world }: ProgramProcess, topics: readonly string[]): string[] {
+  const missing = topics.filter((topic) => !world.options.scenario.topics.some(({ name }) => name === topic));
+  return section(
+    'topics',
+    missing.map((topic) => `${toYaml(topic)}: { partitions: 1 }`),
+  );
+}
+
+function indent(lines: readonly string[]): string {
+  return lines.map((line) => `  ${line}`).join('\n');
+}
+
+/** Returns null if the scenario has the topic. */
+export function checkSentTopic(process: ProgramProcess, location: string | null, topic: string): ModuleFailed | null {
+  const lines = indent(listTopicLines(process, [topic]));
+  if (lines === '') return null;
+  const text = {
+    en: `sends to the topic "${topic}", which the scenario lacks. Add:\n${lines}`,
+    ru: `пишет в топик "${topic}", которого нет в сценарии. Добавьте:\n${lines}`,
+  };
+  return fail('unsupported', { name: process.name, location }, text);
+}
+
+/** Returns null if the scenario has the group, and the group has the topics. */
+export function checkSubscription(
+  process: ProgramProcess,
+  group: string,
+  topics: readonly string[],
+): ModuleFailed | null {
+  const declared = process.world.recorder.monitor.world.groups.get(group);
+  const known = declared ? topicsOf(declared) : [];
+  if (topics.every((topic) => known.includes(topic))) return null;
+  const names = [...new Set([...known, ...topics])].map(toYaml);
+  const topicKey = names.length === 1 ? `topic: ${names}` : `topics: [${names.join(', ')}]`;
+  const groupLine = `${toYaml(group)}: { ${topicKey}, reset: ${declared?.reset ?? 'earliest'} }`;
+  const lines = indent([...listTopicLines(process, topics), ...section('groups', [groupLine])]);
+  const text = {
+    en: `reads ${topics.join(', ')} in the group "${group}". The scenario needs:\n${lines}`,
+    ru: `читает ${topics.join(', ')} в группе "${group}". В сценарии должно быть:\n${lines}`,
+  };
+  if (process.group && process.group.name !== group) {
+    text.en += `\nTo test this consumer, also give the process "group: ${toYaml(group)}".`;
+    text.ru += `\nЧтобы проверить этот консьюмер, укажите у процесса "group: ${toYaml(group)}".`;
+  }
+  return fail('unsupported', { name: process.name, location: null }, text);
+}
+
+/** Returns null if a process of the scenario reads for this other group of the service, or if there is nothing to read. */
+export function checkOtherGroup({ world, name, database }: ProgramProcess, group: string): ModuleFailed | null {
+  const state = world.recorder.monitor.world;
+  const declared = state.groups.get(group);
+  const logs = declared ? topicsOf(declared).flatMap((topic) => state.partitions.get(topic) ?? []) : [];
+  if (state.consumersOf(group).length > 0 || logs.every(({ records }) => records.length === 0)) return null;
+  const line = `${name}-consumer: { program: handler, database: ${database.name}, group: ${toYaml(group)} }`;
+  const lines = indent(section('processes', [line]));
+  const text = {
+    en: `also has a consumer in the group "${group}", whose records no process reads. Add a process for it, with the same file as its --entry:\n${lines}`,
+    ru: `запускает ещё и консьюмер в группе "${group}", записи которой не читает ни один процесс. Добавьте для него процесс с тем же файлом в --entry:\n${lines}`,
+  };
+  return fail('unsupported', { name, location: null }, text);
+}
+
+export const kafkaProblems = {
+  ownOffsets: (culprit: Culprit) =>
+    fail('unsupported', culprit, {
+      en: 'seeks past records that its group has not committed, so it seems to keep its offsets outside Kafka. The invariants read the committed offsets, and cannot judge it. To test it, also commit each offset that it seeks to.',
+      ru: 'делает seek за записи, которые его группа не закоммитила: похоже, он хранит offset вне Kafka. Инварианты читают закоммиченные offset и не могут его оценить. Для проверки коммитьте и каждый offset, на который делаете seek.',
+    }),
+  sharedGroup: (culprit: Culprit, group: string) =>
+    failUnsupported(culprit, {
+      en: `runs two consumers in the group "${group}", which is not simulated. If they do different work, give each its own groupId: otherwise each gets only some of its records.`,
+      ru: `запускает два консьюмера в группе "${group}", а это не моделируется. Если у них разная работа, дайте каждому свой groupId, иначе каждый получит лишь часть своих записей.`,
+    }),
+  transactions: (culprit: Culprit) =>
+    failUnsupported(culprit, {
+      en: 'uses Kafka transactions, which an entry cannot use.',
+      ru: 'использует транзакции Kafka, а --entry их не поддерживает.',
+    }),
+  unsupportedRequest: (culprit: Culprit, request: string) =>
+    failUnsupported(culprit, {
+      en: `sent the Kafka request ${request}, which an entry cannot use.`,
+      ru: `отправил запрос Kafka ${request}, а --entry его не поддерживает.`,
+    }),
+  isolation: (culprit: Culprit, level: string) =>
+    fail('unsupported', culprit, {
+      en: `reads transactional records with another isolation level than its process in the scenario. Add this to the process:\n  consumer: { isolation.level: ${level} }`,
+      ru: `читает транзакционные записи не с тем уровнем изоляции, что его процесс в сценарии. Добавьте процессу:\n  consumer: { isolation.level: ${level} }`,
+    }),
+  noConsumer: (culprit: Culprit, group: string) =>
+    fail('unsupported', culprit, {
+      en: `never subscribed to a topic in the group "${group}". Check its groupId, subscribe() and run(). "inbox-sim run" with the same --entry shows its logs.`,
+      ru: `так и не подписался на топик в группе "${group}". Проверьте groupId, subscribe() и run(). Его логи покажет "inbox-sim run" с тем же --entry.`,
+    }),
+};

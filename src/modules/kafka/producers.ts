@@ -1,0 +1,137 @@
+import { present } from '../../common/base/assert.js';
+import type { LogRecord } from '../../common/model/record.js';
+import { BrokerLink, singleEntry } from '../../servers/kafka/client/broker-link.js';
+import { produceException } from '../../servers/kafka/client/exceptions.js';
+import { KafkaRefusal } from '../../servers/kafka/errors.js';
+import type { ProducedPartition } from '../../servers/kafka/protocol/produce.js';
+import type { RecordBatch } from '../../servers/kafka/protocol/record-batch.js';
+import { toLogRecord } from '../../servers/kafka/protocol/record-text.js';
+import { decodeBatches } from '../../servers/wire/kafka/codec/batches.js';
+import { errorNumber } from '../../servers/wire/kafka/codec/error-codes.js';
+import { kafkaClient } from '../../simulator/engine/operations/client-library.js';
+import { injectedFailure, KafkaCall } from '../../simulator/engine/operations/kafka-call.js';
+import { type ServerResult, successResult } from '../../simulator/engine/operations/server-call.js';
+import type { KafkaWorld } from '../../simulator/engine/world/kafka-world.js';
+import type { ProgramInstance } from '../instance/instance.js';
+import type { HeldRecords } from '../loops/records.js';
+import { type Exchange, loseRequest, toFailure } from './exchange.js';
+import { checkSentTopic } from './problems.js';
+
+const maxUnpackedBytes = 64 * 1024 * 1024;
+const noOffset = -1;
+/** The service's own client retries. */
+const simulatedRetries = 0;
+
+/** Appends one batch to one partition, which is what Kafka does atomically. The trace names its first record. */
+class BatchCall extends KafkaCall {
+  readonly name = 'produce';
+  override readonly subject: string | null;
+  override readonly client = { ...kafkaClient, noReply: loseRequest };
+  readonly values: readonly string[];
+
+  constructor(
+    world: KafkaWorld,
+    readonly records: readonly LogRecord[],
+    readonly append: () => ProducedPartition,
+  ) {
+    super(world);
+    this.values = records.flatMap((record) => world.recorder.eventIdOf(record) ?? []);
+    this.subject = this.values[0] ?? null;
+  }
+
+  execute(): ServerResult {
+    const { topic, partition } = present(this.records[0], 'record of a batch');
+    const { errorCode, errorMessage, baseOffset: offset } = this.append();
+    // The leader has the batch, but the followers do not.
+    const unanswered = errorCode === 'REQUEST_TIMED_OUT';
+    if (errorCode && !unanswered)
+      throw new KafkaRefusal(errorCode, errorMessage ?? '', produceException(errorCode, simulatedRetries));
+    const record = { topic, partition, offset, event: this.subject };
+    return { ...successResult({ kind: 'record', record }, offset), unanswered };
+  }
+
+  async refuse(code: string): Promise<ServerResult> {
+    return injectedFailure(code, produceException(code, simulatedRetries));
+  }
+}
+
+interface SentBatch {
+  readonly topic: string;
+  readonly partition: number;
+  readonly acks: number;
+  readonly batch: RecordBatch;
+}
+
+/** Serves the producers of one start of a service. */
+export class Producers {
+  /** The batches that the broker would recognize as retries. Its own fingerprint omits them. */
+  readonly appended = new Set<string>();
+  /** The broker's producer ids depend on the schedule, so the clients get their own numbers. */
+  readonly #brokerIds = new Map<number, number>();
+  #count = 0;
+
+  constructor(
+    readonly instance: ProgramInstance,
+    readonly held: HeldRecords,
+  ) {}
+
+  createId(): number {
+    return ++this.#count;
+  }
+
+  async produce(exchange: Exchange<'Produce'>, location: string | null): Promise<void> {
+    const { instance } = this;
+    const { acks, topicData } = exchange.body;
+    const responses = [];
+    for (const { name: topic, partitionData } of topicData) {
+      const problem = checkSentTopic(instance.process, location, topic);
+      if (problem) return instance.fail(problem);
+      const partitionResponses = [];
+      for (const { index: partition, records } of partitionData) {
+        const batches = await instance.compute(() => decodeBatches(records ?? new Uint8Array(), maxUnpackedBytes));
+        const { failure, baseOffset } = await this.#send(
+          { topic, partition, acks, batch: singleEntry(batches) },
+          location,
+        );
+        // Without acks, a broker can report an error only by closing the connection.
+        if (failure === 'lost' || (failure && acks === 0)) return exchange.fail('lost');
+        partitionResponses.push({ index: partition, errorCode: errorNumber(failure), baseOffset });
+      }
+      responses.push({ name: topic, partitionResponses });
+    }
+    if (acks !== 0) exchange.reply({ responses });
+  }
+
+  #send(sent: SentBatch, location: string | null) {
+    const { topic, partition, batch } = sent;
+    const { world, group } = this.instance.process;
+    const records = batch.records.map((record) => toLogRecord(topic, partition, batch, record));
+    return this.instance.request({
+      locate: () => ({ label: 'send', location }),
+      content: [records, batch.baseSequence],
+      summary: `send ${JSON.stringify(records)}`,
+      createCall: () => new BatchCall(world, records, () => this.#append(sent)),
+      toReply: (result) => {
+        if (result.kind !== 'value') return { failure: toFailure(result), baseOffset: noOffset };
+        if (topic === group?.deadLetter) for (const record of records) this.held.markDeadLettered(record);
+        return { failure: null, baseOffset: result.value as number };
+      },
+    });
+  }
+
+  #append({ topic, partition, acks, batch }: SentBatch): ProducedPartition {
+    const { world, name } = this.instance.process;
+    const link = new BrokerLink(world.network, name);
+    const { producerId: ownId, baseSequence } = batch;
+    const isIdempotent = ownId >= 0;
+    if (isIdempotent && !this.#brokerIds.has(ownId))
+      this.#brokerIds.set(ownId, link.request('InitProducerId', { transactionalId: null }).producerId);
+    const records = [{ ...batch, producerId: this.#brokerIds.get(ownId) ?? ownId }];
+    const topicData = [{ name: topic, partitionData: [{ index: partition, records }] }];
+    const { responses } = link.request('Produce', { acks, timeoutMs: 0, topicData }, world.now());
+    const reply = singleEntry(singleEntry(responses).partitionResponses);
+    if (isIdempotent && reply.baseOffset !== noOffset)
+      this.appended.add([ownId, topic, partition, baseSequence, reply.baseOffset].join());
+    return reply;
+  }
+}

@@ -1,0 +1,155 @@
+import { limits } from '../../common/base/limits.js';
+import { recordName } from '../../common/model/record.js';
+import type { OperationDone } from '../../simulator/trace/event.js';
+import type { EntryStart } from '../entry/loaded-entry.js';
+import type { PendingCall, ProgramInstance } from '../instance/instance.js';
+import { clearRequestTimeouts } from '../kafka/client-timers.js';
+import { ServiceBroker } from '../kafka/service-broker.js';
+import { WorkLoop } from './work-loop.js';
+
+/** Follows a service, which runs its own loop. A unit of work lasts from a fetch until its consumer polls again. */
+export class EntryLoop extends WorkLoop {
+  readonly broker = new ServiceBroker(this.instance, this.records);
+  /** Whether the client has got records since it last polled. */
+  #hasBatch = false;
+  /** The latest operation of this unit of work that failed. */
+  #failedOperation: number | null = null;
+
+  constructor(instance: ProgramInstance, entry: EntryStart) {
+    super(instance);
+    instance.openKafka = (peer) => this.broker.connect(peer);
+    this.start(
+      () => entry.evaluate(),
+      () => {
+        if (!this.hasOwnLoop) return;
+        this.isBusy = false;
+        this.hasStarted = true;
+      },
+    );
+  }
+
+  get hasOwnLoop(): boolean {
+    return this.role === 'poller';
+  }
+
+  get canStartUnit(): boolean {
+    const { polls } = this.broker;
+    return polls.positions.length > 0 && !polls.isFetching && this.busyPolls <= limits.modules.busyPolls;
+  }
+
+  get hasShutdownHook(): boolean {
+    return this.instance.processEvents.listenerCount('SIGTERM') > 0;
+  }
+
+  override get isInHandler(): boolean {
+    return this.#hasBatch && !this.instance.isStopping;
+  }
+
+  /** Whether a rebalance would interrupt anything. */
+  get hasWorkInFlight(): boolean {
+    const isMember = this.broker.members.tested?.isEvicted === false;
+    const isCommitting = this.instance.calls.some(({ signal }) => signal.call.name === 'commit-offset');
+    return isMember && (isCommitting || this.uncommittedRecord !== undefined);
+  }
+
+  /** Whether its consumer has stopped, has paused, or keeps retrying a record. */
+  get isStalled(): boolean {
+    const { positions } = this.broker.polls;
+    const assigned = this.instance.process.consumer?.client.assigned() ?? [];
+    return positions.length < assigned.length || positions.some((position) => this.records.hasFailedAt(position));
+  }
+
+  /** Otherwise Node would exit, and the service would be restarted. */
+  get keepsNodeRunning(): boolean {
+    const { timers, sessions, isListening } = this.instance;
+    const { hasConnection } = this.broker;
+    const hasTimer = timers.pending.some((timer) => timer.origin !== null && timer.hasRef());
+    // A pool closes each idle session with a timer.
+    const keepsSession = sessions.size > timers.pending.filter(({ origin }) => origin === null).length;
+    return isListening || hasConnection || hasTimer || keepsSession;
+  }
+
+  override get progress(): unknown {
+    return [this.isBusy, this.broker.polls.positions];
+  }
+
+  override get fingerprint(): unknown {
+    return [super.fingerprint, [...this.broker.producers.appended]];
+  }
+
+  override observe(event: OperationDone, mayHaveWritten: boolean): void {
+    super.observe(event, mayHaveWritten);
+    if (!event.error) return;
+    this.hasSeenError = true;
+    this.#failedOperation = event.id;
+  }
+
+  override async settle(): Promise<void> {
+    const { instance } = this;
+    const { polls, members } = this.broker;
+    if (members.hasOutdatedAssignment) this.#evictMember();
+    await instance.settle();
+    await polls.refresh();
+    clearRequestTimeouts(instance.timers);
+    if (instance.exitedAt) this.#concludeOldest();
+    else if (!instance.isStopping) this.#followConsumer();
+  }
+
+  beginNext(_request: unknown, isPartial: boolean): PendingCall {
+    this.beginUnit();
+    this.#failedOperation = null;
+    return this.broker.polls.createFetch(isPartial, (records) => {
+      this.#hasBatch = Boolean(records?.length);
+      if (records?.length) this.records.holdBatch(records);
+    });
+  }
+
+  /** Removes its consumer from its group, as a session timeout does. */
+  evict(): void {
+    const { name, group, world } = this.instance.process;
+    if (!group) return;
+    const cause = 'UNKNOWN_MEMBER_ID';
+    world.recorder.emit({ kind: 'membership-lost', process: name, group: group.name, topic: group.topic, cause });
+    this.#evictMember();
+  }
+
+  #evictMember(): void {
+    this.hasSeenError = true;
+    this.facts.hadFault = true;
+    const { tested } = this.broker.members;
+    if (tested) tested.isEvicted = true;
+    // It changes the replies that need no operation, so it belongs in the history.
+    this.instance.post('evicted', () => {});
+  }
+
+  #followConsumer(): void {
+    const { consumer } = this.instance.process;
+    if (!consumer) return;
+    const { polls, members } = this.broker;
+    const repeated: string[] = [];
+    polls.moveConsumer(consumer, (position) => {
+      repeated.push(recordName(position));
+      this.records.failFrom(position, this.#failedOperation);
+    });
+    if (repeated.length > 0) {
+      this.busyPolls = this.failures.record === repeated.join() ? this.busyPolls + 1 : 0;
+      this.countFailure(repeated.join());
+    }
+    const { tested } = members;
+    if (!tested) this.#concludeOldest();
+    const isResting = polls.positions.length > 0 || tested?.partitions?.length === 0;
+    if (!isResting) this.isBusy = true;
+    else if (this.isBusy) {
+      this.hasStarted = true;
+      this.endUnit(this.#hasBatch ? 'handled' : 'idle');
+      this.#hasBatch = false;
+    }
+  }
+
+  /** Call it when the consumer has stopped. The report then names the error that stopped it. */
+  #concludeOldest(): void {
+    const record = this.uncommittedRecord;
+    if (this.#hasBatch && record && !this.instance.isStopping) this.records.failFrom(record, this.#failedOperation);
+    this.#hasBatch = false;
+  }
+}

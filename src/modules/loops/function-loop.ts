@@ -1,0 +1,180 @@
+import { present } from '../../common/base/assert.js';
+import { limits } from '../../common/base/limits.js';
+import { recordName } from '../../common/model/record.js';
+import type { Response } from '../../common/model/response.js';
+import { fetchOne } from '../../simulator/engine/operations/consumer-calls.js';
+import { respondCall } from '../../simulator/engine/operations/respond-call.js';
+import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
+import type { ConsumedRecord, Request } from '../../simulator/programs/ports.js';
+import { requestTexts } from '../../simulator/programs/request.js';
+import type { PendingCall, ProgramInstance } from '../instance/instance.js';
+import { problems } from '../problems/problems.js';
+import type { EndpointResponse, ProgramContext } from '../program-types.js';
+import type { AnyFunction } from '../sandbox/patches.js';
+import { InstanceContext, perform, rejectArgument } from './context.js';
+import { UnreadReplies } from './unread-replies.js';
+import { WorkLoop } from './work-loop.js';
+
+const serverErrorStatus = 500;
+
+/** Gives a user's function one record, request or poll at a time. */
+export class FunctionLoop extends WorkLoop {
+  #handle: AnyFunction | null = null;
+  #previousWork = '';
+
+  constructor(instance: ProgramInstance, program: (context: ProgramContext) => unknown) {
+    super(instance);
+    const start = () => {
+      this.context = new InstanceContext(instance, (copy) => this.records.markDeadLettered(copy));
+      const { api } = this.context;
+      if (!instance.process.world.modules?.isSearching) return program(api);
+      return program({ ...api, pool: new UnreadReplies(instance, api.pool).watchedPool });
+    };
+    this.start(start, (handle) => this.#finishStart(handle));
+  }
+
+  get hasOwnLoop(): boolean {
+    return this.role === 'poller' && !this.#handle;
+  }
+
+  get canStartUnit(): boolean {
+    return !this.isBusy && this.#handle !== null && this.busyPolls <= limits.modules.busyPolls;
+  }
+
+  get hasShutdownHook(): boolean {
+    return Boolean(this.context?.shutdownHooks.length);
+  }
+
+  override get fingerprint(): unknown {
+    return [super.fingerprint, this.#previousWork];
+  }
+
+  beginNext(request: Request | null): PendingCall | null {
+    if (this.role === 'handler') return this.#beginFetch();
+    if (this.role === 'poller') this.#beginPoll();
+    else if (request) this.#beginRequest(request);
+    else this.result = 'idle';
+    return null;
+  }
+
+  /** Begins a handler's unit of work, and returns its first operation. */
+  #beginFetch(): PendingCall {
+    this.beginUnit();
+    const settle = (result: ClientResult) => {
+      const record = result.kind === 'value' ? (result.value as ConsumedRecord | null) : null;
+      if (record) this.#handleRecord(record);
+      else this.endUnit('idle');
+    };
+    const call = fetchOne(present(this.instance.process.consumer, 'consumer'));
+    return { signal: { kind: 'call', call, settle }, state: 'fetch' };
+  }
+
+  /** Calls the shutdown hooks. One that fails after an error only ends the shutdown. */
+  callHooks(call: () => Promise<void>, onEnd: () => void): void {
+    this.call('shutdown', call, onEnd, (error) => {
+      if (!this.hasSeenError) this.instance.fail(problems.threw(this.instance.process.name, error));
+      onEnd();
+    });
+  }
+
+  #beginPoll(): void {
+    this.hasPolled = true;
+    this.instance.module.polls = true;
+    this.beginUnit();
+    this.call(
+      'poll',
+      () => this.#handle?.(),
+      () => this.#endPoll(),
+      (error) => {
+        if (!this.facts.hadError) this.instance.fail(problems.threw(this.instance.process.name, error));
+        this.#endPoll();
+      },
+    );
+  }
+
+  #beginRequest(request: Request): void {
+    const { instance } = this;
+    const fields = Object.entries(request).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? value : JSON.parse(value.literal),
+    ]);
+    const serve = async () => {
+      const response = await this.#catchFailure(() => this.#handle?.(Object.fromEntries(fields)));
+      if (response === undefined) return;
+      const sent = this.#toResponse(request, response);
+      await perform(instance, 'respond', sent, () => respondCall(sent));
+    };
+    this.beginUnit();
+    this.call(
+      request,
+      serve,
+      () => this.endUnit('handled'),
+      (error) => instance.fail(problems.threw(instance.process.name, error)),
+    );
+  }
+
+  /** Turns an error into a response, unless it is a plain programming error. */
+  async #catchFailure(serve: () => unknown): Promise<unknown> {
+    try {
+      return await serve();
+    } catch (error) {
+      if (!this.facts.hadError && (error instanceof TypeError || error instanceof ReferenceError)) throw error;
+      return { status: serverErrorStatus };
+    }
+  }
+
+  #toResponse(request: Request, response: unknown): Response {
+    const { status, body } = Object(response) as EndpointResponse;
+    if (!Number.isInteger(status))
+      rejectArgument(this.instance, {
+        en: 'an endpoint returns { status, body }, or nothing',
+        ru: 'endpoint возвращает { status, body } или ничего',
+      });
+    const toText = (value: unknown) => (typeof value === 'string' || value === null ? value : JSON.stringify(value));
+    const members = body ? Object.entries(JSON.parse(JSON.stringify(body))) : null;
+    return {
+      request: requestTexts(request),
+      status,
+      body: members && Object.fromEntries(members.map(([name, value]) => [name, toText(value)])),
+    };
+  }
+
+  #finishStart(handle: unknown): void {
+    this.isBusy = false;
+    this.hasStarted = true;
+    if (typeof handle === 'function') this.#handle = handle as AnyFunction;
+    else if (this.role !== 'poller')
+      this.instance.fail(
+        problems.noFunction(this.instance.process.name, this.role === 'handler' ? 'record' : 'request'),
+      );
+    // A client that the program takes while it starts is meant to stay.
+    this.context?.pool.checkedOut.clear();
+  }
+
+  #handleRecord(record: ConsumedRecord): void {
+    const { topic, partition, offset, key, value, headers } = record;
+    this.call(
+      [topic, partition, offset, key, value, headers],
+      () => this.#handle?.(this.records.deliver(record)),
+      () => {
+        this.records.finish(record);
+        this.failures = { record: '', attempts: 0, conflicts: 0 };
+        this.endUnit('handled');
+      },
+      (error) => {
+        this.records.fail(record, error);
+        this.countFailure(recordName(record));
+        this.endUnit('handled');
+      },
+    );
+  }
+
+  /** A poll that repeats the previous one has found no new work. */
+  #endPoll(): void {
+    const { mayHaveWritten, hadConflict, work } = this.facts;
+    const hasFoundWork = (mayHaveWritten || hadConflict) && work !== this.#previousWork;
+    this.#previousWork = work;
+    this.busyPolls = hasFoundWork ? this.busyPolls + 1 : 0;
+    this.endUnit(hasFoundWork ? 'handled' : 'idle');
+  }
+}

@@ -1,0 +1,34 @@
+import type { ModuleFailed } from '../../common/model/program-module.js';
+import type { KafkaConnection, KafkaPeer } from '../kafka/peer.js';
+import type { SocketOwner } from '../postgres/socket.js';
+import type { Culprit } from '../problems/problems.js';
+import { type Patch, wrapFunction } from '../sandbox/patches.js';
+import { running, type Sandbox } from '../sandbox/sandbox.js';
+
+/** One start of a whole service. */
+export interface EntrySandbox extends Sandbox, SocketOwner {
+  /** The same for every start. */
+  readonly module: object;
+  readonly caller: Culprit;
+  /** Whether a server would keep its Node process alive. */
+  isListening: boolean;
+  openKafka(peer: KafkaPeer): KafkaConnection;
+  /** Runs `act` in a later turn. */
+  post(input: unknown, act: () => void): void;
+  fail(failure: ModuleFailed): void;
+}
+
+export function findRunningEntry(): EntrySandbox | null {
+  return running.sandbox?.isEntry ? (running.sandbox as EntrySandbox) : null;
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: a patch stands in for a function with any signature
+type EntrySimulation = (entry: EntrySandbox, parameters: any[], receiver: any, real: () => unknown) => unknown;
+
+/** Replaces a function for entries only. */
+export function patchForEntry(target: object, key: string, simulate: EntrySimulation): Patch {
+  return wrapFunction(target, key, (parameters, real, receiver) => {
+    const entry = findRunningEntry();
+    return entry ? simulate(entry, parameters, receiver, real) : real();
+  });
+}

@@ -1,0 +1,186 @@
+import { Bug } from '../../common/base/assert.js';
+import type { HostReply, HostRequest, HostResult, HostSession } from '../../common/model/external-handler.js';
+import type { SqlOperation } from '../../common/model/names.js';
+import { sessionName } from '../../common/model/session-name.js';
+import type { SqlFailure, SqlNotice, SqlResult } from '../../common/model/sql.js';
+import type { ResumedStatement, SessionResult } from '../../servers/postgres/database.js';
+import { showParameter } from '../../servers/postgres/driver/binary-parameters.js';
+import { toHostResult } from '../../servers/postgres/driver/driver-reply.js';
+import { WireError } from '../../servers/wire/postgres/wire-error.js';
+import { encodeNotice } from '../../servers/wire/postgres-framing/messages.js';
+import type { Connection } from '../../simulator/engine/clients/connection.js';
+import { postgresDriver } from '../../simulator/engine/operations/client-library.js';
+import type { ClientLibrary, ServerResult } from '../../simulator/engine/operations/server-call.js';
+import { SqlCall } from '../../simulator/engine/operations/sql-call.js';
+import { isUserLocation } from '../call-stack.js';
+import type { OperationSource } from '../instance/operation-source.js';
+import { mayReadApplicationName, setApplicationNameSql } from './application-name.js';
+import type { MemorySocket, SocketHost } from './socket.js';
+
+/** The name of a process's nth concurrent session, counted from 1. */
+export function nameSession(process: string, number: number): string {
+  return sessionName(process, number === 1 ? '' : String(number));
+}
+
+const dataException = '22000';
+const sessionStatePattern = /\blisten\b|advisory_lock/i;
+
+type Reply = HostReply<HostResult> & { readonly notices?: readonly SqlNotice[] | undefined };
+
+class ModuleSqlCall extends SqlCall {
+  /** The name to set before the statement, if any. */
+  applicationName = '';
+  failure: SqlFailure | null = null;
+  transaction: HostSession['transaction'] = 'none';
+  readonly #library = postgresDriver(this.connection, { checksCommitTag: false });
+  override readonly client: ClientLibrary = {
+    ...this.#library,
+    errorFor: (failure) => {
+      this.failure = failure;
+      return this.#library.errorFor(failure);
+    },
+  };
+
+  protected override async execute(): Promise<SessionResult> {
+    if (this.applicationName) await this.connection.session.execute(setApplicationNameSql, [this.applicationName]);
+    return super.execute();
+  }
+
+  override handleAnswer(executed: SessionResult | ResumedStatement): ServerResult {
+    this.transaction = this.defersCommit ? 'none' : executed.transaction;
+    return super.handleAnswer(executed);
+  }
+}
+
+/** Drops the fields that name process ids or tuples, which differ between runs. */
+function toRepeatable({ code, constraint, message, position, fields }: SqlFailure): SqlFailure {
+  const detail = code.startsWith('40') ? undefined : fields?.detail;
+  return { code, constraint, message, position, fields: { ...fields, detail, where: undefined } };
+}
+
+/** A database session of a program. The socket calls it inside the sandbox, and each statement becomes an operation. */
+export class ProgramSession implements SocketHost {
+  applicationName = '';
+  transaction: HostSession['transaction'] = 'none';
+  /** Null until the first statement. */
+  connection: Connection | null = null;
+  /** Whether it has listened or taken a session lock, for which a program keeps a client. */
+  isDedicated = false;
+  /** Whether its latest statement was a BEGIN that failed. */
+  hasFailedBegin = false;
+  /** Where the program issued the latest statement. */
+  location: string | null = null;
+  #beginLocation: string | null = null;
+  #isBusy = false;
+  #isClosed = false;
+
+  constructor(
+    readonly instance: OperationSource,
+    readonly socket: MemorySocket,
+    readonly number: number,
+    readonly onClosed: () => void,
+  ) {}
+
+  get database(): string {
+    return this.instance.process.database.name;
+  }
+
+  isOtherDatabase(name: string): boolean {
+    const { databases } = this.instance.process.world.options.scenario;
+    return name !== this.database && (name === 'postgres' || databases.some((database) => database.name === name));
+  }
+
+  async execute({ statement, parameters }: HostRequest): Promise<HostReply<HostResult>> {
+    const { instance } = this;
+    const { operation, label, sentText } = instance.module.analyze(statement);
+    const typed = { text: sentText, parameters, restoreFailure: (failure: SqlFailure) => failure };
+    const shown = parameters.map(showParameter);
+    const request = { name: operation, statement, parameters: shown, tracedParameters: [], source: null, typed };
+    this.#isBusy = true;
+    this.isDedicated ||= sessionStatePattern.test(statement);
+    const reply = await instance.request({
+      locate: () => ({ label, location: this.#locate(operation) }),
+      content: [this.number, statement, parameters],
+      summary: parameters.length > 0 ? `${statement} ${JSON.stringify(shown)}` : statement,
+      createCall: () => {
+        const call = new ModuleSqlCall(instance.process.world, this.#connect(), request);
+        if (this.applicationName && this.#mayReadName(statement)) call.applicationName = this.applicationName;
+        return call;
+      },
+      toReply: (result, call): Reply => {
+        this.#isBusy = false;
+        this.transaction = call.transaction;
+        this.hasFailedBegin = operation === 'begin' && result.kind !== 'value';
+        if (this.#isClosed) this.close();
+        if (result.kind === 'value') {
+          const value = result.value as SqlResult;
+          return { kind: 'done', value: toHostResult(value), notices: value.notices };
+        }
+        if (call.failure) return { kind: 'error', failure: toRepeatable(call.failure), notices: call.failure.notices };
+        // node-postgres has no timeout of its own, so a missing reply always ends the connection.
+        return { kind: 'lost' };
+      },
+    });
+    for (const notice of reply.notices ?? []) this.socket.send(encodeNotice(notice));
+    return reply;
+  }
+
+  abort(): Promise<void> {
+    this.transaction = 'aborted';
+    this.instance.defer(async () => {
+      const { lockWaits, session } = this.#connect();
+      lockWaits.addResumed((await session.raise(dataException)).resumed);
+    });
+    return Promise.resolve();
+  }
+
+  /** A statement that is already on its way still runs. */
+  close(): void {
+    this.#isClosed = true;
+    if (this.#isBusy) return;
+    this.instance.defer(async () => {
+      this.onClosed();
+      await this.connection?.disconnect();
+    });
+  }
+
+  /** Tells an idle client that the server has ended its session. */
+  reportTermination(): void {
+    const failure = this.connection?.killFailure;
+    if (!failure || this.#isBusy || this.#isClosed) return;
+    this.#isClosed = true;
+    this.instance.post([this.number, failure.code], () => this.socket.hangUp(new WireError(failure, 'FATAL')));
+  }
+
+  describe = rejectCall;
+  toText = rejectCall;
+  toBinary = rejectCall;
+  cancel = rejectCall;
+
+  /** If a library sends a statement on its own, such as a COMMIT, the place of the transaction is more useful. */
+  #locate(operation: SqlOperation): string | null {
+    const { location } = this.socket.origin;
+    if (this.transaction === 'none') this.#beginLocation = operation === 'begin' ? location : null;
+    this.location = !isUserLocation(location) && isUserLocation(this.#beginLocation) ? this.#beginLocation : location;
+    return this.location;
+  }
+
+  #mayReadName(statement: string): boolean {
+    if (mayReadApplicationName(statement)) return this.transaction !== 'aborted';
+    const { databases } = this.instance.process.world.options.scenario;
+    const { schema } = databases.find(({ name }) => name === this.database) ?? {};
+    // A default or a trigger may read it. In a transaction, the session has had the name since before its BEGIN.
+    return this.transaction === 'none' && schema?.kind === 'custom' && mayReadApplicationName(schema.sql);
+  }
+
+  #connect(): Connection {
+    const { world, name, database } = this.instance.process;
+    const session = nameSession(name, this.number);
+    this.connection ??= world.connect(database, name, session, database.driverSession(session));
+    return this.connection;
+  }
+}
+
+function rejectCall(): never {
+  throw new Bug('the in-memory protocol only executes statements');
+}

@@ -1,0 +1,210 @@
+import { Duplex } from 'node:stream';
+import { present } from '../../common/base/assert.js';
+import type { HostSession } from '../../common/model/external-handler.js';
+import { headerBytes, int32, messageType } from '../../servers/postgres/framing.js';
+import type { ChannelNotification } from '../../servers/postgres/notifications.js';
+import { errorResponse } from '../../servers/wire/postgres/backend-messages.js';
+import { MessageBody } from '../../servers/wire/postgres/message-body.js';
+import { readParameters, readSettings } from '../../servers/wire/postgres/startup.js';
+import { Disconnected, WireError } from '../../servers/wire/postgres/wire-error.js';
+import { requestType } from '../../servers/wire/postgres-framing/message-types.js';
+import { encodeMessage, stringField } from '../../servers/wire/postgres-framing/messages.js';
+import { locateCaller } from '../call-stack.js';
+import { ProgramEnded } from '../sandbox/sandbox.js';
+import { type ProtocolPeer, ProtocolSession } from './protocol.js';
+
+/** The top-level domain is reserved, so this name never resolves outside a program. */
+export const simulatedHost = 'inbox-sim.invalid';
+
+const protocolVersion = 196_608;
+
+/** The location is final at the end of the turn. */
+export interface QueryOrigin {
+  location: string | null;
+}
+
+export interface SocketHost extends HostSession {
+  readonly number: number;
+  readonly database: string;
+  applicationName: string;
+  /** Whether a database of this name would exist, although the process cannot connect to it. */
+  isOtherDatabase(name: string): boolean;
+}
+
+export interface SocketOwner {
+  openSession(socket: MemorySocket): SocketHost;
+  reportRealResource(resource: string): void;
+  reportUnsupported(feature: string): void;
+  /** Runs `work` outside the sandbox, where an error is not attributed to the program. */
+  defer(work: () => unknown): void;
+}
+
+/** The socket of a node-postgres client, with the server behind it. */
+export class MemorySocket extends Duplex implements ProtocolPeer {
+  /** Where the program issued the query that is running. */
+  origin: QueryOrigin = { location: null };
+  /** Those of the queries that the client has not written yet, if it reports them. */
+  readonly queuedOrigins: QueryOrigin[] = [];
+  /** Null until the client has connected. */
+  host: SocketHost | null = null;
+  #session: ProtocolSession | null = null;
+  #input: Buffer = Buffer.alloc(0);
+  #output: Buffer[] = [];
+  #work: Promise<void> = Promise.resolve();
+  #isBetweenQueries = true;
+  #isClosed = false;
+
+  constructor(readonly owner: SocketOwner) {
+    super();
+  }
+
+  connect(_port: unknown, host: unknown): this {
+    if (host !== simulatedHost) {
+      this.owner.reportRealResource('net.connect');
+      throw new ProgramEnded();
+    }
+    process.nextTick(() => this.emit('connect'));
+    return this;
+  }
+
+  setNoDelay(): this {
+    return this;
+  }
+
+  setKeepAlive(): this {
+    return this;
+  }
+
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
+
+  send(message: Buffer): void {
+    this.#output.push(message);
+  }
+
+  /** Like a real socket, it never calls the client back from within its `write`. */
+  protected deliver(bytes: Uint8Array): void {
+    process.nextTick(() => this.#isClosed || this.push(bytes));
+  }
+
+  refuse(feature: string): never {
+    this.owner.reportUnsupported(feature);
+    throw new Disconnected();
+  }
+
+  notify({ channel, payload, isFromSelf }: ChannelNotification): void {
+    // Sessions are numbered within a process, so the number of another sender could equal this one's.
+    const processId = isFromSelf && this.host ? this.host.number : 0;
+    this.send(encodeMessage('A', int32(processId), stringField(channel), stringField(payload)));
+    this.#flush();
+  }
+
+  /** Closes the connection from the server's side. */
+  hangUp(error?: WireError): void {
+    if (this.#isClosed) return;
+    if (error) this.send(errorResponse(error));
+    this.#flush();
+    this.#isClosed = true;
+    this.once('end', () => this.destroy());
+    this.push(null);
+  }
+
+  override _read(): void {}
+
+  override _write(chunk: Buffer, _encoding: string, done: () => void): void {
+    this.#input = Buffer.concat([this.#input, chunk]);
+    for (let message = this.#takeMessage(); message; message = this.#takeMessage()) this.#accept(message);
+    done();
+  }
+
+  override _final(done: () => void): void {
+    this.#enqueue(async () => this.hangUp());
+    done();
+  }
+
+  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    this.#isClosed = true;
+    this.host?.close();
+    done(error);
+  }
+
+  /** Checks the database in the startup parameters, and returns the name under which the client sees it. */
+  protected chooseDatabase(parameters: ReadonlyMap<string, string>, host: SocketHost): string {
+    const requested = parameters.get('database') ?? '';
+    if (host.isOtherDatabase(requested)) this.refuse(`database "${requested}"`);
+    return host.database;
+  }
+
+  #takeMessage(): Buffer | null {
+    // The startup message has no type.
+    const lengthOffset = this.host ? 1 : 0;
+    if (this.#input.length < headerBytes) return null;
+    const size = lengthOffset + this.#input.readInt32BE(lengthOffset);
+    if (this.#input.length < size) return null;
+    const message = this.#input.subarray(0, size);
+    this.#input = this.#input.subarray(size);
+    return message;
+  }
+
+  #accept(message: Buffer): void {
+    if (!this.host) {
+      this.#start(new MessageBody(message));
+      return;
+    }
+    const type = messageType(message);
+    if (type === requestType.terminate) return;
+    if (this.#isBetweenQueries) this.origin = this.queuedOrigins.shift() ?? { location: locateCaller() };
+    this.#isBetweenQueries = type === requestType.query || type === requestType.sync;
+    this.#enqueue(() =>
+      present(this.#session, 'session').receive(type, new MessageBody(message.subarray(headerBytes))),
+    );
+  }
+
+  #start(body: MessageBody): void {
+    // The length of the message comes first.
+    body.int32();
+    const version = body.int32();
+    if (version !== protocolVersion) {
+      this.owner.reportUnsupported('SSLRequest, CancelRequest');
+      return;
+    }
+    const parameters = readParameters(body);
+    const host = this.owner.openSession(this);
+    this.host = host;
+    this.#enqueue(() => {
+      const database = this.chooseDatabase(parameters, host);
+      const settings = readSettings(parameters, database);
+      host.applicationName = settings.get('application_name') ?? '';
+      settings.delete('application_name');
+      // node-postgres reads and writes UTF-8, whatever it announces.
+      settings.delete('client_encoding');
+      const names = { user: parameters.get('user') ?? '', database, processId: host.number };
+      this.#session = new ProtocolSession(this, host, names, settings);
+      return this.#session.start();
+    });
+  }
+
+  #enqueue(serve: () => Promise<void>): void {
+    this.#work = this.#work.then(async () => {
+      if (this.#isClosed) return;
+      try {
+        await serve();
+        this.#flush();
+      } catch (error) {
+        if (error instanceof WireError) this.hangUp(error);
+        else if (error instanceof Disconnected) this.hangUp();
+        else this.owner.defer(() => Promise.reject(error));
+      }
+    });
+  }
+
+  #flush(): void {
+    const output = this.#output.splice(0);
+    if (output.length > 0 && !this.#isClosed) this.push(Buffer.concat(output));
+  }
+}

@@ -1,0 +1,73 @@
+import { recordName } from '../../common/model/record.js';
+import type { World } from '../../simulator/engine/world/world.js';
+import type { Members } from '../kafka/members.js';
+import { checkOtherGroup, kafkaProblems } from '../kafka/problems.js';
+import type { WorkLoop } from '../loops/work-loop.js';
+import { getSocket } from '../postgres/pool.js';
+import type { ProgramSession } from '../postgres/session.js';
+import { problems } from '../problems/problems.js';
+import type { ModuleProcess } from './module-process.js';
+import { movesClock } from './timer-activity.js';
+
+/**
+ * Checks a process that has been given all the time that it needs. A restart would hide these bugs.
+ * @throws ModuleFailed
+ */
+export function checkFinished(process: ModuleProcess, world: World): void {
+  const { name, current } = process;
+  if (!current || process.isPaused || process.state === 'frozen' || current.instance.calls.length > 0) return;
+  const { instance, work, waitingCalls } = current;
+  const sessions = [...instance.sessions.values()];
+  if (waitingCalls.size > 0) {
+    const blocked = sessions.find(({ connection }) => connection?.blocked);
+    const isAlone = world.unfinishedParticipants().every((other) => other === name);
+    const hasTransaction = sessions.some((session) => session !== blocked && session.transaction !== 'none');
+    if (blocked && isAlone && hasTransaction) throw problems.blockedByItself({ name, location: blocked.location });
+    return;
+  }
+  const hasTimer = instance.timers.pending.some(({ origin }) => origin !== null);
+  const isListening = sessions.some(({ isDedicated }) => isDedicated);
+  // A poller may sleep inside its function.
+  const maySleep = work.role === 'poller' && (hasTimer || isListening || work.hasOwnLoop);
+  const leak = findLeak(process, work);
+  // A loop that is still starting may hold its client on purpose.
+  const mayKeepClient = work.isBusy && instance.timers.pending.some(movesClock);
+  if (leak && !mayKeepClient) throw problems.leakedClient({ name, location: leak.location });
+  const members = process.entryLoop?.broker.members;
+  if (members) checkGroups(process, members, work);
+  // The invariants judge a consumer that retries, has paused or has stopped.
+  const isLeftToInvariants = members && (hasTimer || !members.tested);
+  if (work.isBusy && !maySleep && !isLeftToInvariants)
+    throw problems.neverFinished({ name, location: instance.lastLocation });
+  const open = sessions.find(({ transaction, connection }) => transaction !== 'none' && connection?.inTransaction);
+  if (open && !mayKeepClient) throw problems.openTransaction({ name, location: open.location });
+}
+
+function checkGroups(process: ModuleProcess, { hasSubscribed, otherGroups }: Members, work: WorkLoop): void {
+  const { name, group } = process;
+  if (group && !hasSubscribed && !work.hasSeenError)
+    throw kafkaProblems.noConsumer({ name, location: null }, group.name);
+  if (process.entryLoop?.broker.polls.hasUncommittedSeek) throw kafkaProblems.ownOffsets({ name, location: null });
+  const failure = [...otherGroups].map((other) => checkOtherGroup(process, other)).find(Boolean);
+  if (failure) throw failure;
+}
+
+function findLeak({ module }: ModuleProcess, { context }: WorkLoop): { readonly location: string | null } | undefined {
+  for (const [client, checkout] of context?.pool.checkedOut ?? []) {
+    const { isDedicated, hasFailedBegin } = getSocket(client).host as ProgramSession;
+    // Drizzle sends BEGIN before its `try`, and its users cannot change that.
+    if (hasFailedBegin && checkout.isByLibrary) module.leaksAfterFailedBegin = true;
+    else if (!isDedicated) return checkout;
+  }
+  return undefined;
+}
+
+/**
+ * Call it when a recovery has run the timers. The missing work may still come, so it is not a violation.
+ * @throws ModuleFailed
+ */
+export function checkGivenUp({ name, current, isLeftRunning }: ModuleProcess): void {
+  const record = current?.work.uncommittedRecord;
+  if (record && !isLeftRunning && current.instance.timers.pending.some(({ origin }) => origin !== null))
+    throw problems.stillBuffered(name, recordName(record));
+}

@@ -1,0 +1,210 @@
+import { limits } from '../../common/base/limits.js';
+import { earliest } from '../../common/base/time.js';
+import { IMPLICIT_COMMIT } from '../../common/model/names.js';
+import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
+import type { ModuleRuntime, TickScope } from '../../simulator/engine/participants/module-runtime.js';
+import type { Process } from '../../simulator/engine/participants/process.js';
+import { isProgress } from '../../simulator/engine/recovery.js';
+import { runOneUnit, runUnits, runUntilIdle } from '../../simulator/engine/steps/run-process.js';
+import { type StepOrigin, skipStep } from '../../simulator/engine/steps/skip-step.js';
+import type { World } from '../../simulator/engine/world/world.js';
+import type { Step } from '../../simulator/scenario/scenario.js';
+import { isClientTimer } from '../kafka/client-timers.js';
+import type { VirtualTimer } from '../sandbox/timers.js';
+import { checkFinished, checkGivenUp } from './leftovers.js';
+import { ModuleProcess } from './module-process.js';
+import type { ModuleState } from './module-state.js';
+import { digestStoredData, type Firings, movesClock } from './timer-activity.js';
+
+type Phase = keyof typeof limits.modules.timers;
+type RunStep = Step & { action: 'run' };
+
+/** Runs the module processes of one world, and moves the clock for their timers. */
+export class WorldModules implements ModuleRuntime {
+  isSearching = false;
+  skipsSilentTimers = false;
+  brokerReads = 0;
+  readonly #processes: ModuleProcess[] = [];
+  #isDraining = false;
+
+  constructor(readonly world: World) {}
+
+  createProcess(...parameters: ConstructorParameters<typeof Process>): Process {
+    const process = new ModuleProcess(...parameters);
+    this.#processes.push(process);
+    return process;
+  }
+
+  async settle(): Promise<void> {
+    for (const process of this.#processes) await process.settle();
+  }
+
+  async runStep(anyProcess: Process, step: RunStep, plan: FaultPlan, origin: StepOrigin): Promise<void> {
+    const process = anyProcess as ModuleProcess;
+    if (step.order) return this.#runInOrder(process, step, step.order, plan);
+    process.passTime = () => this.#passTime(process);
+    try {
+      if (step.until !== 'idle') return await runOneUnit(process, plan, step.until, origin);
+      do await runUntilIdle(process, plan, origin);
+      while (process.state === 'ready' && (await this.#passTime(process)) && process.state === 'ready');
+    } finally {
+      process.passTime = null;
+    }
+  }
+
+  async evict(name: string): Promise<void> {
+    const process = this.#processes.find((candidate) => candidate.name === name);
+    await process?.settle();
+    process?.entryLoop?.evict();
+    await process?.settle();
+  }
+
+  planTick(scope: TickScope): number | null {
+    const states = this.#listUnfrozen();
+    const drivers = scope === 'working' ? states.filter(hasUnfinishedInput) : states;
+    return this.#findNextTimer(drivers, states, 'search', scope === 'any');
+  }
+
+  async runTimers(isRecovered?: () => Promise<boolean>): Promise<void> {
+    const phase = isRecovered ? 'recovery' : 'run';
+    if (!this.#isDraining) for (const { current } of this.#processes) current?.timers.reset();
+    this.#isDraining = true;
+    for (const process of this.#processes) process.isPaused = false;
+    await this.settle();
+    if (this.#processes.some(hasBackgroundWork)) await this.#runProcesses();
+    if (await isRecovered?.()) return;
+    for (let round = 0; isRecovered && round < limits.modules.busyLoop.recoveryRounds; round++) {
+      if (!this.#processes.some((process) => hasCall(process, true))) break;
+      await this.#runProcesses();
+      if (await isRecovered()) return;
+    }
+    for (;;) {
+      const states = this.#listUnfrozen();
+      const milliseconds = this.#findNextTimer(states, states, phase);
+      if (milliseconds === null) break;
+      const units = this.#describeUnits();
+      // A real timer is a little late, which code such as `now() - last_run > interval` relies on.
+      await this.world.advance(isRecovered ? milliseconds + 1 : milliseconds);
+      const isSilent = states.every(({ instance }) => instance.calls.length === 0) && units === this.#describeUnits();
+      if (isSilent) continue;
+      await this.#runProcesses();
+      if (await isRecovered?.()) return;
+    }
+    if (isRecovered) for (const process of this.#processes) checkGivenUp(process);
+  }
+
+  #listUnfrozen(): ModuleState[] {
+    return this.#processes.flatMap(({ current, state }) => (state === 'frozen' ? [] : (current ?? [])));
+  }
+
+  /** Changes when a unit of work ends. */
+  #describeUnits(): string {
+    return JSON.stringify(this.#processes.map(({ current }) => current?.work.progress));
+  }
+
+  async sendHeartbeats(): Promise<void> {
+    for (const process of this.#processes)
+      await process.sendPending(
+        ({ timerOrigin = null }) => process.current?.timers.isHeartbeat({ origin: timerOrigin }) ?? false,
+      );
+  }
+
+  checkFinished(): void {
+    for (const process of this.#processes) checkFinished(process, this.world);
+  }
+
+  async #runInOrder(process: ModuleProcess, { until }: RunStep, order: readonly number[], plan: FaultPlan) {
+    const { recorder, lockWaits } = this.world;
+    const endsBeforeCommit = until !== 'idle' && until?.operation === IMPLICIT_COMMIT;
+    process.isPaused = true;
+    if (process.current) process.current.resume = null;
+    for (const [index, position] of order.entries()) {
+      if (position > process.choices.length) return skipStep(recorder, { why: 'never-came', subject: `#${position}` });
+      await process.take(position - 1, plan, endsBeforeCommit && index === order.length - 1);
+      await lockWaits.resumeSenders();
+      await this.settle();
+    }
+  }
+
+  /** Moves the clock for a step of `owner`. The other processes keep up their heartbeats, unless a step has paused them. */
+  async #passTime(owner: ModuleProcess): Promise<boolean> {
+    const running = this.#processes.filter(({ isPaused, state }) => !isPaused && state !== 'frozen');
+    for (const process of running) if (process !== owner) await process.sendPending();
+    await this.world.lockWaits.resumeSenders();
+    const states = running.flatMap(({ current }) => current ?? []);
+    const milliseconds = this.#findNextTimer(owner.current ? [owner.current] : [], states, 'run');
+    if (milliseconds !== null) await this.world.advance(milliseconds);
+    return milliseconds !== null;
+  }
+
+  async #runProcesses(): Promise<void> {
+    const { processes, recorder, lockWaits } = this.world;
+    for (let round = 0; round < limits.drainRounds; round++) {
+      const firstEventIndex = recorder.events.length;
+      await this.settle();
+      for (const process of processes.values()) await runUnits(process, new FaultPlan([]));
+      await lockWaits.resumeSenders();
+      const hasPending = this.#processes.some((process) => hasCall(process, false));
+      if (!hasPending && !recorder.events.slice(firstEventIndex).some(isProgress)) return;
+    }
+  }
+
+  /** The time until the next stop of the clock; null unless one of `drivers` has an active timer. */
+  #findNextTimer(
+    drivers: readonly ModuleState[],
+    states: readonly ModuleState[],
+    phase: Phase,
+    isEarly = false,
+  ): number | null {
+    if (!drivers.some(({ instance }) => instance.timers.pending.some(movesClock))) return null;
+    const data = digestStoredData(this.world.recorder.monitor.world);
+    let hasActiveTimer = false;
+    const stops: number[] = [];
+    for (const state of states) {
+      state.timers.review(data);
+      const skipsSilent = this.skipsSilentTimers && isRestingPoller(state);
+      for (const timer of state.instance.timers.pending) {
+        const max = { ...chooseLimits(phase, state, timer) };
+        if (isClientTimer(timer)) max.silent = Math.min(max.silent, limits.modules.clientTimerFirings);
+        if (skipsSilent) max.silent = limits.modules.timers.search.resting.silent;
+        const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, max);
+        hasActiveTimer ||= isActive && drivers.includes(state);
+        if (isActive || state.timers.isHeartbeat(timer)) stops.push(timer.dueAt);
+      }
+    }
+    const stop = hasActiveTimer ? earliest(stops) : null;
+    return stop === null ? null : Math.max(0, stop - this.world.now());
+  }
+}
+
+function hasCall({ current, state }: ModuleProcess, isHeld: boolean): boolean {
+  return state === 'ready' && Boolean(current?.instance.calls.some((call) => current.work.holdsBack(call) === isHeld));
+}
+
+function hasBackgroundWork({ current }: ModuleProcess): boolean {
+  if (!current) return false;
+  const { instance, work, waitingCalls } = current;
+  return work.hasOwnLoop || instance.calls.length + waitingCalls.size + instance.timers.pending.length > 0;
+}
+
+function hasUnfinishedInput({ work }: Pick<ModuleState, 'work'>): boolean {
+  return Boolean(work.uncommittedRecord) || (work.isBusy && work.role !== 'poller');
+}
+
+/** A poller that holds a client or a transaction would seem to have leaked it if its timers stopped. */
+function isRestingPoller({ instance, work }: ModuleState): boolean {
+  const hasTransaction = [...instance.sessions.values()].some(({ transaction }) => transaction !== 'none');
+  return work.role === 'poller' && !hasTransaction && !work.context?.pool.checkedOut.size;
+}
+
+function chooseLimits(phase: Phase, { instance, work, timers }: ModuleState, timer: VirtualTimer): Readonly<Firings> {
+  const { leasedWork } = limits.modules;
+  const { resting, working } = limits.modules.timers[phase];
+  if (timers.isHeartbeat(timer)) return resting;
+  if (hasUnfinishedInput({ work })) return working;
+  const holdsLease = instance.timers.pending.some(
+    (other) => timers.isHeartbeat(other) && other.delay <= leasedWork.heartbeatMilliseconds,
+  );
+  const mayBeWorking = holdsLease || (work.isBusy && !work.hasOwnLoop);
+  return mayBeWorking && phase !== 'search' ? { ...resting, idle: leasedWork.idle } : resting;
+}

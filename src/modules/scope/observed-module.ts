@@ -1,0 +1,81 @@
+import type { ProgramModule, SourceSite } from '../../common/model/program-module.js';
+import type { LoadedEntry } from '../entry/loaded-entry.js';
+import { locateFunction } from '../inspection/function-source.js';
+import { ProgramInspection } from '../inspection/program-inspection.js';
+import { ReactionLog } from '../instance/input-history.js';
+import { ModuleDriver } from '../postgres/module-driver.js';
+import { analyzeStatement, type StatementFacts } from '../postgres/statement-facts.js';
+import type { ChangedState } from '../problems/sandbox-problems.js';
+import type { ProgramContext } from '../program-types.js';
+
+/** A user's function, and what its runs within one command or library call have shown. */
+export class ObservedModule implements ProgramModule {
+  /** The file that defines the function, if it has one. */
+  readonly file: string | null;
+  readonly driver: ModuleDriver;
+  readonly statements = new Set<string>();
+  readonly sites: SourceSite[] = [];
+  readonly reactions = new ReactionLog();
+  readonly busySites = new Set<number>();
+  usesTimers = false;
+  polls = false;
+  leaksAfterFailedBegin = false;
+  /** Whether a scenario has a process for it. */
+  isUsed = false;
+  readonly #facts = new Map<string, StatementFacts>();
+  readonly #siteNumbers = new Map<string, number>();
+  #inspection: ProgramInspection | null = null;
+
+  constructor(
+    readonly name: string,
+    readonly program: ((context: ProgramContext) => unknown) | LoadedEntry,
+    readonly isQuiet: boolean,
+  ) {
+    this.file = typeof program === 'function' ? locateFunction(program) : program.file;
+    this.driver = new ModuleDriver(name, this.file);
+  }
+
+  get entry(): LoadedEntry | null {
+    return typeof this.program === 'function' ? null : this.program;
+  }
+
+  get unusedWrites(): readonly SourceSite[] {
+    return this.#inspection?.unusedWrites ?? [];
+  }
+
+  /** See `Sandbox.enterTurn`. */
+  enterTurn(start: object): () => void {
+    if (typeof this.program !== 'function') return () => {};
+    this.#inspection ??= new ProgramInspection(this.program);
+    return this.#inspection.enterTurn(start);
+  }
+
+  findChangedState(): ChangedState | undefined {
+    return this.#inspection?.findChangedState();
+  }
+
+  close(): void {
+    this.#inspection?.close();
+    this.entry?.close();
+  }
+
+  analyze(statement: string): StatementFacts {
+    const facts = this.#facts.get(statement) ?? analyzeStatement(statement);
+    this.#facts.set(statement, facts);
+    this.statements.add(facts.sentText);
+    return facts;
+  }
+
+  /** Returns the site's position in `sites`, from 1. */
+  numberSite(site: SourceSite): number {
+    const key = `${site.location} ${site.label}`;
+    const number = this.#siteNumbers.get(key) ?? this.sites.push(site);
+    this.#siteNumbers.set(key, number);
+    return number;
+  }
+
+  /** The search compares process specs as JSON. */
+  toJSON(): string {
+    return this.name;
+  }
+}
