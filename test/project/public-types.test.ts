@@ -10,7 +10,7 @@ const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta
 const manifest: { exports: Record<string, { types?: string }> } = JSON.parse(read('package.json'));
 const entries = Object.values(manifest.exports).flatMap(({ types }) => (types ? posix.normalize(types) : []));
 
-/** Follows imports only within the library. The trace schema and `test/compat` hold the types of the trace. */
+/** Follows imports only within the library and the modules. The trace schema and `test/compat` hold the types of the trace. */
 function collectDeclarations(entry: string): string {
   const files = new Set([entry]);
   const sections: string[] = [];
@@ -19,7 +19,7 @@ function collectDeclarations(entry: string): string {
     sections.push(`// ${file}\n${code}`);
     for (const [, name] of code.matchAll(/['"](\.[^'"]+)\.js['"]/g)) {
       const imported = posix.join(posix.dirname(file), `${name}.d.ts`);
-      if (imported.startsWith('dist/types/library/')) files.add(imported);
+      if (/^dist\/types\/(?:library|modules)\//.test(imported)) files.add(imported);
     }
   }
   return sections.join('\n');
