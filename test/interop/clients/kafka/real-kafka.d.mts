@@ -1,0 +1,1 @@
+export function prepareKafka(folder: string): Promise<() => Promise<{ brokers: string; stop(): Promise<void> }>>;
