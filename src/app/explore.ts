@@ -2,6 +2,7 @@ import { defaultSearchFaults } from '../common/model/fault.js';
 import { escapeControlChars } from '../common/text/visible.js';
 import { findSimilarNames } from '../common/yaml/nearest.js';
 import type { CheckedExploration } from '../output/report/explore/checked.js';
+import { describeMissingIds } from '../output/report/explore/missing-ids.js';
 import { violatedInSchedules, violatedInvariants } from '../output/report/explore/verdict.js';
 import { isInlineProgram } from '../output/report/narration/inline-program.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
@@ -10,6 +11,7 @@ import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
 import type { Exploration } from '../simulator/explore/explore.js';
 import { AddedPartitionUsed, selectedBranch } from '../simulator/explore/free-run/setup.js';
+import { findMissingEventIds, mayLackEventIds } from '../simulator/explore/missing-event-ids.js';
 import type { FaultBound } from '../simulator/explore/search/bound.js';
 import {
   type ChosenBound,
@@ -19,8 +21,8 @@ import {
 } from '../simulator/explore/written-steps.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 import { withBranchCode } from '../simulator/scenario/scenario.js';
-import { cliMessages } from './cli-messages.js';
-import { UsageError } from './errors.js';
+import { cliMessages, currentLanguage } from './cli-messages.js';
+import { SetupAborted, UsageError } from './errors.js';
 import type { ConditionOptions } from './explore-conditions.js';
 import type { LoadedScenario } from './load.js';
 import { checkVariant } from './variants.js';
@@ -59,18 +61,33 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
 }
 
-/** Runs the written steps, and then the search. They are the counterexample if only they violate an invariant. */
+/**
+ * Runs the written steps, and then the search. They are the counterexample if only they violate an invariant.
+ * @throws SetupAborted if the records lack the event ids that an invariant needs.
+ */
 export async function exploreAfterWrittenSteps(
   search: () => Promise<Exploration>,
   base: BaseScenario,
   server: DatabaseServer,
   options: WrittenOptions,
 ): Promise<Exploration> {
-  const written = await checkWrittenSteps(base, server, options);
+  let needsIdCheck = false;
+  const written = await checkWrittenSteps(base, server, {
+    ...options,
+    onRun: (run) => {
+      needsIdCheck = mayLackEventIds(run);
+    },
+  });
+  if (needsIdCheck && base.scenario.processes.length > 0) await checkEventIds(base, server, options);
   const exploration = { ...(await withOriginalLineNumbers(search(), base, server)), written };
   const needsExample = violatedInvariants(exploration).length > 0 && violatedInSchedules(exploration).length === 0;
   if (!needsExample || options.signal.aborted) return exploration;
   return { ...exploration, counterexample: await toWrittenExample(base, server, options.programs) };
+}
+
+async function checkEventIds(base: BaseScenario, server: DatabaseServer, options: WrittenOptions): Promise<void> {
+  const missing = await findMissingEventIds(base, server, options);
+  if (missing.length > 0) throw new SetupAborted(describeMissingIds(missing, currentLanguage()));
 }
 
 /** Adds the checklist, if the scenario's `survives` or the `thorough` option asks for conditions. */

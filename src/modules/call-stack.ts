@@ -3,6 +3,7 @@
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findOriginalPosition, sourceMaps } from './entry/source-maps.js';
+import { isKafkajsFile } from './kafka/kafkajs-files.js';
 import { running } from './sandbox/sandbox.js';
 
 /** An ORM can put dozens of frames between the user's code and the driver. */
@@ -21,10 +22,6 @@ const driverFile = /node_modules[\\/]pg(?:-pool|-protocol)?[\\/]/;
 const poolFile = /node_modules[\\/](?:pg-pool|tarn)[\\/]/;
 /** Such as sequelize-pool. Only for entries, because the replay tokens of functions count those timers. */
 const anyPoolFile = /node_modules[\\/](?:[\w-]+-pool|tarn)[\\/]/;
-/** Draws the jitter of a backoff, or the order of the partitions in a request, which the broker ignores. */
-const kafkaJitterFile = /node_modules[\\/]kafkajs[\\/]src[\\/](?:retry[\\/]|utils[\\/]shuffle)/;
-/** Sets the timeouts of connections and requests, and checks the request queue. */
-const kafkaNetworkFile = /node_modules[\\/]kafkajs[\\/]src[\\/]network[\\/]/;
 
 /** Maps a position in the running code to its location in the source. Applying a source map is slow. */
 const locations = new Map<string, string>();
@@ -115,8 +112,7 @@ export function locateCaller(): string | null {
 
 /** The paths or URLs of the user's files in the stack. */
 export function listUserFiles(): string[] {
-  const files = captureStack<NodeJS.CallSite[]>(keepFrames).map((frame) => frame.getFileName() ?? '');
-  return files.filter((file) => isForeign(file) && !file.includes('node_modules'));
+  return listCallerFiles().filter((file) => !file.includes('node_modules'));
 }
 
 /** Only the location of a library has a folder. */
@@ -126,15 +122,25 @@ export function isUserLocation(location: string | null): boolean {
 
 /** Whether the nearest code outside the simulator and the driver belongs to a package. */
 export function isCalledByLibrary(): boolean {
-  const files = captureStack<NodeJS.CallSite[]>(keepFrames).map((frame) => frame.getFileName() ?? '');
-  return files.find((file) => isForeign(file) && !driverFile.test(file))?.includes('node_modules') ?? false;
+  return (
+    listCallerFiles()
+      .find((file) => !driverFile.test(file))
+      ?.includes('node_modules') ?? false
+  );
 }
 
-export function isKafkaJitter(): boolean {
-  const files = captureStack<NodeJS.CallSite[]>(keepFrames, directCallerFrames).map(
-    (frame) => frame.getFileName() ?? '',
-  );
-  return kafkaJitterFile.test(files.find(isForeign) ?? '');
+/** The nearest frame outside the simulator and Node, if it is close. */
+export function findDirectCaller(): { readonly file: string; readonly functionName: string | null } {
+  const frames = captureStack<NodeJS.CallSite[]>(keepFrames, directCallerFrames);
+  const caller = frames.find((frame) => isForeign(frame.getFileName() ?? ''));
+  return { file: caller?.getFileName() ?? '', functionName: caller?.getFunctionName() ?? null };
+}
+
+/** The files of packages and of the user in the stack, from the nearest. */
+export function listCallerFiles(): string[] {
+  return captureStack<NodeJS.CallSite[]>(keepFrames)
+    .map((frame) => frame.getFileName() ?? '')
+    .filter(isForeign);
 }
 
 function isOwnFrame(frameLine: string): boolean {
@@ -154,7 +160,7 @@ export function identifyTimerOrigin(delay: unknown): string | null {
   const frames = captureStack<NodeJS.CallSite[]>(keepFrames).filter((frame) => isForeign(frame.getFileName() ?? ''));
   const file = frames[0]?.getFileName() ?? '';
   const isPool = (running.sandbox?.isEntry ? anyPoolFile : poolFile).test(file);
-  if (kafkaNetworkFile.test(file) || (Number(delay) >= housekeepingMilliseconds && isPool)) return null;
+  if (isKafkajsFile(file, 'network') || (Number(delay) >= housekeepingMilliseconds && isPool)) return null;
   return frames
     .filter((frame) => !frame.isAsync())
     .slice(0, timerOriginFrames)

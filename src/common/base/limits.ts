@@ -168,6 +168,10 @@ export const limits = {
     },
     /** Outside a search, the other timers of a process with a heartbeat this frequent get this many idle firings. */
     leasedWork: { heartbeatMilliseconds: 60_000, idle: 30 },
+    /** A fault that outlasts the retries of kafkajs ends after this many, or before their backoffs exceed this time. */
+    lastingFault: { retries: 50, backoffMilliseconds: 180_000 },
+    /** How often the clock moves for a timeout of PostgreSQL that ends a lock wait of one process. */
+    timeoutStops: 20,
     /** The most `silent` firings of a timer of kafkajs. Each step of a recovery fires it once more. */
     clientTimerFirings: 20,
     /** The clock does not move for a longer timer, except in a recovery. */

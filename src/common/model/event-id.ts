@@ -2,7 +2,7 @@ import { getJsonField, isJsonNumber, isJsonObject, parseJson, stringifyJson, wit
 import { isWellFormedText, type NewRecord } from './record.js';
 
 /**
- * The locations of the event id in a topic's records: `key`, `header.NAME` or `value.PATH`. The first location that has
+ * The locations of the event id in a topic's records: `key`, `header.NAME`, `value.PATH` or the whole `value`. The first location that has
  * an id is used. A topic without the `event-id` key has no such list.
  */
 export type EventIdPaths = readonly string[];
@@ -10,7 +10,7 @@ export type EventIdPaths = readonly string[];
 export const defaultEventIdPath = 'value.event_id';
 
 /** Also accepts `headers.`, the spelling used in expressions. */
-export const eventIdPathPattern = /^(key|value(\.[^.\s${}]+)+|headers?\.[^\s${}]+)$/;
+export const eventIdPathPattern = /^(key|value(\.[^.\s${}]+)*|headers?\.[^\s${}]+)$/;
 
 type RecordContent = Pick<NewRecord, 'key' | 'value' | 'headers'>;
 
@@ -31,6 +31,7 @@ export function extractEventId(record: RecordContent, paths?: EventIdPaths): str
 export function withEventId<R extends RecordContent>(record: R, paths: EventIdPaths | undefined, id: string | null): R {
   const [part, name] = splitPath(paths?.[0] ?? defaultEventIdPath);
   if (part === 'key') return { ...record, key: id };
+  if (part === 'value' && name === '') return { ...record, value: id };
   if (part === 'value') return { ...record, value: stringifyJson(withJsonField(parseJson(record.value), name, id)) };
   const headerIndex = record.headers.findLastIndex(([header]) => header === name);
   return {
@@ -51,6 +52,13 @@ export function guessEventIdPath(record: RecordContent): string | null {
   return findPath(endsInEventId) ?? findPath(endsInPlainId) ?? null;
 }
 
+/** The location at which the record has one of these ids; null if it has none. */
+export function locateEventId(record: RecordContent, ids: ReadonlySet<string>): string | null {
+  const headers = record.headers.map(([name]) => `header.${name}`);
+  const paths = [...listPaths(parseJson(record.value), 'value', maxGuessDepth), ...headers, 'key', 'value'];
+  return paths.find((path) => eventIdPathPattern.test(path) && ids.has(extractEventId(record, [path]) ?? '')) ?? null;
+}
+
 function listPaths(value: unknown, prefix: string, depth: number): string[] {
   if (!isJsonObject(value) || depth === 0) return [];
   const members = Object.entries(value).map(([name, member]) => [`${prefix}.${name}`, member] as const);
@@ -63,6 +71,7 @@ function listPaths(value: unknown, prefix: string, depth: number): string[] {
 function readPath({ key, value, headers }: RecordContent, path: string): unknown {
   const [part, name] = splitPath(path);
   if (part === 'key') return key;
+  if (path === 'value') return value === null ? null : (parseJson(value) ?? value);
   if (part === 'value') return getJsonField(parseJson(value), name);
   return headers.findLast(([header]) => header === name)?.[1];
 }

@@ -38,6 +38,7 @@ export const PLAIN_EXPECTATIONS = [
   'faults-by-operation',
   'one-kind-of-fault',
   'noticed-beside-lost',
+  'retries-fail',
   'connection-kept',
   'step',
   'no-cycle',

@@ -1,8 +1,12 @@
 import { formatDuration } from '../base/time.js';
-import type { Arrival, Fault } from './fault.js';
+import { type Arrival, type Fault, outlastsRetries } from './fault.js';
 
 /** Formats a fault in the scenario language: `lost-reply`, `error: 53300`, `lost-request, noticed: later`. */
 export function faultText(fault: Fault): string {
+  return outlastsRetries(fault) ? `${firstAttemptText(fault)}, retries: fail` : firstAttemptText(fault);
+}
+
+function firstAttemptText(fault: Fault): string {
   if ('code' in fault) return `${fault.kind}: ${fault.code}`;
   if ('until' in fault) return `${fault.kind}: ${arrivalText(fault.until)}`;
   if ('connection' in fault && fault.connection) return `${fault.kind}, connection: kept`;

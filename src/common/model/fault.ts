@@ -43,11 +43,17 @@ export type Arrival =
  *
  * A lost SQL request or reply also ends the session. `noticed` says when PostgreSQL detects that (default: at once).
  * With `connection: kept`, the client only stops waiting for the reply to its COMMIT, and the session stays open.
+ * With `retries: fail`, every retry of an entry's Kafka client fails too, so the service's own code gets the error.
  */
 export type Fault =
   | { readonly kind: KindWithClientEffect<'crashes'> }
-  | { readonly kind: KindWithClientEffect<'gets-no-reply'>; readonly noticed?: Arrival; readonly connection?: 'kept' }
-  | { readonly kind: KindWithClientEffect<'gets-error'>; readonly code: string }
+  | {
+      readonly kind: KindWithClientEffect<'gets-no-reply'>;
+      readonly noticed?: Arrival;
+      readonly connection?: 'kept';
+      readonly retries?: 'fail';
+    }
+  | { readonly kind: KindWithClientEffect<'gets-error'>; readonly code: string; readonly retries?: 'fail' }
   /** Later operations may overtake the delayed request or reply. */
   | { readonly kind: DelayKind; readonly until: Arrival };
 
@@ -112,4 +118,9 @@ export function withoutExecution(kind: FaultKind): FaultKind {
   const isUnexecutedForm = (other: FaultKind) =>
     faultTraits[other].client === client && effectOnRequest(other) !== 'executed';
   return request === 'executed' ? (FAULT_KINDS.find(isUnexecutedForm) ?? kind) : kind;
+}
+
+/** Whether the client's own retries fail too. */
+export function outlastsRetries(fault: Fault | null): boolean {
+  return fault !== null && 'retries' in fault;
 }

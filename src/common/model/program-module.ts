@@ -15,6 +15,30 @@ export function labelSite({ location, label }: SourceSite): string {
   return location ? `${location} ${label}` : label;
 }
 
+/** Something that a module has done, and because of which an assumption of the search matters. */
+export type ModuleBehavior =
+  | 'concurrent-operations'
+  /** It fetched more than two records, so some ways to split them were not tried. */
+  | 'large-batch'
+  /** Its Kafka client still retried when a lasting fault reached its limit. */
+  | 'outlasts-fault'
+  | 'listens'
+  | 'exits'
+  /** A timer other than those of kafkajs and of a pool. */
+  | 'own-timer'
+  | 'idle-timer'
+  | 'long-timer';
+
+/** An error that a module has written to its log. */
+export interface LoggedError {
+  readonly process: string;
+  readonly location: string | null;
+  readonly text: string;
+  /** Whether its Kafka client wrote it. */
+  readonly isFromClient: boolean;
+  count: number;
+}
+
 export interface ProgramModule {
   /** The key under `processes`. */
   readonly name: string;
@@ -30,6 +54,12 @@ export interface ProgramModule {
   uncaughtErrors?: Map<string, UncaughtError>;
   /** The same for an entry, whose verdict they do not change. */
   crashWarnings?: Map<string, UncaughtError>;
+  /** What it uses that the simulation ignores or was not tested with. The texts may contain the user's. */
+  readonly warnings: readonly LocalText[];
+  /** Set for a token of release 0.9.0, whose steps follow the backoffs that kafkajs has with `NODE_ENV=test`. */
+  keepsTestRetries?: boolean;
+  /** What its runs have shown so far. */
+  readonly behaviors: ReadonlySet<ModuleBehavior>;
   /** Whether it has set a timer in any run. */
   readonly usesTimers: boolean;
   /** Whether it is a poller that has returned a function. */

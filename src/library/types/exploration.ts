@@ -71,6 +71,13 @@ export interface ExplorationResult {
     readonly token: string;
     /** A scenario that reproduces the violation. Pass it to `runScenario()` as `{ yaml }`. */
     readonly scenario: string;
+    /** The errors that modules and entries logged in this schedule; absent if there are none. */
+    readonly loggedErrors?: readonly {
+      readonly process: string;
+      readonly location: string | null;
+      readonly text: string;
+      readonly count: number;
+    }[];
   } | null;
   /** Present with `survives` or `thorough`. The counts above and `complete` describe only the ordinary search. */
   readonly conditions?: readonly {

@@ -5,6 +5,9 @@ import { readFileSync, realpathSync } from 'node:fs';
 import Module from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { parseEnv } from 'node:util';
+import { findDirectCaller } from '../call-stack.js';
+import { isKafkajsFile } from '../kafka/kafkajs-files.js';
+import { findRunningEntry } from '../network/entry-sandbox.js';
 import { running } from '../sandbox/sandbox.js';
 import { type EntryLoadError, loadErrors, MissingModule } from './load-error.js';
 import type { EntryStart, LoadedEntry } from './loaded-entry.js';
@@ -17,8 +20,18 @@ import { StartHooks } from './start-hooks.js';
 /** The first turns of a service are watched, as is any later one that loads a new file. */
 const watchedTurns = 40;
 
+/** With a test runner's `NODE_ENV`, kafkajs would retry more often and much sooner than in production. */
+function hidesTestMode(): boolean {
+  return isKafkajsFile(findDirectCaller().file, 'retry') && !findRunningEntry()?.module.keepsTestRetries;
+}
+
 function replaceEnvironment(globals: StartGlobals, variables: NodeJS.ProcessEnv): void {
-  const env = new Proxy(variables, { set: (target, name, value) => Reflect.set(target, name, String(value)) });
+  const isUnderTestRunner = variables.NODE_ENV === 'test';
+  const env = new Proxy(variables, {
+    get: (target, name) =>
+      isUnderTestRunner && name === 'NODE_ENV' && hidesTestMode() ? undefined : Reflect.get(target, name),
+    set: (target, name, value) => Reflect.set(target, name, String(value)),
+  });
   globals.set(process, 'env', env);
   globals.set(process, 'loadEnvFile', (path = '.env') => {
     for (const [name, value] of Object.entries(parseEnv(readFileSync(path, 'utf8')))) env[name] ??= value;

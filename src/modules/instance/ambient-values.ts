@@ -1,6 +1,7 @@
 import { seededRandom } from '../../common/base/random.js';
 import type { Instant } from '../../common/base/time.js';
-import { isCalledByLibrary, isKafkaJitter } from '../call-stack.js';
+import { findDirectCaller, isCalledByLibrary } from '../call-stack.js';
+import { isKafkajsFile } from '../kafka/kafkajs-files.js';
 import type { AmbientSource, InputHistory } from './input-history.js';
 
 interface AmbientOwner {
@@ -51,7 +52,7 @@ export class AmbientValues {
 
   openRandom(): () => number {
     // Otherwise every start would draw a seed, and no two starts would be alike.
-    if (this.owner.isEntry && isKafkaJitter()) return () => 2 ** 31;
+    if (this.owner.isEntry && isKafkajsFile(findDirectCaller().file, 'jitter')) return () => 2 ** 31;
     this.#noteReader('Math.random()');
     if (!this.#random) this.owner.history.addRead('Math.random()');
     const random = this.#random ?? this.#spareRandom;

@@ -8,7 +8,9 @@ import type { CallSignal } from '../../simulator/engine/participants/unit-of-wor
 import { locateCaller } from '../call-stack.js';
 import { type EntryLoadError, loadErrors, MissingModule } from '../entry/load-error.js';
 import type { EntryStart } from '../entry/loaded-entry.js';
+import { isClientTimer } from '../kafka/client-timers.js';
 import type { KafkaConnection, KafkaPeer } from '../kafka/peer.js';
+import { describeIgnoredOption } from '../postgres/ignored-options.js';
 import { buildConnectionString } from '../postgres/pool.js';
 import { ProgramSession } from '../postgres/session.js';
 import { MemorySocket, type SocketOwner, simulatedHost } from '../postgres/socket.js';
@@ -21,6 +23,7 @@ import type { ObservedModule } from '../scope/observed-module.js';
 import { AmbientValues } from './ambient-values.js';
 import { InputHistory } from './input-history.js';
 import type { OperationRequest, OperationSource, ProgramProcess } from './operation-source.js';
+import { ProgramLog } from './program-log.js';
 import { handleUncaught } from './uncaught.js';
 
 /** An operation that the program has issued, and that has not been sent yet. */
@@ -48,6 +51,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   readonly calls: PendingCall[] = [];
   readonly sessions = new Map<number, ProgramSession>();
   readonly history: InputHistory;
+  readonly log: ProgramLog;
   /** Null for a function. */
   readonly entryStart: EntryStart | null;
   readonly processEvents = new EventEmitter();
@@ -64,6 +68,8 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   isListening = false;
   /** Set by the loop of an entry. */
   openKafka!: (peer: KafkaPeer) => KafkaConnection;
+  /** Set by the loop of an entry; see `Members.findClockLead`. */
+  findClockLead = () => 0;
   readonly #inputs: Input[] = [];
   readonly #deferred: (() => unknown)[] = [];
   readonly #ambient = new AmbientValues(this);
@@ -77,6 +83,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     readonly module: ObservedModule,
     readonly onTimer: (timer: VirtualTimer) => void,
   ) {
+    this.log = new ProgramLog(process);
     const addresses = {
       DATABASE_URL: buildConnectionString(process.database.name),
       KAFKA_BROKERS: `${simulatedHost}:9092`,
@@ -177,6 +184,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
       if (turns > limits.modules.operations) this.fail(problems.endless(this.#lastCulprit));
       if (this.#failure) throw this.#failure;
       const next = this.#takeImmediate() ?? this.#inputs.shift() ?? this.#takeTimer();
+      if (this.calls.length > 1) this.module.behaviors.add('concurrent-operations');
       if (!next && this.#deferred.length === 0) return;
       if (!next) continue;
       this.turns++;
@@ -189,7 +197,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
       const timers = this.timers.pending.toSorted((one, other) => one.id - other.id);
       for (const { id, delay } of timers) this.history.addOutput([id, delay], `timer ${delay} ms`);
       this.history.checkReaction();
-      this.module.usesTimers ||= this.timers.pending.some(({ origin }) => origin !== null);
+      this.#noteBehaviors();
     }
     if (this.#failure) throw this.#failure;
   }
@@ -199,7 +207,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   }
 
   readClock(): Instant {
-    if (++this.#clockReadsInTurn <= limits.modules.clockReads) return this.#ambient.readClock();
+    if (++this.#clockReadsInTurn <= limits.modules.clockReads) return this.#ambient.readClock() + this.findClockLead();
     this.fail(problems.endless(this.caller));
     throw new ProgramEnded();
   }
@@ -250,8 +258,23 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
     this.fail(problems.unsupportedProtocol(this.caller, feature));
   }
 
+  reportIgnoredOption(name: string): void {
+    this.module.warn(describeIgnoredOption(this.module.name, name));
+  }
+
   get #lastCulprit(): Culprit {
     return { name: this.process.name, location: this.lastLocation };
+  }
+
+  #noteBehaviors(): void {
+    const { module } = this;
+    if (this.isListening) module.behaviors.add('listens');
+    if (this.exitedAt && !this.isStopping) module.behaviors.add('exits');
+    for (const timer of this.timers.pending.filter(({ origin }) => origin !== null)) {
+      module.usesTimers = true;
+      if (timer.delay > limits.modules.timerMilliseconds) module.behaviors.add('long-timer');
+      if (!module.behaviors.has('own-timer') && !isClientTimer(timer)) module.behaviors.add('own-timer');
+    }
   }
 
   #takeImmediate(): Input | undefined {

@@ -1,18 +1,19 @@
 // The timers that kafkajs sets for itself.
 
 import type { TimerQueue, VirtualTimer } from '../sandbox/timers.js';
+import { isKafkajsFile } from './kafkajs-files.js';
 
 /** kafkajs checks a connection's requests at least this often. The housekeeping of a pool has longer timers. */
 const requestCheckMilliseconds = 100;
 
 /** An origin begins with the frame that has set the timer. */
-const clientOrigin = /^(?:(?!:\d+:\d+,).)*node_modules[\\/]kafkajs[\\/]/;
+function findTimerFile({ origin }: VirtualTimer): string {
+  return origin?.split(/:\d+:\d+,/, 1)[0] ?? '';
+}
 
-/** Limits how long a request waits for an earlier one, whose own timeout would end that wait first. */
-const lockOrigin = /node_modules[\\/]kafkajs[\\/]src[\\/]utils[\\/]lock\.js/;
-
+/** A request that waits for the lock of an earlier one has a timeout too, which the earlier one's would precede. */
 function isRequestTimeout({ origin, delay }: VirtualTimer): boolean {
-  return origin === null ? delay <= requestCheckMilliseconds : lockOrigin.test(origin);
+  return origin === null ? delay <= requestCheckMilliseconds : isKafkajsFile(origin, 'lock');
 }
 
 /** A request then fails only through a fault, and never because the clock has jumped. */
@@ -21,6 +22,10 @@ export function clearRequestTimeouts(timers: TimerQueue): void {
 }
 
 /** Whether it is a backoff, or the sleep of a paused consumer. Both can repeat forever. */
-export function isClientTimer({ origin }: VirtualTimer): boolean {
-  return origin !== null && clientOrigin.test(origin);
+export function isClientTimer(timer: VirtualTimer): boolean {
+  return isKafkajsFile(findTimerFile(timer), 'any');
+}
+
+export function isBackoff(timer: VirtualTimer): boolean {
+  return isKafkajsFile(findTimerFile(timer), 'retry');
 }

@@ -10,6 +10,7 @@ import { type ServerResult, successResult } from '../../simulator/engine/operati
 import type { ProgramInstance } from '../instance/instance.js';
 import type { HeldRecords } from '../loops/records.js';
 import { type Exchange, loseRequest, toFailure } from './exchange.js';
+import type { LastingFaults } from './lasting-faults.js';
 import type { Members } from './members.js';
 
 /** Commits the offsets of one request together. The operation's result names the last one. */
@@ -46,11 +47,12 @@ interface Committer {
   readonly instance: ProgramInstance;
   readonly members: Members;
   readonly held: HeldRecords;
+  readonly lastingFaults: LastingFaults;
   readonly resetPartitions: Set<string>;
 }
 
 export async function commitOffsets(
-  { instance, members, held, resetPartitions }: Committer,
+  { instance, members, held, lastingFaults, resetPartitions }: Committer,
   exchange: Exchange<'OffsetCommit'>,
   location: string | null,
 ): Promise<void> {
@@ -68,16 +70,20 @@ export async function commitOffsets(
   }
   const offsets = requested.filter(({ offset }) => offset >= 0);
   if (offsets.length === 0) return exchange.reply({ topics });
-  const failure = await instance.request({
+  const content = JSON.stringify(offsets);
+  const retryError = lastingFaults.refuse('commit-offset', [content]);
+  if (retryError) return exchange.fail(retryError);
+  const { failure, lasts } = await instance.request({
     locate: () => ({ label: 'commit offset', location }),
     content: offsets,
-    summary: `commit offset ${JSON.stringify(offsets)}`,
+    summary: `commit offset ${content}`,
     createCall: () => {
       for (const next of offsets) held.concludeUpTo({ ...next, offset: next.offset - 1 });
       return new CommitCall(consumer, offsets, () => members.isCurrent(memberId));
     },
-    toReply: toFailure,
+    toReply: (result) => ({ failure: toFailure(result), lasts: lastingFaults.isCurrent }),
   });
+  if (failure && lasts) lastingFaults.begin('commit-offset', failure, content);
   if (failure) exchange.fail(failure);
   else exchange.reply({ topics });
 }

@@ -4,9 +4,11 @@
 import type { TopicPartition } from '../../servers/kafka/client/topic-partition.js';
 import { decodeSubscribedTopics, encodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
 import { topicsOf } from '../../simulator/trace/world-event.js';
+import { findDirectCaller } from '../call-stack.js';
 import type { ProgramInstance } from '../instance/instance.js';
 import type { Channel, Exchange } from './exchange.js';
-import { checkSubscription, kafkaProblems } from './problems.js';
+import { isKafkajsFile } from './kafkajs-files.js';
+import { checkSubscriptions, kafkaProblems } from './problems.js';
 
 export interface Member {
   readonly id: string;
@@ -16,6 +18,9 @@ export interface Member {
   partitions: readonly TopicPartition[] | null;
   /** The group has removed it. It finds out with its next commit, heartbeat or fetch. */
   isEvicted: boolean;
+  /** Its next heartbeat is due at once, and fails. */
+  mustRejoin: boolean;
+  readonly sessionTimeoutMs: number;
 }
 
 export class Members {
@@ -25,6 +30,8 @@ export class Members {
   hasSubscribed = false;
   readonly otherGroups = new Set<string>();
   readonly #members = new Map<string, Member>();
+  /** The topics of each group that it has joined since the last check. */
+  readonly #unchecked = new Map<string, readonly string[]>();
   #generation = 0;
 
   constructor(readonly instance: ProgramInstance) {}
@@ -36,6 +43,16 @@ export class Members {
     return JSON.stringify(tested.partitions) !== JSON.stringify(this.#listPartitions(tested));
   }
 
+  /**
+   * Call it when the service waits, so that one message names all that its start has subscribed to.
+   * @throws ModuleFailed if the scenario lacks a group or a topic.
+   */
+  checkSubscriptions(): void {
+    const failure = checkSubscriptions(this.instance.process, this.#unchecked);
+    this.#unchecked.clear();
+    if (failure) throw failure;
+  }
+
   isCurrent(memberId: string): boolean {
     return this.#members.get(memberId)?.isEvicted === false;
   }
@@ -45,12 +62,20 @@ export class Members {
     const { instance } = this;
     const { name: protocolName = '', metadata = new Uint8Array() } = body.protocols[0] ?? {};
     const topics = decodeSubscribedTopics(metadata) ?? [];
-    const failure = checkSubscription(instance.process, body.groupId, topics);
-    if (failure) instance.fail(failure);
+    this.#unchecked.set(body.groupId, [...(this.#unchecked.get(body.groupId) ?? []), ...topics]);
     this.leave(body.memberId);
     const generationId = ++this.#generation;
     const memberId = body.memberId || `member-${generationId}`;
-    const member = { id: memberId, channel, topics, partitions: null, isEvicted: false };
+    const { sessionTimeoutMs } = body;
+    const member = {
+      id: memberId,
+      channel,
+      topics,
+      partitions: null,
+      isEvicted: false,
+      mustRejoin: false,
+      sessionTimeoutMs,
+    };
     this.#members.set(memberId, member);
     if (body.groupId !== instance.process.group?.name) this.otherGroups.add(body.groupId);
     else if (topics.length > 0) this.#replaceTested(member, body.groupId);
@@ -68,6 +93,25 @@ export class Members {
     for (const { topic, partition } of member.partitions)
       byTopic.set(topic, [...(byTopic.get(topic) ?? []), partition]);
     exchange.reply({ assignment: encodeAssignment(byTopic) });
+  }
+
+  heartbeat(exchange: Exchange<'Heartbeat'>): void {
+    const { memberId } = exchange.body;
+    if (!this.isCurrent(memberId)) exchange.fail('UNKNOWN_MEMBER_ID');
+    else if (this.#members.get(memberId)?.mustRejoin) exchange.fail('REBALANCE_IN_PROGRESS');
+    else exchange.reply({});
+  }
+
+  /**
+   * How far ahead the clock is for the code that reads it. kafkajs skips a heartbeat until its interval has passed, but
+   * operations take no time. In a rebalance, the last heartbeat therefore seems to be a whole session timeout ago.
+   */
+  findClockLead(): number {
+    if (!this.tested?.mustRejoin) return 0;
+    const { file, functionName } = findDirectCaller();
+    // The same file measures how long a join takes.
+    const isHeartbeat = isKafkajsFile(file, 'heartbeat') && !/join/i.test(functionName ?? '');
+    return isHeartbeat ? this.tested.sessionTimeoutMs : 0;
   }
 
   leave(memberId: string): void {
@@ -92,6 +136,9 @@ export class Members {
     // A client without any partition polls with a timer, which would move the clock. But a fetch names no member, so
     // only its topics show whose it is.
     const testedTopics = group ? topicsOf(group) : [];
-    return topics.filter((topic) => !testedTopics.includes(topic)).map((topic) => ({ topic, partition: 0 }));
+    const { partitions } = this.instance.process.world.recorder.monitor.world;
+    return topics
+      .filter((topic) => partitions.has(topic) && !testedTopics.includes(topic))
+      .map((topic) => ({ topic, partition: 0 }));
   }
 }

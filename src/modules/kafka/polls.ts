@@ -17,7 +17,8 @@ import type { ClientResult } from '../../simulator/engine/operations/send-with-f
 import type { ServerResult } from '../../simulator/engine/operations/server-call.js';
 import { restartPosition } from '../../simulator/trace/restart-position.js';
 import type { PendingCall, ProgramInstance } from '../instance/instance.js';
-import { type Exchange, loseRequest, toFailure } from './exchange.js';
+import { type Exchange, loseRequest, type RequestFailure, toFailure } from './exchange.js';
+import type { LastingFaults } from './lasting-faults.js';
 import type { Members } from './members.js';
 import { kafkaProblems } from './problems.js';
 
@@ -56,11 +57,17 @@ export class Polls {
   constructor(
     readonly instance: ProgramInstance,
     readonly members: Members,
+    readonly lastingFaults: LastingFaults,
   ) {}
 
   /** Where the tested consumer wants to continue; empty unless it waits in a poll. */
   get positions(): readonly PartitionOffset[] {
     return this.#tested?.positions ?? [];
+  }
+
+  /** Whether any consumer of the service waits for records. */
+  get isWaiting(): boolean {
+    return this.isFetching || this.#polls.some(({ exchange }) => exchange.channel.state === 'open');
   }
 
   /** Whether the service seems to keep its offsets outside Kafka. */
@@ -76,8 +83,10 @@ export class Polls {
       partitions.map(({ partition, fetchOffset: offset }) => ({ topic, partition, offset })),
     );
     const invalid = isTested && positions.find((position) => this.#isOutOfRange(position));
+    const retryError = isTested && this.lastingFaults.refuse('fetch');
     // A real client hears of an eviction from its next heartbeat, and reacts in the same way. That would take time.
     if (isTested && tested?.isEvicted) exchange.fail('UNKNOWN_MEMBER_ID');
+    else if (retryError) exchange.fail(retryError);
     else if (invalid) {
       const partitions = [{ partitionIndex: invalid.partition, errorCode: errorNumber('OFFSET_OUT_OF_RANGE') }];
       exchange.reply({ responses: [{ topic: invalid.topic, partitions }] });
@@ -125,7 +134,7 @@ export class Polls {
       const failure = toFailure(result);
       const records = result.kind === 'value' ? (result.value as LogRecord[]) : [];
       this.#checkIsolation(poll, consumer);
-      if (failure) this.instance.post(failure, () => poll.exchange.fail(failure));
+      if (failure) this.#fail(poll, failure);
       else this.#answer(poll, records);
       onResult(failure ? null : records);
     };
@@ -152,6 +161,14 @@ export class Polls {
     return this.instance.readBroker(() => {
       const { start, end } = this.instance.process.world.broker.partition(topic, partition);
       return offset < start || offset > end;
+    });
+  }
+
+  #fail({ exchange }: Poll, failure: RequestFailure): void {
+    const lasts = this.lastingFaults.isCurrent;
+    this.instance.post([failure, lasts], () => {
+      if (lasts) this.lastingFaults.begin('fetch', failure);
+      exchange.fail(failure);
     });
   }
 

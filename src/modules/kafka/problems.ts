@@ -1,9 +1,10 @@
 // The ways in which a service's use of Kafka ends a run without a verdict.
 
 import type { ModuleFailed } from '../../common/model/program-module.js';
+import type { LocalText } from '../../common/model/text.js';
 import { topicsOf } from '../../simulator/trace/world-event.js';
 import type { ProgramProcess } from '../instance/operation-source.js';
-import { type Culprit, fail, failUnsupported } from '../problems/problems.js';
+import { type Culprit, fail, failUnsupported, withLog } from '../problems/problems.js';
 
 function toYaml(name: string): string {
   return /^[a-z][\w.-]*$/i.test(name) ? name : JSON.stringify(name);
@@ -36,41 +37,65 @@ export function checkSentTopic(process: ProgramProcess, location: string | null,
   return fail('unsupported', { name: process.name, location }, text);
 }
 
-/** Returns null if the scenario has the group, and the group has the topics. */
-export function checkSubscription(
+/** Returns null if the scenario has each group, and each group has its topics. */
+export function checkSubscriptions(
   process: ProgramProcess,
-  group: string,
-  topics: readonly string[],
+  subscriptions: ReadonlyMap<string, readonly string[]>,
 ): ModuleFailed | null {
-  const declared = process.world.recorder.monitor.world.groups.get(group);
-  const known = declared ? topicsOf(declared) : [];
-  if (topics.every((topic) => known.includes(topic))) return null;
-  const names = [...new Set([...known, ...topics])].map(toYaml);
-  const topicKey = names.length === 1 ? `topic: ${names}` : `topics: [${names.join(', ')}]`;
-  const groupLine = `${toYaml(group)}: { ${topicKey}, reset: ${declared?.reset ?? 'earliest'} }`;
-  const lines = indent([...listTopicLines(process, topics), ...section('groups', [groupLine])]);
+  const missing = [...subscriptions].flatMap(([group, topics]) => {
+    const declared = process.world.recorder.monitor.world.groups.get(group);
+    const known = declared ? topicsOf(declared) : [];
+    if (topics.every((topic) => known.includes(topic))) return [];
+    const names = [...new Set([...known, ...topics])].map(toYaml);
+    const topicKey = names.length === 1 ? `topic: ${names}` : `topics: [${names.join(', ')}]`;
+    return { group, topics, line: `${toYaml(group)}: { ${topicKey}, reset: ${declared?.reset ?? 'earliest'} }` };
+  });
+  const [first] = missing;
+  if (!first) return null;
+  const allTopics = [...new Set(missing.flatMap(({ topics }) => topics))];
+  const groupLines = missing.map(({ line }) => line);
+  const lines = indent([...listTopicLines(process, allTopics), ...section('groups', groupLines)]);
+  const groups = nameGroups(missing.map(({ group }) => group));
   const text = {
-    en: `reads ${topics.join(', ')} in the group "${group}". The scenario needs:\n${lines}`,
-    ru: `читает ${topics.join(', ')} в группе "${group}". В сценарии должно быть:\n${lines}`,
+    en: `reads ${allTopics.join(', ')} in ${groups.en}. The scenario needs:\n${lines}`,
+    ru: `читает ${allTopics.join(', ')} в ${groups.ru}. В сценарии должно быть:\n${lines}`,
   };
-  if (process.group && process.group.name !== group) {
-    text.en += `\nTo test this consumer, also give the process "group: ${toYaml(group)}".`;
-    text.ru += `\nЧтобы проверить этот консьюмер, укажите у процесса "group: ${toYaml(group)}".`;
+  if (process.group && missing.every(({ group }) => group !== process.group?.name)) {
+    text.en += `\nTo test this consumer, also give the process "group: ${toYaml(first.group)}".`;
+    text.ru += `\nЧтобы проверить этот консьюмер, укажите у процесса "group: ${toYaml(first.group)}".`;
   }
   return fail('unsupported', { name: process.name, location: null }, text);
 }
 
-/** Returns null if a process of the scenario reads for this other group of the service, or if there is nothing to read. */
-export function checkOtherGroup({ world, name, database }: ProgramProcess, group: string): ModuleFailed | null {
+/** The Russian is in the prepositional case. */
+function nameGroups(groups: readonly string[]): LocalText {
+  const names = groups.map((group) => `"${group}"`).join(', ');
+  return groups.length === 1
+    ? { en: `the group ${names}`, ru: `группе ${names}` }
+    : { en: `the groups ${names}`, ru: `группах ${names}` };
+}
+
+/** Returns null if, for each other group of the service, a process of the scenario reads or there is nothing to read. */
+export function checkOtherGroups(
+  { world, name, database }: ProgramProcess,
+  groups: readonly string[],
+): ModuleFailed | null {
   const state = world.recorder.monitor.world;
-  const declared = state.groups.get(group);
-  const logs = declared ? topicsOf(declared).flatMap((topic) => state.partitions.get(topic) ?? []) : [];
-  if (state.consumersOf(group).length > 0 || logs.every(({ records }) => records.length === 0)) return null;
-  const line = `${name}-consumer: { program: handler, database: ${database.name}, group: ${toYaml(group)} }`;
-  const lines = indent(section('processes', [line]));
+  const unread = groups.filter((group) => {
+    const declared = state.groups.get(group);
+    const logs = declared ? topicsOf(declared).flatMap((topic) => state.partitions.get(topic) ?? []) : [];
+    return state.consumersOf(group).length === 0 && logs.some(({ records }) => records.length > 0);
+  });
+  if (unread.length === 0) return null;
+  const processLines = unread.map((group, index) => {
+    const processName = `${name}-consumer${index > 0 ? index + 1 : ''}`;
+    return `${processName}: { program: handler, database: ${database.name}, group: ${toYaml(group)} }`;
+  });
+  const lines = indent(section('processes', processLines));
+  const names = nameGroups(unread);
   const text = {
-    en: `also has a consumer in the group "${group}", whose records no process reads. Add a process for it, with the same file as its --entry:\n${lines}`,
-    ru: `запускает ещё и консьюмер в группе "${group}", записи которой не читает ни один процесс. Добавьте для него процесс с тем же файлом в --entry:\n${lines}`,
+    en: `also has a consumer in ${names.en}, whose records no process reads. Add a process for each group, with the same file as its --entry:\n${lines}`,
+    ru: `запускает ещё и консьюмер в ${names.ru}, но эти записи не читает ни один процесс. Добавьте по процессу на группу, с тем же файлом в --entry:\n${lines}`,
   };
   return fail('unsupported', { name, location: null }, text);
 }
@@ -101,9 +126,16 @@ export const kafkaProblems = {
       en: `reads transactional records with another isolation level than its process in the scenario. Add this to the process:\n  consumer: { isolation.level: ${level} }`,
       ru: `читает транзакционные записи не с тем уровнем изоляции, что его процесс в сценарии. Добавьте процессу:\n  consumer: { isolation.level: ${level} }`,
     }),
-  noConsumer: (culprit: Culprit, group: string) =>
-    fail('unsupported', culprit, {
-      en: `never subscribed to a topic in the group "${group}". Check its groupId, subscribe() and run(). "inbox-sim run" with the same --entry shows its logs.`,
-      ru: `так и не подписался на топик в группе "${group}". Проверьте groupId, subscribe() и run(). Его логи покажет "inbox-sim run" с тем же --entry.`,
-    }),
+  noConsumer: (culprit: Culprit, group: string, log: readonly string[]) =>
+    fail(
+      'unsupported',
+      culprit,
+      withLog(
+        {
+          en: `never subscribed to a topic in the group "${group}". Check its groupId, subscribe() and run().`,
+          ru: `так и не подписался на топик в группе "${group}". Проверьте groupId, subscribe() и run().`,
+        },
+        log,
+      ),
+    ),
 };

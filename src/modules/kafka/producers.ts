@@ -14,7 +14,8 @@ import { type ServerResult, successResult } from '../../simulator/engine/operati
 import type { KafkaWorld } from '../../simulator/engine/world/kafka-world.js';
 import type { ProgramInstance } from '../instance/instance.js';
 import type { HeldRecords } from '../loops/records.js';
-import { type Exchange, loseRequest, toFailure } from './exchange.js';
+import { type Exchange, loseRequest, type RequestFailure, toFailure } from './exchange.js';
+import type { LastingFaults } from './lasting-faults.js';
 import { checkSentTopic } from './problems.js';
 
 const maxUnpackedBytes = 64 * 1024 * 1024;
@@ -28,6 +29,7 @@ class BatchCall extends KafkaCall {
   override readonly subject: string | null;
   override readonly client = { ...kafkaClient, noReply: loseRequest };
   readonly values: readonly string[];
+  readonly retriedTopic: string;
 
   constructor(
     world: KafkaWorld,
@@ -37,6 +39,7 @@ class BatchCall extends KafkaCall {
     super(world);
     this.values = records.flatMap((record) => world.recorder.eventIdOf(record) ?? []);
     this.subject = this.values[0] ?? null;
+    this.retriedTopic = present(records[0], 'record of a batch').topic;
   }
 
   execute(): ServerResult {
@@ -62,6 +65,14 @@ interface SentBatch {
   readonly batch: RecordBatch;
 }
 
+/** A retry has the same records, but may have other partitions and timestamps. */
+function listContents(topic: string, batch: RecordBatch): string[] {
+  return batch.records.map((record) => {
+    const { key, value } = toLogRecord(topic, 0, batch, record);
+    return JSON.stringify([topic, key, value]);
+  });
+}
+
 /** Serves the producers of one start of a service. */
 export class Producers {
   /** The batches that the broker would recognize as retries. Its own fingerprint omits them. */
@@ -73,6 +84,7 @@ export class Producers {
   constructor(
     readonly instance: ProgramInstance,
     readonly held: HeldRecords,
+    readonly lastingFaults: LastingFaults,
   ) {}
 
   createId(): number {
@@ -82,24 +94,42 @@ export class Producers {
   async produce(exchange: Exchange<'Produce'>, location: string | null): Promise<void> {
     const { instance } = this;
     const { acks, topicData } = exchange.body;
+    const retryError = this.lastingFaults.expectsRetry && (await this.#refuseRetry(exchange));
+    if (retryError) return exchange.fail(acks === 0 ? 'lost' : retryError);
+    let lasting: { readonly failure: RequestFailure; readonly content: string } | null = null;
+    const beginLastingFault = () => lasting && this.lastingFaults.begin('produce', lasting.failure, lasting.content);
     const responses = [];
     for (const { name: topic, partitionData } of topicData) {
       const problem = checkSentTopic(instance.process, location, topic);
       if (problem) return instance.fail(problem);
       const partitionResponses = [];
       for (const { index: partition, records } of partitionData) {
-        const batches = await instance.compute(() => decodeBatches(records ?? new Uint8Array(), maxUnpackedBytes));
-        const { failure, baseOffset } = await this.#send(
-          { topic, partition, acks, batch: singleEntry(batches) },
-          location,
-        );
+        const batch = await this.#decode(records);
+        const { failure, baseOffset, lasts } = await this.#send({ topic, partition, acks, batch }, location);
+        if (failure && lasts) lasting ??= { failure, content: listContents(topic, batch)[0] ?? '' };
         // Without acks, a broker can report an error only by closing the connection.
-        if (failure === 'lost' || (failure && acks === 0)) return exchange.fail('lost');
+        if (failure === 'lost' || (failure && acks === 0)) {
+          beginLastingFault();
+          return exchange.fail('lost');
+        }
         partitionResponses.push({ index: partition, errorCode: errorNumber(failure), baseOffset });
       }
       responses.push({ name: topic, partitionResponses });
     }
+    beginLastingFault();
     if (acks !== 0) exchange.reply({ responses });
+  }
+
+  async #decode(records: Uint8Array | null): Promise<RecordBatch> {
+    const bytes = records ?? new Uint8Array();
+    return singleEntry(await this.instance.compute(() => decodeBatches(bytes, maxUnpackedBytes)));
+  }
+
+  async #refuseRetry({ body }: Exchange<'Produce'>): Promise<RequestFailure | null> {
+    const contents: string[] = [];
+    for (const { name: topic, partitionData } of body.topicData)
+      for (const { records } of partitionData) contents.push(...listContents(topic, await this.#decode(records)));
+    return this.lastingFaults.refuse('produce', contents);
   }
 
   #send(sent: SentBatch, location: string | null) {
@@ -112,9 +142,10 @@ export class Producers {
       summary: `send ${JSON.stringify(records)}`,
       createCall: () => new BatchCall(world, records, () => this.#append(sent)),
       toReply: (result) => {
-        if (result.kind !== 'value') return { failure: toFailure(result), baseOffset: noOffset };
+        const lasts = this.lastingFaults.isCurrent;
+        if (result.kind !== 'value') return { failure: toFailure(result), baseOffset: noOffset, lasts };
         if (topic === group?.deadLetter) for (const record of records) this.held.markDeadLettered(record);
-        return { failure: null, baseOffset: result.value as number };
+        return { failure: null, baseOffset: result.value as number, lasts };
       },
     });
   }

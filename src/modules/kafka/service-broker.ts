@@ -7,8 +7,10 @@ import { isUserLocation, locateCaller } from '../call-stack.js';
 import type { ProgramInstance } from '../instance/instance.js';
 import type { HeldRecords } from '../loops/records.js';
 import { problems } from '../problems/problems.js';
+import { checkClientVersion } from './client-version.js';
 import { commitOffsets } from './commits.js';
 import { Channel, Exchange } from './exchange.js';
+import { LastingFaults } from './lasting-faults.js';
 import { brokerNode, describeTopics, fetchOffsets, listOffsets } from './lookups.js';
 import { Members } from './members.js';
 import type { KafkaConnection, KafkaPeer } from './peer.js';
@@ -43,12 +45,13 @@ function locateService(): string | null {
 
 /** Kafka for one start of a service. Fetch, produce and offset commit are operations; the rest is answered at once. */
 export class ServiceBroker {
+  readonly lastingFaults: LastingFaults;
   readonly members: Members;
   readonly polls: Polls;
   readonly producers: Producers;
   /** kafkajs commits a negative offset to start at either end of a log. Only this start sees such a commit. */
   readonly resetPartitions = new Set<string>();
-  readonly #channels = new Set<Channel>();
+
   #requests = { turn: 0, count: 0 };
 
   constructor(
@@ -56,18 +59,15 @@ export class ServiceBroker {
     readonly held: HeldRecords,
   ) {
     this.members = new Members(instance);
-    this.polls = new Polls(instance, this.members);
-    this.producers = new Producers(instance, held);
-  }
-
-  get hasConnection(): boolean {
-    return [...this.#channels].some(({ state }) => state === 'open');
+    this.lastingFaults = new LastingFaults(instance);
+    this.polls = new Polls(instance, this.members, this.lastingFaults);
+    this.producers = new Producers(instance, held, this.lastingFaults);
   }
 
   connect(peer: KafkaPeer): KafkaConnection {
     const { instance } = this;
     const channel = new Channel(peer);
-    this.#channels.add(channel);
+    checkClientVersion(instance.module);
     const serve = async (frame: Buffer) => this.#serve(channel, decodeRequest(frame));
     const onError = (error: unknown) => {
       if (error instanceof UnsupportedRequest) this.#refuse(`${error.name} v${error.version}`);
@@ -77,7 +77,6 @@ export class ServiceBroker {
       receive: (frame) => void serve(frame).catch(onError),
       close: () => {
         if (channel.state === 'open') channel.state = 'closed';
-        this.#channels.delete(channel);
       },
     };
   }
@@ -115,10 +114,7 @@ const handlers: { readonly [A in ApiName]?: Handler<A> } = {
     if (exchange.body.keyType === coordinatorTypes.group) exchange.reply(brokerNode);
     else instance.fail(kafkaProblems.transactions(instance.caller));
   },
-  Heartbeat(exchange, { members }) {
-    if (members.isCurrent(exchange.body.memberId)) exchange.reply({});
-    else exchange.fail('UNKNOWN_MEMBER_ID');
-  },
+  Heartbeat: (exchange, { members }) => members.heartbeat(exchange),
   InitProducerId: (exchange, { producers }) => exchange.reply({ producerId: producers.createId(), producerEpoch: 0 }),
   JoinGroup: (exchange, { members }) => members.join(exchange),
   LeaveGroup(exchange, { members }) {

@@ -1,5 +1,7 @@
 import { limits } from '../../common/base/limits.js';
+import { type FaultKind, outlastsRetries } from '../../common/model/fault.js';
 import { recordName } from '../../common/model/record.js';
+import type { ModuleChoice, RebalanceEffect } from '../../simulator/engine/participants/module-runtime.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import type { EntryStart } from '../entry/loaded-entry.js';
 import type { PendingCall, ProgramInstance } from '../instance/instance.js';
@@ -18,6 +20,7 @@ export class EntryLoop extends WorkLoop {
   constructor(instance: ProgramInstance, entry: EntryStart) {
     super(instance);
     instance.openKafka = (peer) => this.broker.connect(peer);
+    instance.findClockLead = () => this.broker.members.findClockLead();
     this.start(
       () => entry.evaluate(),
       () => {
@@ -37,6 +40,14 @@ export class EntryLoop extends WorkLoop {
     return polls.positions.length > 0 && !polls.isFetching && this.busyPolls <= limits.modules.busyPolls;
   }
 
+  get unitChoices(): ModuleChoice[] {
+    // kafkajs repeats a lost fetch for ever, without a backoff.
+    return [
+      { action: 'fetch', retriedFaults: ['error'] },
+      { action: 'fetch', isPartial: true },
+    ];
+  }
+
   get hasShutdownHook(): boolean {
     return this.instance.processEvents.listenerCount('SIGTERM') > 0;
   }
@@ -47,7 +58,8 @@ export class EntryLoop extends WorkLoop {
 
   /** Whether a rebalance would interrupt anything. */
   get hasWorkInFlight(): boolean {
-    const isMember = this.broker.members.tested?.isEvicted === false;
+    const { tested } = this.broker.members;
+    const isMember = tested !== null && !tested.isEvicted && !tested.mustRejoin;
     const isCommitting = this.instance.calls.some(({ signal }) => signal.call.name === 'commit-offset');
     return isMember && (isCommitting || this.uncommittedRecord !== undefined);
   }
@@ -62,11 +74,12 @@ export class EntryLoop extends WorkLoop {
   /** Otherwise Node would exit, and the service would be restarted. */
   get keepsNodeRunning(): boolean {
     const { timers, sessions, isListening } = this.instance;
-    const { hasConnection } = this.broker;
+    // A broker closes an idle connection after 10 minutes.
+    const usesKafka = this.broker.polls.isWaiting || this.instance.calls.length > 0;
     const hasTimer = timers.pending.some((timer) => timer.origin !== null && timer.hasRef());
     // A pool closes each idle session with a timer.
     const keepsSession = sessions.size > timers.pending.filter(({ origin }) => origin === null).length;
-    return isListening || hasConnection || hasTimer || keepsSession;
+    return isListening || usesKafka || hasTimer || keepsSession;
   }
 
   override get progress(): unknown {
@@ -77,8 +90,16 @@ export class EntryLoop extends WorkLoop {
     return [super.fingerprint, [...this.broker.producers.appended]];
   }
 
+  override findRetriedFaults({ signal, codeLine = 0 }: PendingCall): readonly FaultKind[] | null {
+    const { name } = signal.call;
+    // An auto-commit has no line in the service, and kafkajs does not retry it.
+    const isOwnCommit = name === 'commit-offset' && Boolean(this.instance.module.sites[codeLine - 1]?.location);
+    return name === 'produce' || isOwnCommit ? ['lost-request', 'lost-reply', 'error'] : null;
+  }
+
   override observe(event: OperationDone, mayHaveWritten: boolean): void {
     super.observe(event, mayHaveWritten);
+    this.broker.lastingFaults.isCurrent = outlastsRetries(event.fault);
     if (!event.error) return;
     this.hasSeenError = true;
     this.#failedOperation = event.id;
@@ -87,8 +108,10 @@ export class EntryLoop extends WorkLoop {
   override async settle(): Promise<void> {
     const { instance } = this;
     const { polls, members } = this.broker;
-    if (members.hasOutdatedAssignment) this.#evictMember();
+    if (members.hasOutdatedAssignment) this.#interruptMember({ isEvicted: true, failsHeartbeat: false });
     await instance.settle();
+    if (instance.calls.length === 0 || instance.exitedAt) members.checkSubscriptions();
+    await this.broker.lastingFaults.runRetries();
     await polls.refresh();
     clearRequestTimeouts(instance.timers);
     if (instance.exitedAt) this.#concludeOldest();
@@ -101,25 +124,29 @@ export class EntryLoop extends WorkLoop {
     return this.broker.polls.createFetch(isPartial, (records) => {
       this.#hasBatch = Boolean(records?.length);
       if (records?.length) this.records.holdBatch(records);
+      if (records && records.length > 2) this.instance.module.behaviors.add('large-batch');
     });
   }
 
-  /** Removes its consumer from its group, as a session timeout does. */
-  evict(): void {
+  /** Makes its consumer rejoin the group. */
+  rebalance(effect: RebalanceEffect): void {
     const { name, group, world } = this.instance.process;
     if (!group) return;
-    const cause = 'UNKNOWN_MEMBER_ID';
+    const cause = effect.isEvicted ? 'UNKNOWN_MEMBER_ID' : 'REBALANCE_IN_PROGRESS';
     world.recorder.emit({ kind: 'membership-lost', process: name, group: group.name, topic: group.topic, cause });
-    this.#evictMember();
+    this.#interruptMember(effect);
   }
 
-  #evictMember(): void {
+  #interruptMember({ isEvicted, failsHeartbeat }: RebalanceEffect): void {
     this.hasSeenError = true;
     this.facts.hadFault = true;
     const { tested } = this.broker.members;
-    if (tested) tested.isEvicted = true;
+    if (tested) {
+      tested.isEvicted ||= isEvicted;
+      tested.mustRejoin ||= failsHeartbeat;
+    }
     // It changes the replies that need no operation, so it belongs in the history.
-    this.instance.post('evicted', () => {});
+    this.instance.post(['rebalance', isEvicted, failsHeartbeat], () => {});
   }
 
   #followConsumer(): void {

@@ -5,6 +5,7 @@ import type { Response } from '../../common/model/response.js';
 import { fetchOne } from '../../simulator/engine/operations/consumer-calls.js';
 import { respondCall } from '../../simulator/engine/operations/respond-call.js';
 import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import type { ConsumedRecord, Request } from '../../simulator/programs/ports.js';
 import { requestTexts } from '../../simulator/programs/request.js';
 import type { PendingCall, ProgramInstance } from '../instance/instance.js';
@@ -39,6 +40,10 @@ export class FunctionLoop extends WorkLoop {
 
   get canStartUnit(): boolean {
     return !this.isBusy && this.#handle !== null && this.busyPolls <= limits.modules.busyPolls;
+  }
+
+  get unitChoices(): ModuleChoice[] {
+    return [{ action: this.role === 'handler' ? 'fetch' : 'start' }];
   }
 
   get hasShutdownHook(): boolean {

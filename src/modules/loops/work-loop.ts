@@ -1,3 +1,5 @@
+import type { FaultKind } from '../../common/model/fault.js';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import { serializationFailure } from '../../simulator/explore/free-run/failures.js';
 import type { Request } from '../../simulator/programs/ports.js';
 import type { WorkResult } from '../../simulator/programs/program.js';
@@ -57,6 +59,9 @@ export abstract class WorkLoop {
 
   abstract get canStartUnit(): boolean;
 
+  /** The ways to begin the next unit of work. */
+  abstract get unitChoices(): ModuleChoice[];
+
   abstract get hasShutdownHook(): boolean;
 
   /** Begins a unit of work. For a handler, it returns the fetch; see `ModuleChoice.isPartial`. */
@@ -99,6 +104,11 @@ export abstract class WorkLoop {
     const isHeld = this.busyLoop.holdsBack(signal.call, codeLine);
     this.instance.module.polls ||= isHeld;
     return isHeld;
+  }
+
+  /** See `ModuleChoice.retriedFaults`. */
+  findRetriedFaults(_call: PendingCall): readonly FaultKind[] | null {
+    return null;
   }
 
   /** Call it with the final event of each operation. */

@@ -1,4 +1,4 @@
-import type { ModuleFailed } from '../../common/model/program-module.js';
+import type { ModuleFailed, ProgramModule } from '../../common/model/program-module.js';
 import type { KafkaConnection, KafkaPeer } from '../kafka/peer.js';
 import type { SocketOwner } from '../postgres/socket.js';
 import type { Culprit } from '../problems/problems.js';
@@ -8,7 +8,7 @@ import { running, type Sandbox } from '../sandbox/sandbox.js';
 /** One start of a whole service. */
 export interface EntrySandbox extends Sandbox, SocketOwner {
   /** The same for every start. */
-  readonly module: object;
+  readonly module: ProgramModule;
   readonly caller: Culprit;
   /** Whether a server would keep its Node process alive. */
   isListening: boolean;

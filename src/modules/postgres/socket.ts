@@ -11,6 +11,7 @@ import { requestType } from '../../servers/wire/postgres-framing/message-types.j
 import { encodeMessage, stringField } from '../../servers/wire/postgres-framing/messages.js';
 import { locateCaller } from '../call-stack.js';
 import { ProgramEnded } from '../sandbox/sandbox.js';
+import { isIgnoredSetting } from './ignored-options.js';
 import { type ProtocolPeer, ProtocolSession } from './protocol.js';
 
 /** The top-level domain is reserved, so this name never resolves outside a program. */
@@ -35,6 +36,7 @@ export interface SocketOwner {
   openSession(socket: MemorySocket): SocketHost;
   reportRealResource(resource: string): void;
   reportUnsupported(feature: string): void;
+  reportIgnoredOption(name: string): void;
   /** Runs `work` outside the sandbox, where an error is not attributed to the program. */
   defer(work: () => unknown): void;
 }
@@ -51,6 +53,7 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
   #input: Buffer = Buffer.alloc(0);
   #output: Buffer[] = [];
   #work: Promise<void> = Promise.resolve();
+  #keepsAlive = false;
   #isBetweenQueries = true;
   #isClosed = false;
 
@@ -71,7 +74,8 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     return this;
   }
 
-  setKeepAlive(): this {
+  setKeepAlive(isEnabled = false): this {
+    this.#keepsAlive = isEnabled;
     return this;
   }
 
@@ -183,6 +187,8 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
       settings.delete('application_name');
       // node-postgres reads and writes UTF-8, whatever it announces.
       settings.delete('client_encoding');
+      for (const name of [...settings.keys()].filter(isIgnoredSetting)) this.owner.reportIgnoredOption(name);
+      if (this.#keepsAlive) this.owner.reportIgnoredOption('keepAlive');
       const names = { user: parameters.get('user') ?? '', database, processId: host.number };
       this.#session = new ProtocolSession(this, host, names, settings);
       return this.#session.start();

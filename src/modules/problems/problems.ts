@@ -39,6 +39,13 @@ export function fail(
   return new ModuleFailed({ en: withPrefix(text.en), ru: withPrefix(text.ru) }, kind, { cause });
 }
 
+/** `log` has the last lines that the program has logged. */
+export function withLog(text: LocalText, log: readonly string[]): LocalText {
+  if (log.length === 0) return text;
+  const lines = log.map((line) => `\n  ${line}`).join('');
+  return { en: `${text.en}\nThe end of its log:${lines}`, ru: `${text.ru}\nКонец его лога:${lines}` };
+}
+
 function failWithError(name: string, error: unknown, { en, ru }: LocalText): ModuleFailed {
   const details = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const culprit = { name, location: locateError(error) };
@@ -63,8 +70,8 @@ const functionExit: LocalText = {
   ru: 'вызвал process.exit(), хотя все его операции прошли успешно.',
 };
 const entryExit: LocalText = {
-  en: 'ended its own process, although none of its operations failed. It may lack an environment variable. To see its log, use "inbox-sim run" with the same --entry.',
-  ru: 'сам завершил свой процесс, хотя все его операции прошли успешно. Возможно, ему не хватает переменной окружения. Чтобы увидеть его лог, запустите "inbox-sim run" с тем же --entry.',
+  en: 'ended its own process, although none of its operations failed. It may lack an environment variable.',
+  ru: 'сам завершил свой процесс, хотя все его операции прошли успешно. Возможно, ему не хватает переменной окружения.',
 };
 
 export const problems = {
@@ -73,7 +80,8 @@ export const problems = {
       en: 'threw an error, although none of its operations failed:',
       ru: 'выбросил исключение, хотя все его операции прошли успешно:',
     }),
-  exited: (culprit: Culprit) => fail('defect', culprit, runsEntry(culprit) ? entryExit : functionExit),
+  exited: (culprit: Culprit, log: readonly string[]) =>
+    fail('defect', culprit, withLog(runsEntry(culprit) ? entryExit : functionExit, log)),
   noFunction: (name: string, input: 'record' | 'request') =>
     fail(
       'unsupported',

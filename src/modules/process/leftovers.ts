@@ -1,7 +1,7 @@
 import { recordName } from '../../common/model/record.js';
 import type { World } from '../../simulator/engine/world/world.js';
 import type { Members } from '../kafka/members.js';
-import { checkOtherGroup, kafkaProblems } from '../kafka/problems.js';
+import { checkOtherGroups, kafkaProblems } from '../kafka/problems.js';
 import type { WorkLoop } from '../loops/work-loop.js';
 import { getSocket } from '../postgres/pool.js';
 import type { ProgramSession } from '../postgres/session.js';
@@ -34,6 +34,7 @@ export function checkFinished(process: ModuleProcess, world: World): void {
   const mayKeepClient = work.isBusy && instance.timers.pending.some(movesClock);
   if (leak && !mayKeepClient) throw problems.leakedClient({ name, location: leak.location });
   const members = process.entryLoop?.broker.members;
+  members?.checkSubscriptions();
   if (members) checkGroups(process, members, work);
   // The invariants judge a consumer that retries, has paused or has stopped.
   const isLeftToInvariants = members && (hasTimer || !members.tested);
@@ -46,9 +47,9 @@ export function checkFinished(process: ModuleProcess, world: World): void {
 function checkGroups(process: ModuleProcess, { hasSubscribed, otherGroups }: Members, work: WorkLoop): void {
   const { name, group } = process;
   if (group && !hasSubscribed && !work.hasSeenError)
-    throw kafkaProblems.noConsumer({ name, location: null }, group.name);
+    throw kafkaProblems.noConsumer({ name, location: null }, group.name, work.instance.log.lastLines);
   if (process.entryLoop?.broker.polls.hasUncommittedSeek) throw kafkaProblems.ownOffsets({ name, location: null });
-  const failure = [...otherGroups].map((other) => checkOtherGroup(process, other)).find(Boolean);
+  const failure = checkOtherGroups(process, [...otherGroups]);
   if (failure) throw failure;
 }
 

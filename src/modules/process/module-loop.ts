@@ -11,7 +11,7 @@ import type { Request } from '../../simulator/programs/ports.js';
 import { nameSession } from '../postgres/session.js';
 import { describeDivergence } from '../problems/sandbox-problems.js';
 import type { ModuleProcess } from './module-process.js';
-import { movesClock } from './timer-activity.js';
+import { awaitsClock } from './module-state.js';
 
 const sessionNumbers = Array.from({ length: limits.modules.sessions }, (_, index) => index + 1);
 
@@ -50,7 +50,8 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   }
 
   get awaitsTimer(): boolean {
-    return !this.#isInCrashLoop && Boolean(this.process.current?.instance.timers.pending.some(movesClock));
+    const { current } = this.process;
+    return !this.#isInCrashLoop && current !== null && awaitsClock(current);
   }
 
   get mayRebalance(): boolean {
@@ -108,8 +109,9 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
     this.process.keepPolling();
   }
 
-  override async sendNextOperation(kind: FaultKind | null, index = 0): Promise<void> {
+  override async sendNextOperation(kind: FaultKind | null, move?: Move): Promise<void> {
     const { process } = this;
+    const index = move?.choice ?? 0;
     const choice = this.choices[index];
     if (!choice) throw describeDivergence({ name: process.name, location: null }, `#${index + 1}`, '');
     const { action } = choice;
@@ -121,7 +123,9 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
       process.submitRequest(request);
     }
     const faults =
-      kind === null ? [] : [{ line: 0, operation: action, fault: this.#createFault(kind, action), occurrence: 1 }];
+      kind === null
+        ? []
+        : [{ line: 0, operation: action, fault: this.#createFault(kind, action, move?.form), occurrence: 1 }];
     if (kind !== null) this.#restarts = 0;
     const hasCompany = this.sharesDatabase || process.choices.length > 1 || waitingCalls.size > 0 || this.awaitsTimer;
     const splits = kind === null && hasCompany && process.canSplit(index);
@@ -143,9 +147,11 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   }
 
   /** The usual error of a fetch is a missing permission, after which a real client rightly stops. */
-  #createFault(kind: FaultKind, operation: Operation): Fault {
+  #createFault(kind: FaultKind, operation: Operation, form: Move['form']): Fault {
     const isRealFetch = operation === 'fetch' && this.process.module.entry;
-    return isRealFetch && kind === 'error' ? { kind, code: 'KAFKA_STORAGE_ERROR' } : createFault(kind, operation);
+    const fault: Fault =
+      isRealFetch && kind === 'error' ? { kind, code: 'KAFKA_STORAGE_ERROR' } : createFault(kind, operation);
+    return { ...fault, ...(form === 'lasting' && { retries: 'fail' }) };
   }
 
   /** The run clears `isIdle` when the data or the time changes. */
@@ -176,7 +182,11 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
     if (action === 'start' && this.currentRequest) step.request = this.currentRequest;
     const occurrence = actions.filter((other) => other === action).length;
     if (fault)
-      step.faults.push({ operation: action, occurrence, fault: this.#createFault(fault as FaultKind, action) });
+      step.faults.push({
+        operation: action,
+        occurrence,
+        fault: this.#createFault(fault as FaultKind, action, move.form),
+      });
     return step;
   }
 }

@@ -13,6 +13,7 @@ import { settleOrDeferCommit } from '../../simulator/engine/participants/implici
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import { type Pause, PauseCounter } from '../../simulator/engine/participants/pause.js';
 import { Process, type UnitRunResult } from '../../simulator/engine/participants/process.js';
+import { isTimeout } from '../../simulator/explore/free-run/failures.js';
 import { touchedRows } from '../../simulator/explore/free-run/run-state.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import { type PendingCall, ProgramInstance } from '../instance/instance.js';
@@ -87,14 +88,16 @@ export class ModuleProcess extends Process {
   get choices(): ModuleChoice[] {
     if (!this.#state) return [];
     const { instance, work } = this.#state;
-    const calls = instance.calls.map((pending) => ({
-      action: pending.signal.call.name,
-      codeLine: pending.codeLine,
-      ...(this.#isQueued(pending) && { isQueued: true }),
-    }));
-    if (!work.canStartUnit) return calls;
-    if (instance.isEntry) return [...calls, { action: 'fetch' }, { action: 'fetch', isPartial: true }];
-    return [...calls, { action: work.role === 'handler' ? 'fetch' : 'start' }];
+    const calls = instance.calls.map((pending) => {
+      const retriedFaults = work.findRetriedFaults(pending);
+      return {
+        action: pending.signal.call.name,
+        codeLine: pending.codeLine,
+        ...(this.#isQueued(pending) && { isQueued: true }),
+        ...(retriedFaults && { retriedFaults }),
+      };
+    });
+    return work.canStartUnit ? [...calls, ...work.unitChoices] : calls;
   }
 
   #isQueued(pending: PendingCall): boolean {
@@ -127,6 +130,7 @@ export class ModuleProcess extends Process {
       timers,
       waitingCalls: new Map(),
       hasTouchedRows: false,
+      timeouts: 0,
       resume: null,
       onResumed: null,
       pausedBefore: null,
@@ -136,6 +140,7 @@ export class ModuleProcess extends Process {
   override async end(how: 'crashed' | 'stopped'): Promise<void> {
     const state = this.#state;
     if (!state) return;
+    if (this.entryLoop?.keepsNodeRunning === false && how === 'stopped') this.module.behaviors.add('exits');
     if (how === 'stopped' && this.state !== 'frozen') await shutDown(this, state);
     this.#state = null;
     await super.end(how);
@@ -172,7 +177,8 @@ export class ModuleProcess extends Process {
     await state.work.settle();
     const { exitedAt } = state.instance;
     if (!exitedAt || state.instance.isStopping) return;
-    if (!state.work.hasSeenError && !hasCrashed(state.instance)) throw problems.exited(exitedAt);
+    if (!state.work.hasSeenError && !hasCrashed(state.instance))
+      throw problems.exited(exitedAt, state.instance.log.lastLines);
     await this.end('crashed');
   }
 
@@ -294,8 +300,11 @@ export class ModuleProcess extends Process {
     const onLateResult = async (result: ClientResult) => {
       if (this.#state !== state) return;
       state.waitingCalls.delete(pending);
-      await this.#deliver(state, pending, result, present(findEvent(), 'operation'), calls.length);
+      const finalEvent = present(findEvent(), 'operation');
+      await this.#deliver(state, pending, result, finalEvent, calls.length);
       await this.settle();
+      // A long advance would otherwise run every round of a program that retries after each timeout.
+      if (isTimeout(finalEvent) && ++state.timeouts > limits.modules.timeoutStops) state.resume = null;
       await this.#resumeStep(state);
     };
     const result = await sendWithFault(world, sender, call, plan, onLateResult).catch((error: unknown) => {

@@ -2,7 +2,7 @@ import { limits } from '../../common/base/limits.js';
 import { earliest } from '../../common/base/time.js';
 import { IMPLICIT_COMMIT } from '../../common/model/names.js';
 import { FaultPlan } from '../../simulator/engine/operations/fault-plan.js';
-import type { ModuleRuntime, TickScope } from '../../simulator/engine/participants/module-runtime.js';
+import type { ModuleRuntime, RebalanceEffect, TickScope } from '../../simulator/engine/participants/module-runtime.js';
 import type { Process } from '../../simulator/engine/participants/process.js';
 import { isProgress } from '../../simulator/engine/recovery.js';
 import { runOneUnit, runUnits, runUntilIdle } from '../../simulator/engine/steps/run-process.js';
@@ -13,7 +13,7 @@ import { isClientTimer } from '../kafka/client-timers.js';
 import type { VirtualTimer } from '../sandbox/timers.js';
 import { checkFinished, checkGivenUp } from './leftovers.js';
 import { ModuleProcess } from './module-process.js';
-import type { ModuleState } from './module-state.js';
+import { awaitsClock, findSessionTimeout, type ModuleState } from './module-state.js';
 import { digestStoredData, type Firings, movesClock } from './timer-activity.js';
 
 type Phase = keyof typeof limits.modules.timers;
@@ -52,10 +52,10 @@ export class WorldModules implements ModuleRuntime {
     }
   }
 
-  async evict(name: string): Promise<void> {
+  async rebalance(name: string, effect: RebalanceEffect): Promise<void> {
     const process = this.#processes.find((candidate) => candidate.name === name);
     await process?.settle();
-    process?.entryLoop?.evict();
+    process?.entryLoop?.rebalance(effect);
     await process?.settle();
   }
 
@@ -85,6 +85,7 @@ export class WorldModules implements ModuleRuntime {
       const units = this.#describeUnits();
       // A real timer is a little late, which code such as `now() - last_run > interval` relies on.
       await this.world.advance(isRecovered ? milliseconds + 1 : milliseconds);
+      await this.world.lockWaits.resumeSenders();
       const isSilent = states.every(({ instance }) => instance.calls.length === 0) && units === this.#describeUnits();
       if (isSilent) continue;
       await this.#runProcesses();
@@ -156,7 +157,7 @@ export class WorldModules implements ModuleRuntime {
     phase: Phase,
     isEarly = false,
   ): number | null {
-    if (!drivers.some(({ instance }) => instance.timers.pending.some(movesClock))) return null;
+    if (!drivers.some(awaitsClock)) return null;
     const data = digestStoredData(this.world.recorder.monitor.world);
     let hasActiveTimer = false;
     const stops: number[] = [];
@@ -168,11 +169,16 @@ export class WorldModules implements ModuleRuntime {
         if (isClientTimer(timer)) max.silent = Math.min(max.silent, limits.modules.clientTimerFirings);
         if (skipsSilent) max.silent = limits.modules.timers.search.resting.silent;
         const isActive = isEarly ? movesClock(timer) : state.timers.isActive(timer, max);
+        if (phase === 'search' && !isActive && movesClock(timer)) state.instance.module.behaviors.add('idle-timer');
         hasActiveTimer ||= isActive && drivers.includes(state);
         if (isActive || state.timers.isHeartbeat(timer)) stops.push(timer.dueAt);
       }
     }
-    const stop = hasActiveTimer ? earliest(stops) : null;
+    const timeouts = drivers.map(findSessionTimeout);
+    const timeoutStops = timeouts.filter((instant) => instant !== null);
+    const stop = hasActiveTimer || timeoutStops.length > 0 ? earliest([...stops, ...timeoutStops]) : null;
+    for (const [index, { timers }] of drivers.entries())
+      if (stop !== null && timeouts[index] === stop) timers.timeoutStops++;
     return stop === null ? null : Math.max(0, stop - this.world.now());
   }
 }

@@ -47,12 +47,14 @@ export class TimerActivity {
   readonly #writers = new Set<string>();
   /** Whether a fault has hit the process since the clock last moved. A retry may follow. */
   hadFault = false;
+  /** How often the clock has moved for a timeout of PostgreSQL. */
+  timeoutStops = 0;
   readonly #counts = new Map<string, Firings & { isHeartbeat: boolean }>();
   #data: StoredData | null = null;
 
   get fingerprint(): unknown {
-    if (this.#counts.size === 0) return this.#data;
-    return [[...this.#counts.values()], [...this.#writers], this.#data, this.hadFault];
+    if (this.#counts.size === 0) return [this.#data, this.timeoutStops];
+    return [[...this.#counts.values()], [...this.#writers], this.#data, this.hadFault, this.timeoutStops];
   }
 
   /** A schedule and its replay review the timers at different points, so what follows them starts afresh. */
@@ -60,6 +62,7 @@ export class TimerActivity {
     this.#counts.clear();
     this.#writers.clear();
     this.#data = null;
+    this.timeoutStops = 0;
   }
 
   countFiring({ origin }: VirtualTimer): void {

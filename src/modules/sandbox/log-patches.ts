@@ -32,6 +32,11 @@ function isLogging(): boolean {
 
 /** Returns the number of bytes. */
 function forward(data: string | Uint8Array): number {
+  running.sandbox?.log.add([typeof data === 'string' ? data : Buffer.from(data).toString()], false);
+  return print(data);
+}
+
+function print(data: string | Uint8Array): number {
   if (running.sandbox?.isQuiet) return Buffer.byteLength(data);
   isForwarding = true;
   try {
@@ -126,6 +131,7 @@ export const logPatches: readonly Patch[] = [
 
 export const consolePatches: readonly Patch[] = ['log', 'info', 'debug', 'warn', 'error'].map((name) =>
   patchFunction(console, name, (sandbox, values) => {
-    if (!sandbox.isQuiet) forward(`${format(...values)}\n`);
+    sandbox.log.add(values, name === 'error');
+    if (!sandbox.isQuiet) print(`${format(...values)}\n`);
   }),
 );

@@ -12,6 +12,8 @@ export interface Sandbox {
   readonly isQuiet: boolean;
   /** Whether the program is a whole service, which opens its own connections. */
   readonly isEntry: boolean;
+  /** Gets everything that the program logs, even if its output is dropped. */
+  readonly log: { add(values: readonly unknown[], isErrorLevel: boolean): void };
   readClock(): Instant;
   /** Returns a source of numbers from 0 to 2³² - 1, for one call of a random function. */
   openRandom(): () => number;

@@ -68,6 +68,10 @@ export class TimerQueue {
 
   constructor(readonly now: () => Instant) {}
 
+  get lastId(): number {
+    return this.#lastId;
+  }
+
   get pending(): readonly VirtualTimer[] {
     return this.#timers;
   }

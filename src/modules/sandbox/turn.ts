@@ -8,6 +8,7 @@ import { networkPatches } from '../network/network-patches.js';
 import { guards, programContext } from './guards.js';
 import { logFilePatches } from './log-file-patches.js';
 import { consolePatches, logPatches } from './log-patches.js';
+import { metricPatches } from './metric-patches.js';
 import { sharePatches } from './patches.js';
 import { listenerPatches, processPatches } from './process-patches.js';
 import { builtInRandomPatches, globalRandomPatches } from './random-patches.js';
@@ -32,6 +33,7 @@ const applySimulations = sharePatches([
   ...builtInTimePatches,
   ...builtInRandomPatches,
   ...listenerPatches,
+  ...metricPatches,
   ...networkPatches,
   ...servicePatches,
   ...threadPoolPatches,

@@ -1,4 +1,5 @@
-import type { ProgramModule, SourceSite } from '../../common/model/program-module.js';
+import type { ModuleBehavior, ProgramModule, SourceSite } from '../../common/model/program-module.js';
+import type { LocalText } from '../../common/model/text.js';
 import type { LoadedEntry } from '../entry/loaded-entry.js';
 import { locateFunction } from '../inspection/function-source.js';
 import { ProgramInspection } from '../inspection/program-inspection.js';
@@ -17,6 +18,8 @@ export class ObservedModule implements ProgramModule {
   readonly sites: SourceSite[] = [];
   readonly reactions = new ReactionLog();
   readonly busySites = new Set<number>();
+  readonly warnings: LocalText[] = [];
+  readonly behaviors = new Set<ModuleBehavior>();
   usesTimers = false;
   polls = false;
   leaksAfterFailedBegin = false;
@@ -57,6 +60,10 @@ export class ObservedModule implements ProgramModule {
   close(): void {
     this.#inspection?.close();
     this.entry?.close();
+  }
+
+  warn(warning: LocalText): void {
+    if (!this.warnings.some(({ en }) => en === warning.en)) this.warnings.push(warning);
   }
 
   analyze(statement: string): StatementFacts {

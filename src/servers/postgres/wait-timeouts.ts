@@ -20,6 +20,11 @@ export function parkTimeout(milliseconds: number): number {
   return parkingOffset + Math.min(milliseconds, parkingOffset - 1);
 }
 
+/** Undoes {@link parkTimeout}, and keeps any other value. */
+export function unparkTimeout(setting: number): number {
+  return setting > parkingOffset ? setting - parkingOffset : setting;
+}
+
 const millisecondsPerUnit: Readonly<Record<string, number>> = { s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /** Converts a setting such as `2s` or `0` to milliseconds. */
@@ -37,7 +42,7 @@ export interface WaitTimeouts {
 /** Only a parked `statement_timeout` counts, because a function cannot change that of the running statement. */
 export function unparkTimeouts(lockSetting: number, statementSetting: number): WaitTimeouts {
   return {
-    lock: lockSetting > parkingOffset ? lockSetting - parkingOffset : lockSetting,
+    lock: unparkTimeout(lockSetting),
     statement: Math.max(0, statementSetting - parkingOffset),
   };
 }

@@ -1,6 +1,6 @@
 import { defaultEventIdPath, type EventIdPaths } from '../../common/model/event-id.js';
 import type { InvariantName } from '../../common/model/names.js';
-import type { UncaughtError } from '../../common/model/program-module.js';
+import type { LoggedError, UncaughtError } from '../../common/model/program-module.js';
 import type { NewRecord } from '../../common/model/record.js';
 import type { SqlValue } from '../../common/model/sql.js';
 import type { CustomInvariantInfo } from '../invariants/custom-invariant.js';
@@ -61,6 +61,8 @@ export class Recorder {
   readonly uncheckedDatabases = new Set<string>();
   /** The error behind each crash of a module. */
   readonly uncaughtErrors: UncaughtError[] = [];
+  /** The different errors that modules have logged. Empty in a search. */
+  readonly loggedErrors: LoggedError[] = [];
   #lastOperation = 0;
 
   constructor(

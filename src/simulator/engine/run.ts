@@ -1,5 +1,5 @@
 import type { InvariantVerdict } from '../../common/model/names.js';
-import type { UncaughtError } from '../../common/model/program-module.js';
+import type { LoggedError, UncaughtError } from '../../common/model/program-module.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
 import type { ErrorSite } from '../../servers/postgres/error-site.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
@@ -59,6 +59,7 @@ export interface Run {
   readonly hints?: readonly Hint[];
   /** The errors that crashed a module, if any. They fail the run. */
   readonly uncaughtErrors?: readonly UncaughtError[];
+  readonly loggedErrors?: readonly LoggedError[];
   /** What was running when the run stopped early. */
   readonly stopSite?: ErrorSite;
   /** The history of open transactions. Recorded only with `withPicture`. */
@@ -175,6 +176,7 @@ export async function runBranch(
     invariants,
     verdict: runVerdict(recorder.events, invariants),
     ...reportUncaught(recorder),
+    ...(recorder.loggedErrors.length > 0 && { loggedErrors: recorder.loggedErrors }),
     notes: recorder.notes,
     hints: recorder.hints,
     ...(runner.stopSite && { stopSite: runner.stopSite }),

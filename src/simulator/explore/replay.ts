@@ -23,6 +23,8 @@ interface TokenPayload
   readonly needsProgram?: true;
   /** Set if the schedule was found with a module. The token never names its file. */
   readonly needsModule?: true;
+  /** Set for an entry since release 0.10.0, in which kafkajs no longer sees a test runner's `NODE_ENV`. */
+  readonly realRetries?: true;
   /** Set if `processes` counts the instances of each inline program. */
   readonly byCode?: true;
   /** Set if the schedule belongs to a scenario that a condition derived. The other keys describe that scenario. */
@@ -49,6 +51,7 @@ export function encodeReplayToken(
     ...(asWritten && { asWritten }),
     ...(recovery && { recovery }),
     ...(hasModule(scenario) && { needsModule: true }),
+    ...(scenario.processes.some(({ module }) => module?.isEntry) && { realRetries: true }),
     ...((hasInlineCode || hasModule(scenario)) && (processes > 1 || instances) && { byCode: true }),
     ...(origin && { origin: packOrigin(origin), ...packOpening(schedule) }),
   };
@@ -106,6 +109,7 @@ export function applyReplayToken(
   if (!payload || !scenario.branches.some(({ name }) => name === branch)) return { problem: 'no-token' };
   if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
   if (payload.needsModule && !hasModule(scenario)) return { problem: 'needs-module' };
+  for (const { module } of scenario.processes) if (module) module.keepsTestRetries = !payload.realRetries;
   const { variant, processes, instances, partitions, violates, recovery } = payload;
   try {
     const base = {

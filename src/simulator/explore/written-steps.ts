@@ -42,6 +42,8 @@ export interface WrittenOptions extends Pick<LimitOptions, 'isOverdue'> {
   readonly chosen: ChosenBound;
   readonly programs: ExternalHandlers;
   readonly signal: AbortSignal;
+  /** Gets the run of the steps as they are written. */
+  readonly onRun?: (run: Run) => void;
 }
 
 interface WrittenRun {
@@ -68,7 +70,7 @@ export async function checkWrittenSteps(
 async function findWrittenViolations(
   base: BaseScenario,
   server: DatabaseServer,
-  { chosen, programs, signal, isOverdue }: WrittenOptions,
+  { chosen, programs, signal, isOverdue, onRun }: WrittenOptions,
 ): Promise<WrittenResult> {
   const scenario = withExternalHandlers(base.scenario, programs);
   const runSteps = (target: Scenario, select = (world: World): Iterable<Step> => world.options.branch.steps) =>
@@ -77,6 +79,7 @@ async function findWrittenViolations(
   if (signal.aborted) return { violations: [], failsOtherwise: false };
   if (!written) return { violations: [], failsOtherwise: true };
   const { run, violated, unavoidable } = written;
+  onRun?.(run);
   const hasViolations = violated.length > 0;
   const hasChosen = Object.values(chosen).some((limit) => limit !== undefined);
   const withinBound =
@@ -122,7 +125,7 @@ async function runWritten(
   }
 }
 
-function* untilAborted(steps: Iterable<Step>, signal: AbortSignal): Generator<Step> {
+export function* untilAborted(steps: Iterable<Step>, signal: AbortSignal): Generator<Step> {
   for (const step of steps) {
     if (signal.aborted) return;
     yield step;
@@ -138,7 +141,7 @@ const stepFaults: Partial<Record<Step['action'], readonly SearchFault[]>> = {
 };
 
 /** Yields the steps without the faults of other kinds, and without those past the maximum. */
-function* withoutExcludedFaults(world: World, { faults, maxFaults, crashes }: ChosenBound): Generator<Step> {
+export function* withoutExcludedFaults(world: World, { faults, maxFaults, crashes }: ChosenBound): Generator<Step> {
   let faultsLeft = maxFaults ?? Number.POSITIVE_INFINITY;
   let crashesLeft = crashes ?? Number.POSITIVE_INFINITY;
   const admit = (kinds: readonly SearchFault[]) => {

@@ -6,6 +6,7 @@ import type { InvariantName } from '../../common/model/names.js';
 import type { NewRecord } from '../../common/model/record.js';
 import type { GroupInfo } from '../trace/event.js';
 import { topicsOf } from '../trace/world-event.js';
+import type { WorldState } from '../trace/world-state.js';
 import type { DataInvariantSpec } from './data/spec.js';
 import { invariantTraits } from './registry.js';
 
@@ -31,6 +32,14 @@ interface Setup {
   readonly groups: readonly GroupInfo[];
   readonly invariants: readonly InvariantName[];
   readonly dataInvariants: readonly DataInvariantSpec[];
+}
+
+export function listTopicContents(world: WorldState): TopicContents[] {
+  return [...world.partitions].map(([name, partitions]) => {
+    const stored = partitions.flatMap(({ records }) => records);
+    const hasIds = stored.some(({ event }) => event !== null);
+    return { name, eventId: world.eventIdPlaces.get(name), hasIds, records: stored.map(({ record }) => record) };
+  });
 }
 
 export function findMissingIds(

@@ -118,7 +118,7 @@ export interface MemberRemoved {
   readonly why: 'left' | 'session-timeout' | 'rebalance-timeout' | 'sync-timeout' | 'fenced';
 }
 
-/** A consumer found that it is out of its group, or left because it polled too late. */
+/** A consumer found that it is out of its group or must rejoin it, or left because it polled too late. */
 export interface MembershipLost {
   readonly kind: 'membership-lost';
   readonly process: string;

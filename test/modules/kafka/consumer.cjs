@@ -12,9 +12,14 @@ const {
   STOPS_GRACEFULLY,
   SEEK,
   SECOND_GROUP,
+  PRODUCES,
+  NO_RESTART,
 } = process.env;
 const kafka = new Kafka({ brokers: ['kafka.invalid:9092'], logLevel: logLevel.NOTHING });
-const consumer = kafka.consumer({ groupId: GROUP });
+const consumer = kafka.consumer({
+  groupId: GROUP,
+  ...(NO_RESTART && { retry: { restartOnFailure: async () => false } }),
+});
 const pool = new Pool({ host: 'postgres.invalid' });
 pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}));
 
@@ -79,6 +84,18 @@ const designs = {
     },
   },
   'batch-returns': { eachBatch: handleBatch },
+  'leaves-batch': {
+    async eachBatch({ batch, heartbeat }) {
+      for (const message of batch.messages) {
+        await charge(parse(message));
+        try {
+          await heartbeat();
+        } catch {
+          return;
+        }
+      }
+    },
+  },
   'batch-correct': { eachBatch: handleBatch, eachBatchAutoResolve: false },
   manual: { autoCommit: false, eachMessage: (payload) => charge(parse(payload.message)).then(() => commit(payload)) },
   exits: { eachMessage: ({ message }) => charge(parse(message)).catch(exit) },
@@ -97,6 +114,7 @@ const designs = {
 
 async function main() {
   if (LISTENS) createServer().listen(0);
+  if (PRODUCES) await kafka.producer().connect();
   if (STOPS_GRACEFULLY) process.once('SIGTERM', () => consumer.disconnect().then(() => process.exit(0)));
   await consumer.connect();
   if (TOPIC) await consumer.subscribe({ topic: TOPIC });

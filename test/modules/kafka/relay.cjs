@@ -4,15 +4,26 @@ const { setTimeout: sleep } = require('node:timers/promises');
 const { Kafka, Partitioners, logLevel } = require('kafkajs');
 const { Pool } = require('pg');
 
-const { DESIGN = 'correct', TOPIC = 'orders' } = process.env;
+const { DESIGN = 'correct', TOPIC = 'orders', RETRIES, SENDS = '1' } = process.env;
 const kafka = new Kafka({ brokers: ['kafka.invalid:9092'], logLevel: logLevel.NOTHING });
 const producer = kafka.producer({
   createPartitioner: Partitioners.DefaultPartitioner,
+  ...(RETRIES && { retry: { retries: Number(RETRIES) } }),
   idempotent: ['idempotent', 'concurrent', 'transactional'].includes(DESIGN),
   transactionalId: DESIGN === 'transactional' ? 'relay' : undefined,
 });
 const pool = new Pool({ host: 'postgres.invalid' });
 pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}));
+
+async function sendOrGiveUp(send) {
+  for (let attempt = 0; attempt < Number(SENDS); attempt++) {
+    try {
+      return await send();
+    } catch (error) {
+      console.error(`${error.name} after ${error.retryCount} retries`);
+    }
+  }
+}
 
 async function publish() {
   const { rows } = await pool.query('SELECT event_id FROM outbox WHERE NOT sent ORDER BY event_id');
@@ -25,6 +36,7 @@ async function publish() {
   const send = async (batch) =>
     await producer.send({ topic: TOPIC, messages: batch, acks: DESIGN === 'no-acks' ? 0 : -1 });
   if (DESIGN === 'concurrent') await Promise.all(messages.map((message) => send([message])));
+  else if (DESIGN === 'gives-up') await sendOrGiveUp(() => send(messages));
   else await send(messages);
   if (DESIGN !== 'marks-first') await markSent();
 }

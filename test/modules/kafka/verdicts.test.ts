@@ -26,6 +26,10 @@ describe('a search of a kafkajs consumer', { tags: 'slow', timeout: 120_000 }, (
     [{ DESIGN: 'stops', LISTENS: 'yes' }, stuck],
     // Nothing keeps Node running, so the service is restarted.
     [{ DESIGN: 'stops' }, held],
+    // The broker closes the idle connection of the producer.
+    [{ DESIGN: 'stops', PRODUCES: 'yes' }, held],
+    // Only a fetch that fails more often than kafkajs retries it stops this consumer.
+    [{ DESIGN: 'exits', NO_RESTART: 'yes', LISTENS: 'yes' }, stuck],
   ])('follows its lifecycle after an error: %o', async (variables, expected) => {
     expect(await search(onePayment, consumer(variables), { faults: ['error'] })).toEqual(expected);
   });
@@ -58,6 +62,10 @@ describe('a search of a kafkajs consumer', { tags: 'slow', timeout: 120_000 }, (
     expect(await search(batch, consumer({ DESIGN }), { faults: ['crash-before'] })).toEqual(expected);
   });
 
+  test('finds a batch that is committed although a failed heartbeat has ended it', async () => {
+    expect(await search(batch, consumer({ DESIGN: 'leaves-batch' }), { faults: ['rebalance'] })).toEqual(wrongBalance);
+  });
+
   test('finds a loss early with two instances, although the second one repairs most schedules', async () => {
     const options = { processes: 2, faults: ['crash-after'], budget: { schedules: 30 } } as const;
     expect(await search(charges, consumer({ DESIGN: 'not-awaited' }), options)).toEqual(wrongBalance);
@@ -76,7 +84,19 @@ describe('a search of a kafkajs relay', { tags: 'slow', timeout: 120_000 }, () =
     ['correct', held],
     ['marks-first', violated(1, 'no-lost-event')],
     ['no-acks', violated(1, 'no-lost-event')],
+    ['gives-up', violated(1, 'no-lost-event')],
   ])('judges the design %s', async (DESIGN, expected) => {
     expect(await search(outbox, relay({ DESIGN }), { faults: ['crash-before', 'lost-request'] })).toEqual(expected);
+  });
+
+  test.each([
+    // The client's retries alone would use up the 20 attempts.
+    [{ SENDS: '6' }, 'violated'],
+    [{ SENDS: '1', RETRIES: '15' }, 'violated'],
+    [{ SENDS: '1', RETRIES: '1000' }, 'held'],
+  ])('counts only the sends of the code as attempts in an outage: %o', async (variables, expected) => {
+    const entries = relay({ DESIGN: 'gives-up', ...variables });
+    const { verdict } = await exploreScenario({ yaml: `${outbox}survives: [outages]` }, { entries, faults: [] });
+    expect(verdict).toBe(expected);
   });
 });

@@ -13,6 +13,7 @@ import { type CheckedCondition, type CheckedExploration, type ConditionFailure, 
 import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
 import { drainTexts } from './drain.js';
 import { foldSteps } from './fold-steps.js';
+import { loggedErrorTexts } from './logged-errors.js';
 import { uncaughtTexts } from './uncaught.js';
 import { isSearchConclusive, violatedInvariants } from './verdict.js';
 
@@ -31,6 +32,8 @@ export interface FailureSummary {
   readonly situation: string;
   readonly steps: readonly StepSummary[];
   readonly drain: readonly (readonly string[])[];
+  /** See `loggedErrorTexts`. */
+  readonly log: readonly (readonly string[])[];
   readonly findings: readonly string[];
   readonly cause: readonly string[];
   /** What the failure assumes, and how to exclude it. */
@@ -102,7 +105,7 @@ export function summarizeFailure(
   const exclusion = describeExclusion(failure, ordinary, wording);
   if (!counterexample) {
     const findings = crashes.length > 0 ? crashes : [wording.exploration.inPage.notFound];
-    return { ...common, steps: [], drain: [], findings, advice: exclusion };
+    return { ...common, steps: [], drain: [], log: [], findings, advice: exclusion };
   }
   const search = describeSearch(failure, counterexample, ordinary);
   const isSingleRun = !failure.exploration;
@@ -111,6 +114,7 @@ export function summarizeFailure(
     ...common,
     steps: isSingleRun ? foldSteps(steps, wording) : steps,
     drain: drainTexts(counterexample, wording, language),
+    log: loggedErrorTexts(counterexample.run, language),
     findings: [
       ...violationTexts(counterexample, search, wording).filter((text) => text !== wording.exploration.noFault),
       ...crashes,

@@ -1,3 +1,4 @@
+import { outlastsRetries } from '../../../common/model/fault.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
@@ -20,6 +21,8 @@ import { numberedOperation } from './matrix.js';
 import {
   describeEviction,
   describeModuleShutdown,
+  describeOrdinaryRebalance,
+  failedRetriesText,
   nameWithSource,
   shutsDownOnlyModules,
   slowStepText,
@@ -102,11 +105,15 @@ export function summarizeSteps(
       const operations = eventsOf(step.events, 'operation').filter(({ arrived }) => !arrived);
       const faults = operations.flatMap((operation) =>
         operation.fault
-          ? `${faultTexts[operation.fault.kind].sentence(operation.actor, label ?? nameOf(operation))[language]}.`
+          ? [
+              `${faultTexts[operation.fault.kind].sentence(operation.actor, label ?? nameOf(operation))[language]}.`,
+              ...(outlastsRetries(operation.fault) ? [failedRetriesText[language]] : []),
+            ].join(' ')
           : [],
       );
       if (isSlowStep(scheduled)) faults.push(slowStepText[language]);
       if (scheduled && 'evicted' in scheduled) faults.push(describeEviction(scheduled.evicted)[language]);
+      if (scheduled && 'rejoins' in scheduled) faults.push(describeOrdinaryRebalance(scheduled.rejoins)[language]);
       const isImplicitBegin = scheduled && 'part' in scheduled && scheduled.part === 'begin';
       const detail = isImplicitBegin ? wording.exploration.implicitTransaction : '';
       return {

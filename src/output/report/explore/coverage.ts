@@ -8,7 +8,7 @@ import type { UntestedLine } from '../../../simulator/explore/untested-lines.js'
 import { sqlMayReadClock } from '../../../simulator/scenario/clock-use.js';
 import type { Wording } from '../../wording/wordings.js';
 import { type CheckedExploration, hasHeld, listFailures, listOpenConditions, listUnrequested } from './checked.js';
-import { moduleAssumptionTexts } from './modules.js';
+import { moduleAssumptionTexts } from './module-assumptions.js';
 import { hasUncaughtError } from './uncaught.js';
 import { violatedInvariants } from './verdict.js';
 

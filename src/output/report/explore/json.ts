@@ -1,5 +1,6 @@
 import type { SearchFault } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
+import type { LoggedError } from '../../../common/model/program-module.js';
 import type { Condition } from '../../../common/model/survives.js';
 import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import type { SearchCoverage } from '../../../simulator/explore/coverage.js';
@@ -16,7 +17,9 @@ import { stepText } from '../listing/step-text.js';
 import { findHandlerBugs } from './bug-patterns.js';
 import type { CheckedCondition } from './checked.js';
 import { listNotes } from './checklist.js';
-import { listModuleAssumptions } from './modules.js';
+import { selectLoggedErrors } from './logged-errors.js';
+import { listModuleAssumptions } from './module-assumptions.js';
+import { listModuleWarnings } from './modules.js';
 import type { NamedExploration } from './text.js';
 import type { ReportedUncaught } from './uncaught.js';
 
@@ -74,6 +77,8 @@ interface VariantDocument {
     readonly token: string;
     /** A YAML scenario that reproduces the violation. */
     readonly scenario: string;
+    /** The errors that modules and entries logged; absent if there are none. */
+    readonly loggedErrors?: readonly Omit<LoggedError, 'isFromClient'>[];
     /** The bugs detected in the handler. This field and the next are present only with `--program`. */
     readonly mistakes?: readonly BugPattern[];
     readonly programFailure?: ProgramFailed | null;
@@ -83,6 +88,8 @@ interface VariantDocument {
   readonly coverage: SearchCoverage;
   /** What a pass relies on; present only with a module. */
   readonly assumptions?: readonly string[];
+  /** What a module uses that the simulation ignores or was not tested with; absent if there is nothing. */
+  readonly warnings?: readonly string[];
   /** The errors that crashed an entry, which do not change the verdict; absent if there are none. */
   readonly crashWarnings?: readonly {
     readonly process: string;
@@ -164,6 +171,7 @@ function variantDocument({
   const conditions = exploration.checklist?.conditions.map(conditionDocument);
   const conditionExample = conditions?.find((condition) => condition.counterexample)?.counterexample ?? null;
   const assumptions = listModuleAssumptions(exploration, 'en');
+  const moduleWarnings = listModuleWarnings(exploration.scenario, 'en');
   return {
     variant: base.variant,
     complete,
@@ -180,6 +188,7 @@ function variantDocument({
     ...(conditions && { conditions }),
     coverage: exploration.coverage,
     ...(assumptions.length > 0 && { assumptions }),
+    ...(moduleWarnings.length > 0 && { warnings: moduleWarnings }),
     ...(uncaught.length > 0 && { uncaughtErrors: uncaughtDocuments(uncaught) }),
     ...(crashWarnings.length > 0 && { crashWarnings }),
     writtenSteps: exploration.written ?? null,
@@ -216,6 +225,7 @@ function counterexampleDocument(counterexample: Exploration['counterexample'], t
       steps: stepTexts(counterexample),
       token: token ?? '',
       scenario: counterexample.text,
+      ...loggedErrorFields(counterexample),
       ...externalHandlerFields(counterexample),
     }
   );
@@ -230,6 +240,11 @@ function uncaughtDocuments(uncaught: readonly ReportedUncaught[]) {
     faults: schedule?.faults ?? [],
     token: schedule?.token ?? null,
   }));
+}
+
+function loggedErrorFields({ run }: NonNullable<Exploration['counterexample']>) {
+  const loggedErrors = selectLoggedErrors(run).map(({ isFromClient: _, ...error }) => error);
+  return loggedErrors.length > 0 && { loggedErrors };
 }
 
 function externalHandlerFields({ scenario, run }: NonNullable<Exploration['counterexample']>) {

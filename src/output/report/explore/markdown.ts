@@ -10,8 +10,10 @@ import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from 
 import { passCoverageTexts, suggestsThorough, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
+import { loggedErrorTexts } from './logged-errors.js';
 import { buildFootnotes, buildMatrix } from './matrix.js';
-import { listMarker } from './modules.js';
+import { listMarker } from './module-assumptions.js';
+import { moduleWarningTexts } from './modules.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
 import { uncaughtTexts, uncaughtTitle } from './uncaught.js';
@@ -26,7 +28,11 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
       buildChecklist(exploration, wording)
         .map((row) => `- ${row.mark} **${row.name}** ${escapeMarkdown(row.text)}`)
         .join('\n'),
-      [...untestedTexts(exploration, 'warning', wording), ...passCoverageTexts(exploration, wording, lang)]
+      [
+        ...untestedTexts(exploration, 'warning', wording),
+        ...moduleWarningTexts(exploration.scenario, lang),
+        ...passCoverageTexts(exploration, wording, lang),
+      ]
         .map((text) => (text.startsWith(listMarker) ? '  ' : listMarker) + escapeMarkdown(text))
         .join('\n'),
       suggestsThorough(exploration) ? renderCommand(thoroughCommand) : '',
@@ -56,6 +62,7 @@ function counterexampleParts({ name, exploration, replay }: NamedExploration, la
       ...drainTexts(counterexample, wording, lang).flat(),
       ...violationTexts(counterexample, exploration, wording),
       ...assumptionTexts(counterexample, exploration, wording),
+      ...loggedErrorTexts(counterexample.run, lang).flat(),
     ].map(escapeMarkdown),
     logLines(counterexample.run, wording)
       .map((line) => `    ${escapeControlChars(line)}`)
@@ -78,7 +85,7 @@ function matrixParts(explorations: readonly NamedExploration[], lang: Language):
 
 function failureParts({ name, exploration, failureReplays = [] }: NamedExploration, lang: Language): string[] {
   return listFailures(exploration).flatMap((failure, index) => {
-    const { title, situation, findings, cause, steps, drain, advice } = summarizeFailure(
+    const { title, situation, findings, cause, steps, drain, log, advice } = summarizeFailure(
       failure,
       exploration,
       wordings[lang],
@@ -87,7 +94,7 @@ function failureParts({ name, exploration, failureReplays = [] }: NamedExplorati
       `### ${escapeMarkdown(`${name}: ${title}`)}`,
       ...[situation, ...findings, ...cause].map(escapeMarkdown),
       renderSteps(steps),
-      ...[...drain.flat(), ...advice].map(escapeMarkdown),
+      ...[...drain.flat(), ...log.flat(), ...advice].map(escapeMarkdown),
       renderCommand(failureReplays[index] ?? null),
     ];
   });

@@ -18,8 +18,10 @@ import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from 
 import { passCoverageTexts, suggestsThorough, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
+import { loggedErrorTexts } from './logged-errors.js';
 import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
-import { listMarker } from './modules.js';
+import { listMarker } from './module-assumptions.js';
+import { moduleWarningTexts } from './modules.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
 import { type ReportedUncaught, uncaughtTexts, uncaughtTitle } from './uncaught.js';
 import { evaluateExploration, violatedInvariants } from './verdict.js';
@@ -86,7 +88,12 @@ function resultLines(
       wrapParagraph(text, 3, columns).map(paint.warning),
     ),
     ...listCrashWarnings(exploration.scenario.processes).flatMap((crash) =>
-      wrapParagraph(describeCrashWarning(crash, lang), 3, columns).map(paint.warning),
+      describeCrashWarning(crash, lang)
+        .split('\n')
+        .flatMap((line) => wrapParagraph(line, 3, columns).map(paint.warning)),
+    ),
+    ...moduleWarningTexts(exploration.scenario, lang).flatMap((text) =>
+      wrapParagraph(text, 3, columns).map(paint.warning),
     ),
     ...passCoverageTexts(exploration, wording, lang).flatMap((text) =>
       text.startsWith(listMarker) ? wrapHanging(text, 3, columns) : wrapParagraph(text, 3, columns),
@@ -212,6 +219,7 @@ function counterexampleLines(
     ...assumptionTexts(counterexample, exploration, wording).flatMap((text) =>
       wrapParagraph(text, 3, columns).map(paint.warning),
     ),
+    ...drainLines(loggedErrorTexts(counterexample.run, context.lang), context),
     ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${escapeControlChars(line)}`)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];
@@ -224,7 +232,11 @@ function failureLines(
 ): string[] {
   const { wording, paint, columns } = context;
   return listFailures(exploration).flatMap((failure, index) => {
-    const { title, situation, steps, drain, findings, cause, advice } = summarizeFailure(failure, exploration, wording);
+    const { title, situation, steps, drain, log, findings, cause, advice } = summarizeFailure(
+      failure,
+      exploration,
+      wording,
+    );
     return [
       '',
       ...wrapParagraph(hasSeveralVariants ? `${name}: ${title}` : title, 0, columns).map(paint.heading),
@@ -232,7 +244,7 @@ function failureLines(
       ...findings.flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
       ...cause.flatMap((text) => wrapParagraph(text, 3, columns)),
       ...stepLines(steps, context),
-      ...drainLines(drain, context),
+      ...drainLines([...drain, ...log], context),
       ...advice.flatMap((text) => wrapParagraph(text, 3, columns).map(paint.warning)),
       ...(failureReplays[index] ? [`${wording.exploration.replay} ${failureReplays[index]}`] : []),
     ];

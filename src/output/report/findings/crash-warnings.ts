@@ -16,5 +16,6 @@ export function describeCrashWarning({ process, location, message, fix }: Uncaug
     en: `Warning: after a fault, ${culprit} crashes with an uncaught error, and needs a restart: "${message}".`,
     ru: `Предупреждение: после сбоя ${culprit} падает с необработанной ошибкой, и ему нужен перезапуск: "${message}".`,
   };
-  return escapeControlChars(`${warning[language]} ${fix[language]}`);
+  // An error's message may have several lines.
+  return `${warning[language]} ${fix[language]}`.split(/\r?\n/).map(escapeControlChars).join('\n');
 }

@@ -41,6 +41,8 @@ export function backgroundText(event: TraceEvent, world: WorldState): string | n
     case 'member-removed':
       return `${event.process ?? event.memberId} is out of group ${event.group}: ${removals[event.why]}`;
     case 'membership-lost':
+      if (event.cause === 'REBALANCE_IN_PROGRESS')
+        return `group ${event.group} rebalances, so ${event.process} has to rejoin`;
       if (event.cause === 'ILLEGAL_GENERATION')
         return `${event.process} learns that group ${event.group} has a newer generation, and has to join anew`;
       if (event.cause === 'max.poll.interval.ms')

@@ -44,6 +44,7 @@ const plainExpectations: Readonly<Record<PlainExpectation, string>> = {
   'faults-by-operation': 'a mapping from operations to faults, such as {commit: lost-reply}',
   'one-kind-of-fault': 'exactly one of kind, error, delay and late-reply',
   'connection-kept': '"connection: kept" only with lost-reply on a commit, and without "noticed"',
+  'retries-fail': '"retries: fail" only with an error, lost-request or lost-reply on a fetch, produce or commit-offset',
   'noticed-beside-lost': '"noticed" only with lost-request or lost-reply: no other fault closes a connection silently',
   step: 'a step, such as "run: history" (with the colon)',
   'no-cycle': 'a definition that does not use itself',

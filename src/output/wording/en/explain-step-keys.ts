@@ -16,6 +16,8 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'replay.replica': 'The replica that applies the commits.',
   'replay.commits': 'The number of commits to apply; all by default.',
   'rebalance.group': 'The group that rebalances.',
+  'rebalance.interrupt':
+    'The entries whose next heartbeat fails. Their commits are accepted, unless "without" has them too.',
   'rebalance.without': 'The members that miss the rebalance.',
   'add-partitions.topic': 'The topic that gets more partitions.',
   'add-partitions.partitions': 'The new total number of partitions.',
@@ -64,6 +66,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'fault.noticed':
     'When PostgreSQL notices that the client is gone after lost-request or lost-reply: a duration, a label or "later". Until then, the transaction keeps its locks.',
   'fault.connection': 'With "kept", a commit with lost-reply times out with 08007, and the client keeps its session.',
+  'fault.retries': 'With "fail", the retries of the Kafka client of an entry fail too, so its code gets the error.',
   'fault.line': 'The line of inline code whose operation gets the fault. The first line of "code" is 1.',
   'until.line': 'The line of inline code to pause before, in place of an operation. The first line of "code" is 1.',
   'fault.occurrence': 'Which occurrence of the operation in this step gets the fault, counting from 1.',

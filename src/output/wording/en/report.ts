@@ -48,6 +48,7 @@ export const en = {
     queued: (place: string) => `queued for ${place}; not sent to the broker yet`,
     ...brokerFacts,
     membershipLost: (process: string, group: string, cause: string) => {
+      if (cause === 'REBALANCE_IN_PROGRESS') return `group ${group} rebalances, so ${process} has to rejoin`;
       if (cause === 'ILLEGAL_GENERATION')
         return `${process} learns that group ${group} has a newer generation, and has to rejoin`;
       if (cause === 'max.poll.interval.ms')

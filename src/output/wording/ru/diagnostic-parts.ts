@@ -41,6 +41,8 @@ const plainExpectations = {
   'faults-by-operation': 'словарь «операция: сбой», например {commit: lost-reply}',
   'one-kind-of-fault': 'ровно один из ключей kind, error, delay и late-reply',
   'connection-kept': '"connection: kept" только вместе с lost-reply на commit и без "noticed"',
+  'retries-fail':
+    '"retries: fail" только вместе с error, lost-request или lost-reply на fetch, produce или commit-offset',
   'noticed-beside-lost':
     '"noticed" только вместе с lost-request или lost-reply: только эти сбои незаметно рвут соединение',
   step: 'шаг, например "run: history" (с двоеточием)',

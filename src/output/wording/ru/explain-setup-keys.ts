@@ -98,7 +98,7 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'topics.spread':
     'Заменяет partitioner всех продюсеров: запись попадает в партицию, где уже есть её ключ, а иначе — туда, где записей меньше всего.',
   'topics.event-id':
-    'Где у записи id события: value.eventId, value.meta.id, header.ce_id или key. По умолчанию — value.event_id.',
+    'Где у записи id события: value.eventId, value.meta.id, header.ce_id, key или value, если в значении только id. По умолчанию — value.event_id.',
   'topics.config': 'Настройки топика. Называются так же, как в Kafka.',
   'topics.records':
     'Записи, которые лежат в топике до первого шага, от старых к новым: имена событий или записи, как в "produce".',

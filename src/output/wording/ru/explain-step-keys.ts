@@ -69,6 +69,8 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'replay.replica': 'Реплика, которая применит коммиты.',
   'replay.commits': 'Сколько коммитов применить, по умолчанию все.',
   'rebalance.group': 'Группа, в которой начнётся ребалансировка.',
+  'rebalance.interrupt':
+    'Сервисы из --entry, у которых не пройдёт следующий heartbeat. Их коммиты принимаются, если их нет и в "without".',
   'rebalance.without': 'Участники, которые пропустят ребалансировку.',
   'add-partitions.topic': 'Топик, в который добавляются партиции.',
   'add-partitions.partitions': 'Сколько всего партиций станет.',
@@ -124,6 +126,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'fault.noticed':
     'Когда PostgreSQL заметит обрыв после lost-request или lost-reply: длительность, метка шага или "later". До этого транзакция держит блокировки.',
   'fault.connection': 'При "kept" commit со сбоем lost-reply завершается таймаутом 08007, а сессия остаётся открытой.',
+  'fault.retries': 'При "fail" ретраи Kafka-клиента в сервисе из --entry тоже не проходят, и ошибку получает его код.',
   'fault.line': 'Строка кода, на операции которой сработает сбой. Первая строка "code" — это 1.',
   'until.line': 'Вместо операции: строка кода, перед которой процесс встанет на паузу. Первая строка "code" — это 1.',
   'fault.occurrence': 'На какой по счёту такой операции шага сработает сбой, начиная с 1.',

@@ -40,6 +40,8 @@ export const ru = {
     queued: (place) => `в очереди для ${place}; брокер о записи ещё не знает`,
     ...brokerFacts,
     membershipLost: (process, group, cause) => {
+      if (cause === 'REBALANCE_IN_PROGRESS')
+        return `в группе ${group} идёт ребаланс, и ${process} должен войти в неё заново`;
       if (cause === 'ILLEGAL_GENERATION')
         return `${process} узнаёт, что в группе ${group} прошёл ребаланс (новый generation), и должен войти в неё заново`;
       if (cause === 'max.poll.interval.ms')

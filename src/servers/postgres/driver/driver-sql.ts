@@ -8,7 +8,12 @@ import { type Token, tokenize } from '../sql/lexer.js';
 import { identifier, literal } from '../sql/quote.js';
 import { isWord } from '../sql/split.js';
 import { checkDriverSql } from './driver-refusal.js';
-import { findOptionalExtension, findSkippedTag, withoutSkippedSetConfig } from './skipped-statements.js';
+import {
+  findOptionalExtension,
+  findOptionalIndex,
+  findSkippedTag,
+  withoutSkippedSetConfig,
+} from './skipped-statements.js';
 
 /** ORMs list the tables with this call. With renamed schemas, the simulator's own tables are on the path too. */
 const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
@@ -17,6 +22,10 @@ const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
 const harmlessSql = 'SHOW server_encoding';
 
 const installedExtensionSql = 'SELECT FROM pg_catalog.pg_extension WHERE extname = $1';
+
+/** PostgreSQL compares only the name, within the schema of the table. */
+const existingIndexSql = `SELECT FROM pg_catalog.pg_class WHERE relname = $1
+  AND relnamespace = (SELECT relnamespace FROM pg_catalog.pg_class WHERE oid = pg_catalog.to_regclass($2))`;
 
 /**
  * Checks and adapts a driver's SQL, as the scenario loader does for steps. If `public` is renamed, the driver's
@@ -48,16 +57,31 @@ export class DriverSql {
       return mapResult(sessionResult, (result) => ({ ...result, tag, columns: [], rows: [], typedColumns: null }));
     }
     const refusal = checkDriverSql(text, call.parameters);
-    const extension = refusal && findOptionalExtension(text);
-    if (extension) {
-      const lookup = await send({ kind: 'execute', text: installedExtensionSql, parameters: [extension] });
+    const optional = refusal && this.#findOptionalObject(text);
+    if (optional) {
+      const lookup = await send({ kind: 'execute', ...optional.lookup });
       const isMissing = lookup.answer.kind === 'done' && lookup.answer.result.rows.length === 0;
-      if (!isMissing) return mapResult(lookup, () => skipExtension(extension));
+      if (!isMissing) return mapResult(lookup, () => optional.result);
     }
     if (refusal) throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
     if (this.schema === 'public') return send({ ...call, text });
     const sessionResult = await send(this.#withRealSchema({ ...call, text }));
     return mapResult(sessionResult, (result) => this.#withPublicSchema(result, text));
+  }
+
+  /** For a statement that does nothing if its object exists: the query that finds the object, and that result. */
+  #findOptionalObject(text: string) {
+    const extension = findOptionalExtension(text);
+    if (extension) {
+      const result = skipCreation('CREATE EXTENSION', '42710', `extension "${extension}"`);
+      return { lookup: { text: installedExtensionSql, parameters: [extension] }, result };
+    }
+    const names = findOptionalIndex(text);
+    if (!names) return null;
+    const { index, schema, table } = names;
+    const qualifier = schema === 'public' ? '' : `${identifier(this.realNames.get(schema) ?? schema)}.`;
+    const lookup = { text: existingIndexSql, parameters: [index, qualifier + identifier(table)] };
+    return { lookup, result: skipCreation('CREATE INDEX', '42P07', `relation "${index}"`) };
   }
 
   /** Lets a catalog query for the schema `public` find the database's tables. */
@@ -111,9 +135,9 @@ export class DriverSql {
   }
 }
 
-function skipExtension(name: string): SqlResult {
-  const notice = { severity: 'NOTICE', code: '42710', message: `extension "${name}" already exists, skipping` };
-  return { tag: 'CREATE EXTENSION', columns: [], rows: [], typedColumns: null, notices: [notice] };
+function skipCreation(tag: string, code: string, object: string): SqlResult {
+  const notice = { severity: 'NOTICE', code, message: `${object} already exists, skipping` };
+  return { tag, columns: [], rows: [], typedColumns: null, notices: [notice] };
 }
 
 function mapResult(sessionResult: SessionResult, map: (result: SqlResult) => SqlResult): SessionResult {

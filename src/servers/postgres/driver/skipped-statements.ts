@@ -66,6 +66,17 @@ export function findOptionalExtension(text: string): string | null {
   return statement.tokens[nameIndex]?.value ?? null;
 }
 
+/** The names in a CREATE [UNIQUE] INDEX [CONCURRENTLY] IF NOT EXISTS; null for any other text. */
+export function findOptionalIndex(
+  text: string,
+): { readonly index: string; readonly schema: string; readonly table: string } | null {
+  const [statement, secondStatement] = splitStatements(text);
+  if (!statement || secondStatement) return null;
+  const tokens = statement.tokens.filter((token) => !isWord(token, 'unique', 'concurrently', 'only'));
+  const table = createsIfMissing(tokens, 'index') && nameAt(tokens, indexedTableIndex);
+  return table ? { index: tokens[nameIndex]?.value ?? '', schema: table.schema, table: table.token.value } : null;
+}
+
 function createsIfMissing(tokens: readonly Token[], object: string): boolean {
   return ['create', object, 'if', 'not', 'exists'].every((word, index) => isWord(tokens[index], word));
 }

@@ -10,7 +10,7 @@ import type { WireHints } from './wire-hints.js';
  * Drivers fill these from the machine's locale and time zone. The session keeps its own values, so that a run is the
  * same everywhere, and ParameterStatus tells the driver.
  */
-const ignoredAtStartup = ['client_encoding', 'datestyle', 'timezone'];
+export const ignoredAtStartup = ['client_encoding', 'datestyle', 'timezone'];
 
 const fixedSettings = {
   in_hot_standby: 'off',

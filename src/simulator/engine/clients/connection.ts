@@ -52,6 +52,8 @@ const adminShutdown: Failure = {
 
 /** One database connection, as the client and the server see it. */
 export class Connection {
+  /** Set while the engine holds back the commit of an autocommit statement. A real session would not be idle then. */
+  isInImplicitTransaction = false;
   readonly #timeouts: SessionTimeouts;
   #state: State = {
     kind: 'open',
@@ -117,12 +119,14 @@ export class Connection {
 
   /** The timeout that expires first if nothing else happens. */
   get timeout(): Timeout | null {
-    return this.sessionEnded ? null : this.#timeouts.nextTimeout(this.blocked);
+    return this.sessionEnded
+      ? null
+      : this.#timeouts.nextTimeout(this.blocked, this.inTransaction && !this.isInImplicitTransaction);
   }
 
   /** `send` runs the statement in this connection's session. */
   execute(statement: string, send: () => Promise<SessionResult>, now: Instant): Promise<SessionResult> {
-    return this.#timeouts.execute(statement, send, now);
+    return this.#timeouts.execute(statement, send, now, this.inTransaction);
   }
 
   /** Rolls back the open transaction, if any, without adding an operation to the trace. */

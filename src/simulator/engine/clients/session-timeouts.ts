@@ -3,7 +3,7 @@ import type { Session, SessionResult } from '../../../servers/postgres/database.
 import { functionNameAt, someCodeToken } from '../../../servers/postgres/sql/code.js';
 import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
 import { describeStatement } from '../../../servers/postgres/sql/statement.js';
-import { parkTimeout, parseTimeout, waitErrors } from '../../../servers/postgres/wait-timeouts.js';
+import { parkTimeout, parseTimeout, unparkTimeout, waitErrors } from '../../../servers/postgres/wait-timeouts.js';
 import type { Failure } from '../operations/server-call.js';
 
 /** When a timeout expires, PostgreSQL cancels the statement or ends the session. */
@@ -28,6 +28,18 @@ const timeoutSettings = Object.keys(timeoutActions) as TimeoutSetting[];
 
 type Limits = Partial<Record<TimeoutSetting, number>>;
 
+export function isSimulatedTimeout(name: string): boolean {
+  return Object.hasOwn(timeoutActions, name);
+}
+
+function listSettings(limits: Limits): TimeoutSetting[] {
+  return Object.keys(limits) as TimeoutSetting[];
+}
+
+function park(limits: Limits): Limits {
+  return Object.fromEntries(Object.entries(limits).map(([name, limit]) => [name, parkTimeout(limit)]));
+}
+
 /** A timeout that expires at `instant`. */
 export interface Timeout {
   readonly setting: TimeoutSetting;
@@ -39,7 +51,8 @@ export interface Timeout {
 const settingFunctions = ['set_config', 'current_setting'];
 
 /** A statement without one of these words cannot access a timeout, and need not be tokenized. */
-const timeoutAccessHint = /_timeout|pg_settings|show/i;
+const timeoutAccessHint = /_timeout|pg_settings|show|reset|discard/i;
+const localAssignment = /^\s*set\s+local\b/i;
 
 /**
  * Returns the timeout settings that a statement names. Returns null if it cannot access any, even by listing all
@@ -52,7 +65,7 @@ function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
       if (tokens[index]?.value.toLowerCase() !== name) return false;
       // In `set_config('name', ...)`, the function name is two tokens before the setting.
       const isArgument = settingFunctions.includes(functionNameAt(tokens, index - 2));
-      const isCommand = isWord(tokens[index - 1], 'local', 'session', 'show', 'reset', 'set');
+      const isCommand = isWord(tokens[index - 1], 'local', 'session', 'show', 'reset', 'discard', 'set');
       return isArgument || (isCommand && !isWord(tokens[0], 'update', 'insert', 'with'));
     });
   const mentionedSettings = timeoutSettings.filter(mentionsSetting);
@@ -62,14 +75,17 @@ function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
 }
 
 /**
- * Runs a transaction's timeouts (`SET LOCAL lock_timeout = '2s'`) on the scenario's virtual clock. PostgreSQL would
+ * Runs a session's timeouts (`SET LOCAL lock_timeout = '2s'`) on the scenario's virtual clock. PostgreSQL would
  * measure real time, so this class keeps the values and parks them on the server. It restores them only for a
  * statement that may read or change them.
  */
 export class SessionTimeouts {
   #limits: Limits = {};
+  /** Those that apply outside a transaction. Only a driver can set them, usually from the options of its connection. */
+  #sessionLimits: Limits = {};
+  /** The settings that the current transaction may have changed for the whole session. */
+  readonly #changedSettings = new Set<TimeoutSetting>();
   readonly #savepoints: { readonly name: string; readonly limits: Limits }[] = [];
-  #inTransaction = false;
   #transactionStart: Instant = 0;
   /** When the session became blocked or idle. */
   #lastActivity: Instant = 0;
@@ -80,24 +96,28 @@ export class SessionTimeouts {
 
   constructor(readonly session: Session) {}
 
-  async execute(statement: string, send: () => Promise<SessionResult>, now: Instant): Promise<SessionResult> {
+  /** `wasInTransaction` is false for the first statement of a transaction. */
+  async execute(
+    statement: string,
+    send: () => Promise<SessionResult>,
+    now: Instant,
+    wasInTransaction: boolean,
+  ): Promise<SessionResult> {
+    if (!wasInTransaction) this.#begin(now);
     const mentionedSettings = findTimeoutSettings(statement);
-    if (mentionedSettings) await this.#setOnServer(this.#limits);
+    if (mentionedSettings) await this.#setOnServer(this.#limits, wasInTransaction);
     const executed = await send();
     const { answer, transaction } = executed;
     this.#lastActivity = now;
     this.waitingSince = now;
-    if (!this.#inTransaction) this.#transactionStart = now;
-    this.#inTransaction = transaction !== 'none';
-    if (!this.#inTransaction) this.#clear();
+    if (answer.kind === 'blocked') return executed;
+    if (mentionedSettings && !localAssignment.test(statement))
+      for (const setting of [...mentionedSettings, ...listSettings(this.#limits)]) this.#changedSettings.add(setting);
+    if (transaction === 'none') await this.#updateSessionLimits();
     else if (answer.kind === 'done') this.#trackSavepoints(statement, now);
     if (mentionedSettings && transaction === 'open' && answer.kind === 'done') {
       this.#limits = await this.#readFromServer(mentionedSettings);
-      const parked = Object.entries(this.#limits).map(([name, limit]) => {
-        const isReadByEngine = timeoutActions[name as TimeoutSetting].ends === 'statement';
-        return [name, isReadByEngine ? parkTimeout(limit) : 0];
-      });
-      await this.#setOnServer(Object.fromEntries(parked));
+      await this.#setOnServer(park(this.#limits), true);
     }
     return executed;
   }
@@ -107,8 +127,8 @@ export class SessionTimeouts {
   }
 
   /** The timeout that expires first if the session stays blocked or idle. */
-  nextTimeout(isBlocked: boolean): Timeout | null {
-    if (!this.#inTransaction && !isBlocked) return null;
+  nextTimeout(isBlocked: boolean, isInTransaction: boolean): Timeout | null {
+    if (!isInTransaction && !isBlocked) return null;
     const inapplicableSettings: readonly TimeoutSetting[] = isBlocked
       ? ['idle_in_transaction_session_timeout']
       : ['statement_timeout', 'lock_timeout'];
@@ -129,21 +149,29 @@ export class SessionTimeouts {
     return setting === 'lock_timeout' ? this.waitingSince : this.#lastActivity;
   }
 
-  #clear(): void {
-    this.#limits = {};
+  #begin(now: Instant): void {
+    this.#limits = this.#sessionLimits;
     this.#savepoints.length = 0;
+    this.#transactionStart = now;
   }
 
-  /** ROLLBACK TO undoes the timeouts set after the savepoint. A chained transaction starts without timeouts. */
+  async #updateSessionLimits(): Promise<void> {
+    this.#limits = this.#sessionLimits;
+    if (this.#changedSettings.size === 0) return;
+    this.#sessionLimits = await this.#readFromServer([...this.#changedSettings]);
+    this.#limits = this.#sessionLimits;
+    this.#changedSettings.clear();
+    await this.#setOnServer(park(this.#limits), false);
+  }
+
+  /** ROLLBACK TO undoes the timeouts set after the savepoint. A chained transaction starts with those of the session. */
   #trackSavepoints(statement: string, now: Instant): void {
     const hasTrackedState = Object.keys(this.#limits).length > 0 || this.#savepoints.length > 0;
     if (!hasTrackedState && !/savepoint/i.test(statement)) return;
     const { kind, chain } = describeStatement(statement);
     const savepointName = splitStatements(statement)[0]?.tokens.at(-1)?.value ?? '';
-    if (chain) {
-      this.#clear();
-      this.#transactionStart = now;
-    } else if (kind === 'savepoint') this.#savepoints.push({ name: savepointName, limits: this.#limits });
+    if (chain) this.#begin(now);
+    else if (kind === 'savepoint') this.#savepoints.push({ name: savepointName, limits: this.#limits });
     if (kind !== 'rollback-to' && kind !== 'release') return;
     const index = this.#savepoints.findLastIndex(({ name }) => name === savepointName);
     if (index < 0) return;
@@ -152,9 +180,9 @@ export class SessionTimeouts {
     this.#savepoints.length = kind === 'release' ? index : index + 1;
   }
 
-  async #setOnServer(limits: Limits): Promise<void> {
+  async #setOnServer(limits: Limits, isLocal: boolean): Promise<void> {
     for (const [name, milliseconds] of Object.entries(limits)) {
-      await this.session.execute(`SET LOCAL ${name} = ${milliseconds}`);
+      await this.session.execute(`SET ${isLocal ? 'LOCAL ' : ''}${name} = ${milliseconds}`);
     }
   }
 
@@ -168,7 +196,7 @@ export class SessionTimeouts {
       if (!mentionedSettings.includes(setting) && this.#limits[setting] === undefined) continue;
       const { answer } = await this.session.execute(`SHOW ${setting}`);
       const durationText = answer.kind === 'done' ? answer.result.rows[0]?.[0] : null;
-      const milliseconds = parseTimeout(durationText);
+      const milliseconds = unparkTimeout(parseTimeout(durationText));
       if (milliseconds > 0) limits[setting] = milliseconds;
     }
     return limits;

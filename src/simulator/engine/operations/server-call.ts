@@ -84,6 +84,8 @@ export interface ServerCall {
   readonly isPassive?: boolean;
   /** The current state of the sender's transactional producer, if the call goes through one. */
   readonly producerState?: ProducerState | undefined;
+  /** The topic of a send that an entry's own Kafka client retries. */
+  readonly retriedTopic?: string;
   readonly client: ClientLibrary;
   isServerDown(): boolean;
   /** The server executes the request. */

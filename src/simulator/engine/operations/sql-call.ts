@@ -90,6 +90,7 @@ export class SqlCall implements ServerCall {
     const sessionFailure = this.#failIfEnded();
     if (sessionFailure) return sessionFailure;
     if (this.defersCommit && !this.connection.inTransaction) await this.connection.session.begin();
+    this.connection.isInImplicitTransaction = this.defersCommit;
     const executed = await this.execute();
     const { sessions } = this.world.recorder;
     if (sessions) await sessions.addStatement(this.connection, this.request.statement, executed);

@@ -1,5 +1,6 @@
 // What the engine needs from the code that runs modules. That code needs Node, so it is in `src/modules`.
 
+import type { FaultKind } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import type { ProgramModule } from '../../../common/model/program-module.js';
 import type { Step } from '../../scenario/scenario.js';
@@ -15,6 +16,16 @@ export interface ModuleChoice {
   readonly isQueued?: boolean;
   /** Marks an entry's fetch of a single record, as if the later ones had not arrived yet. */
   readonly isPartial?: true;
+  /** The faults that the service's own Kafka client retries, and that may therefore also last until it gives up. */
+  readonly retriedFaults?: readonly FaultKind[];
+}
+
+/** How a rebalance hits the consumer of an entry. */
+export interface RebalanceEffect {
+  /** The group has removed it, and rejects its commits. */
+  readonly isEvicted: boolean;
+  /** Its next heartbeat is due at once, and fails. */
+  readonly failsHeartbeat: boolean;
 }
 
 /** The timers that move the clock: all, those that are not idle, or only those of an unfinished record or request. */
@@ -32,8 +43,8 @@ export interface ModuleRuntime {
   runStep(process: Process, step: Step & { action: 'run' }, plan: FaultPlan, origin: StepOrigin): Promise<void>;
   /** Lets each module react to what has happened: its start, a notification, a closed session or a due timer. */
   settle(): Promise<void>;
-  /** Removes an entry's consumer from its group. Does nothing to another process. */
-  evict(process: string): Promise<void>;
+  /** Makes an entry's consumer rejoin its group. Does nothing to another process. */
+  rebalance(process: string, effect: RebalanceEffect): Promise<void>;
   /** The time until the next timer in the scope; null if there is none. */
   planTick(scope: TickScope): number | null;
   /**

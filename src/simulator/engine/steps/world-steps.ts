@@ -75,9 +75,14 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
     if (!replayed) skipStep(world.recorder, { why: 'nothing-to-replay', subject: replica });
   },
 
-  async rebalance({ group, without }, { world }) {
-    world.rebalance(group, without);
-    for (const name of without) await world.modules?.evict(name);
+  async rebalance({ group, without, interrupt = [] }, { world }) {
+    const names = [...new Set([...without, ...interrupt])];
+    world.rebalance(group, names);
+    for (const name of names)
+      await world.modules?.rebalance(name, {
+        isEvicted: without.includes(name),
+        failsHeartbeat: interrupt.includes(name),
+      });
   },
 
   'add-partitions'({ topic, partitions }, { world }) {

@@ -15,9 +15,16 @@ export const diskFull = '53100';
 
 /** Generates the scenario that tests a condition. It remembers its origin, so that a token works with the user's file. */
 export function deriveScenario(base: BaseScenario, derivation: Derivation): BaseScenario {
-  const { steps, instances, split, admins, copies, outage } = derivation;
+  const { steps, instances, split, admins, writers, copies, outage } = derivation;
   const plainSource = writeScript(
-    { ...base, processes: 1, instances: new Map(instances), split, groupActors: new Map(admins) },
+    {
+      ...base,
+      processes: 1,
+      instances: new Map(instances),
+      split,
+      groupActors: new Map(admins),
+      databaseActors: new Map(writers),
+    },
     copies ? [...steps, ...listCopies(readWorkload(base), copies)] : steps,
   );
   const source = outage ? withFailingTable(plainSource, outage) : plainSource;

@@ -1,8 +1,8 @@
 // The reasons that several conditions have for testing nothing.
 
 import type { LocalText } from '../../../common/model/text.js';
-import { identify, listIdentityFields } from './identity.js';
-import type { Input, Workload } from './inputs.js';
+import { identify } from './identity.js';
+import type { Workload } from './inputs.js';
 import type { Gap } from './trial.js';
 
 const texts = {
@@ -33,8 +33,8 @@ export function findCopyGap(workload: Workload): Gap | null {
 }
 
 /** Says what to add if a copy of `input` fails even without the condition. */
-export function explainFailedCopy(workload: Workload, input: Input, violated: readonly string[]): LocalText {
-  const fields = listIdentityFields(workload, input).join(', ') || 'id';
+export function explainFailedCopy(newFields: readonly string[], violated: readonly string[]): LocalText {
+  const fields = newFields.join(', ') || 'id';
   const invariants = violated.join(', ');
   return {
     en: `A copy of an input with a new ${fields} violates ${invariants} even without this condition. If another field must be unique, add a once-per-fact invariant with that field as its "fact". An invariant must hold for any number of inputs.`,

@@ -104,7 +104,7 @@ export function inventCopy(workload: Workload, input: Input, number: number): In
     ...record,
     key: follow(record.key),
     headers: record.headers.map(([name, header]) => [name, follow(header)] as const),
-    value: fields.length > 0 ? stringifyJson(value) : record.value,
+    value: fields.length > 0 ? stringifyJson(value) : follow(record.value),
   };
   return { ...input, source: 'added', record: copy };
 }
@@ -116,7 +116,7 @@ const numberPattern = /^(-?\d+)(\.\d+)?$/;
 const numberOffset = 10_000;
 
 /** The result fits a column of the same type: a number, a UUID, a date or a text. */
-function varyValue(text: string, number: number): string {
+export function varyValue(text: string, number: number): string {
   if (numberPattern.test(text)) return varyLiteral(text, number);
   if (datePattern.test(text)) return `${Number(text.slice(0, 4)) + number}${text.slice(4)}`;
   if (!uuidPattern.test(text)) return `${text}-copy${number}`;

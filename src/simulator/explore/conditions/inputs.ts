@@ -85,7 +85,7 @@ function listUnreadRecords({ name, records = [], partitions, eventId }: TopicSpe
   });
 }
 
-function nameProducer({ processes, actors }: Scenario): string {
+export function nameProducer({ processes, actors }: Scenario): string {
   const takenNames = [...actors.map(({ name }) => name), ...processes.map((spec) => spec.instanceOf ?? spec.name)];
   let name = 'producer';
   for (let number = 2; takenNames.includes(name); number++) name = `producer${number}`;

@@ -344,7 +344,7 @@ function findStatementIds(
  */
 export function countFaults(step: ScheduledStep): number {
   if ('restart' in step) return step.isShutdown ? 1 : 0;
-  if ('evicted' in step) return 1;
+  if ('evicted' in step || 'rejoins' in step) return 1;
   const count = 'faults' in step ? (step.faults?.length ?? 0) : 0;
   return step.interrupted ? Math.min(count, 1) : count;
 }

@@ -110,7 +110,13 @@ export class ScheduleRecorder {
 
   async #takeRebalance(move: Move): Promise<void> {
     const group = JSON.stringify(this.run.world.participant(move.actor).group?.name);
-    this.#add({ yaml: `rebalance: { group: ${group}, without: [${move.actor}] }`, evicted: move.actor });
+    if (move.form)
+      this.#add({ yaml: `rebalance: { group: ${group}, interrupt: [${move.actor}] }`, rejoins: move.actor });
+    else
+      this.#add({
+        yaml: `rebalance: { group: ${group}, without: [${move.actor}], interrupt: [${move.actor}] }`,
+        evicted: move.actor,
+      });
     await this.run.take(move);
     this.#updateTurns();
   }

@@ -11,6 +11,8 @@ interface Path {
 
 const faultCost = 1_000_000;
 const standbyCost = 200_000;
+/** A fault that outlasts the client's retries takes fewer moves, but is rarer. */
+const lastingCost = 100_000;
 const overlapCost = 50_000;
 const switchCost = 1000;
 
@@ -57,6 +59,7 @@ function moveCost(move: Move, previous: Move | undefined): number {
   if (switchesParticipant) cost += switchCost;
   if (switchesParticipant && isImplicitCommit) cost += overlapCost;
   if (move.fault !== null || move.isEarly) cost += faultCost;
+  if (move.form === 'lasting') cost += lastingCost;
   if (move.action === 'stand-by') cost += standbyCost;
   return cost;
 }

@@ -228,7 +228,8 @@ export class FreeRun {
     if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
     let stepFaults: ScheduledFault[] = [];
     if (fault === SHUTDOWN) await (this.#actorLoops.get(actor) ?? this.#loopOf(actor)).shutDown();
-    else if (fault === REBALANCE) await this.world.modules?.evict(actor);
+    else if (fault === REBALANCE)
+      await this.world.modules?.rebalance(actor, { isEvicted: !move.form, failsHeartbeat: true });
     else if (action === 'step') stepFaults = await this.#step(move, fault);
     else if (action === 'late-advance') await this.#advanceLate(present(move.milliseconds, 'duration'));
     else if (action === 'advance') await this.clock.advance();
@@ -239,7 +240,7 @@ export class FreeRun {
     else if (action === 'stand-by') for (const name of move.absent ?? [actor]) await this.#standBy(name);
     else if (action === 'redeliver') this.#loopOf(actor).redeliver();
     else if (this.#actorLoops.has(actor)) await this.#actorLoops.get(actor)?.commit();
-    else await this.#loopOf(actor).sendNextOperation(fault, move.choice);
+    else await this.#loopOf(actor).sendNextOperation(fault, move);
     this.world.driverSessions.throwRefusal();
     return { ...(await this.#settle(actor, firstEventIndex)), stepFaults };
   }

@@ -36,6 +36,8 @@ export interface Move {
   readonly action: MoveAction;
   /** The fault injected into the operation, if any. */
   readonly fault: SearchFault | null;
+  /** The second form of a fault of an entry: it outlasts the client's retries, or it is an ordinary rebalance. */
+  readonly form?: 'lasting' | 'ordinary';
   /** Present if the fault is in an actor's step. */
   readonly site?: StepFaultPoint;
   /** Counts operations of this name within the unit of work, or within an actor's step; absent for the first. */
@@ -82,10 +84,11 @@ export function createFault(kind: FaultKind, operation: Operation): Fault {
 }
 
 export function moveText(move: Move): string {
-  const { actor, action: name, choice, fault, firstPartition, site, occurrence = 1, absent } = move;
+  const { actor, action: name, choice, fault, form, firstPartition, site, occurrence = 1, absent } = move;
   if (absent) return `${absent} ${name}`;
   const action = choice ? `${name}#${choice}` : name;
   if (site) return `${actor} ${action} ${fault} at ${site.operation} ${occurrence}`;
   if (firstPartition !== undefined) return `${actor} ${action} partition ${firstPartition}`;
+  if (form) return `${actor} ${action} ${form} ${fault}`;
   return fault === null ? `${actor} ${action}` : `${actor} ${action} ${fault}`;
 }

@@ -10,7 +10,7 @@ import type { Request } from '../../programs/ports.js';
 import type { RecordRef, TraceEvent } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
 import { serializationFailure } from './failures.js';
-import { createFault } from './move.js';
+import { createFault, type Move } from './move.js';
 import type { RepliesSeen } from './replies-seen.js';
 import { readsChanges } from './run-state.js';
 
@@ -116,7 +116,7 @@ export class ProcessLoop {
   }
 
   /** Sends the next operation, with the fault if one is given. */
-  async sendNextOperation(kind: FaultKind | null, _choice?: number): Promise<void> {
+  async sendNextOperation(kind: FaultKind | null, _move?: Move): Promise<void> {
     const { process } = this;
     const { name } = present(process.nextCall, `operation of ${process.name}`);
     const faults = kind === null ? [] : [{ line: 0, operation: name, fault: createFault(kind, name), occurrence: 1 }];

@@ -1,4 +1,4 @@
-import { REBALANCE } from '../../../common/model/fault.js';
+import { REBALANCE, type SearchFault } from '../../../common/model/fault.js';
 import { isInstanceOf } from '../../../common/model/instance-name.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import type { FreeRun } from '../free-run/free-run.js';
@@ -59,7 +59,8 @@ function listRebalances(
     const { mayRebalance, choices } = locals[index]?.state ?? {};
     const { action, codeLine } = choices?.[0] ?? {};
     if (!mayRebalance || !action || action === IMPLICIT_COMMIT) return [];
-    return { actor, action, fault: REBALANCE, ...(codeLine && { codeLine }) };
+    const eviction: Move = { actor, action, fault: REBALANCE, ...(codeLine && { codeLine }) };
+    return [eviction, { ...eviction, form: 'ordinary' }];
   });
 }
 
@@ -72,6 +73,12 @@ function listPartialFetches(move: Move, { fetchPositions }: LocalState, { logEnd
   const readable = withBatch.filter((position) => !hasNothingToFetch(position, logEnds));
   const partitions = new Set(readable.map(({ partition }) => partition));
   return [...partitions].map((firstPartition) => (positions.length > 1 ? { ...move, firstPartition } : move));
+}
+
+function listLastingFaults(moves: readonly Move[], retriedFaults: readonly SearchFault[]): Move[] {
+  return moves.flatMap((move) =>
+    move.fault && retriedFaults.includes(move.fault) ? { ...move, form: 'lasting' } : [],
+  );
 }
 
 export class EnabledMoves {
@@ -119,14 +126,15 @@ export class EnabledMoves {
     const moves = locals.flatMap(({ state }, index) => {
       const actor = participants[index]?.name ?? '';
       if (!state.choices) return this.#movesOf(actor, state, shared, faultsUsed);
-      return state.choices.flatMap(({ action, codeLine = null, isQueued, isPartial }, choice) => {
+      return state.choices.flatMap(({ action, codeLine = null, isQueued, isPartial, retriedFaults = [] }, choice) => {
         if (isQueued) return [];
         if (isPartial) return listPartialFetches({ actor, action, fault: null, choice }, state, shared);
         const fetchPositions = action === 'fetch' ? state.fetchPositions : null;
         // A shutdown does not depend on the choice.
         const closesGracefully = choice === 0 && state.closesGracefully === true;
         const chosen = { ...state, next: action, codeLine, fetchPositions, closesGracefully };
-        return this.#movesOf(actor, chosen, shared, faultsUsed).map((move) =>
+        const plainMoves = this.#movesOf(actor, chosen, shared, faultsUsed);
+        return [...plainMoves, ...listLastingFaults(plainMoves, retriedFaults)].map((move) =>
           choice > 0 ? { ...move, choice } : move,
         );
       });

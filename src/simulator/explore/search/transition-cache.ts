@@ -227,9 +227,9 @@ function mayBeLocal({ locals }: GlobalState, mover: number): boolean {
 function localKeys(
   { locals, shared }: GlobalState,
   mover: number,
-  { actor: name, action, fault, firstPartition, occurrence, choice }: Move,
+  { actor: name, action, fault, form, firstPartition, occurrence, choice }: Move,
 ): [databaseKey: string, sharedKey: string] {
-  const move = `${locals[mover]?.id} ${action} ${choice} ${fault ?? firstPartition} ${occurrence} ${shared.state.clock}`;
+  const move = `${locals[mover]?.id} ${action} ${choice} ${fault ?? firstPartition} ${form} ${occurrence} ${shared.state.clock}`;
   // A request in flight belongs to its sender, so other participants cannot reuse the entry.
   const needsName = shared.state.dependsOnNames || isDelay(fault);
   return [move, `${move} ${shared.id} ${needsName ? name : ''}`];

@@ -34,4 +34,6 @@ export interface Derivation {
   readonly outage?: TableOutage;
   /** The actors to add, which reset the offsets of their groups. */
   readonly admins?: readonly (readonly [group: string, name: string])[];
+  /** The actors to add, which insert rows into their databases. */
+  readonly writers?: readonly (readonly [database: string, name: string])[];
 }

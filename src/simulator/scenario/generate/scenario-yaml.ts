@@ -50,6 +50,8 @@ export interface BaseScenario extends InstanceCounts {
   readonly guestGroup?: string | undefined;
   /** For each of these groups, the name of an actor to add to it. */
   readonly groupActors?: ReadonlyMap<string, string>;
+  /** The same for actors with a database. */
+  readonly databaseActors?: ReadonlyMap<string, string>;
   /** Spreads the records of each topic over this many partitions, and deals those to the instances of each consumer. */
   readonly partitions?: number | undefined;
   readonly split?: PartitionSplit | undefined;
@@ -100,6 +102,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   if (base.guest !== undefined || base.guestGroup !== undefined)
     addActor(guestName, { database: base.guest, group: base.guestGroup });
   for (const [group, name] of base.groupActors ?? []) addActor(name, { group });
+  for (const [database, name] of base.databaseActors ?? []) addActor(name, { database });
   if (base.partitions) spreadRecords(root, base.partitions, document);
   if (base.split) spreadRecords(root, base.split.partitions, document, base.split.spreadTopics);
   const expectsDrain = [script.end.violates].flat().includes('drained');

@@ -44,8 +44,10 @@ export type ScheduledStep = {
       readonly isEarly?: true;
       /** Marks the `advance` of the condition `pauses`. */
       readonly isPause?: true;
-      /** The process that the fault `rebalance` hits. */
+      /** The process that the fault `rebalance` evicts. */
       readonly evicted?: string;
+      /** The process that an ordinary rebalance interrupts. */
+      readonly rejoins?: string;
       /** The instances that the scenario leaves out. The step only says so. */
       readonly absent?: readonly string[];
       readonly errors?: readonly string[];

@@ -1,6 +1,6 @@
 import { type Document, isMap, type Node, type ScalarTag, YAMLMap } from 'yaml';
 import { assert, present } from '../../../common/base/assert.js';
-import type { Arrival } from '../../../common/model/fault.js';
+import { type Arrival, outlastsRetries } from '../../../common/model/fault.js';
 import { selectModifiers } from '../../../common/model/names.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
 import type { Request } from '../../programs/ports.js';
@@ -130,9 +130,10 @@ function faultsToYaml(faults: readonly ScheduledFault[]): object {
 
 function faultToYaml({ fault, occurrence, codeLine }: ScheduledFault): string | object {
   const siteFields = { ...(codeLine && { line: codeLine }), ...(occurrence !== 1 && { occurrence }) };
-  if (fault.kind === 'error') return { error: fault.code, ...siteFields };
+  const retries = outlastsRetries(fault) && { retries: 'fail' };
+  if (fault.kind === 'error') return { error: fault.code, ...retries, ...siteFields };
   if ('until' in fault) return { [fault.kind]: arrivalText(fault.until), ...siteFields };
-  if ('connection' in fault) return { ...fault, ...siteFields };
+  if ('connection' in fault || retries) return { ...fault, ...siteFields };
   if ('noticed' in fault && fault.noticed)
     return { kind: fault.kind, noticed: arrivalText(fault.noticed), ...siteFields };
   return occurrence === 1 && !codeLine ? fault.kind : { kind: fault.kind, ...siteFields };

@@ -67,6 +67,7 @@ export const longForm = mapping({
   ...delayFields,
   noticed: optional(text),
   connection: optional({ ...text, schema: { enum: ['kept'] } }),
+  retries: optional({ ...text, schema: { enum: ['fail'] } }),
   line: optional(codeLineRule),
   occurrence: optional(integer(1, limits.faultOccurrence)),
 });
@@ -219,8 +220,19 @@ function readFault(
   if (connection && (connection.value !== 'kept' || !canKeepConnection)) {
     return reader.wrongValue(connection.span, 'connection-kept');
   }
-  const fault = readLongForm(form, context, reader);
+  const firstAttempt = readLongForm(form, context, reader);
+  const fault =
+    firstAttempt && form.retries ? readRetries(form.retries, firstAttempt, site.operation, reader) : firstAttempt;
   return fault && checkPossible({ line, ...site, fault, occurrence: form.occurrence?.value ?? 1 }, form.span, reader);
+}
+
+function readRetries(retries: Located<string>, fault: Fault, operation: Operation, reader: Reader): Fault | undefined {
+  const isRetried = ['fetch', 'produce', 'commit-offset'].includes(operation);
+  if (retries.value === 'fail' && isRetried) {
+    if (fault.kind === 'error') return { ...fault, retries: 'fail' };
+    if (isLoss(fault.kind)) return { ...fault, kind: fault.kind, retries: 'fail' };
+  }
+  return reader.wrongValue(retries.span, 'retries-fail');
 }
 
 type LongForm = Read<typeof longForm>;

@@ -47,7 +47,7 @@ import { steps } from './step.js';
 // The grammar checks only the shape of a scenario. `src/simulator/scenario/link` resolves the names afterwards.
 
 const eventIdPlace = described(
-  'The location of the event id in a record: value.eventId, value.meta.id, header.ce_id or key. The default is value.event_id.',
+  'The location of the event id in a record: value.eventId, value.meta.id, header.ce_id, key, or value for a bare id. The default is value.event_id.',
   textMatching(eventIdPathPattern, 'event-id-place'),
 );
 

@@ -102,7 +102,15 @@ function locateFaults({ modifiers }: ParsedStep, step: Step): { planned: Planned
   return step.faults.map((planned, index) => ({ planned, span: nodes[index] ? spanOf(nodes[index]) : fault.key.span }));
 }
 
-const longFormKeys: readonly string[] = [...FAULT_KINDS, 'kind', 'noticed', 'connection', 'line', 'occurrence'];
+const longFormKeys: readonly string[] = [
+  ...FAULT_KINDS,
+  'kind',
+  'noticed',
+  'connection',
+  'retries',
+  'line',
+  'occurrence',
+];
 
 function faultNodes(node: Node): Node[] {
   if (isSeq(node)) return node.items as Node[];

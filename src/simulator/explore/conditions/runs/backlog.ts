@@ -4,11 +4,11 @@ import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
 import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
 import { explainFailedCopy, findCopyGap } from '../gaps.js';
-import { listIdentityFields } from '../identity.js';
 import type { Workload } from '../inputs.js';
 import type { ConditionPlan, PlanContext, TrialOutcome } from '../trial.js';
 import { findBatchSize } from './batch-size.js';
 import { areCopiesAccepted, type Copier, createConfiguredCopier, listCopiers } from './copies.js';
+import { hasOnlyRowInputs, listRowCopiers } from './row-copies.js';
 import { createRunTrial, type Runner } from './runner.js';
 import type { Script, ScriptRun } from './script.js';
 import { handleOneByOne, listUsefulWaits, listWorkers } from './workers.js';
@@ -35,7 +35,7 @@ export function planBacklog(plan: PlanContext): ConditionPlan {
   const isConfigured = overrides.backlog !== undefined;
   if (!isConfigured && listWorkers(workload.scenario).length === 0)
     return { kind: 'not-applicable', why: texts.noWorker };
-  const gap = !isConfigured && findCopyGap(workload);
+  const gap = !isConfigured && !hasOnlyRowInputs(workload) && findCopyGap(workload);
   if (gap) return gap;
   const details = { tested: null, needs: [], isConfigured };
   const trials = [
@@ -45,20 +45,24 @@ export function planBacklog(plan: PlanContext): ConditionPlan {
   return { kind: 'trials', trials, notes: [] };
 }
 
-function listBacklogCopiers(plan: PlanContext): Copier[] {
+async function listBacklogCopiers(runner: Runner): Promise<Copier[]> {
+  const { plan } = runner;
   const { backlog } = plan.overrides;
-  return backlog ? [createConfiguredCopier(plan, backlog)] : listCopiers(plan.workload);
+  if (backlog) return [createConfiguredCopier(plan, backlog)];
+  return hasOnlyRowInputs(plan.workload) ? listRowCopiers(runner) : listCopiers(plan.workload);
 }
 
 /** One kind of input that can pile up is enough. Another may be a cancellation, or invalid on purpose. */
 async function tryShort(runner: Runner): Promise<TrialOutcome> {
   const outcomes: TrialOutcome[] = [];
-  for (const copier of listBacklogCopiers(runner.plan)) {
+  for (const copier of await listBacklogCopiers(runner)) {
     const outcome = await tryBacklog(runner, copier, shortLength);
     if (outcome.kind === 'failed') return outcome;
     outcomes.push(outcome);
   }
-  return outcomes.find(({ kind }) => kind === 'held') ?? present(outcomes[0], 'outcome');
+  return (
+    outcomes.find(({ kind }) => kind === 'held') ?? outcomes[0] ?? present(findCopyGap(runner.plan.workload), 'gap')
+  );
 }
 
 async function tryLong(runner: Runner): Promise<TrialOutcome> {
@@ -71,9 +75,9 @@ async function tryLong(runner: Runner): Promise<TrialOutcome> {
 export async function findWorkingBacklog(
   runner: Runner,
   length: number = shortLength,
-  copiers = listBacklogCopiers(runner.plan),
+  copiers?: readonly Copier[],
 ): Promise<{ readonly copier: Copier; readonly result: ScriptRun } | null> {
-  for (const copier of copiers) {
+  for (const copier of copiers ?? (await listBacklogCopiers(runner))) {
     const result = await runner.runShared(copier.toScript(length));
     if (!runner.hasFailed(result) && (await isAccepted(runner, copier, result, length))) return { copier, result };
   }
@@ -81,20 +85,20 @@ export async function findWorkingBacklog(
 }
 
 async function isAccepted(runner: Runner, copier: Copier, { run }: ScriptRun, length: number): Promise<boolean> {
-  if (!copier.input) return true;
+  if (!copier.newFields) return true;
   const plain = await runner.runShared(copier.toScript(0));
   return areCopiesAccepted(runner.plan.workload, plain.run, run, length - copier.ownCount);
 }
 
 export async function tryBacklog(runner: Runner, copier: Copier, length: number): Promise<TrialOutcome> {
   const { workload } = runner.plan;
-  const { input } = copier;
+  const { newFields } = copier;
   const result = await runner.runShared(copier.toScript(length));
   const held = runner.pass(result, { tested: texts.tested(length) });
-  if (!input) return runner.hasFailed(result) ? runner.fail(result, [describeBacklog(length)]) : held;
+  if (!newFields) return runner.hasFailed(result) ? runner.fail(result, [describeBacklog(length)]) : held;
   if (runner.hasFailed(result)) return (await examineFailure(runner, copier, length, result, false)) ?? held;
   if (!(await isAccepted(runner, copier, result, length)))
-    return { kind: 'untested', why: texts.rejected(listIdentityFields(workload, input).join(', ') || 'id') };
+    return { kind: 'untested', why: texts.rejected(newFields.join(', ') || 'id') };
   if (!workload.scenario.processes.some(({ consumer }) => consumer)) return held;
   const continued = await runner.run(withLaterInput(workload, copier, length));
   return (runner.hasFailed(continued) && (await examineFailure(runner, copier, length, continued, true))) || held;
@@ -125,10 +129,11 @@ async function examineFailure(
   const isShortest = length > shortLength && !runner.hasFailed(await runLength(length - 1));
   const shortest = await runner.minimize(isShortest ? length : copier.ownCount + 1, length, result, runLength);
   const situation = [describeBacklog(shortest.size), ...(hasLaterInput ? [texts.laterInput] : [])];
-  const { steps } = copier.toScript(Math.max(shortest.size, copier.ownCount) + (hasLaterInput ? 1 : 0));
-  const control = await runner.run(handleOneByOne(workload, steps, listUsefulWaits(plain.run)));
+  const { steps, setup } = copier.toScript(Math.max(shortest.size, copier.ownCount) + (hasLaterInput ? 1 : 0));
+  const oneByOne = handleOneByOne(workload, steps, listUsefulWaits(plain.run));
+  const control = await runner.run({ ...oneByOne, setup: { writers: setup?.writers ?? [] } });
   if (!runner.hasFailed(control)) return runner.fail(shortest.result, situation);
-  const why = explainFailedCopy(workload, present(copier.input, 'input'), runner.listViolated(control));
+  const why = explainFailedCopy(copier.newFields ?? [], runner.listViolated(control));
   return runner.excuse(shortest.result, why, situation);
 }
 

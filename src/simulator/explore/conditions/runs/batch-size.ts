@@ -6,20 +6,19 @@ import { parseRowCount, type SentSql } from '../../../../common/model/sql.js';
 import { ExpectationChecker } from '../../../engine/expectations/expectation-checker.js';
 import { FaultPlan } from '../../../engine/operations/fault-plan.js';
 import type { Process } from '../../../engine/participants/process.js';
-import { Recorder } from '../../../engine/recorder.js';
 import type { Run } from '../../../engine/run.js';
 import { StepRunner } from '../../../engine/step-runner.js';
 import { runUnits } from '../../../engine/steps/run-process.js';
-import { World } from '../../../engine/world/world.js';
+import type { World } from '../../../engine/world/world.js';
 import { listProcessInstructions } from '../../../programs/inline/programs.js';
 import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
 import type { TraceEvent } from '../../../trace/event.js';
 import { eventsOf } from '../../../trace/steps.js';
 import type { Workload } from '../inputs.js';
-import { loadScript, writeScript } from '../single-run.js';
 import { buildBulkStatement } from './bulk-requests.js';
 import type { Copier } from './copies.js';
 import type { Runner } from './runner.js';
+import { createWorld, type Script } from './script.js';
 import { listWorkers } from './workers.js';
 
 const { inputs: shortLength, batchRows: maxBatchRows } = limits.backlog;
@@ -30,7 +29,7 @@ export async function findBatchSize(runner: Runner, copier: Copier, shortRun: Ru
   const pollers =
     overrides.pollers ?? listWorkers(workload.scenario).flatMap(({ name, consumer }) => (consumer ? [] : name));
   const fullReads = listReads(shortRun.trace, pollers).filter(({ rows }) => rows >= shortLength - copier.ownCount);
-  const writtenLimits = fullReads.map(({ sql }) => (copier.input ? readLimit(workload, sql) : null));
+  const writtenLimits = fullReads.map(({ sql }) => (copier.newFields ? readLimit(workload, sql) : null));
   const sizes = writtenLimits.every((limit) => limit !== null)
     ? writtenLimits
     : await measureReads(runner, copier, shortRun, pollers);
@@ -59,9 +58,9 @@ function readLimit({ scenario, branch }: Workload, { text, values }: SentSql): n
 
 /** Stores more inputs than the largest batch, and polls until the first send. */
 async function measureReads(runner: Runner, copier: Copier, shortRun: Run, pollers: readonly string[]) {
-  const { steps } = copier.toScript(maxBatchRows + 1 + copier.ownCount);
-  const copy = present(steps.at(-1), 'copy');
-  const world = ('run' in copy && (await storeInBulk(runner, copy, shortRun))) || (await storeOneByOne(runner, steps));
+  const script = copier.toScript(maxBatchRows + 1 + copier.ownCount);
+  const copy = present(script.steps.at(-1), 'copy');
+  const world = ('run' in copy && (await storeInBulk(runner, copy, shortRun))) || (await storeOneByOne(runner, script));
   const processes = [...world.processes.values()];
   if (!('run' in copy))
     for (const consumer of processes.filter(({ group }) => group)) await runUnits(consumer, new FaultPlan([]));
@@ -73,7 +72,7 @@ async function measureReads(runner: Runner, copier: Copier, shortRun: Run, polle
 async function storeInBulk(runner: Runner, request: ScheduledStep & { run: string }, { trace }: Run) {
   const statement = buildBulkStatement(trace, request.run, maxBatchRows + 1);
   if (!statement) return null;
-  const world = await createWorld(runner, [request]);
+  const world = await createWorld(runner.plan.base, { steps: [request] }, runner.context.server);
   const database = present(world.participant(request.run).databases.get(''), 'database');
   const session = database.session('backlog');
   const { answer, changes } = await session.execute(statement);
@@ -82,26 +81,14 @@ async function storeInBulk(runner: Runner, request: ScheduledStep & { run: strin
   return answer.kind === 'done' ? world : null;
 }
 
-async function storeOneByOne(runner: Runner, steps: readonly ScheduledStep[]): Promise<World> {
-  const world = await createWorld(runner, steps);
+async function storeOneByOne(runner: Runner, script: Script): Promise<World> {
+  const world = await createWorld(runner.plan.base, script, runner.context.server);
   const stepRunner = new StepRunner(world, new ExpectationChecker(world.recorder));
   for (const step of world.options.branch.steps) {
     await runner.checkStop();
     await stepRunner.run(step);
   }
   return world;
-}
-
-/** The world checks no invariant. */
-function createWorld({ plan, context }: Runner, steps: readonly ScheduledStep[]): Promise<World> {
-  const { scenario, branch } = loadScript(writeScript(plan.base, steps));
-  return World.create({
-    scenario,
-    branch: { ...branch, customInvariants: [] },
-    variant: undefined,
-    server: context.server,
-    recorder: new Recorder(),
-  });
 }
 
 /** An external call stands for the send of a poller that has none. It may read only the rows that have reached some age. */

@@ -5,8 +5,8 @@ import type { Run } from '../../../engine/run.js';
 import { findFirstInput } from '../../../scenario/first-input.js';
 import { listCopies } from '../derive.js';
 import { findCopyGap } from '../gaps.js';
-import { identify } from '../identity.js';
-import { type Input, toSteps, type Workload } from '../inputs.js';
+import { identify, listIdentityFields } from '../identity.js';
+import { toSteps, type Workload } from '../inputs.js';
 import { listSamples } from '../samples.js';
 import type { PlanContext } from '../trial.js';
 import { copyInput } from './copy-input.js';
@@ -15,8 +15,8 @@ import { listWorkers } from './workers.js';
 import { listWrites, nameTarget } from './writes.js';
 
 export interface Copier {
-  /** The original of invented copies, which follow the scenario's own inputs. Null for a challenge's key. */
-  readonly input: Input | null;
+  /** The fields that an invented copy changes. Such copies follow the scenario's own inputs. Null for a challenge's key. */
+  readonly newFields: readonly string[] | null;
   /** The number of inputs before the first copy. */
   readonly ownCount: number;
   /** Sends `length` inputs in all. */
@@ -26,7 +26,7 @@ export interface Copier {
 export function createConfiguredCopier({ base }: PlanContext, fields: Readonly<Record<string, string>>): Copier {
   const first = present(findFirstInput(base.scenario), 'input');
   return {
-    input: null,
+    newFields: null,
     ownCount: 0,
     toScript: (length) => ({ steps: Array.from({ length }, (_, index) => copyInput(first, fields, index + 1)) }),
   };
@@ -38,7 +38,7 @@ export function listCopiers(workload: Workload): Copier[] {
   const { inputs } = workload;
   const identified = inputs.filter((input) => identify(workload, input) !== null);
   return listSamples({ ...workload, inputs: identified }).map(({ input }) => ({
-    input,
+    newFields: listIdentityFields(workload, input),
     ownCount: inputs.length,
     toScript(length) {
       const copies = { input: inputs.indexOf(input), count: Math.max(0, length - inputs.length) };

@@ -2,6 +2,7 @@
 // fails whether it gives up after a number of attempts or after some time.
 
 import { limits } from '../../../../common/base/limits.js';
+import type { Fault } from '../../../../common/model/fault.js';
 import { tokenize } from '../../../../servers/postgres/sql/lexer.js';
 import { EffectCall } from '../../../engine/operations/effect-call.js';
 import type { ServerCall } from '../../../engine/operations/server-call.js';
@@ -62,11 +63,10 @@ export function writeOutageScript(workload: Workload, outage: Outage): Script {
     steps: [before, refuse ?? [], during, work, accept ?? [], restarts, finishes, after].flat(),
     ...(hasTrigger && { setup: { outage: { ...target, after: startsAfter, before: endsAfter } } }),
     *follow(world) {
-      const fault = { kind: 'error', code: 'effect' in target ? serviceError : diskFull } as const;
       yield* before;
       if (refuse) yield refuse;
-      else if (hasTrigger) yield switchMilliseconds;
-      else world.chooseFault = (call) => (writesTo(call, target) ? fault : null);
+      if (hasTrigger) yield switchMilliseconds;
+      else world.chooseFault = (call) => chooseFault(call, target);
       yield* makeAttempts(world, outage, names);
       world.chooseFault = null;
       if (accept) yield accept;
@@ -123,6 +123,13 @@ function isInOwnSchema(
   const { schema } = (branch.databases ?? scenario.databases).find(({ name }) => name === database) ?? {};
   const names = [table, table.split('.').at(-1)];
   return schema?.kind === 'custom' && tokenize(schema.sql).some(({ value }) => names.includes(value));
+}
+
+function chooseFault(call: ServerCall, target: WriteTarget): Fault | null {
+  // The broker rejects the send anyway. With this fault, the client's retries are part of the same attempt.
+  if ('topic' in target)
+    return call.retriedTopic === target.topic ? { kind: 'error', code: topicError, retries: 'fail' } : null;
+  return writesTo(call, target) ? { kind: 'error', code: 'effect' in target ? serviceError : diskFull } : null;
 }
 
 /** A built-in schema cannot get a trigger. It has no functions either, so a statement names the tables that it writes. */

@@ -148,8 +148,8 @@ async function tryReplay(
     const needsControl = !runner.isConfigured && options.times !== 'at-once';
     const control = needsControl && (await runner.run(script.write({ ...options, times: 'never' })));
     if (!control || !runner.hasFailed(control)) return runner.fail(result, [...situation, describeReplay(options)]);
-    if (!options.hasNewInput || !copier?.input) return runner.excuse(control);
-    return runner.excuse(control, explainFailedCopy(runner.plan.workload, copier.input, runner.listViolated(control)));
+    if (!options.hasNewInput || !copier?.newFields) return runner.excuse(control);
+    return runner.excuse(control, explainFailedCopy(copier.newFields, runner.listViolated(control)));
   }
   return { kind: 'incomplete' };
 }

@@ -4,8 +4,10 @@
 import { assert, present } from '../../../../common/base/assert.js';
 import { formatDuration } from '../../../../common/base/time.js';
 import { ModuleFailed } from '../../../../common/model/program-module.js';
+import type { DatabaseServer } from '../../../../servers/postgres/database.js';
+import { Recorder } from '../../../engine/recorder.js';
 import { type Run, runBranch } from '../../../engine/run.js';
-import type { World } from '../../../engine/world/world.js';
+import { World } from '../../../engine/world/world.js';
 import type { Derivation } from '../../../scenario/generate/derivation.js';
 import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
 import type { Schedule, ScheduledFault, ScheduledStep } from '../../../scenario/generate/schedule.js';
@@ -16,6 +18,7 @@ import { KafkaLosses } from '../../free-run/kafka-losses.js';
 import { encodeReplayToken } from '../../replay.js';
 import { deriveScenario, listCopies } from '../derive.js';
 import { readWorkload } from '../inputs.js';
+import { loadScript, writeScript } from '../single-run.js';
 import type { TrialContext } from '../trial.js';
 
 /** A step, or the milliseconds to wait. */
@@ -25,7 +28,7 @@ export interface Script {
   /** Every step that `follow` yields, apart from its `order`. Without `follow`, they run in order. */
   readonly steps: readonly ScheduledStep[];
   /** `copies` describes some of `steps`, which keeps the token short. */
-  readonly setup?: Pick<Derivation, 'admins' | 'outage' | 'copies'>;
+  readonly setup?: Pick<Derivation, 'admins' | 'writers' | 'outage' | 'copies'>;
   follow?(world: World): Iterable<ScriptAction>;
 }
 
@@ -84,6 +87,18 @@ export async function runScript(base: BaseScenario, script: Script, context: Tri
     error.schedule = { token: encodeReplayToken(derived, { schedule, violated: [] }), faults: [] };
     throw error;
   }
+}
+
+/** Returns the world before the script's first step. It checks no invariant. */
+export function createWorld(base: BaseScenario, { steps, setup }: Script, server: DatabaseServer): Promise<World> {
+  const { scenario, branch } = loadScript(writeScript({ ...base, databaseActors: new Map(setup?.writers) }, steps));
+  return World.create({
+    scenario,
+    branch: { ...branch, customInvariants: [] },
+    variant: undefined,
+    server,
+    recorder: new Recorder(),
+  });
 }
 
 /** `linkedSteps` has the loaded form of each of `steps`, and then an `advance`. */
