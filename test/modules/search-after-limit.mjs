@@ -1,6 +1,6 @@
 // Prints the verdicts of small searches around one that fills the heap. The limit applies to a whole process.
 
-import { exploreScenario } from '../../../dist/node/index.js';
+import { exploreScenario } from '../../dist/node/index.js';
 
 function createScenario(rounds, replyChars) {
   const toStep = (actor, index) =>
