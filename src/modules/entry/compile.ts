@@ -3,17 +3,29 @@
 import { SourceMap } from 'node:module';
 import { compileFunction } from 'node:vm';
 import { findPackageName } from '../call-stack.js';
+import type { Transformed } from './compiler.js';
 import { loadErrors } from './load-error.js';
-import { findManifest, parseJson, readText } from './project-files.js';
+import { findEndOfHelpers, type StaticImport } from './module-syntax.js';
+import { findBuildFormat, findManifest, parseJson, readText } from './project-files.js';
 import { typeScriptFile } from './resolve.js';
 import { readSourceMap } from './source-maps.js';
-import type { StaticImport, Transformed, Transformer } from './transform.js';
+import type { TransformedScript, Transformer } from './transform.js';
+
+/**
+ * How the imports of a file treat CommonJS.
+ * - `node`: as Node does. The default export is `module.exports`, also for TypeScript that is built as CommonJS.
+ * - `source`: the same, but TypeScript keeps its default export, as in tsx or a bundle.
+ * - `require`: tsc turns even `import()` into `require()`.
+ */
+export type ImportStyle = 'node' | 'source' | 'require';
 
 export interface CompiledFile {
   /** Takes `parameters`. For an ES module, it returns a generator: one step defines the exports, the next runs the code. */
   readonly run: ReturnType<typeof compileFunction>;
   /** Null for CommonJS. */
   readonly imports: readonly StaticImport[] | null;
+  readonly importStyle: ImportStyle;
+  readonly hasAwait: boolean;
   readonly usesMeta: boolean;
   readonly maps: readonly SourceMap[];
 }
@@ -27,11 +39,14 @@ const importCall = /(?<![\w$#]|[^.]\.)import(?=\s*\()/g;
 /** Hides an `import()` from the TypeScript compiler, as in `Function('path', 'return import(path)')`. */
 const hiddenImport = /(?:new )?\bFunction(?=\((?:['"]\w+['"],\s*)*['"`][^'"`]*\bimport\()/g;
 const hiddenImportStandIn = `((...parts) => eval(String(Function(...parts)).replace(/^|\\bimport(?=\\()/g, (word) => word ? '${importName}' : '0, ')))`;
-const moduleSyntax = /import statement|token 'export'|import\.meta|await is only valid/;
+const moduleSyntax =
+  /import statement|token 'export'|import\.meta|await is only valid|'(?:exports|require|module|__filename|__dirname)' has already/;
 
-function findSyntaxError(code: string): string {
+const scriptImportStyles = { commonjs: 'require', node: 'node', other: 'source' } as const;
+
+function findSyntaxError(code: string, names: readonly string[] = []): string {
   try {
-    compileFunction(code);
+    compileFunction(code, names);
     return '';
   } catch (error) {
     return String(error);
@@ -64,45 +79,72 @@ function describeCode(file: string, source: string, { code, maps }: Transformed)
   return { usesMeta: code.includes('$meta'), maps: buildMap ? [...ownMaps, buildMap] : ownMaps };
 }
 
-function compileCommonJs(file: string, source: string, transformed: Transformed): CompiledFile {
-  const run = compileCode(file, transformed.code, parameters);
-  return { ...describeCode(file, source, transformed), run, imports: null };
+function compileCommonJs(file: string, source: string, code = source): CompiledFile {
+  const run = compileCode(file, code, parameters);
+  return {
+    ...describeCode(file, source, { code, maps: [] }),
+    run,
+    imports: null,
+    importStyle: 'source',
+    hasAwait: false,
+  };
 }
 
-function compileModule(file: string, source: string, transformer: Transformer): CompiledFile {
+function compileScript(
+  file: string,
+  source: string,
+  script: TransformedScript,
+  importStyle: ImportStyle,
+): CompiledFile {
+  const { code, isStrict, namespace } = script;
+  // In a block, the file may declare its own `__dirname`.
+  const header = `${isStrict ? `'use strict'; ` : ''}{ ${namespace ? `$export(${namespace});` : ''}`;
+  const run = compileCode(file, `${header}\n${code}\n}`, parameters, -1);
+  return { ...describeCode(file, source, script), run, imports: null, importStyle, hasAwait: false };
+}
+
+function compileModule(file: string, source: string, transformer: Transformer, importStyle: ImportStyle): CompiledFile {
   // esbuild would follow an inline map by itself.
   const transformed = transformer.toModule(file, source.replace(/^\/\/[#@] sourceMappingURL=.*\s*$/m, ''));
   const { code, imports, namespace } = transformed;
   // A static block allows `await` only inside an async function.
-  const isAsync = code.includes('await') && findSyntaxError(`(class { static {\n${code}\n} })`) !== '';
-  const header = `'use strict'; return (${isAsync ? 'async ' : ''}function* () { yield $export(${namespace});`;
+  const hasAwait = code.includes('await') && findSyntaxError(`(class { static {\n${code}\n} })`) !== '';
+  // A cycle may call a hoisted function before the second step, and that function may need the helpers.
+  const end = findEndOfHelpers(code);
+  const firstStep = `yield $export(${namespace});`;
+  const body = end > 0 ? `\n${code.slice(0, end)} ${firstStep}${code.slice(end)}` : `${firstStep}\n${code}`;
+  const generator = `${hasAwait ? 'async ' : ''}function* () { ${body}\n}`;
   const names = typeScriptFile.test(file) ? parameters : moduleParameters;
-  const run = compileCode(file, `${header}\n${code}\n})();`, names, -1);
-  return { ...describeCode(file, source, transformed), run, imports };
+  const run = compileCode(file, `'use strict'; return (${generator})();`, names, -1);
+  return { ...describeCode(file, source, transformed), run, imports, importStyle, hasAwait };
 }
 
 function isDeclaredModule(file: string): boolean {
   return /\.m[jt]s$/.test(file) || (!/\.c[jt]s$/.test(file) && findManifest(file)?.type === 'module');
 }
 
+function compileTypeScript(file: string, source: string, transformer: Transformer): CompiledFile {
+  const format = findBuildFormat(file);
+  if (isDeclaredModule(file)) return compileModule(file, source, transformer, format === 'node' ? 'node' : 'source');
+  const script = transformer.toCommonJs(file, source, format !== 'other' || file.endsWith('.cts'));
+  if (!script) return compileModule(file, source, transformer, 'source');
+  return compileScript(file, source, script, scriptImportStyles[format]);
+}
+
 /** @throws EntryLoadError */
 export function compileFile(file: string, transformer: Transformer): CompiledFile {
-  if (file.endsWith('.node'))
-    return compileCommonJs(file, '', { code: 'process.dlopen(module, __filename);', maps: [] });
+  if (file.endsWith('.node')) return compileCommonJs(file, '', 'process.dlopen(module, __filename);');
   const source = readText(file);
   if (file.endsWith('.json')) {
     const literal = JSON.stringify(JSON.stringify(parseJson(file, source)));
-    return compileCommonJs(file, '', { code: `module.exports = JSON.parse(${literal});`, maps: [] });
+    return compileCommonJs(file, '', `module.exports = JSON.parse(${literal});`);
   }
-  if (isDeclaredModule(file)) return compileModule(file, source, transformer);
-  if (typeScriptFile.test(file)) {
-    const transformed = transformer.toCommonJs(file, source);
-    return transformed ? compileCommonJs(file, source, transformed) : compileModule(file, source, transformer);
-  }
+  if (typeScriptFile.test(file)) return compileTypeScript(file, source, transformer);
+  if (isDeclaredModule(file)) return compileModule(file, source, transformer, 'source');
   try {
-    return compileCommonJs(file, source, { code: source, maps: [] });
+    return compileCommonJs(file, source);
   } catch (error) {
-    if (file.endsWith('.cjs') || !moduleSyntax.test(findSyntaxError(source))) throw error;
-    return compileModule(file, source, transformer);
+    if (file.endsWith('.cjs') || !moduleSyntax.test(findSyntaxError(source, parameters))) throw error;
+    return compileModule(file, source, transformer, 'source');
   }
 }

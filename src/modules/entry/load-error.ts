@@ -47,6 +47,11 @@ export const loadErrors = {
       en: 'TypeScript and ES modules need esbuild 0.18 or later. Install it in your project:\n  npm install --save-dev esbuild',
       ru: 'для TypeScript и ES-модулей нужен esbuild 0.18 или новее. Установите его в свой проект:\n  npm install --save-dev esbuild',
     }),
+  brokenCompiler: (file: string, details: string) =>
+    createError(file, {
+      en: `needs esbuild, which is installed but does not start:\n  ${details}\nUsually its binary for this platform is missing, because node_modules or the lockfile comes from another system. Install it again on this machine:\n  npm uninstall esbuild\n  npm install --save-dev --include=optional esbuild`,
+      ru: `нужен esbuild; он установлен, но не запускается:\n  ${details}\nОбычно не хватает бинарника для этой платформы: node_modules или lock-файл созданы на другой системе. Переустановите его на этой машине:\n  npm uninstall esbuild\n  npm install --save-dev --include=optional esbuild`,
+    }),
   decoratorMetadata: (file: string) =>
     createError(file, {
       en: 'its decorators need "emitDecoratorMetadata", which esbuild does not support. Build the service, and use the compiled main file, such as dist/main.js. With "sourceMap" on, reports still point at the TypeScript.',

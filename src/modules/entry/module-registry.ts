@@ -4,12 +4,22 @@ import Module from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { patchLoadedFile } from '../postgres/query-origins.js';
 import { replaceLogTransport } from '../sandbox/log-file-patches.js';
+import type { ImportStyle } from './compile.js';
 import { EntryLoadError, MissingModule } from './load-error.js';
+import { ModuleEvaluation } from './module-evaluation.js';
+import {
+  addGetters,
+  copyExports,
+  createTypeScriptImports,
+  defineTypeScriptExports,
+  markAsNamespace,
+  type Namespace,
+  sortNames,
+  toTypeScriptNamespace,
+} from './namespaces.js';
 import { type ImportKind, typeScriptFile } from './resolve.js';
 import { type ServiceFile, type ServiceFiles, withoutGuards } from './service-files.js';
 import type { StartGlobals } from './start-globals.js';
-
-type Namespace = Record<string, unknown>;
 
 /** Node's `module`. */
 interface CommonModule {
@@ -20,27 +30,32 @@ interface CommonModule {
 
 /** A file as an `import` sees it. */
 interface LinkedModule {
-  readonly file: ServiceFile;
-  namespace: Namespace;
-  readonly dependencies: LinkedModule[];
+  /** That of CommonJS is empty until the file has run. */
+  readonly namespace: Namespace;
+  readonly evaluation: ModuleEvaluation;
   /** The dependencies of `export * from`. */
   readonly reexported: LinkedModule[];
-  /** Null for CommonJS. */
-  body: Generator | AsyncGenerator | null;
-  /** Set when the evaluation begins. A promise means that it has met a top-level `await`. */
-  evaluation?: { promise?: Promise<unknown> | undefined; error?: unknown };
+  /** For CommonJS that has not run yet: the namespaces that will get its exports too. */
+  readonly reexporters?: Namespace[];
 }
 
-function addGetters(namespace: Namespace, source: Namespace): void {
-  for (const name of Object.keys(source))
-    if (name !== 'default' && !Object.hasOwn(namespace, name))
-      Object.defineProperty(namespace, name, { enumerable: true, get: () => source[name] });
+/** Follows `export * from`, also through a cycle. */
+function addReexports({ namespace, reexported }: LinkedModule): void {
+  const sources = new Set(reexported);
+  for (const source of sources) {
+    addGetters(namespace, source.namespace);
+    source.reexporters?.push(namespace);
+    for (const nested of source.reexported) sources.add(nested);
+  }
+  if (sources.size > 0) sortNames(namespace);
 }
 
 export class ModuleRegistry {
   /** `require.cache` */
   readonly #cache: Record<string, CommonModule> = Object.create(null);
   readonly #linked = new Map<ServiceFile, LinkedModule>();
+  /** TypeScript that is built as CommonJS, for the importers that see it as Node does. */
+  readonly #linkedBuilds = new Map<ServiceFile, LinkedModule>();
   #main: CommonModule | undefined;
 
   constructor(
@@ -51,7 +66,7 @@ export class ModuleRegistry {
 
   async evaluateMain(): Promise<void> {
     const { main } = this.files;
-    if (this.#isModule(main)) await this.#import(main);
+    if (this.#isModule(main)) await this.#import(main, 'source');
     else this.#require(main, null);
   }
 
@@ -101,7 +116,7 @@ export class ModuleRegistry {
     const module = this.#createModule(file, parent);
     this.#cache[path] = module;
     try {
-      this.#run(file, module);
+      this.#runCommonJs(file, module);
     } catch (error) {
       delete this.#cache[path];
       throw error;
@@ -113,12 +128,12 @@ export class ModuleRegistry {
   }
 
   #requireModule(file: ServiceFile): unknown {
-    const module = this.#link(file);
-    if (this.#evaluate(module)) {
+    const { namespace, evaluation } = this.#linkGraph(file, 'source');
+    if (evaluation.mayWait()) {
       const error = new Error(`require() cannot load ${file.path}, which has a top-level await`);
       throw Object.assign(error, { code: 'ERR_REQUIRE_ASYNC_MODULE' });
     }
-    const { namespace } = module;
+    evaluation.evaluate();
     if (!('__esModule' in namespace)) Object.defineProperty(namespace, '__esModule', { value: true });
     return namespace['module.exports'] ?? namespace;
   }
@@ -145,10 +160,20 @@ export class ModuleRegistry {
     return module;
   }
 
+  #runCommonJs(file: ServiceFile, module: CommonModule): void {
+    if (!typeScriptFile.test(file.path)) {
+      this.#run(file, module);
+      return;
+    }
+    const exports: Namespace = Object(module.exports);
+    const imports = createTypeScriptImports(exports, module.require);
+    this.#run(file, module, imports, (getters) => defineTypeScriptExports(exports, getters));
+  }
+
   #run(file: ServiceFile, module: CommonModule, imports?: object, onExports?: (namespace: Namespace) => void) {
     const { run, usesMeta } = this.#compile(file);
     const { exports, require } = module;
-    const load = async (specifier: unknown) => this.#import(this.#resolve(String(specifier), file, 'import'));
+    const load = (specifier: unknown) => this.#importDynamically(specifier, file);
     const meta = usesMeta && this.#createMeta(file);
     return run.call(exports, load, meta, imports, onExports, exports, require, module, file.path, file.folder);
   }
@@ -163,73 +188,81 @@ export class ModuleRegistry {
     return { url, filename: file.path, dirname: file.folder, main: file === this.files.main, resolve };
   }
 
-  async #import(file: ServiceFile): Promise<Namespace> {
-    const module = this.#link(file);
+  async #importDynamically(specifier: unknown, parent: ServiceFile): Promise<Namespace> {
+    const { importStyle } = this.#compile(parent);
+    const file = this.#resolve(String(specifier), parent, importStyle === 'require' ? 'require' : 'import');
+    if (importStyle !== 'require' || this.#isModule(file)) return this.#import(file, importStyle);
+    await null;
+    return toTypeScriptNamespace(this.#require(file, this.#cache[parent.path]));
+  }
+
+  async #import(file: ServiceFile, style: ImportStyle): Promise<Namespace> {
+    const { namespace, evaluation } = this.#linkGraph(file, style);
     // The importer finishes first. And only after a tick does an async generator resume without a delay.
     await null;
-    await this.#evaluate(module);
-    return module.namespace;
+    await evaluation.evaluate();
+    return namespace;
   }
 
   /** Defines the exports of a module and of all its imports, so that a cycle can use them. */
-  #link(file: ServiceFile): LinkedModule {
+  #linkGraph(file: ServiceFile, style: ImportStyle): LinkedModule {
+    const added: LinkedModule[] = [];
+    try {
+      return this.#link(file, style, added);
+    } finally {
+      for (const module of added) addReexports(module);
+    }
+  }
+
+  #link(file: ServiceFile, style: ImportStyle, added: LinkedModule[]): LinkedModule {
+    if (!this.#isModule(file)) return this.#linkCommonJs(file, style);
     const known = this.#linked.get(file);
     if (known) return known;
-    const module: LinkedModule = { file, namespace: {}, dependencies: [], reexported: [], body: null };
-    const imports = file.isBuiltIn ? null : this.#compile(file).imports;
-    this.#linked.set(file, module);
-    if (!imports) return module;
+    const { imports, importStyle, hasAwait } = this.#compile(file);
     const namespaces: Record<string, Namespace> = {};
-    module.body = this.#run(file, this.#createModule(file), namespaces, (namespace) => {
-      module.namespace = namespace;
+    let namespace: Namespace = {};
+    const body: Generator | AsyncGenerator = this.#run(file, this.#createModule(file), namespaces, (getters) => {
+      namespace = markAsNamespace(getters);
     });
-    void module.body?.next();
+    void body.next();
+    const evaluation = new ModuleEvaluation(() => body.next(), hasAwait);
+    const module: LinkedModule = { namespace, evaluation, reexported: [] };
+    this.#linked.set(file, module);
+    added.push(module);
     try {
-      for (const [index, { specifier, exportsAll }] of imports.entries()) {
-        const dependency = this.#link(this.#resolve(specifier, file, 'import'));
+      for (const [index, { specifier, exportsAll }] of (imports ?? []).entries()) {
+        const dependency = this.#link(this.#resolve(specifier, file, 'import'), importStyle, added);
         namespaces[`at${index}`] = dependency.namespace;
-        module.dependencies.push(dependency);
+        evaluation.dependencies.push(dependency.evaluation);
         if (exportsAll) module.reexported.push(dependency);
       }
     } catch (error) {
-      module.evaluation = { error };
+      evaluation.fail(error);
       throw error;
     }
     return module;
   }
 
-  #evaluate(module: LinkedModule): Promise<unknown> | undefined {
-    if (!module.evaluation) {
-      module.evaluation = {};
-      try {
-        if (module.body) module.evaluation.promise = this.#evaluateBody(module);
-        else this.#importCommonJs(module);
-      } catch (error) {
-        module.evaluation.error = error;
-      }
-    }
-    if ('error' in module.evaluation) throw module.evaluation.error;
-    return module.evaluation.promise;
-  }
-
-  #evaluateBody(module: LinkedModule): Promise<unknown> | undefined {
-    const { namespace, body, dependencies } = module;
-    const sources = new Set(module.reexported);
-    for (const source of sources) {
-      addGetters(namespace, source.namespace);
-      for (const nested of source.reexported) sources.add(nested);
-    }
-    const pending = dependencies.flatMap((dependency) => this.#evaluate(dependency) ?? []);
-    // CommonJS has its exports only now.
-    for (const source of sources) if (!source.body) addGetters(namespace, source.namespace);
-    const result = pending.length > 0 ? Promise.all(pending).then(() => body?.next()) : body?.next();
-    return result instanceof Promise ? result : undefined;
-  }
-
-  #importCommonJs({ file, namespace }: LinkedModule): void {
-    const exports = this.#require(file);
-    const members: Namespace = Object(exports);
-    namespace.default = members.__esModule && typeScriptFile.test(file.path) ? members.default : exports;
-    addGetters(namespace, members);
+  #linkCommonJs(file: ServiceFile, style: ImportStyle): LinkedModule {
+    const isTypeScript = typeScriptFile.test(file.path);
+    const isBuild = isTypeScript && style === 'node';
+    const isSource = isTypeScript && !isBuild;
+    const linked = isBuild ? this.#linkedBuilds : this.#linked;
+    const known = linked.get(file);
+    if (known) return known;
+    const namespace = markAsNamespace(Object.create(null));
+    const reexporters: Namespace[] = [];
+    const run = () => {
+      const exports = this.#require(file);
+      const members: Namespace = Object(exports);
+      namespace.default = isSource && members.__esModule ? members.default : exports;
+      // The sandbox replaces the functions of built-in modules.
+      if (isSource || file.isBuiltIn) addGetters(namespace, members);
+      else copyExports(namespace, members, isBuild);
+      for (const reexporter of reexporters) addGetters(reexporter, namespace);
+    };
+    const module = { namespace, evaluation: new ModuleEvaluation(run, false), reexported: [], reexporters };
+    linked.set(file, module);
+    return module;
   }
 }

@@ -8,6 +8,7 @@ import { loadErrors } from './load-error.js';
 
 export interface Manifest {
   readonly folder: string;
+  readonly name?: string;
   readonly type?: string;
   readonly exports?: unknown;
   readonly imports?: unknown;
@@ -20,6 +21,8 @@ export interface CompilerOptions {
   readonly paths?: Readonly<Record<string, readonly string[]>>;
   /** The folder of the file that defines `paths`. */
   readonly pathsFolder?: string;
+  readonly module?: string;
+  readonly target?: string;
   readonly emitDecoratorMetadata?: boolean;
 }
 
@@ -67,6 +70,13 @@ export function resolveAsNode(specifier: string, parent: string): string | null 
   }
 }
 
+/** `${configDir}` is the folder of the project's own file, also in a file that it extends. */
+function expandConfigDir(options: unknown, projectFile: string) {
+  return JSON.parse(JSON.stringify(options ?? {}), (_key, value) =>
+    typeof value === 'string' ? value.replace(/^\$\{configDir\}/, () => dirname(projectFile)) : value,
+  );
+}
+
 function readCompilerOptions(file: string, children: readonly string[]): CompilerOptions {
   const text = readText(file).replace(stringOrComment, '$1').replace(stringOrTrailingComma, '$1');
   const config = Object(parseJson(file, text.trim() || '{}'));
@@ -76,14 +86,25 @@ function readCompilerOptions(file: string, children: readonly string[]): Compile
       .find((candidate) => candidate?.endsWith('.json'));
     return base && !children.includes(base) ? readCompilerOptions(base, [...children, file]) : {};
   });
-  const own = { ...config.compilerOptions };
+  const own = { ...expandConfigDir(config.compilerOptions, children[0] ?? file) };
   for (const key of ['baseUrl', 'outDir'])
     if (typeof own[key] === 'string') own[key] = resolve(dirname(file), own[key]);
   if (own.paths) own.pathsFolder = dirname(file);
   return Object.assign({}, ...inherited, own);
 }
 
-export function findCompilerOptions(path: string): CompilerOptions {
+/** Returns null if no tsconfig.json applies. */
+export function findCompilerOptions(path: string): CompilerOptions | null {
   const file = findNearest('tsconfig.json', path);
-  return file === null ? {} : readCompilerOptions(file, []);
+  return file === null ? null : readCompilerOptions(file, []);
+}
+
+/** What tsc writes for a file: always CommonJS, the format that Node expects there, or something else. */
+export function findBuildFormat(path: string): 'commonjs' | 'node' | 'other' {
+  const options = findCompilerOptions(path);
+  if (!options) return 'other';
+  const byDefault = /^es[35]$/i.test(options.target ?? 'es5') ? 'commonjs' : 'es6';
+  const module = String(options.module ?? byDefault).toLowerCase();
+  if (module.startsWith('node')) return 'node';
+  return module === 'commonjs' ? module : 'other';
 }

@@ -5,7 +5,7 @@ import { createRequire, isBuiltin } from 'node:module';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findPackageName } from '../call-stack.js';
-import { findCompilerOptions, findManifest, isFile, resolveAsNode } from './project-files.js';
+import { findCompilerOptions, findManifest, isFile, type Manifest, resolveAsNode } from './project-files.js';
 
 export type ImportKind = 'import' | 'require';
 
@@ -43,11 +43,18 @@ function mapName(table: unknown, name: string, kind: ImportKind): string[] {
   return [];
 }
 
+/** A package with `exports` may import itself by its name. */
+function findPackage(name: string, parent: string): Manifest | null {
+  const own = findManifest(parent);
+  if (own?.name === name && own.exports) return own;
+  const folders = createRequire(parent).resolve.paths(`${name}/`) ?? [];
+  const file = folders.map((folder) => join(folder, name, 'package.json')).find(isFile);
+  return file ? findManifest(file) : null;
+}
+
 function resolveExport(specifier: string, parent: string, kind: ImportKind): string | null {
   const [, name = '', subpath = ''] = packageSpecifier.exec(specifier) ?? [];
-  const folders = createRequire(parent).resolve.paths(specifier) ?? [];
-  const file = folders.map((folder) => join(folder, name, 'package.json')).find(isFile);
-  const manifest = file ? findManifest(file) : null;
+  const manifest = findPackage(name, parent);
   if (!manifest?.exports) return null;
   const hasSubpaths = Object.keys(manifest.exports).some((key) => key.startsWith('.'));
   const table = hasSubpaths ? manifest.exports : { '.': manifest.exports };
@@ -56,7 +63,7 @@ function resolveExport(specifier: string, parent: string, kind: ImportKind): str
 }
 
 function resolveAlias(specifier: string, parent: string, kind: ImportKind): string | null {
-  const { baseUrl, outDir, paths, pathsFolder = '' } = findCompilerOptions(parent);
+  const { baseUrl, outDir, paths, pathsFolder = '' } = findCompilerOptions(parent) ?? {};
   // The aliases name source files. A compiled file would get second copies of its modules from them.
   if (outDir && !typeScriptFile.test(parent) && parent.startsWith(join(outDir, '/'))) return null;
   const candidates = mapName(paths, specifier, kind).map((target) => resolve(baseUrl ?? pathsFolder, target));

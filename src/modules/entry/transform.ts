@@ -1,24 +1,17 @@
 // Turns TypeScript and ES modules into function bodies. Node never frees a real ES module, so it cannot be reloaded.
 
-import { createRequire } from 'node:module';
-import { basename } from 'node:path';
 import type * as esbuild from 'esbuild';
-import { findPackageName } from '../call-stack.js';
+import { Compiler, type Transformed } from './compiler.js';
 import { loadErrors } from './load-error.js';
-import { findCompilerOptions, resolveAsNode } from './project-files.js';
+import {
+  type ExtractedModule,
+  extractModule,
+  type ImportWriter,
+  redeclare,
+  type StaticImport,
+} from './module-syntax.js';
+import { findCompilerOptions } from './project-files.js';
 import { typeScriptFile } from './resolve.js';
-
-export interface StaticImport {
-  readonly specifier: string;
-  /** Whether it is `export * from`. */
-  readonly exportsAll: boolean;
-}
-
-export interface Transformed {
-  readonly code: string;
-  /** The source maps, from that of the last step. Empty for a package. */
-  readonly maps: readonly string[];
-}
 
 export interface TransformedModule extends Transformed {
   /** The code names their namespaces `$imports.at0` and so on. */
@@ -27,38 +20,71 @@ export interface TransformedModule extends Transformed {
   readonly namespace: string;
 }
 
-// These rely on how esbuild prints a module. Without template literals, only a statement can start a line.
-const importStatement = /^(import|export(?= \*)) (?:([^;]*?) from )?("[^"\n]*"|'[^'\n]*')[^;\n]*;$/gm;
-const exportStatement = /^export \{([^;]*)\};$/gm;
-const listedName = /("[^"]*"|[^\s,{}]+)(?: as ("[^"]*"|[^\s,{}]+))?/g;
-
-function loadCompiler(file: string, mainFile: string): typeof esbuild {
-  for (const parent of [mainFile, import.meta.url]) {
-    const path = resolveAsNode('esbuild', parent);
-    const compiler: typeof esbuild | null = path === null ? null : createRequire(parent)(path);
-    if (compiler && compiler.version.localeCompare('0.18', 'en', { numeric: true }) >= 0) return compiler;
-  }
-  throw loadErrors.noCompiler(file);
+export interface TransformedScript extends Transformed {
+  readonly isStrict: boolean;
+  /** An object literal with a getter for each export. Null if the code sets its exports itself. */
+  readonly namespace: string | null;
 }
 
-const toBlankLines = (statement: string) => statement.replace(/.+/g, '');
-const quote = (name: string) => (name.startsWith('"') ? name : `"${name}"`);
+const linkedImports: ImportWriter = {
+  name: (index) => `$imports.at${index}`,
+  replace: () => '',
+};
 
-/** Without `esModuleInterop`, TypeScript lets a file call the `express` of `import * as express`. */
-function keepNamespacesCallable(code: string, warnings: readonly esbuild.Message[]): string {
-  const called = warnings.filter(({ id }) => id === 'call-import-namespace').map(({ text }) => text.split('"')[1]);
-  return code.replace(/^var (\S+) = __toESM\((require\(.*?\)).*/gm, (line, name: string, call: string) =>
-    called.includes(name) ? `var ${name} = ${call};` : line,
-  );
+/** Names the method of `TypeScriptImports` that does what tsc writes for the statement. */
+function chooseImportMethod({ exportsAll, names }: StaticImport): string {
+  if (exportsAll) return 'exportAll';
+  if (!names.includes('default') && !names.includes('*')) return 'require';
+  return names.every((name) => name === 'default') ? 'importDefault' : 'importAll';
 }
+
+const requiredImports: ImportWriter = {
+  name: (index) => `$import${index}`,
+  replace: (statement, index) =>
+    `const $import${index} = $imports.${chooseImportMethod(statement)}(${JSON.stringify(statement.specifier)});`,
+};
 
 export class Transformer {
-  #compiler: typeof esbuild | null = null;
+  readonly #compiler: Compiler;
 
-  constructor(readonly mainFile: string) {}
+  constructor(mainFile: string) {
+    this.#compiler = new Compiler(mainFile);
+  }
 
-  /** Returns null if the file has a top-level `await`. */
-  toCommonJs(file: string, source: string): Transformed | null {
+  /**
+   * esbuild runs all imports first, as in an ES module, but tsc leaves each in its place.
+   * Returns null if the file has a top-level `await`.
+   */
+  toCommonJs(file: string, source: string, isBuiltByTsc: boolean): TransformedScript | null {
+    const hoisted = this.#convertToCommonJs(file, source);
+    if (!hoisted) return null;
+    const isStrict = hoisted.code.startsWith('"use strict";');
+    // tsc cannot build `import.meta` as CommonJS, so another tool runs this file.
+    if (!isBuiltByTsc || /\$meta\b/.test(hoisted.code)) return { ...hoisted, isStrict, namespace: null };
+    const hasExports = /^module\.exports = __toCommonJS\d*\(/m.test(hoisted.code);
+    // As an ES module, a file that sets `module.exports` would be wrapped in a function.
+    const converted = this.#convert(file, source, hasExports ? 'esm' : undefined);
+    const module = extractModule(converted.code, requiredImports);
+    // tsc keeps an exported variable in `exports`, where a cycle finds it undefined.
+    const body = redeclare(module.body, [...module.exported.values()], 'var');
+    return {
+      ...this.#bindImports(file, { ...module, body }, converted),
+      isStrict: isStrict || hasExports || module.imports.length > 0,
+      namespace: hasExports ? module.getters : null,
+    };
+  }
+
+  toModule(file: string, source: string): TransformedModule {
+    const converted = this.#convert(file, source, 'esm');
+    const module = extractModule(converted.code, linkedImports);
+    // esbuild adds a `var` for `export default`, but a cycle that reads it too early must get an error.
+    const local = module.exported.get('default');
+    const body = local && !source.includes(local) ? redeclare(module.body, [local], 'let') : module.body;
+    const bound = this.#bindImports(file, { ...module, body }, converted);
+    return { ...bound, imports: module.imports, namespace: module.getters };
+  }
+
+  #convertToCommonJs(file: string, source: string): Transformed | null {
     try {
       return this.#convert(file, source, 'cjs');
     } catch (error) {
@@ -67,35 +93,17 @@ export class Transformer {
     }
   }
 
-  toModule(file: string, source: string): TransformedModule {
-    const converted = this.#convert(file, source, 'esm');
-    const imports: StaticImport[] = [];
-    const bindings = new Map<string, string>();
-    const getters: string[] = [];
-    const body = converted.code
-      .replace(importStatement, (statement, keyword: string, clause: string | undefined, specifier: string) => {
-        const namespace = `$imports.at${imports.length}`;
-        imports.push({ specifier: specifier.slice(1, -1), exportsAll: keyword === 'export' });
-        const names = keyword === 'export' ? '' : (clause ?? '').replace(/^(?=[^{*])/, 'default as ');
-        for (const [, name = '', local = name] of names.matchAll(listedName))
-          bindings.set(local, name === '*' ? namespace : `${namespace}.${name}`);
-        return toBlankLines(statement);
-      })
-      .replace(exportStatement, (statement, names: string) => {
-        for (const [, local = '', name = local] of names.matchAll(listedName))
-          getters.push(`get ${quote(name)}() { return ${bindings.get(local) ?? local}; }`);
-        return toBlankLines(statement);
-      });
-    const linked = this.#run(file, body, { define: Object.fromEntries(bindings) });
-    return { code: linked.code, maps: [...linked.maps, ...converted.maps], imports, namespace: `{ ${getters} }` };
+  #bindImports(file: string, { body, bindings }: ExtractedModule, converted: Transformed): Transformed {
+    const { code, maps } = this.#compiler.run(file, body, { define: bindings });
+    return { code, maps: [...maps, ...converted.maps] };
   }
 
-  #convert(file: string, source: string, format: esbuild.Format): Transformed {
+  #convert(file: string, source: string, format: esbuild.Format | undefined): Transformed {
     const isTypeScript = typeScriptFile.test(file);
-    const compilerOptions = isTypeScript ? findCompilerOptions(file) : {};
-    const result = this.#run(file, source.replace(/^#!.*/, ''), {
+    const compilerOptions = (isTypeScript && findCompilerOptions(file)) || {};
+    const result = this.#compiler.run(file, source.replace(/^#!.*/, ''), {
       ...(isTypeScript && { loader: file.endsWith('x') ? 'tsx' : 'ts' }),
-      format,
+      ...(format && { format }),
       target: `node${process.versions.node}`,
       supported: { 'template-literal': false },
       define: { 'import.meta': '$meta' },
@@ -105,24 +113,5 @@ export class Transformer {
     if (compilerOptions.emitDecoratorMetadata && /^var __decorateClass = /m.test(result.code))
       throw loadErrors.decoratorMetadata(file);
     return result;
-  }
-
-  #run(file: string, source: string, options: esbuild.TransformOptions): Transformed {
-    try {
-      this.#compiler ??= loadCompiler(file, this.mainFile);
-      const { code, map, warnings } = this.#compiler.transformSync(source, {
-        ...options,
-        platform: 'node',
-        charset: 'utf8',
-        legalComments: 'none',
-        sourcefile: basename(file),
-        sourcemap: findPackageName(file) === null,
-        sourcesContent: false,
-      });
-      return { code: keepNamespacesCallable(code, warnings), maps: map ? [map] : [] };
-    } catch (error) {
-      const [message] = (error as Partial<esbuild.TransformFailure>).errors ?? [];
-      throw message ? loadErrors.syntax(file, message.location?.line, message.text) : error;
-    }
   }
 }

@@ -64,6 +64,24 @@ const nodeServices: Record<string, Files> = {
     'b.mjs': `import { a, hoisted } from './all.mjs'; export const b = a + hoisted();`,
     'old.cjs': counter,
   },
+  'a cycle that calls a hoisted function': {
+    'main.mjs': `import './early.mjs'; export function make() { const inner = () => 1; return inner.name; }`,
+    'early.mjs': `import { make } from './main.mjs'; report(make());`,
+  },
+  'a package that imports itself': {
+    'main.js': `import { kind } from 'billing/util'; import old from './old.cjs'; report(kind, old);`,
+    'package.json': JSON.stringify({
+      name: 'billing',
+      type: 'module',
+      exports: { './util': { import: './util.js', require: './util.cjs' } },
+    }),
+    'util.js': `export const kind = 'import';`,
+    'util.cjs': `exports.kind = 'require';`,
+    'old.cjs': `module.exports = require('billing/util').kind;`,
+  },
+  'an undeclared ES module with its own __dirname': {
+    'main.js': `const __dirname = import.meta.dirname; report(typeof __dirname, typeof require);`,
+  },
   'the exports of packages': {
     'main.js': `import kind from 'dual'; import next from '@only/esm/parts/count'; import old from './old.cjs';
       report(kind, old, next());`,

@@ -1,0 +1,66 @@
+// Finds the esbuild of the user's project, and runs it.
+
+import { createRequire } from 'node:module';
+import { basename } from 'node:path';
+import type * as esbuild from 'esbuild';
+import { findPackageName } from '../call-stack.js';
+import { loadErrors } from './load-error.js';
+import { resolveAsNode } from './project-files.js';
+
+export interface Transformed {
+  readonly code: string;
+  /** The source maps, from that of the last step. Empty for a package. */
+  readonly maps: readonly string[];
+}
+
+function loadCompiler(file: string, mainFile: string): typeof esbuild {
+  for (const parent of [mainFile, import.meta.url]) {
+    const path = resolveAsNode('esbuild', parent);
+    if (path === null) continue;
+    try {
+      const compiler: typeof esbuild = createRequire(parent)(path);
+      if (compiler.version.localeCompare('0.18', 'en', { numeric: true }) < 0) continue;
+      // esbuild looks for its binary only at the first call.
+      compiler.transformSync('');
+      return compiler;
+    } catch (error) {
+      const [reason = ''] = String(Object(error).message).trim().split('\n');
+      throw loadErrors.brokenCompiler(file, reason);
+    }
+  }
+  throw loadErrors.noCompiler(file);
+}
+
+/** Without `esModuleInterop`, TypeScript lets a file call the `express` of `import * as express`. */
+function keepNamespacesCallable(code: string, warnings: readonly esbuild.Message[]): string {
+  const called = warnings.filter(({ id }) => id === 'call-import-namespace').map(({ text }) => text.split('"')[1]);
+  return code.replace(/^var (\S+) = __toESM\((require\(.*?\)).*/gm, (line, name: string, call: string) =>
+    called.includes(name) ? `var ${name} = ${call};` : line,
+  );
+}
+
+export class Compiler {
+  #esbuild: typeof esbuild | null = null;
+
+  constructor(readonly mainFile: string) {}
+
+  /** @throws EntryLoadError */
+  run(file: string, source: string, options: esbuild.TransformOptions): Transformed {
+    this.#esbuild ??= loadCompiler(file, this.mainFile);
+    try {
+      const { code, map, warnings } = this.#esbuild.transformSync(source, {
+        ...options,
+        platform: 'node',
+        charset: 'utf8',
+        legalComments: 'none',
+        sourcefile: basename(file),
+        sourcemap: findPackageName(file) === null,
+        sourcesContent: false,
+      });
+      return { code: keepNamespacesCallable(code, warnings), maps: map ? [map] : [] };
+    } catch (error) {
+      const [message] = (error as Partial<esbuild.TransformFailure>).errors ?? [];
+      throw message ? loadErrors.syntax(file, message.location?.line, message.text) : error;
+    }
+  }
+}
