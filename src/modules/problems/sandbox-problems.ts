@@ -39,8 +39,8 @@ export function describeRealResource(culprit: Culprit, resource: string): Module
 export function describeNativeCode(culprit: Culprit, file: string): ModuleFailed {
   const addon = findPackageName(file) ?? basename(file);
   return failUnsupported(culprit, {
-    en: `calls a native addon (${addon}). inbox-sim did not load it, because native code could reach real servers. Only JavaScript clients, such as pg and kafkajs, can be simulated.`,
-    ru: `вызывает нативный аддон (${addon}). inbox-sim не стал его загружать: нативный код мог бы подключиться к настоящим серверам. Симулировать можно только клиенты на JavaScript, такие как pg и kafkajs.`,
+    en: `calls a native addon (${addon}). inbox-sim did not load it, because native code could reach real servers. Only JavaScript clients, such as pg and kafkajs, can be simulated. Prisma 7 with @prisma/adapter-pg uses pg, so it works too.`,
+    ru: `вызывает нативный аддон (${addon}). inbox-sim не стал его загружать: нативный код мог бы подключиться к настоящим серверам. Симулировать можно только клиенты на JavaScript, такие как pg и kafkajs. Prisma 7 с @prisma/adapter-pg использует pg, поэтому тоже подходит.`,
   });
 }
 
