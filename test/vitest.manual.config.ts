@@ -18,6 +18,7 @@ const projects: TestUserConfig[] = [
     // One lesson under every fault starts the JVM over a thousand times.
     testTimeout: 120 * minute,
   },
+  { name: 'frameworks', dir: 'test/interop/frameworks', ...downloadTimeouts },
   { name: 'kafka', dir: 'test/interop/kafka', ...downloadTimeouts },
   { name: 'wine', dir: 'test/interop/wine', ...downloadTimeouts },
   {
