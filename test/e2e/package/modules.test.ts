@@ -7,7 +7,7 @@ import { installFlags } from '../../support/npm.js';
 import { User } from './user.js';
 
 const commonPackages = 'pg@8.16.3 drizzle-orm@0.44.2 vitest@4';
-const libraries = 'kysely@0.28 knex@3 pg-boss@10 pino@9 winston@3 nanoid@5 uuid@9 kafkajs@2';
+const libraries = 'kysely@0.28 knex@3 pg-boss@10 pino@9 winston@3 nanoid@5 uuid@9 kafkajs@2 esbuild@0.28';
 
 const installCommands = {
   npm: `npm install ${installFlags} ${commonPackages} ${libraries}`,
@@ -33,6 +33,18 @@ async function explore(user: User, args: string, env = '') {
   const violated = ends.flatMap((end: { violated: string[] }) => end.violated);
   return code === 0 ? { code, complete, violated } : { code, violated };
 }
+
+const typeScriptService = `import { type EachMessagePayload, Kafka } from 'kafkajs';
+  import { Pool } from 'pg';
+  const pool = new Pool({ connectionString: process.env.DATABASE_URL });
+  const consumer = new Kafka({ brokers: [process.env.KAFKA_BROKERS!] }).consumer({ groupId: 'billing' });
+  const once = \`WITH fresh AS (INSERT INTO inbox VALUES ($1) ON CONFLICT DO NOTHING RETURNING event_id)
+    INSERT INTO payments SELECT event_id FROM fresh\`;
+  async function eachMessage({ message }: EachMessagePayload): Promise<void> {
+    const { event_id } = JSON.parse(String(message.value));
+    await pool.query(process.env.BUG ? 'INSERT INTO payments VALUES ($1)' : once, [event_id]);
+  }
+  consumer.subscribe({ topic: 'orders' }).then(() => consumer.run({ eachMessage }));`;
 
 const passed = { code: 0, complete: true, violated: [] };
 const paidTwice = { code: 1, violated: ['once-per-fact'] };
@@ -66,6 +78,15 @@ describe('in an npm project', () => {
     const { code, out, err } = await user.attempt('inbox-sim run payments.yaml --module utilities.mjs --format json');
     const result = { code, trace: typeof JSON.parse(out), logLines: err.match(/"trace /g)?.length };
     expect(result).toEqual({ code: 0, trace: 'object', logLines: 2 });
+  });
+
+  test('a TypeScript entry runs with the esbuild and the kafkajs of the project', async () => {
+    const service = user.inFolder('service');
+    service.write('package.json', '{}');
+    service.write('tsconfig.json', '{ "compilerOptions": { "module": "nodenext" } }');
+    service.write('main.ts', typeScriptService);
+    const args = '../payments.yaml --entry billing=main.ts --faults crash-before';
+    expect([await explore(service, args), await explore(service, args, 'BUG=1')]).toEqual([passed, paidTwice]);
   });
 
   test("the manual's pg-boss worker needs its idempotency key", async () => {
