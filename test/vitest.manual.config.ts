@@ -30,6 +30,13 @@ const projects: TestUserConfig[] = [
   },
   { name: 'mutants', include: ['test/mutants/matrix.ts'], testTimeout: 120 * minute },
   { name: 'agreement', include: ['test/agreement/every-scenario.ts'], testTimeout: 10 * minute },
+  { name: 'entries', include: ['test/agreement/entries/every-service.ts'], testTimeout: 15 * minute },
+  {
+    name: 'entry-findings',
+    include: ['test/agreement/entries/record-findings.ts'],
+    maxConcurrency: 3,
+    testTimeout: 35 * minute,
+  },
   // This generator needs vitest to load the TypeScript test helpers.
   { name: 'races', include: ['scripts/record-races.ts'] },
 ];

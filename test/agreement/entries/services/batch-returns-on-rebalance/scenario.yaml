@@ -1,0 +1,18 @@
+id: batch-returns-on-rebalance
+databases:
+  shop:
+    schema: ./schema.sql
+    roles: { effect: payments }
+topics:
+  orders:
+    partitions: 1
+    records:
+      - { key: anna, value: { event_id: e1, amount: 30 } }
+      - { key: anna, value: { event_id: e2, amount: 50 } }
+groups:
+  billing: { topic: orders, reset: earliest }
+processes:
+  service: { program: handler, database: shop, group: billing }
+invariants: [no-lost-event, one-row-per-event, drained]
+steps:
+  - run: { process: service, until: idle }

@@ -1,0 +1,1 @@
+CREATE TABLE invoices (event_id text PRIMARY KEY, order_id text NOT NULL);

@@ -1,0 +1,21 @@
+// Bug: a dual write. After a crash between the INSERT and the send, the redelivery looks like a duplicate.
+
+const { connectProducer, consumeOrders, openPool, start } = require('../../shared/setup.cjs');
+
+const pool = openPool();
+
+start(async () => {
+  const producer = await connectProducer();
+  await consumeOrders({
+    eachMessage: async ({ message }) => {
+      const order = JSON.parse(message.value);
+      const invoice = { event_id: `invoice-${order.event_id}`, order_id: order.event_id };
+      const inserted = await pool.query('INSERT INTO invoices VALUES ($1, $2) ON CONFLICT DO NOTHING', [
+        invoice.event_id,
+        invoice.order_id,
+      ]);
+      if (inserted.rowCount === 0) return;
+      await producer.send({ topic: 'invoices', messages: [{ key: invoice.order_id, value: JSON.stringify(invoice) }] });
+    },
+  });
+});
