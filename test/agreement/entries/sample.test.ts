@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { expectAgreement } from './comparison.js';
 
-test.for(['relay-logs-failed-send', 'relay-sends-then-marks', 'produce-only-if-new'])(
+test.for(['relay-logs-failed-send', 'message-upsert', 'message-marks-afterwards'])(
   'explore --entry agrees with verify on %s',
   { tags: 'slow' },
   expectAgreement,

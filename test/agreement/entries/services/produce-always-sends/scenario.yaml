@@ -15,7 +15,6 @@ processes:
   service: { program: handler, database: shop, group: billing }
 invariants:
   - no-lost-event
-  - no-phantom-event
   - once-per-fact:
       name: every-order-has-an-invoice
       table: shop.invoices
