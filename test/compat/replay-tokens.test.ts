@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { cli, program } from '../support/cli.js';
 import { summarizePicture } from './open-link.js';
@@ -40,4 +41,15 @@ describe.each(['v0.8.0', 'v0.9.0'])('release %s', { tags: 'slow' }, (release) =>
     expect(out, err).not.toBe('');
     expect({ exitCode: code, ...summarizePicture(JSON.parse(out).picture) }, options).toEqual(expected);
   });
+});
+
+test('a token of release 0.9.0 keeps the backoffs that kafkajs had under a test runner', { tags: 'slow' }, async () => {
+  const [{ target, token }] = JSON.parse(stored('v0.9.0/replay-tokens.json'));
+  const measureBackoff = async (variables: NodeJS.ProcessEnv) => {
+    const entry = `billing=${fileURLToPath(new URL('logs-attempts.cjs', import.meta.url))}`;
+    const options = { cwd: pathOf('v0.9.0'), env: { ...process.env, ...variables } };
+    const { err } = await program(['run', target, '--replay', token, '--entry', entry], options);
+    return /^backoff (\d+)/m.exec(err)?.[1];
+  };
+  expect([await measureBackoff({ NODE_ENV: 'test' }), await measureBackoff({ NODE_ENV: '' })]).toEqual(['50', '300']);
 });

@@ -23,6 +23,13 @@ describe('a timeout of a session', () => {
     ['{}', "BEGIN; SET idle_in_transaction_session_timeout = '1s'; ROLLBACK", null],
     ['{}', "SET idle_in_transaction_session_timeout = '1s'; RESET ALL", null],
     ['{ idle_in_transaction_session_timeout: 1000 }', 'SET idle_in_transaction_session_timeout = 0', null],
+    ['{ idle_in_transaction_session_timeout: 1000 }', 'BEGIN; SHOW ALL; SET lock_timeout = 5; COMMIT', '25P03'],
+    [
+      '{ idle_in_transaction_session_timeout: 1000 }',
+      'BEGIN; SET idle_in_transaction_session_timeout = 0; ROLLBACK',
+      '25P03',
+    ],
+    ['{ idle_in_transaction_session_timeout: 1000 }', 'SHOW ALL; SET idle_in_transaction_session_timeout = 0', null],
     [
       '{ idle_in_transaction_session_timeout: 1000 }',
       'BEGIN; SET LOCAL idle_in_transaction_session_timeout = 0; COMMIT',

@@ -1,7 +1,7 @@
 // Compares the result of `explore --entry --thorough` with the stored findings of `verify`.
 
 import { readFileSync } from 'node:fs';
-import { expect, type TestContext, vi } from 'vitest';
+import { expect, type TestContext } from 'vitest';
 import { parse } from 'yaml';
 import { type ExplorationResult, exploreScenario } from '../../../src/index.js';
 import { type Findings, hashSources, readFindings, serviceFile } from './services.js';
@@ -44,11 +44,8 @@ export function expectCurrentFindings(name: string): void {
   expect(readFindings(name).sources, advice).toBe(hashSources(name));
 }
 
-export async function expectAgreement(name: string, { signal, onTestFinished }: TestContext): Promise<void> {
+export async function expectAgreement(name: string, { signal }: TestContext): Promise<void> {
   expectCurrentFindings(name);
-  // With vitest's NODE_ENV=test, kafkajs has other retry defaults than it had under verify.
-  vi.stubEnv('NODE_ENV', undefined);
-  onTestFinished(() => void vi.unstubAllEnvs());
   const result = await exploreScenario(serviceFile(name, 'scenario.yaml'), {
     entries: { service: serviceFile(name, 'index.cjs') },
     thorough: true,

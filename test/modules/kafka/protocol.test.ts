@@ -71,7 +71,7 @@ describe('the consumer of an entry', () => {
 
   test('gets no verdict beside a second consumer of its group', async () => {
     expect(await readRefusal(batch, consumer({ SECOND_GROUP: 'billing' }))).toMatchInlineSnapshot(`
-      "billing (consumer.cjs:108) runs two consumers in the group "billing", which is not simulated. If they do different work, give each its own groupId: otherwise each gets only some of its records.
+      "billing (consumer.cjs:126) runs two consumers in the group "billing", which is not simulated. If they do different work, give each its own groupId: otherwise each gets only some of its records.
       To test the service as a real process, use "inbox-sim verify"."
     `);
   });
@@ -79,7 +79,7 @@ describe('the consumer of an entry', () => {
   test('gets the lines for a process that runs its other group', async () => {
     const yaml = batch.replace('groups:', 'groups:\n  audit: { topic: orders }');
     expect(await readRefusal(yaml, consumer({ SECOND_GROUP: 'audit' }))).toMatchInlineSnapshot(`
-      "billing also has a consumer in the group "audit", whose records no process reads. Add a process for it, with the same file as its --entry:
+      "billing also has a consumer in the group "audit", whose records no process reads. Add a process for each group, with the same file as its --entry:
         processes:
           billing-consumer: { program: handler, database: shop, group: audit }"
     `);
@@ -98,7 +98,7 @@ describe('the consumer of an entry', () => {
 
   test('does not pass if it never subscribes', async () => {
     expect(await readRefusal(batch, consumer({ TOPIC: '' }))).toMatchInlineSnapshot(
-      `"billing never subscribed to a topic in the group "billing". Check its groupId, subscribe() and run(). "inbox-sim run" with the same --entry shows its logs."`,
+      `"billing never subscribed to a topic in the group "billing". Check its groupId, subscribe() and run()."`,
     );
   });
 });
@@ -127,7 +127,7 @@ describe('the producer of an entry', () => {
 
   test('gets the lines for a missing topic', async () => {
     expect(await readRefusal(outbox, relay({ TOPIC: 'paid' }))).toMatchInlineSnapshot(`
-      "relay (relay.cjs:26) sends to the topic "paid", which the scenario lacks. Add:
+      "relay (relay.cjs:37) sends to the topic "paid", which the scenario lacks. Add:
         topics:
           paid: { partitions: 1 }"
     `);
@@ -135,7 +135,7 @@ describe('the producer of an entry', () => {
 
   test('is stopped at a transaction', async () => {
     expect(await readRefusal(outbox, relay({ DESIGN: 'transactional' }))).toMatchInlineSnapshot(`
-      "relay (relay.cjs:22) uses Kafka transactions, which an entry cannot use.
+      "relay (relay.cjs:33) uses Kafka transactions, which an entry cannot use.
       To test the service as a real process, use "inbox-sim verify"."
     `);
   });

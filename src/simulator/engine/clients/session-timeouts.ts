@@ -32,6 +32,11 @@ export function isSimulatedTimeout(name: string): boolean {
   return Object.hasOwn(timeoutActions, name);
 }
 
+function parseSessionAssignment(statement: string): [setting: TimeoutSetting, value: string] | null {
+  const [, name = '', value = ''] = plainAssignment.exec(statement) ?? [];
+  return isSimulatedTimeout(name) ? [name as TimeoutSetting, value] : null;
+}
+
 function listSettings(limits: Limits): TimeoutSetting[] {
   return Object.keys(limits) as TimeoutSetting[];
 }
@@ -52,7 +57,10 @@ const settingFunctions = ['set_config', 'current_setting'];
 
 /** A statement without one of these words cannot access a timeout, and need not be tokenized. */
 const timeoutAccessHint = /_timeout|pg_settings|show|reset|discard/i;
-const localAssignment = /^\s*set\s+local\b/i;
+/** Matches `SET lock_timeout = 5`, `RESET ALL` and `set_config('lock_timeout', '5', false)`, but no local form. */
+const sessionChange = /^\s*(?:reset|set(?!\s+local))\b|set_config\s*\([^)]*false/i;
+/** As in `SET "lock_timeout" TO '500'`, which a connection sends for each of its options. */
+const plainAssignment = /^\s*set\s+"?(\w+)"?\s*(?:to|=)\s*'?(\d+(?:ms|s|min|h|d)?)'?[\s;]*$/i;
 
 /**
  * Returns the timeout settings that a statement names. Returns null if it cannot access any, even by listing all
@@ -83,6 +91,8 @@ export class SessionTimeouts {
   #limits: Limits = {};
   /** Those that apply outside a transaction. Only a driver can set them, usually from the options of its connection. */
   #sessionLimits: Limits = {};
+  /** Those of them that the server has got too. */
+  readonly #serverSettings = new Set<string>();
   /** The settings that the current transaction may have changed for the whole session. */
   readonly #changedSettings = new Set<TimeoutSetting>();
   readonly #savepoints: { readonly name: string; readonly limits: Limits }[] = [];
@@ -103,16 +113,25 @@ export class SessionTimeouts {
     now: Instant,
     wasInTransaction: boolean,
   ): Promise<SessionResult> {
-    if (!wasInTransaction) this.#begin(now);
+    if (!wasInTransaction) {
+      this.#begin(now);
+      this.#changedSettings.clear();
+    }
     const mentionedSettings = findTimeoutSettings(statement);
+    const assignment = mentionedSettings && !wasInTransaction ? parseSessionAssignment(statement) : null;
+    if (assignment) return this.#keepForSession(...assignment);
     if (mentionedSettings) await this.#setOnServer(this.#limits, wasInTransaction);
     const executed = await send();
     const { answer, transaction } = executed;
     this.#lastActivity = now;
     this.waitingSince = now;
     if (answer.kind === 'blocked') return executed;
-    if (mentionedSettings && !localAssignment.test(statement))
-      for (const setting of [...mentionedSettings, ...listSettings(this.#limits)]) this.#changedSettings.add(setting);
+    if (mentionedSettings && (!wasInTransaction || sessionChange.test(statement))) {
+      const affected = wasInTransaction && mentionedSettings.length > 0 ? [] : listSettings(this.#limits);
+      for (const setting of [...mentionedSettings, ...affected]) this.#changedSettings.add(setting);
+    }
+    const isRolledBack = wasInTransaction && (answer.kind !== 'done' || answer.result.tag !== 'COMMIT');
+    if (transaction === 'none' && isRolledBack) this.#changedSettings.clear();
     if (transaction === 'none') await this.#updateSessionLimits();
     else if (answer.kind === 'done') this.#trackSavepoints(statement, now);
     if (mentionedSettings && transaction === 'open' && answer.kind === 'done') {
@@ -134,7 +153,7 @@ export class SessionTimeouts {
       : ['statement_timeout', 'lock_timeout'];
     let nextTimeout: Timeout | null = null;
     for (const setting of timeoutSettings) {
-      const limit = setting === 'lock_timeout' ? this.lockTimeout : this.#limits[setting];
+      const limit = (setting === 'lock_timeout' ? this.lockTimeout : undefined) ?? this.#limits[setting];
       if (limit === undefined || inapplicableSettings.includes(setting)) continue;
       const instant = this.#startOf(setting) + limit;
       const { ends, code, message } = timeoutActions[setting];
@@ -155,13 +174,34 @@ export class SessionTimeouts {
     this.#transactionStart = now;
   }
 
+  /**
+   * A setting of a session would keep a search from merging any states. So PostgreSQL only checks the value: outside a
+   * transaction, SET LOCAL has no effect but a warning.
+   */
+  async #keepForSession(setting: TimeoutSetting, value: string): Promise<SessionResult> {
+    const scope = this.#serverSettings.has(setting) ? '' : 'LOCAL ';
+    const executed = await this.session.execute(`SET ${scope}${setting} = '${value}'`);
+    const { answer } = executed;
+    if (answer.kind !== 'done') return executed;
+    const limit = parseTimeout(value);
+    this.#replaceSessionLimits([setting], limit > 0 ? { [setting]: limit } : {});
+    if (scope === '' && limit > 0) await this.#setOnServer(park({ [setting]: limit }), false);
+    return { ...executed, answer: { ...answer, result: { ...answer.result, notices: [] } } };
+  }
+
   async #updateSessionLimits(): Promise<void> {
-    this.#limits = this.#sessionLimits;
-    if (this.#changedSettings.size === 0) return;
-    this.#sessionLimits = await this.#readFromServer([...this.#changedSettings]);
-    this.#limits = this.#sessionLimits;
+    const changed = [...this.#changedSettings];
     this.#changedSettings.clear();
-    await this.#setOnServer(park(this.#limits), false);
+    this.#limits = {};
+    const limits = await this.#readFromServer(changed);
+    this.#replaceSessionLimits(changed, limits);
+    await this.#setOnServer(park(limits), false);
+  }
+
+  #replaceSessionLimits(settings: readonly TimeoutSetting[], limits: Limits): void {
+    const kept = Object.entries(this.#sessionLimits).filter(([name]) => !settings.includes(name as TimeoutSetting));
+    this.#sessionLimits = { ...Object.fromEntries(kept), ...limits };
+    this.#limits = this.#sessionLimits;
   }
 
   /** ROLLBACK TO undoes the timeouts set after the savepoint. A chained transaction starts with those of the session. */
@@ -182,6 +222,7 @@ export class SessionTimeouts {
 
   async #setOnServer(limits: Limits, isLocal: boolean): Promise<void> {
     for (const [name, milliseconds] of Object.entries(limits)) {
+      if (!isLocal) this.#serverSettings.add(name);
       await this.session.execute(`SET ${isLocal ? 'LOCAL ' : ''}${name} = ${milliseconds}`);
     }
   }
