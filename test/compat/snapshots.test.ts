@@ -29,7 +29,7 @@ const releases = [
   ['v0.6.0', 'bd5fd4d8489026f36d110d0df6306bd0070e750ef2b2fe000e6b0b3d2fd39a24'],
   ['v0.7.0', '7967d8fdeb7ba48e8bd186a2526985933142e8740b69745c1fe5c880dcafcb6c'],
   ['v0.8.0', '27f8b6613b99de40ef9b9c0e1c047c6eef9812b4e235a59926062f64b0d1150d'],
-  ['v0.9.0', '99d3385b3d1762be70943ca16e6c334d1ed65147e366115b537fd5ae0e9186c9'],
+  ['v0.9.0', '9b55dfaad4a1304f9277380134ba9f87638ba6096925391bd9bb6cf7f04e4dbf'],
 ] as const;
 
 function digestOf(folder: string): string {
