@@ -328,9 +328,9 @@ test('every type of the trace can be imported by name', () => {
   const document = source('output/json-trace/document.ts');
   const declared = [...document.matchAll(/^export (?:interface|type) (\w+)/gm)].flatMap(([, name]) => name ?? []);
   const imported = [...document.matchAll(/^import type \{(.*?)\}/gm)].flatMap(([, names]) => words(names ?? ''));
-  const exported = [...source('index.ts').matchAll(/^export type \{([^}]*)\} from '(?!\.\/library)/gm)].flatMap(
-    ([, names]) => words(names ?? ''),
-  );
+  const exported = [
+    ...source('index.ts').matchAll(/^export type \{([^}]*)\} from '(?!\.\/(?:library|modules))/gm),
+  ].flatMap(([, names]) => words(names ?? ''));
   expect(exported.sort()).toEqual([...declared, ...imported].sort());
 });
 

@@ -201,7 +201,7 @@ describe('a topic without ids', () => {
   });
 });
 
-test.each(['eventId', 'value', 'value.', 'value..id', 'header', 'key.id', '"${m.key}"'])(
+test.each(['eventId', 'values', 'value.', 'value..id', 'header', 'key.id', '"${m.key}"'])(
   '%s is not a valid id location',
   (place) => {
     expect(messagesOf(shop(`event-id: ${place}`, [fetch]))).toEqual([

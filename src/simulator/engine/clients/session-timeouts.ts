@@ -153,7 +153,7 @@ export class SessionTimeouts {
       : ['statement_timeout', 'lock_timeout'];
     let nextTimeout: Timeout | null = null;
     for (const setting of timeoutSettings) {
-      const limit = (setting === 'lock_timeout' ? this.lockTimeout : undefined) ?? this.#limits[setting];
+      const limit = setting === 'lock_timeout' ? (this.lockTimeout ?? this.#unsentLockTimeout) : this.#limits[setting];
       if (limit === undefined || inapplicableSettings.includes(setting)) continue;
       const instant = this.#startOf(setting) + limit;
       const { ends, code, message } = timeoutActions[setting];
@@ -161,6 +161,12 @@ export class SessionTimeouts {
       nextTimeout = { setting, instant, ends, failure: { code, constraint: null, position: null, message } };
     }
     return nextTimeout;
+  }
+
+  /** The server reports any other lock timeout with the wait, even if a function has changed it. */
+  get #unsentLockTimeout(): number | undefined {
+    const isUnsent = this.#limits === this.#sessionLimits && !this.#serverSettings.has('lock_timeout');
+    return isUnsent ? this.#limits.lock_timeout : undefined;
   }
 
   #startOf(setting: TimeoutSetting): Instant {
