@@ -50,6 +50,7 @@ describe('the packed package', () => {
       'dist/types/common/base',
       'dist/types/common/model',
       'dist/types/library/types',
+      'dist/types/modules',
       'dist/types/output/json-trace',
       'dist/types/output/picture',
       'dist/types/simulator/trace',
