@@ -4,7 +4,7 @@ import { findDeclared, listDeclared } from '../common/model/instance-name.js';
 import type { LocalText } from '../common/model/text.js';
 import { localText } from '../output/report/picture/local-text.js';
 import type { Run } from '../simulator/engine/run.js';
-import type { Exploration } from '../simulator/explore/explore.js';
+import type { Exploration } from '../simulator/explore/exploration.js';
 import { withBranchCode } from '../simulator/scenario/scenario.js';
 import { explainCause } from './challenge/feedback/cause.js';
 import { findHarm } from './challenge/feedback/harm.js';

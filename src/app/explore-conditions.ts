@@ -1,21 +1,29 @@
-// Tests the conditions of `survives` after the ordinary search. Only a search that needs them loads this file.
+// Tests the conditions of `survives` together with the ordinary search. Only a search that needs them loads this file.
 
 import { limits } from '../common/base/limits.js';
 import { findInstanceSpec } from '../common/model/instance-name.js';
 import { listUncaughtErrors, ModuleFailed } from '../common/model/program-module.js';
 import { type Condition, listConditions } from '../common/model/survives.js';
 import type { Language, LocalText } from '../common/model/text.js';
-import type { CheckedCondition, Checklist } from '../output/report/explore/checked.js';
+import type { CheckedCondition, CheckedExploration } from '../output/report/explore/checked.js';
 import { exclusionTexts } from '../output/report/explore/checklist.js';
 import { wordings } from '../output/wording/wordings.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
-import { type ConditionResult, checkConditions, fixOthersFirst } from '../simulator/explore/conditions/checklist.js';
+import {
+  ConditionChecker,
+  type ConditionResult,
+  type DepthChooser,
+  fixOthersFirst,
+} from '../simulator/explore/conditions/checklist.js';
+import { readWorkload } from '../simulator/explore/conditions/inputs.js';
 import type { TrialBound } from '../simulator/explore/conditions/trial.js';
+import type { TrialDepths } from '../simulator/explore/conditions/trial-log.js';
 import { listUncaughtExamples } from '../simulator/explore/counterexample/failed-module.js';
-import type { Exploration, Progress } from '../simulator/explore/explore.js';
+import type { Exploration, Progress } from '../simulator/explore/exploration.js';
 import { encodeReplayToken } from '../simulator/explore/replay.js';
 import type { StatelessOptions } from '../simulator/explore/stateless/explore-stateless.js';
 import type { ExternalHandlers } from '../simulator/explore/stateless/program-setup.js';
+import { hasOnlyClientTimers } from '../simulator/scenario/clock-use.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 
 /** `number` counts from 1 to `count` within the condition. */
@@ -26,11 +34,16 @@ export interface TrialProgress {
 }
 
 export interface ConditionOptions
-  extends Pick<StatelessOptions, 'programs' | 'shouldStop' | 'isOverdue' | 'endsAtLimit'> {
+  extends Pick<StatelessOptions, 'programs' | 'maxDepth' | 'shouldStop' | 'isOverdue' | 'endsAtLimit'> {
   readonly thorough?: boolean | undefined;
   readonly signal: AbortSignal;
   readonly search: (base: BaseScenario, server: DatabaseServer, options: StatelessOptions) => Promise<Exploration>;
-  readonly onTrial: (trial: TrialProgress) => void;
+  /** Whether `search` goes in order of depth. */
+  readonly isOrdered: boolean;
+  /** Called without a trial when the ordinary search goes on. */
+  readonly onTrial: (trial: TrialProgress | undefined) => void;
+  /** Called with the results of depth 1, if the search may go deeper. */
+  readonly onFirstDepth?: ((soFar: CheckedExploration) => void) | undefined;
 }
 
 const noProgress: Progress = { executedSchedules: 0, states: 0, foundViolation: false };
@@ -39,31 +52,128 @@ const noProgress: Progress = { executedSchedules: 0, states: 0, foundViolation: 
 const externalConditions: readonly Condition[] = ['duplicates', 'races'];
 const needsOwnCode: LocalText = { en: 'Not available with --program.', ru: 'Недоступно с --program.' };
 
-export async function buildConditionResults(
-  ordinary: Exploration,
+const unlimited = Number.POSITIVE_INFINITY;
+const firstDepths: TrialDepths = { search: 1, control: 2 };
+const needsNoDepth: LocalText = {
+  en: 'Only kafkajs and pg depend on time here, so this search went no deeper; --depth overrides that.',
+  ru: 'От времени здесь зависят только kafkajs и pg, поэтому перебор не пошёл глубже; это меняет --depth.',
+};
+
+/**
+ * Everything finishes depth 1 before anything goes deeper, and after a failure only the ordinary search does.
+ * `searchOrdinary` runs or continues that search, up to a depth.
+ */
+export async function exploreWithConditions(
+  searchOrdinary: (maxDepth: number) => Promise<Exploration>,
   server: DatabaseServer,
   options: ConditionOptions,
-): Promise<Checklist> {
-  const { thorough = false, signal, programs, shouldStop, onTrial } = options;
-  const { survives = [], processes } = ordinary.base.scenario;
-  const requested = listConditions(thorough ? ['all'] : survives);
-  const testable = requested.filter((condition) => programs.size === 0 || externalConditions.includes(condition));
-  const knownErrors = new Set(listUncaughtErrors(processes).map(({ id }) => id));
-  const hadUncaughtError = knownErrors.size > 0;
-  let current: Condition | undefined;
-  const results = await checkConditions(ordinary, testable, {
-    server,
-    signal,
-    search: (base, bound) => searchTrial(base, bound, ordinary, server, options),
-    shouldContinue: async () => !(await shouldStop(noProgress)),
-    onTrial: (condition, number, count) => {
-      current = condition;
-      onTrial({ condition, number, count });
-    },
-  }).catch((error: unknown) => {
-    throw current && error instanceof ModuleFailed ? withCondition(error, current, requested, thorough) : error;
+): Promise<CheckedExploration> {
+  const { maxDepth = unlimited, isOrdered } = options;
+  let ordinary = await searchOrdinary(isOrdered ? 1 : unlimited);
+  const checklist = new ChecklistRun(ordinary, server, options);
+  if (!isOrdered)
+    return checklist.describe(
+      ordinary,
+      await checklist.check(ordinary, () => ({ search: unlimited, control: unlimited })),
+    );
+  let results = await checklist.check(ordinary, () => firstDepths);
+  const mayGoDeeper = ordinary.deepen || results.some(({ depth }) => depth === 1);
+  if (maxDepth > 1 && mayGoDeeper && options.onFirstDepth)
+    options.onFirstDepth(await checklist.describe(ordinary, results));
+  if (maxDepth > 1 && ordinary.deepen) {
+    options.onTrial(undefined);
+    ordinary = await searchOrdinary(maxDepth);
+  }
+  // A deeper control may excuse a failure.
+  const shallow = { search: 1, control: maxDepth + 1 };
+  results = await checklist.check(ordinary, () => shallow);
+  if (results.some(({ failure }) => failure) || checklist.listOrdinaryErrors(ordinary).length > 0)
+    return checklist.describe(ordinary, results);
+  let skipsPauses = false;
+  results = await checklist.check(ordinary, (condition, hasFailure) => {
+    if (hasFailure) return shallow;
+    const { scenario, branch } = readWorkload(ordinary.base);
+    skipsPauses = condition === 'pauses' && maxDepth === unlimited && hasOnlyClientTimers(scenario, branch);
+    return skipsPauses ? shallow : { ...shallow, search: maxDepth };
   });
-  const addDetails = async ({ failure, ...result }: ConditionResult): Promise<CheckedCondition> => {
+  const explain = (result: ConditionResult) =>
+    skipsPauses && result.condition === 'pauses' && result.depth === 1
+      ? { ...result, notes: [...result.notes, needsNoDepth] }
+      : result;
+  return checklist.describe(ordinary, results.map(explain));
+}
+
+class ChecklistRun {
+  readonly #requested: readonly Condition[];
+  readonly #testable: readonly Condition[];
+  readonly #checker: ConditionChecker;
+  /** The errors that crashed a module before any condition was tested. */
+  readonly #firstErrors: readonly string[];
+  #current: Condition | undefined;
+
+  constructor(
+    ordinary: Exploration,
+    readonly server: DatabaseServer,
+    readonly options: ConditionOptions,
+  ) {
+    const { thorough, signal, programs, shouldStop, onTrial } = options;
+    const { survives = [], processes } = ordinary.base.scenario;
+    this.#requested = listConditions(thorough ? ['all'] : survives);
+    this.#testable = this.#requested.filter(
+      (condition) => programs.size === 0 || externalConditions.includes(condition),
+    );
+    this.#firstErrors = listUncaughtErrors(processes).map(({ id }) => id);
+    this.#checker = new ConditionChecker(ordinary.base, this.#testable, {
+      server,
+      signal,
+      search: (base, bound, earlier) => searchTrial(base, bound, earlier, ordinary, server, options),
+      shouldContinue: async () => !(await shouldStop(noProgress)),
+      onTrial: (condition, number, count) => {
+        this.#current = condition;
+        onTrial({ condition, number, count });
+      },
+    });
+  }
+
+  listOrdinaryErrors({ crashPaths }: Exploration): string[] {
+    return [...new Set([...this.#firstErrors, ...crashPaths.keys()])];
+  }
+
+  async check(ordinary: Exploration, chooseDepths: DepthChooser): Promise<ConditionResult[]> {
+    try {
+      return await this.#checker.check(ordinary, chooseDepths);
+    } catch (error) {
+      if (!this.#current || !(error instanceof ModuleFailed)) throw error;
+      throw withCondition(error, this.#current, this.#requested, this.options.thorough === true);
+    }
+  }
+
+  async describe(ordinary: Exploration, results: readonly ConditionResult[]): Promise<CheckedExploration> {
+    const { thorough = false, signal, maxDepth } = this.options;
+    const { survives = [] } = ordinary.base.scenario;
+    const conditions: CheckedCondition[] = [];
+    for (const result of results)
+      conditions.push({ ...(await this.#addDetails(result, ordinary)), isListed: survives.includes(result.condition) });
+    for (const condition of this.#requested.filter((name) => !this.#testable.includes(name)))
+      conditions.push({
+        condition,
+        isListed: survives.includes(condition),
+        status: 'untested',
+        tested: [],
+        notes: [needsOwnCode],
+      });
+    const ordinaryErrors = this.listOrdinaryErrors(ordinary);
+    return {
+      ...ordinary,
+      checklist: { conditions, isThorough: thorough, wasStopped: signal.aborted, ordinaryErrors, maxDepth },
+    };
+  }
+
+  async #addDetails({ depth, ...found }: ConditionResult, ordinary: Exploration): Promise<CheckedCondition> {
+    const { server } = this;
+    const { programs, isOrdered } = this.options;
+    const { failure, ...result } = { ...found, ...(isOrdered && depth !== undefined && { depth }) };
+    const knownErrors = new Set(this.listOrdinaryErrors(ordinary));
     if (!failure) return { ...result, isBlocked: result.notes.includes(fixOthersFirst) };
     const { base, counterexample, exploration } = failure;
     const crashes = exploration
@@ -76,19 +186,7 @@ export async function buildConditionResults(
       : (uncaught[0]?.schedule?.token ?? null);
     const cause = counterexample && (await import('./explore-cause.js')).findCause(counterexample.run, ordinary);
     return { ...result, failure: { ...failure, condition: result.condition, token, cause, uncaught } };
-  };
-  const conditions: CheckedCondition[] = [];
-  for (const result of results)
-    conditions.push({ ...(await addDetails(result)), isListed: survives.includes(result.condition) });
-  for (const condition of requested.filter((name) => !testable.includes(name)))
-    conditions.push({
-      condition,
-      isListed: survives.includes(condition),
-      status: 'untested',
-      tested: [],
-      notes: [needsOwnCode],
-    });
-  return { conditions, isThorough: thorough, wasStopped: signal.aborted, hadUncaughtError };
+  }
 }
 
 /** Some failures of a module end the whole command, as they do in the ordinary search. */
@@ -112,7 +210,8 @@ function withCondition(
 /** Stays within the user's bound, and ends a few schedules after the first violation. */
 function searchTrial(
   base: BaseScenario,
-  trialBound: TrialBound,
+  { maxDepth, isControl: _, ...trialBound }: TrialBound,
+  earlier: Exploration | undefined,
   ordinary: Exploration,
   server: DatabaseServer,
   { search, signal, programs, shouldStop, isOverdue, endsAtLimit = false }: ConditionOptions,
@@ -120,7 +219,8 @@ function searchTrial(
   const { faults, crashes } = ordinary.bound;
   const maxFaults = Math.min(trialBound.maxFaults, ordinary.bound.maxFaults);
   let lastSchedule: number | undefined;
-  return search(base, server, {
+  const searchOptions: StatelessOptions = {
+    maxDepth,
     bound: { faults, ...trialBound, maxFaults, crashes: Math.min(crashes, maxFaults) },
     programs: assignPrograms(base, ordinary.base, programs),
     signal,
@@ -132,7 +232,8 @@ function searchTrial(
       if (foundViolation) lastSchedule ??= executedSchedules + limits.grading.schedulesAfterViolation;
       return (await shouldStop(progress)) || (lastSchedule !== undefined && executedSchedules >= lastSchedule);
     },
-  });
+  };
+  return earlier?.deepen?.(searchOptions) ?? search(base, server, searchOptions);
 }
 
 /** An added instance runs the same external handler as its original. */

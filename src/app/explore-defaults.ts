@@ -11,6 +11,7 @@ export const defaultStatelessBudget = { milliseconds: 60_000 } as const;
 /** The maximum or the range of each numeric option. */
 export const exploreBounds = {
   faults: 9,
+  depth: [1, 99],
   processes: [1, 8],
   samples: 1_000_000,
   seed: 999_999_999,

@@ -9,10 +9,11 @@ import type { DatabaseServer } from '../servers/postgres/database.js';
 import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.js';
 import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
-import type { Exploration } from '../simulator/explore/explore.js';
+import type { Exploration } from '../simulator/explore/exploration.js';
 import { AddedPartitionUsed, selectedBranch } from '../simulator/explore/free-run/setup.js';
 import { findMissingEventIds, mayLackEventIds } from '../simulator/explore/missing-event-ids.js';
 import type { FaultBound } from '../simulator/explore/search/bound.js';
+import type { StatelessOptions } from '../simulator/explore/stateless/explore-stateless.js';
 import {
   type ChosenBound,
   checkWrittenSteps,
@@ -61,16 +62,40 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
 }
 
+export interface ScenarioSearch {
+  /** Its `maxDepth` is ignored. */
+  readonly ordinary: StatelessOptions;
+  readonly written: WrittenOptions;
+  readonly conditions: ConditionOptions;
+}
+
 /**
- * Runs the written steps, and then the search. They are the counterexample if only they violate an invariant.
+ * Runs the written steps, the search, and the conditions that the scenario's `survives` or the `thorough` option asks for.
+ * The written steps are the counterexample if only they violate an invariant.
  * @throws SetupAborted if the records lack the event ids that an invariant needs.
  */
-export async function exploreAfterWrittenSteps(
-  search: () => Promise<Exploration>,
+export async function searchScenario(
   base: BaseScenario,
   server: DatabaseServer,
-  options: WrittenOptions,
-): Promise<Exploration> {
+  { ordinary: searchOptions, written: writtenOptions, conditions }: ScenarioSearch,
+): Promise<CheckedExploration> {
+  const written = await runWrittenSteps(base, server, writtenOptions);
+  let earlier: Exploration | undefined;
+  const searchOrdinary = async (maxDepth: number | undefined) => {
+    const options = { ...searchOptions, maxDepth };
+    earlier = await (earlier?.deepen?.(options) ?? conditions.search(base, server, options));
+    const exploration = { ...earlier, written };
+    const needsExample = violatedInvariants(exploration).length > 0 && violatedInSchedules(exploration).length === 0;
+    if (!needsExample || writtenOptions.signal.aborted) return exploration;
+    return { ...exploration, counterexample: await toWrittenExample(base, server, writtenOptions.programs) };
+  };
+  if (!conditions.thorough && !base.scenario.survives?.length)
+    return withOriginalLineNumbers(searchOrdinary(conditions.maxDepth), base, server);
+  const { exploreWithConditions } = await import('./explore-conditions.js');
+  return withOriginalLineNumbers(exploreWithConditions(searchOrdinary, server, conditions), base, server);
+}
+
+async function runWrittenSteps(base: BaseScenario, server: DatabaseServer, options: WrittenOptions) {
   let needsIdCheck = false;
   const written = await checkWrittenSteps(base, server, {
     ...options,
@@ -79,27 +104,12 @@ export async function exploreAfterWrittenSteps(
     },
   });
   if (needsIdCheck && base.scenario.processes.length > 0) await checkEventIds(base, server, options);
-  const exploration = { ...(await withOriginalLineNumbers(search(), base, server)), written };
-  const needsExample = violatedInvariants(exploration).length > 0 && violatedInSchedules(exploration).length === 0;
-  if (!needsExample || options.signal.aborted) return exploration;
-  return { ...exploration, counterexample: await toWrittenExample(base, server, options.programs) };
+  return written;
 }
 
 async function checkEventIds(base: BaseScenario, server: DatabaseServer, options: WrittenOptions): Promise<void> {
   const missing = await findMissingEventIds(base, server, options);
   if (missing.length > 0) throw new SetupAborted(describeMissingIds(missing, currentLanguage()));
-}
-
-/** Adds the checklist, if the scenario's `survives` or the `thorough` option asks for conditions. */
-export async function exploreConditions(
-  ordinary: Exploration,
-  server: DatabaseServer,
-  options: ConditionOptions,
-): Promise<CheckedExploration> {
-  if (!options.thorough && !ordinary.base.scenario.survives?.length) return ordinary;
-  const { buildConditionResults } = await import('./explore-conditions.js');
-  const checking = buildConditionResults(ordinary, server, options);
-  return { ...ordinary, checklist: await withOriginalLineNumbers(checking, ordinary.base, server) };
 }
 
 /**

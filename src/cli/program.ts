@@ -268,6 +268,11 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .description(`${help.explore.about}\n\n${help.explore.details}`)
     .argument('<scenario>', help.shared.scenario)
     .option('--thorough', help.explore.thorough)
+    .addOption(
+      new Option('--depth <n>', help.explore.depth)
+        .argParser((text) => parseInteger(text, exploreBounds.depth))
+        .conflicts(['program', 'postgres', 'sample']),
+    )
     .option('--variant <name>', help.explore.variant)
     .option('--against <name>', help.explore.against)
     .addOption(moduleOption())

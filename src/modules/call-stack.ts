@@ -136,6 +136,12 @@ export function findDirectCaller(): { readonly file: string; readonly functionNa
   return { file: caller?.getFileName() ?? '', functionName: caller?.getFunctionName() ?? null };
 }
 
+/** Whether the nearest code outside the simulator is that of kafkajs or the driver. */
+export function isCalledByClient(): boolean {
+  const { file } = findDirectCaller();
+  return isKafkajsFile(file, 'any') || driverFile.test(file);
+}
+
 /** The files of packages and of the user in the stack, from the nearest. */
 export function listCallerFiles(): string[] {
   return captureStack<NodeJS.CallSite[]>(keepFrames)

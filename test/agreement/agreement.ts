@@ -14,7 +14,7 @@ import type { DatabaseServer } from '../../src/servers/postgres/database.js';
 import { runBranch } from '../../src/simulator/engine/run.js';
 import { ScenarioFailed } from '../../src/simulator/engine/scenario-failed.js';
 import { StepRefused } from '../../src/simulator/engine/step-runner.js';
-import type { Exploration } from '../../src/simulator/explore/explore.js';
+import type { Exploration } from '../../src/simulator/explore/exploration.js';
 import type { BranchSpec } from '../../src/simulator/scenario/scenario.js';
 import { root } from '../project/docs/pages.js';
 

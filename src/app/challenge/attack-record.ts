@@ -6,7 +6,7 @@ import { CONDITIONS, type Condition } from '../../common/model/survives.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../../simulator/engine/run.js';
-import type { Exploration } from '../../simulator/explore/explore.js';
+import type { Exploration } from '../../simulator/explore/exploration.js';
 import type { FixChallenge } from '../../simulator/scenario/challenge.js';
 import type { BranchSpec } from '../../simulator/scenario/scenario.js';
 import type { FirstLoss } from './attack-result.js';

@@ -9,7 +9,7 @@ import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-fa
 import { hasFailed } from '../../simulator/explore/conditions/single-run.js';
 import type { TrialFailure } from '../../simulator/explore/conditions/trial.js';
 import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
-import type { Exploration } from '../../simulator/explore/explore.js';
+import type { Exploration } from '../../simulator/explore/exploration.js';
 import { selectedBranch } from '../../simulator/explore/free-run/setup.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';

@@ -8,7 +8,7 @@ import { listDeclared } from '../../common/model/instance-name.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
-import type { Exploration } from '../../simulator/explore/explore.js';
+import type { Exploration } from '../../simulator/explore/exploration.js';
 import { selectedBranch } from '../../simulator/explore/free-run/setup.js';
 import { encodeReplayToken } from '../../simulator/explore/replay.js';
 import { exploreStateless } from '../../simulator/explore/stateless/explore-stateless.js';

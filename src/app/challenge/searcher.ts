@@ -1,7 +1,8 @@
 import { limits } from '../../common/base/limits.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { TrialBound, TrialContext, TrialFailure, TrialOutcome } from '../../simulator/explore/conditions/trial.js';
-import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
+import { type Exploration, isFinished, type Progress } from '../../simulator/explore/exploration.js';
+import { explore } from '../../simulator/explore/explore.js';
 import type { State } from '../../simulator/explore/search/state-graph.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import { resolveBound } from '../explore.js';
@@ -27,11 +28,12 @@ export class Searcher {
 
   search(
     base: BaseScenario,
-    { maxFaults, runsLast, faults = this.record.challenge.faults }: TrialBound,
+    { maxFaults, runsLast, maxDepth, faults = this.record.challenge.faults }: TrialBound,
     onFirstCounterexample?: (soFar: Exploration) => void,
   ): Promise<Exploration> {
     return explore(base, this.server, {
       bound: { ...resolveBound({ faults, maxFaults }), runsLast },
+      maxDepth,
       shouldStop: this.#createStopCheck(),
       signal: this.signal,
       onFirstCounterexample,
@@ -72,10 +74,10 @@ export class Searcher {
 
   /** Branches with a common input derive equal searches. */
   async #searchOnce(base: BaseScenario, bound: TrialBound): Promise<Exploration> {
-    const key = JSON.stringify([base.source, bound.maxFaults, bound.runsLast, bound.faults]);
+    const key = JSON.stringify([base.source, bound.maxFaults, bound.runsLast, bound.faults, bound.maxDepth]);
     const { derivedSearches } = this.record;
     const search = derivedSearches.get(key) ?? (await this.search(base, bound));
-    if (search.complete && !this.signal.aborted && !derivedSearches.has(key)) {
+    if (isFinished(search) && !this.signal.aborted && !derivedSearches.has(key)) {
       derivedSearches.set(key, search);
       this.record.addSearch(search);
     }

@@ -12,7 +12,7 @@ import { splitStatements } from '../../servers/postgres/sql/split.js';
 import type { Run } from '../../simulator/engine/run.js';
 import { SetupStopped } from '../../simulator/engine/scenario-failed.js';
 import { StepRefused } from '../../simulator/engine/step-runner.js';
-import type { Exploration } from '../../simulator/explore/explore.js';
+import type { Exploration } from '../../simulator/explore/exploration.js';
 import type { Edge, State } from '../../simulator/explore/search/state-graph.js';
 import { findStatement } from '../../simulator/programs/inline/code.js';
 import { listProcessInstructions } from '../../simulator/programs/inline/programs.js';

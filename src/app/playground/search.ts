@@ -10,11 +10,12 @@ import {
   explorationView,
   firstCounterexampleView,
 } from '../../output/report/explore/view.js';
-import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
+import type { Exploration, Progress } from '../../simulator/explore/exploration.js';
+import { explore } from '../../simulator/explore/explore.js';
 import { programOf } from '../../simulator/programs/registry.js';
 import { expectedViolationsFor } from '../../simulator/scenario/expectation.js';
 import { scenarioVariants, type VariantInfo } from '../../simulator/scenario/variants.js';
-import { baseToExplore, exploreAfterWrittenSteps, exploreConditions, exploredName, resolveBound } from '../explore.js';
+import { baseToExplore, exploredName, resolveBound, searchScenario } from '../explore.js';
 import type { TrialProgress } from '../explore-conditions.js';
 import type { PlaygroundContext } from './context.js';
 import { withExplainedErrors } from './execute-spec.js';
@@ -35,7 +36,7 @@ export interface SearchOptions {
 
 export interface SearchProgress extends Progress {
   /** Set while a condition is tested. */
-  readonly trial?: TrialProgress;
+  readonly trial?: TrialProgress | undefined;
   readonly isShortening?: true;
   readonly firstCounterexample?: Readonly<Record<Language, CounterexampleView>>;
 }
@@ -98,32 +99,22 @@ export async function search(
     faults: String(faults) === String(defaultSearchFaults) ? undefined : faults,
     maxFaults: maxFaults === 1 ? undefined : maxFaults,
   };
-  const ordinary = await withExplainedErrors(
-    exploreAfterWrittenSteps(() => explore(base, server, options), base, server, {
-      chosen,
-      programs: new Map(),
-      signal,
-    }),
-    loaded,
-  );
-  const onTrial = (trial: TrialProgress) => {
+  const onTrial = (trial: TrialProgress | undefined) => {
     latestProgress = { ...latestProgress, trial };
   };
+  const programs = new Map();
   const exploration = await withExplainedErrors(
-    exploreConditions(ordinary, server, {
-      search: explore,
-      programs: new Map(),
-      thorough,
-      signal,
-      shouldStop,
-      onTrial,
+    searchScenario(base, server, {
+      ordinary: { ...options, programs },
+      written: { chosen, programs, signal },
+      conditions: { search: explore, isOrdered: true, programs, thorough, signal, shouldStop, onTrial },
     }),
     loaded,
   );
   const { counterexample } = exploration;
   const unfinished = listOpenConditions(exploration).flatMap((result) => result.unfinished ?? []);
   const complete = exploration.complete && unfinished.length === 0;
-  const searches = [ordinary, ...unfinished.flatMap((trial) => trial.exploration ?? [])];
+  const searches = [exploration, ...unfinished.flatMap((trial) => trial.exploration ?? [])];
   const name = exploredName(base);
   const verdict = searchVerdict(exploration);
   const shownExploration = 'lesson' in source ? withoutAuthorHints(exploration) : exploration;

@@ -26,6 +26,8 @@ export type ModuleBehavior =
   | 'exits'
   /** A timer other than those of kafkajs and of a pool. */
   | 'own-timer'
+  /** Code other than kafkajs and pg has read the clock. */
+  | 'reads-clock'
   | 'idle-timer'
   | 'long-timer';
 

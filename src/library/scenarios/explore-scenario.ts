@@ -36,6 +36,7 @@ import { withPrograms } from './with-programs.js';
 const checks: OptionChecks<ExploreOptions> = {
   variant: scenarioChecks.variant,
   thorough: checkBoolean,
+  depth: integerCheck(...exploreBounds.depth),
   branch: stringCheck('the name of a branch'),
   faults: arrayCheck(`an array with any of ${SEARCH_FAULTS.join(', ')}`, choiceCheck(SEARCH_FAULTS)),
   maxFaults: integerCheck(0, exploreBounds.faults),
@@ -58,6 +59,8 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
   const { crashes = 0, maxFaults = crashes } = options;
   if (crashes > maxFaults)
     throw new RangeError(`crashes must be at most maxFaults (${maxFaults}), because a crash counts as a fault`);
+  if (options.depth !== undefined && options.postgres !== undefined)
+    throw new TypeError('depth cannot be used with postgres, because that search has no order of depth');
   // A search answers most queries from its cache, so it would block the caller's timers.
   enableYielding(platform.host);
   return withPrograms(source, options, true, async (loaded) => {
@@ -107,8 +110,19 @@ function toReplayCall(token: string, options: ExploreOptions): string {
 
 /** Converts the counts to numbers, because neither `JSON.stringify` nor a Jest worker can serialize a `bigint`. */
 function toResult(result: ExplorationWithToken, warnings: string): ExplorationResult {
-  const { scenario, variant, bound, complete, schedules, ends, unavoidable, skippedSteps, counterexample, conditions } =
-    explorationDocument(result);
+  const {
+    scenario,
+    variant,
+    bound,
+    complete,
+    depth,
+    schedules,
+    ends,
+    unavoidable,
+    skippedSteps,
+    counterexample,
+    conditions,
+  } = explorationDocument(result);
   const { exploration } = result;
   // The command exits with 0 if no program could prevent a violation. But `run` fails, so the invariant did not hold.
   const failedInRun = (exploration.written?.violations ?? []).flatMap(({ invariant, isDeclared, excuse }) =>
@@ -132,6 +146,7 @@ function toResult(result: ExplorationWithToken, warnings: string): ExplorationRe
     variant,
     bound,
     complete,
+    ...(depth !== undefined && { depth }),
     schedules: Number(schedules),
     ends: ends.map((end) => ({ violated: end.violated, count: Number(end.count) })),
     unavoidable: { schedules: Number(unavoidable.schedules), violated: unavoidable.violated },

@@ -1,5 +1,5 @@
-import { exploreAfterWrittenSteps, exploreConditions, exploredName, resolveBound } from '../../app/explore.js';
-import type { TrialProgress } from '../../app/explore-conditions.js';
+import { exploredName, resolveBound, searchScenario } from '../../app/explore.js';
+import type { ConditionOptions, TrialProgress } from '../../app/explore-conditions.js';
 import { type Budget, defaultBudget, defaultStatelessBudget } from '../../app/explore-defaults.js';
 import { yieldIfDue } from '../../common/base/event-loop.js';
 import { limits } from '../../common/base/limits.js';
@@ -10,7 +10,8 @@ import type { ExplorationWithToken } from '../../output/report/explore/json.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
 import { listUncaughtExamples } from '../../simulator/explore/counterexample/failed-module.js';
-import { type ExploreOptions, explore, type Progress } from '../../simulator/explore/explore.js';
+import type { ExploreOptions, Progress } from '../../simulator/explore/exploration.js';
+import { explore } from '../../simulator/explore/explore.js';
 import type { FreeRun } from '../../simulator/explore/free-run/free-run.js';
 import { encodeReplayToken } from '../../simulator/explore/replay.js';
 import { createSeededChooser } from '../../simulator/explore/search/seeded-chooser.js';
@@ -25,6 +26,8 @@ export interface SearchSettings extends ChosenBound {
   readonly postgres?: string | undefined;
   readonly programs?: ExternalHandlers;
   readonly thorough?: boolean | undefined;
+  /** Leaves out the deeper schedules. It needs the systematic search on the embedded PostgreSQL. */
+  readonly depth?: number | undefined;
   /** A number of schedules applies to each search, and a duration to all of them together. */
   readonly budget?: Budget | undefined;
   /** The number of random schedules to run instead of a systematic search. */
@@ -34,6 +37,7 @@ export interface SearchSettings extends ChosenBound {
   readonly signal: AbortSignal;
   readonly onProgress?: (progress: Progress, milliseconds: number, budget: Budget, trial?: TrialProgress) => void;
   readonly onShorten?: () => void;
+  readonly onFirstDepth?: ConditionOptions['onFirstDepth'];
   readonly onFirstCounterexample?: ExploreOptions['onFirstCounterexample'];
 }
 
@@ -89,33 +93,36 @@ export async function searchSchedules(
     onFirstCounterexample,
     onShorten,
   };
-  const search = isStateless ? exploreStateless : explore;
-  const { faults, maxFaults, crashes } = settings;
-  const exploration = await exploreAfterWrittenSteps(() => search(base, server, options), base, server, {
-    chosen: { faults, maxFaults, crashes },
-    programs,
-    signal,
-    isOverdue,
+  const { faults, maxFaults, crashes, thorough, depth: maxDepth, onFirstDepth } = settings;
+  const exploration = await searchScenario(base, server, {
+    ordinary: options,
+    written: { chosen: { faults, maxFaults, crashes }, programs, signal, isOverdue },
+    conditions: {
+      ...options,
+      search: isStateless ? exploreStateless : explore,
+      isOrdered: !isStateless && !chooser,
+      thorough,
+      maxDepth,
+      // Only the ordinary search is sampled.
+      shouldStop: stopAt(settings.budget ?? fallbackBudget),
+      onTrial: (next) => {
+        trial = next;
+      },
+      onFirstDepth,
+    },
   });
-  const { counterexample } = exploration;
+  const { counterexample, checklist } = exploration;
   const encode = (example: Counterexample) =>
     encodeReplayToken(example.isWritten ? toWrittenBase(base) : exploration.base, example, programs.size > 0);
   const commands = [...new Set([...programs.values()].map(({ command }) => escapeControlChars(command)))].join(', ');
   const allInvariantsHold = exploration.ends.every(({ violated }) => violated.length === 0);
-  const uncaught = await listUncaughtExamples(exploration, server);
-  const checked = await exploreConditions(exploration, server, {
-    ...options,
-    search,
-    thorough: settings.thorough,
-    // Only the ordinary search is sampled.
-    shouldStop: stopAt(settings.budget ?? fallbackBudget),
-    onTrial: (next) => {
-      trial = next;
-    },
-  });
+  const uncaught = (await listUncaughtExamples(exploration, server)).filter(
+    ({ error }) => checklist?.ordinaryErrors.includes(error.id) ?? true,
+  );
+  const hasUsedDefault = !settings.budget && exploration.executedSchedules >= defaultBudget.schedules;
   return {
     name: commands || exploredName(base),
-    exploration: checked,
+    exploration: { ...exploration, isTooShallow: hasUsedDefault && exploration.depth === 0 },
     token: counterexample && encode(counterexample),
     errorTokens: exploration.errors.map(({ example }) => encode(example)),
     uncaught,

@@ -10,6 +10,11 @@ export interface ExploreOptions
   > {
   /** Tests every condition, as `survives: all` does. Default: only those that the scenario lists. */
   readonly thorough?: boolean | undefined;
+  /**
+   * Tries only the schedules with at most this many faults and deviations from the usual order. 1 gives a quick first
+   * answer. Default: no limit. Not available with `postgres`.
+   */
+  readonly depth?: number | undefined;
   /** Default: the first branch. */
   readonly branch?: string | undefined;
   /** The kinds of fault to inject; `[]` for none. Default: all except delays. */
@@ -30,8 +35,8 @@ export interface ExploreOptions
 /** Except for `verdict`, `violated`, `text` and `notes`, the properties come from `inbox-sim explore --format json`. */
 export interface ExplorationResult {
   /**
-   * `held` needs a complete search that exercised a declared invariant and, if the code has writes, ran one. A deliberately
-   * buggy variant is `violated`, although the command exits with 0.
+   * `held` needs a search that is complete or has finished the `depth` option. It must have exercised a declared invariant
+   * and, if the code has writes, run one. A deliberately buggy variant is `violated`, although the command exits with 0.
    */
   readonly verdict: 'held' | 'violated' | 'inconclusive';
   /**
@@ -50,6 +55,8 @@ export interface ExplorationResult {
   };
   /** Whether the search covered every schedule within the bound. */
   readonly complete: boolean;
+  /** The greatest depth that an incomplete search has finished; absent if there is none. */
+  readonly depth?: number;
   /** The number of schedules covered. Counts above `Number.MAX_SAFE_INTEGER` are rounded. */
   readonly schedules: number;
   /** The number of schedules for each set of violated invariants. */
@@ -79,10 +86,12 @@ export interface ExplorationResult {
       readonly count: number;
     }[];
   } | null;
-  /** Present with `survives` or `thorough`. The counts above and `complete` describe only the ordinary search. */
+  /** Present with `survives` or `thorough`. The counts above describe only the ordinary search. So does `complete`, unless the `depth` option has limited a condition. */
   readonly conditions?: readonly {
     readonly condition: Condition;
     readonly status: 'held' | 'failed' | 'not-applicable' | 'untested' | 'incomplete';
+    /** The greatest depth that its searches have finished; absent if they are complete, or have finished none. */
+    readonly depth?: number;
     /** What held. The wording of this, `notes` and `cause` may change between releases. */
     readonly tested: readonly string[];
     /** What happened in a failure, or else what was not tested and why. */

@@ -1,12 +1,14 @@
 import { seededRandom } from '../../common/base/random.js';
 import type { Instant } from '../../common/base/time.js';
-import { findDirectCaller, isCalledByLibrary } from '../call-stack.js';
+import type { ModuleBehavior } from '../../common/model/program-module.js';
+import { findDirectCaller, isCalledByClient, isCalledByLibrary } from '../call-stack.js';
 import { isKafkajsFile } from '../kafka/kafkajs-files.js';
 import type { AmbientSource, InputHistory } from './input-history.js';
 
 interface AmbientOwner {
   readonly isEntry: boolean;
   readonly history: InputHistory;
+  readonly module: { readonly behaviors: Set<ModuleBehavior> };
   readonly process: { readonly world: { newId(): string } };
   now(): Instant;
 }
@@ -45,6 +47,8 @@ export class AmbientValues {
   }
 
   readClock(): Instant {
+    const { behaviors } = this.owner.module;
+    if (!behaviors.has('reads-clock') && !isCalledByClient()) behaviors.add('reads-clock');
     this.#noteReader('Date.now()');
     if (!this.#isClockInput) this.owner.history.addRead('Date.now()');
     return this.owner.now();

@@ -52,3 +52,17 @@ export function mayProgressWithTime(scenario: Scenario, branch: BranchSpec): boo
     sqlMayReadClock(scenario, branch)
   );
 }
+
+/** Whether modules run, and all that depends on time in them and in the other programs is inside kafkajs or pg. */
+export function hasOnlyClientTimers(scenario: Scenario, branch: BranchSpec): boolean {
+  const { processes = scenario.processes } = branch;
+  const modules = processes.flatMap(({ module }) => module ?? []);
+  const usesTime = modules.some(({ behaviors }) => behaviors.has('own-timer') || behaviors.has('reads-clock'));
+  if (modules.length === 0 || usesTime || sqlMayReadClock(scenario, branch)) return false;
+  // The Kafka client of a function is ours, and has the timers that the scenario gives it.
+  const others = processes.flatMap(({ module, ...spec }) => {
+    if (module?.isEntry) return [];
+    return module ? { ...spec, programOptions: { code: '' } } : spec;
+  });
+  return !mayProgressWithTime({ ...scenario, processes: others }, { ...branch, processes: others });
+}

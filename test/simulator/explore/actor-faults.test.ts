@@ -6,7 +6,7 @@ import { verdictText } from '../../../src/output/report/explore/summary.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import { runBranch } from '../../../src/simulator/engine/run.js';
-import type { Exploration } from '../../../src/simulator/explore/explore.js';
+import type { Exploration } from '../../../src/simulator/explore/exploration.js';
 import { prepareSetup } from '../../../src/simulator/explore/free-run/setup.js';
 import { applyReplayToken, encodeReplayToken } from '../../../src/simulator/explore/replay.js';
 import { consumer, outbox, steps } from '../../support/actor-services.js';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../../src/common/model/fault.js';
 import { stepText } from '../../../src/output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import type { Exploration } from '../../../src/simulator/explore/explore.js';
+import type { Exploration } from '../../../src/simulator/explore/exploration.js';
 import type { FaultBound } from '../../../src/simulator/explore/search/bound.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { bundledText } from '../../support/bundled.js';

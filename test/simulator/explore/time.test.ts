@@ -3,7 +3,7 @@ import { defaultFaults } from '../../../src/common/model/fault.js';
 import { evaluateExploration } from '../../../src/output/report/explore/verdict.js';
 import { stepText } from '../../../src/output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import type { Exploration, Progress } from '../../../src/simulator/explore/explore.js';
+import type { Exploration, Progress } from '../../../src/simulator/explore/exploration.js';
 import type { FaultBound } from '../../../src/simulator/explore/search/bound.js';
 import { createSeededChooser } from '../../../src/simulator/explore/search/seeded-chooser.js';
 import { exploreStateless } from '../../../src/simulator/explore/stateless/explore-stateless.js';

@@ -10,6 +10,7 @@ import { parseInteger } from '../../flag-parsers.js';
 export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, ProgramFlags {
   readonly postgres?: string;
   readonly thorough?: boolean;
+  readonly depth?: number;
   readonly variant?: string;
   readonly against?: string;
   readonly branch?: string;

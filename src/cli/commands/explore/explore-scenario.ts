@@ -9,16 +9,16 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import { unlessAborted } from '../../../library/abort.js';
 import { searchSchedules } from '../../../library/scenarios/search-schedules.js';
 import { flagArguments, pathArgument, suggestCommand } from '../../../library/suggest-command.js';
-import { findFirstExample, listFailures } from '../../../output/report/explore/checked.js';
+import { type CheckedExploration, findFirstExample, listFailures } from '../../../output/report/explore/checked.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
-import { firstCounterexampleLines, renderExploration } from '../../../output/report/explore/text.js';
+import { firstCounterexampleLines, firstDepthLines, renderExploration } from '../../../output/report/explore/text.js';
 import { withReplays } from '../../../output/report/explore/uncaught.js';
 import { type ExplorationVerdict, evaluateExploration } from '../../../output/report/explore/verdict.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 import type { ExternalHandlers } from '../../../simulator/explore/stateless/program-setup.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
@@ -108,6 +108,8 @@ async function exploreVariant(
   onInterrupt(() => status.end());
   const pinCounterexample = (soFar: Exploration) =>
     status.pin(firstCounterexampleLines(soFar, { ...detectDisplay(process.stderr, process.env, false), lang }));
+  const pinChecklist = (soFar: CheckedExploration) =>
+    status.pin(firstDepthLines(soFar, { ...detectDisplay(process.stderr, process.env, false), lang }));
   const toCommand = (token: string) =>
     suggestCommand(`run ${quoteArgument(file.target)} --replay ${token}`, { ...flags, scenarioTimeout: undefined });
   const result = await searchSchedules(base, server, {
@@ -119,6 +121,7 @@ async function exploreVariant(
         trial ? trialProgressText(trial, progress, lang) : progressText(progress, milliseconds, budget, lang),
       ),
     onFirstCounterexample: hasStatusLine() ? pinCounterexample : undefined,
+    onFirstDepth: hasStatusLine() ? pinChecklist : undefined,
     onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
   })
     .catch((error: unknown) => {
@@ -141,7 +144,7 @@ async function exploreVariant(
 }
 
 function suggestThorough(target: string, flags: ExploreFlags): string {
-  const { variant, against, branch, faults, maxFaults, crashes, processes, budget } = flags;
+  const { variant, against, branch, faults, maxFaults, crashes, processes, depth, budget } = flags;
   const searchFlags = flagArguments({
     variant,
     against,
@@ -150,6 +153,7 @@ function suggestThorough(target: string, flags: ExploreFlags): string {
     'max-faults': maxFaults,
     crashes,
     processes: processes > 1 ? processes : undefined,
+    depth,
     budget: budget && ('schedules' in budget ? budget.schedules : formatDuration(budget.milliseconds)),
   });
   const args = ['explore', quoteArgument(target), '--thorough', ...searchFlags].join(' ');

@@ -3,7 +3,7 @@ import type { Budget } from '../../../app/explore-defaults.js';
 import type { Language } from '../../../common/model/text.js';
 import { formatCount } from '../../../output/report/explore/summary.js';
 import { wordings } from '../../../output/wording/wordings.js';
-import type { Progress } from '../../../simulator/explore/explore.js';
+import type { Progress } from '../../../simulator/explore/exploration.js';
 
 export function progressText(progress: Progress, milliseconds: number, budget: Budget, lang: Language): string {
   const { executedSchedules: executedCount, states, foundViolation, queued } = progress;
@@ -14,7 +14,7 @@ export function progressText(progress: Progress, milliseconds: number, budget: B
   const isStateless = queued !== undefined;
   if (!isStateless) {
     const statesPerSecond = (states / Math.max(1, milliseconds)) * 1000;
-    return texts.progress(executed, format(states), format(statesPerSecond), foundViolation);
+    return withDepth(texts.progress(executed, format(states), format(statesPerSecond), foundViolation), progress, lang);
   }
   const text = texts.stateless.progress(executed, queued === null ? null : format(queued), foundViolation);
   if ('schedules' in budget) return text;
@@ -23,9 +23,15 @@ export function progressText(progress: Progress, milliseconds: number, budget: B
 
 export function trialProgressText(
   { condition, number, count }: TrialProgress,
-  { executedSchedules }: Progress,
+  progress: Progress,
   lang: Language,
 ): string {
+  const { executedSchedules } = progress;
   const texts = wordings[lang].exploration.conditions;
-  return texts.progress(condition, number, count, executedSchedules > 0 ? formatCount(executedSchedules, lang) : null);
+  const schedules = executedSchedules > 0 ? formatCount(executedSchedules, lang) : null;
+  return withDepth(texts.progress(condition, number, count, schedules), progress, lang);
+}
+
+function withDepth(text: string, { depth }: Progress, lang: Language): string {
+  return depth === undefined ? text : wordings[lang].exploration.depth.progress(text, depth);
 }

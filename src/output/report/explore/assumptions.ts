@@ -6,7 +6,7 @@ import { isProgress } from '../../../simulator/engine/recovery.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { isShutdown } from '../../../simulator/explore/counterexample/shrink-rules.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { Wording } from '../../wording/wordings.js';
 import { shutsDownOnlyModules } from './modules.js';

@@ -5,7 +5,7 @@ import type { LocalText } from '../../../common/model/text.js';
 import type { ConditionResult } from '../../../simulator/explore/conditions/checklist.js';
 import type { TrialFailure } from '../../../simulator/explore/conditions/trial.js';
 import type { UncaughtExample } from '../../../simulator/explore/counterexample/failed-module.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 
 export interface ConditionFailure extends TrialFailure {
   readonly condition: Condition;
@@ -27,13 +27,17 @@ export interface Checklist {
   /** Whether an option asked for all conditions, whatever `survives` says. */
   readonly isThorough: boolean;
   readonly wasStopped: boolean;
-  /** Whether a module crashed in the ordinary search. The module itself also remembers the later crashes. */
-  readonly hadUncaughtError: boolean;
+  /** The ids of the errors that crashed a module in the ordinary search. The module also remembers those of conditions. */
+  readonly ordinaryErrors: readonly string[];
+  /** The depth that the user asked for. */
+  readonly maxDepth: number | undefined;
 }
 
 /** Everything but `checklist` describes the ordinary search. */
 export interface CheckedExploration extends Exploration {
   readonly checklist?: Checklist;
+  /** Whether the default number of schedules ended before depth 1 did. */
+  readonly isTooShallow?: boolean;
 }
 
 export function listFailures({ checklist }: CheckedExploration): ConditionFailure[] {

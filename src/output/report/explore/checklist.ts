@@ -4,7 +4,7 @@ import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { hasUndecided } from '../../../simulator/explore/coverage.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import { type Exploration, isFinished } from '../../../simulator/explore/exploration.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { stopText } from '../../stored/problems/stop.js';
 import type { Wording } from '../../wording/wordings.js';
@@ -14,7 +14,7 @@ import { type StepSummary, summarizeSteps, violationTexts } from './counterexamp
 import { drainTexts } from './drain.js';
 import { foldSteps } from './fold-steps.js';
 import { loggedErrorTexts } from './logged-errors.js';
-import { uncaughtTexts } from './uncaught.js';
+import { hasUncaughtError, uncaughtTexts } from './uncaught.js';
 import { isSearchConclusive, violatedInvariants } from './verdict.js';
 
 type Status = CheckedCondition['status'];
@@ -25,6 +25,10 @@ export interface ChecklistRow {
   readonly mark: string;
   /** The status in words, with the details. */
   readonly text: string;
+}
+
+interface RowStatus extends Pick<ChecklistRow, 'name' | 'status'> {
+  readonly depth: number | undefined;
 }
 
 export interface FailureSummary {
@@ -47,26 +51,32 @@ export function buildChecklist(exploration: CheckedExploration, wording: Wording
   if (!exploration.checklist) return [];
   const { language } = wording;
   const texts = wording.exploration.conditions;
-  const toRow = (name: string, status: Status, details: readonly string[], notes: readonly string[] = []) => {
-    const result = details.length > 0 ? `${texts.status[status]}: ${details.join('; ')}` : texts.status[status];
-    const text = notes.length > 0 ? `${result}. ${notes.join(' ')}` : result;
+  const depthWording = wording.exploration.depth;
+  const toRow = ({ name, status, depth }: RowStatus, details: readonly string[], notes: readonly string[] = []) => {
+    const label = status === 'held' && depth ? depthWording.held(depth) : texts.status[status];
+    const result = details.length > 0 ? `${label}: ${details.join('; ')}` : label;
+    const sentences = status === 'incomplete' && depth ? [depthWording.finished(depth), ...notes] : notes;
+    const text = sentences.length > 0 ? `${result}. ${sentences.join(' ')}` : result;
     return { name, status, mark: marks[status], text: escapeControlChars(text) };
   };
   const rows = exploration.checklist.conditions.map((result) => {
-    const { condition, status, tested, failure } = result;
-    if (failure) return toRow(condition, status, [failure.violated.join(', ') || texts.otherFailure]);
+    const { condition: name, status, depth, tested, failure } = result;
+    if (failure) return toRow({ name, status, depth }, [failure.violated.join(', ') || texts.otherFailure]);
     const details = status === 'held' ? tested.map((phrase) => phrase[language]) : [];
-    return toRow(condition, status, details, listNotes(result, wording));
+    return toRow({ name, status, depth }, details, listNotes(result, wording));
   });
-  return [toRow('faults', ...summarizeSearch(exploration, wording)), ...rows];
+  const [status, details] = summarizeSearch(exploration, wording);
+  return [toRow({ name: 'faults', status, depth: exploration.depth }, details), ...rows];
 }
 
 function summarizeSearch(exploration: CheckedExploration, wording: Wording): [Status, string[]] {
   const texts = wording.exploration.conditions;
   const violated = violatedInvariants(exploration).join(', ');
-  if (violated !== '' || exploration.checklist?.hadUncaughtError) return ['failed', [violated || texts.otherFailure]];
-  if (isSearchConclusive(exploration)) return ['held', [texts.bound(exploration.bound.maxFaults)]];
-  return [exploration.complete ? 'untested' : 'incomplete', []];
+  if (violated !== '' || hasUncaughtError(exploration)) return ['failed', [violated || texts.otherFailure]];
+  const maxFaults = Math.min(exploration.bound.maxFaults, exploration.depth ?? Number.POSITIVE_INFINITY);
+  const hasDetails = maxFaults > 0 || exploration.complete;
+  if (isSearchConclusive(exploration)) return ['held', hasDetails ? [texts.bound(maxFaults)] : []];
+  return [isFinished(exploration) ? 'untested' : 'incomplete', []];
 }
 
 export function listNotes(result: CheckedCondition, wording: Wording): string[] {

@@ -5,7 +5,7 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { rankByImpact } from '../../../simulator/explore/counterexample/impact.js';
 import { isShutdown, isSlowStep } from '../../../simulator/explore/counterexample/shrink-rules.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { eventsOf, groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
 import { programFailureText } from '../../wording/program-failure.js';

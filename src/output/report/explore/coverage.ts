@@ -3,11 +3,12 @@
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { exercisedNothing } from '../../../simulator/explore/coverage.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 import type { UntestedLine } from '../../../simulator/explore/untested-lines.js';
 import { sqlMayReadClock } from '../../../simulator/scenario/clock-use.js';
 import type { Wording } from '../../wording/wordings.js';
 import { type CheckedExploration, hasHeld, listFailures, listOpenConditions, listUnrequested } from './checked.js';
+import { findDepthLimit } from './depth.js';
 import { moduleAssumptionTexts } from './module-assumptions.js';
 import { hasUncaughtError } from './uncaught.js';
 import { violatedInvariants } from './verdict.js';
@@ -43,8 +44,9 @@ export function passCoverageTexts(exploration: CheckedExploration, wording: Word
   const instances = coverage.programs.map(({ name, instances: count }) => `${name} ×${count}`);
   const gaps = describeGaps(exploration, texts);
   const hasResult = !exercisedNothing(coverage) && !coverage.ranNoWrite;
+  const isExhaustive = complete && findDepthLimit(exploration) === undefined;
   const suggestion =
-    complete && hasResult && listOpenConditions(exploration).length === 0
+    isExhaustive && hasResult && listOpenConditions(exploration).length === 0
       ? suggestOption(exploration, texts.options)
       : null;
   return [

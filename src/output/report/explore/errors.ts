@@ -1,6 +1,6 @@
 import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 import { deadlockDetected } from '../../../simulator/explore/free-run/failures.js';
 import { requestText } from '../../../simulator/scenario/steps/world/run.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';

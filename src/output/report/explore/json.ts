@@ -4,7 +4,7 @@ import type { LoggedError } from '../../../common/model/program-module.js';
 import type { Condition } from '../../../common/model/survives.js';
 import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import type { SearchCoverage } from '../../../simulator/explore/coverage.js';
-import type { Exploration, StatelessFacts } from '../../../simulator/explore/explore.js';
+import type { Exploration, StatelessFacts } from '../../../simulator/explore/exploration.js';
 import type { UninjectedError } from '../../../simulator/explore/free-run/error-tracker.js';
 import type { CallSite, UnavoidableViolations } from '../../../simulator/explore/search/state-graph.js';
 import type { WrittenResult } from '../../../simulator/explore/written-steps.js';
@@ -17,6 +17,7 @@ import { stepText } from '../listing/step-text.js';
 import { findHandlerBugs } from './bug-patterns.js';
 import type { CheckedCondition } from './checked.js';
 import { listNotes } from './checklist.js';
+import { findDepthLimit } from './depth.js';
 import { selectLoggedErrors } from './logged-errors.js';
 import { listModuleAssumptions } from './module-assumptions.js';
 import { listModuleWarnings } from './modules.js';
@@ -35,6 +36,8 @@ interface CellDocument {
 interface ConditionDocument {
   readonly condition: Condition;
   readonly status: CheckedCondition['status'];
+  /** The greatest depth that its searches have finished; absent if they are complete, or have finished none. */
+  readonly depth?: number;
   /** What held. */
   readonly tested: readonly string[];
   /** What happened in a failure, or else what was not tested and why. */
@@ -52,6 +55,8 @@ interface VariantDocument {
   readonly variant: string | null;
   /** Whether the search covered every schedule within the bound. */
   readonly complete: boolean;
+  /** The greatest depth that an incomplete search has finished; absent if there is none. */
+  readonly depth?: number;
   /** The number of schedules covered. `states` counts the distinct states that they reach. */
   readonly schedules: bigint;
   readonly states: number;
@@ -170,11 +175,14 @@ function variantDocument({
   );
   const conditions = exploration.checklist?.conditions.map(conditionDocument);
   const conditionExample = conditions?.find((condition) => condition.counterexample)?.counterexample ?? null;
+  const depthLimit = findDepthLimit(exploration);
+  const depth = exploration.depth ?? depthLimit;
   const assumptions = listModuleAssumptions(exploration, 'en');
   const moduleWarnings = listModuleWarnings(exploration.scenario, 'en');
   return {
     variant: base.variant,
-    complete,
+    complete: complete && depthLimit === undefined,
+    ...(depth ? { depth } : {}),
     schedules,
     states,
     played: executedSchedules,
@@ -204,10 +212,11 @@ function variantDocument({
 }
 
 function conditionDocument(result: CheckedCondition): ConditionDocument {
-  const { condition, status, tested, failure } = result;
+  const { condition, status, depth, tested, failure } = result;
   return {
     condition,
     status,
+    ...(depth ? { depth } : {}),
     tested: tested.map(({ en }) => en),
     notes: failure?.situation.map(({ en }) => en) ?? listNotes(result, wordings.en),
     violated: failure?.violated ?? [],

@@ -1,7 +1,7 @@
 import { SEARCH_FAULTS } from '../../../common/model/fault.js';
 import { type GridRow, tableFits } from '../../../common/text/table.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 import type { CallSite, Cell } from '../../../simulator/explore/search/state-graph.js';
 import type { UntestedLine } from '../../../simulator/explore/untested-lines.js';
 import type { Wording } from '../../wording/wordings.js';

@@ -4,7 +4,7 @@ import { limits } from '../../../common/base/limits.js';
 import type { InvariantName } from '../../../common/model/names.js';
 import { isEntryConsumer, isModulePoller, type ModuleBehavior } from '../../../common/model/program-module.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 import { type CheckedExploration, hasHeld } from './checked.js';
 
 const { idle: idleFirings, total: firings } = limits.modules.timers.search.resting;

@@ -4,7 +4,7 @@ import type { Language } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { EngineRefusal } from '../../../servers/postgres/database.js';
 import { exercisedNothing, hasUndecided } from '../../../simulator/explore/coverage.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import { type Exploration, isFinished } from '../../../simulator/explore/exploration.js';
 import { isUnsupported } from '../../../simulator/explore/free-run/script.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
 import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
@@ -16,6 +16,7 @@ import { stepText } from '../listing/step-text.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { type CheckedExploration, listFailures, listOpenConditions } from './checked.js';
 import { describeObstacle, failedConditionTexts } from './checklist.js';
+import { depthTexts, findDepthLimit } from './depth.js';
 import { describeUndecided, routesHint, shutsDownOnlyModules } from './modules.js';
 import { hasUncaughtError, uncaughtVerdict } from './uncaught.js';
 import {
@@ -41,12 +42,16 @@ export function verdictText(exploration: CheckedExploration, allWording: Wording
   const hidesViolation = exploration.expected === null && violated.length > 0;
   const { actorsExitCode } = wording.outcome;
   const onlyUnavoidable = unavoidable.violated.filter((name) => !violated.includes(name));
+  const result =
+    conditionTexts(exploration, allWording) ??
+    externalHandlerTexts(exploration, wording) ??
+    resultTexts(exploration, allWording);
+  const hasFailed = violated.length + listFailures(exploration).length > 0 || hasUncaughtError(exploration);
   return [
     ...(hasUncaughtError(exploration) ? [uncaughtVerdict[language]] : []),
-    ...(conditionTexts(exploration, allWording) ??
-      externalHandlerTexts(exploration, wording) ??
-      resultTexts(exploration, allWording)),
+    ...result,
     ...failedConditionTexts(exploration, allWording),
+    ...depthTexts(exploration, hasFailed, allWording),
     ...writtenTexts(exploration, wording),
     ...(hidesViolation && actorsExitCode !== '' ? [actorsExitCode] : []),
     ...(onlyUnavoidable.length > 0 ? [wording.unavoidable(onlyUnavoidable.join(', '))] : []),
@@ -157,9 +162,11 @@ function actorsMissingFaults({ actors, bound }: Exploration): string[] {
   return actors.flatMap(({ name, missesFaults }) => (missesFaults && bound.maxFaults > 0 ? name : []));
 }
 
-function resultTexts(exploration: Exploration, wording: Wording): string[] {
+function resultTexts(exploration: CheckedExploration, wording: Wording): string[] {
   const { outcome, hints: hintTexts } = wording.exploration;
-  const { ends, complete, expected, notGuaranteed } = exploration;
+  const { ends, expected, notGuaranteed } = exploration;
+  const complete = isFinished(exploration);
+  const depthLimit = findDepthLimit(exploration);
   const violated = violatedInvariants(exploration).join(', ');
   if (violated !== '' && violatedInSchedules(exploration).length === 0) return [outcome.violatedAsWritten];
   if (violated !== '') {
@@ -191,15 +198,16 @@ function resultTexts(exploration: Exploration, wording: Wording): string[] {
     const hasCheckedDrain = coverage.invariants.some(({ isExercised }) => isExercised);
     return [hasCheckedDrain ? outcome.onlyDrained : outcome.noInvariants, ...budgetHint];
   }
+  if (exploration.isTooShallow) return [wording.exploration.depth.tooShallow, ...budgetHint];
   const isPartial = hasCoverageGaps(exploration);
   if (ends.some((end) => end.violated.length > 0)) {
-    const text = isPartial || !complete ? outcome.onlyExempt : outcome.holdsExceptExempt;
+    const text = isPartial || !complete || depthLimit ? outcome.onlyExempt : outcome.holdsExceptExempt;
     return [text(notGuaranteed.join(', ')), ...budgetHint];
   }
   if (!complete) return [expected === 'breaks' ? outcome.holdsSoFarDespiteBug : outcome.holdsSoFar, whyIncomplete];
   if (expected === 'breaks') return [outcome.holdsDespiteBug];
   if (exploration.unavoidable.schedules > 0n || hasExcusedViolation(exploration)) return [outcome.onlyUnavoidable];
-  if (isPartial) return [outcome.holdsInPart];
+  if (isPartial || depthLimit) return [outcome.holdsInPart];
   return [expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds];
 }
 
@@ -330,6 +338,7 @@ export function coverageTexts(exploration: CheckedExploration, wording: Wording,
   const statelessSentences = statelessTexts(exploration, wording, language);
   if (statelessSentences) sentences.push(...statelessSentences);
   else sentences.push(describeSearch(format(schedules), format(states), format(runCount), format(queries)));
+  if (exploration.depth !== undefined) sentences.push(texts.depth.finished(exploration.depth));
   if (hitStateLimit) sentences.push(texts.stateLimitReached(formatCount(limits.explore.states, language)));
   const limit = describeLimit(exploration, wording);
   if (limit) sentences.push(limit);

@@ -5,7 +5,7 @@ import { wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
 import { type ColorLevel, createPalette, type Palette } from '../../../common/text/paint.js';
 import { type GridRow, renderTextTable, tableFits } from '../../../common/text/table.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
 import { describeCrashWarning, listCrashWarnings } from '../findings/crash-warnings.js';
@@ -267,6 +267,16 @@ export function firstCounterexampleLines(soFar: Exploration, options: Exploratio
     ...wrapParagraph(wording.exploration.firstCounterexample, 0, columns).map(paint.heading),
     ...stepLines(summarizeSteps(counterexample, soFar, wording, lang), context),
     ...violationTexts(counterexample, soFar, wording).flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
+  ];
+}
+
+/** The checklist of a search that is going deeper. */
+export function firstDepthLines(soFar: CheckedExploration, options: ExplorationTextOptions): string[] {
+  const context = createContext(options);
+  const { wording, paint, columns } = context;
+  return [
+    ...wrapParagraph(wording.exploration.depth.soFar, 0, columns).map(paint.heading),
+    ...checklistLines(soFar, context),
   ];
 }
 

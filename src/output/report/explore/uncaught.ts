@@ -20,7 +20,7 @@ export const uncaughtVerdict: LocalText = {
 const faultsBeforeLabel: LocalText = { en: 'Faults before that:', ru: 'Сбои перед этим:' };
 
 export function hasUncaughtError({ scenario, checklist }: CheckedExploration): boolean {
-  return checklist?.hadUncaughtError ?? listUncaughtErrors(scenario.processes).length > 0;
+  return (checklist?.ordinaryErrors ?? listUncaughtErrors(scenario.processes)).length > 0;
 }
 
 export function withReplays(

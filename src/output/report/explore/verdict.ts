@@ -1,5 +1,5 @@
 import { exercisedNothing, hasUndecided } from '../../../simulator/explore/coverage.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import { type Exploration, isFinished } from '../../../simulator/explore/exploration.js';
 import type { WrittenViolation } from '../../../simulator/explore/written-steps.js';
 import { type CheckedExploration, listFailures, listOpenConditions } from './checked.js';
 import { hasUncaughtError } from './uncaught.js';
@@ -18,11 +18,11 @@ export function evaluateExploration(exploration: CheckedExploration): Exploratio
     return isDeliberate ? 'as-expected' : 'not-as-expected';
   }
   const isSettled = exploration.expected === 'breaks' ? verdict === 'as-expected' : verdict === 'not-as-expected';
-  const isOpen = !exploration.complete || listOpenConditions(exploration).length > 0;
+  const isOpen = !isFinished(exploration) || listOpenConditions(exploration).length > 0;
   return isOpen && !isSettled ? 'inconclusive' : verdict;
 }
 
-function evaluateSearch(exploration: Exploration): ExplorationVerdict {
+function evaluateSearch(exploration: CheckedExploration): ExplorationVerdict {
   const { ends, expected, coverage } = exploration;
   if (hasUncaughtError(exploration)) return 'not-as-expected';
   const hasViolation = violatedInvariants(exploration).length > 0;
@@ -31,7 +31,8 @@ function evaluateSearch(exploration: Exploration): ExplorationVerdict {
     exploration.refused.size > 0 || Boolean(exploration.stateless?.divergence) || hasUndecided(coverage);
   // A module's schedule that never ends may be an endless loop.
   const mayLoop = exploration.endless > 0 && exploration.scenario.processes.some(({ module }) => module);
-  if (!hasViolation && (testedNothing || hasUnknownEnds || mayLoop || exploration.exceededLimit)) return 'inconclusive';
+  const endedEarly = exploration.exceededLimit || exploration.isTooShallow;
+  if (!hasViolation && (testedNothing || hasUnknownEnds || mayLoop || endedEarly)) return 'inconclusive';
   if (expected === null) return 'as-expected';
   if (expected === 'breaks') return hasViolation ? 'as-expected' : 'not-as-expected';
   const hasUndeclared = violatedOnlyAsWritten(exploration).some(({ isDeclared }) => !isDeclared);
@@ -45,9 +46,10 @@ export function isConclusive(exploration: CheckedExploration): boolean {
 }
 
 /** Like {@link isConclusive}, without the conditions. */
-export function isSearchConclusive({ complete, coverage }: Exploration): boolean {
+export function isSearchConclusive(exploration: Exploration): boolean {
+  const { coverage } = exploration;
   const isExercised = coverage.invariants.some(({ isDeclared, isExercised }) => isDeclared && isExercised);
-  return complete && isExercised && !coverage.ranNoWrite && !hasUndecided(coverage);
+  return isFinished(exploration) && isExercised && !coverage.ranNoWrite && !hasUndecided(coverage);
 }
 
 /** The invariants that a schedule or the written steps violate. For a correct variant, only the guaranteed ones count. */

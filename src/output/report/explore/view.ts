@@ -1,6 +1,6 @@
 import { present } from '../../../common/base/assert.js';
 import type { Language } from '../../../common/model/text.js';
-import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { Exploration } from '../../../simulator/explore/exploration.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
 import { assumptionTexts } from './assumptions.js';
 import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';

@@ -1,4 +1,5 @@
 import { conditions } from './conditions.js';
+import { depth } from './depth.js';
 import { pluralize } from './pluralize.js';
 import { statelessSearch } from './stateless-search.js';
 
@@ -88,6 +89,7 @@ export const exploration = {
   },
   stateless: statelessSearch,
   conditions,
+  depth,
   nothingExplored: 'Nothing was explored.',
 
   statistics: 'Statistics',

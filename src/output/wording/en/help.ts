@@ -77,6 +77,7 @@ export const help = {
     against: 'explore this variant too and compare the two',
     branch: 'the branch to explore, by number or name (default: the first)',
     faults: (defaults: string) => `faults to inject: all, none or a comma-separated list (default: ${defaults})`,
+    depth: 'try only schedules with at most n faults and deviations from the usual order; 1 gives a quick answer',
     maxFaults: 'maximum number of faults in one schedule (default: 1)',
     crashes: 'maximum number of crashes among these faults',
     processes: 'minimum number of concurrent instances of each program',

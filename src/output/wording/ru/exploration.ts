@@ -1,5 +1,6 @@
 import type * as en from '../en/exploration.js';
 import { conditions } from './conditions.js';
+import { depth } from './depth.js';
 import { pluralize } from './pluralize.js';
 import { statelessSearch } from './stateless-search.js';
 
@@ -82,6 +83,7 @@ export const exploration = {
   },
   stateless: statelessSearch,
   conditions,
+  depth,
   nothingExplored: 'Ничего не проверено.',
 
   statistics: 'Статистика',

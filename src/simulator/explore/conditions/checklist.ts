@@ -2,10 +2,12 @@
 
 import { CONDITIONS, type Condition, listConditions, type SurvivesItem } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
-import type { Exploration } from '../explore.js';
+import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
+import type { Exploration } from '../exploration.js';
 import { planConditions } from './plan.js';
 import { listViolated } from './search-trial.js';
-import type { ConditionPlan, Prerequisite, TrialContext, TrialFailure, TrialOutcome } from './trial.js';
+import type { ConditionPlan, Prerequisite, TrialFailure, TrialOutcome } from './trial.js';
+import { type DeepeningContext, type TrialDepths, TrialLog } from './trial-log.js';
 
 export interface ConditionResult {
   readonly condition: Condition;
@@ -17,14 +19,19 @@ export interface ConditionResult {
   /** Sentences: why the condition was not tested, or what its trials left out. They may contain the user's text. */
   readonly notes: readonly LocalText[];
   readonly failure?: TrialFailure;
+  /** The depth that all its searches have finished, if they are not complete. It is 0 if they have not finished 1. */
+  readonly depth?: number;
   /** The first trial that did not finish. */
   readonly unfinished?: TrialOutcome & { readonly kind: 'incomplete' };
 }
 
-export interface ChecklistContext extends TrialContext {
+export interface ChecklistContext extends DeepeningContext {
   /** Called before each trial. */
   onTrial?(condition: Condition, number: number, count: number): void;
 }
+
+/** `hasFailure` says whether the ordinary search or an earlier condition has failed. */
+export type DepthChooser = (condition: Condition, hasFailure: boolean) => TrialDepths;
 
 type Summary = Omit<ConditionResult, 'condition' | 'isListed'>;
 
@@ -33,58 +40,80 @@ export const fixOthersFirst: LocalText = {
   ru: 'Сначала исправьте другое нарушение.',
 };
 
-/** `ordinary` is the search of the scenario as it is written. */
-export async function checkConditions(
-  ordinary: Exploration,
-  survives: readonly SurvivesItem[],
-  context: ChecklistContext,
-): Promise<ConditionResult[]> {
-  const failed = new Set<Prerequisite>(listViolated(ordinary).length > 0 ? ['faults'] : []);
-  const failsAnyway = failed.size > 0 && ordinary.counterexample?.faults === 0;
-  const results: ConditionResult[] = [];
-  for (const [condition, plan] of planConditions(ordinary.base, listConditions(survives))) {
-    const isBlocked = failsAnyway && plan.kind === 'trials';
-    const usablePlan: ConditionPlan = isBlocked ? { kind: 'untested', why: fixOthersFirst } : plan;
-    const summary = await checkCondition(condition, usablePlan, failed, context);
-    if (summary.status === 'failed') failed.add(condition);
-    results.push({ condition, isListed: survives.includes(condition), ...summary });
-  }
-  return results.toSorted((one, other) => CONDITIONS.indexOf(one.condition) - CONDITIONS.indexOf(other.condition));
-}
+/** Tests the conditions of one scenario. Each call of `check` builds on the earlier ones. */
+export class ConditionChecker {
+  readonly #plans: ReadonlyMap<Condition, ConditionPlan>;
+  readonly #log: TrialLog;
 
-async function checkCondition(
-  condition: Condition,
-  plan: ConditionPlan,
-  failed: ReadonlySet<Prerequisite>,
-  context: ChecklistContext,
-): Promise<Summary> {
-  if (plan.kind !== 'trials') return { status: plan.kind, tested: [], notes: [plan.why] };
-  const tested: LocalText[] = [];
-  const notes = [...plan.notes];
-  const gaps: LocalText[] = [];
-  let unfinished: Summary['unfinished'];
-  let hasHeld = false;
-  for (const [index, trial] of plan.trials.entries()) {
-    if (trial.needs.some((prerequisite) => failed.has(prerequisite))) {
-      gaps.push(fixOthersFirst);
-      continue;
-    }
-    context.onTrial?.(condition, index + 1, plan.trials.length);
-    const mayRun = await context.shouldContinue();
-    const outcome: TrialOutcome = mayRun ? await trial.perform(context) : { kind: 'incomplete' };
-    if (outcome.kind === 'failed') return { status: 'failed', tested: [], notes: [], failure: outcome.failure };
-    if (outcome.kind === 'held') {
-      hasHeld = true;
-      tested.push(...[trial.tested ?? [], outcome.tested ?? []].flat());
-      if (outcome.note) notes.push(outcome.note);
-    } else if (outcome.kind === 'incomplete') unfinished ??= outcome;
-    else if (trial.isExtra || outcome.kind === 'not-applicable') notes.push(outcome.why);
-    else gaps.push(outcome.why);
+  /** `base` is that of the ordinary search. */
+  constructor(
+    base: BaseScenario,
+    readonly survives: readonly SurvivesItem[],
+    readonly context: ChecklistContext,
+  ) {
+    this.#plans = planConditions(base, listConditions(survives));
+    this.#log = new TrialLog(context);
   }
-  const details = { tested: withoutRepeats(tested), notes: withoutRepeats([...gaps, ...notes]) };
-  if (unfinished) return { status: 'incomplete', ...details, unfinished };
-  if (gaps.length > 0) return { status: 'untested', ...details };
-  return { status: hasHeld ? 'held' : 'not-applicable', ...details };
+
+  /** `ordinary` is the search of the scenario as it is written. */
+  async check(ordinary: Exploration, chooseDepths: DepthChooser): Promise<ConditionResult[]> {
+    const failed = new Set<Prerequisite>(listViolated(ordinary).length > 0 ? ['faults'] : []);
+    const failsAnyway = failed.size > 0 && ordinary.counterexample?.faults === 0;
+    const results: ConditionResult[] = [];
+    for (const [condition, plan] of this.#plans) {
+      const isBlocked = failsAnyway && plan.kind === 'trials';
+      const usablePlan: ConditionPlan = isBlocked ? { kind: 'untested', why: fixOthersFirst } : plan;
+      const summary = await this.#checkCondition(
+        condition,
+        usablePlan,
+        failed,
+        chooseDepths(condition, failed.size > 0),
+      );
+      if (summary.status === 'failed') failed.add(condition);
+      results.push({ condition, isListed: this.survives.includes(condition), ...summary });
+    }
+    return results.toSorted((one, other) => CONDITIONS.indexOf(one.condition) - CONDITIONS.indexOf(other.condition));
+  }
+
+  async #checkCondition(
+    condition: Condition,
+    plan: ConditionPlan,
+    failed: ReadonlySet<Prerequisite>,
+    depths: TrialDepths,
+  ): Promise<Summary> {
+    if (plan.kind !== 'trials') return { status: plan.kind, tested: [], notes: [plan.why] };
+    const tested: LocalText[] = [];
+    const notes = [...plan.notes];
+    const gaps: LocalText[] = [];
+    const reachedDepths: number[] = [];
+    let unfinished: Summary['unfinished'];
+    let hasHeld = false;
+    for (const [index, trial] of plan.trials.entries()) {
+      if (trial.needs.some((prerequisite) => failed.has(prerequisite))) {
+        gaps.push(fixOthersFirst);
+        continue;
+      }
+      const onStart = () => this.context.onTrial?.(condition, index + 1, plan.trials.length);
+      const { outcome, depth } = await this.#log.perform(trial, depths, onStart);
+      if (outcome.kind === 'failed') return { status: 'failed', tested: [], notes: [], failure: outcome.failure };
+      if (depth !== undefined) reachedDepths.push(depth);
+      if (outcome.kind === 'held') {
+        hasHeld = true;
+        tested.push(...[trial.tested ?? [], outcome.tested ?? []].flat());
+        if (outcome.note) notes.push(outcome.note);
+      } else if (outcome.kind === 'incomplete') unfinished ??= outcome;
+      else if (trial.isExtra || outcome.kind === 'not-applicable') notes.push(outcome.why);
+      else gaps.push(outcome.why);
+    }
+    const details = {
+      tested: withoutRepeats(tested),
+      notes: withoutRepeats([...gaps, ...notes]),
+      ...(reachedDepths.length > 0 && { depth: Math.min(...reachedDepths) }),
+    };
+    if (unfinished) return { status: 'incomplete', ...details, unfinished };
+    if (gaps.length > 0) return { status: 'untested', ...details };
+    return { status: hasHeld ? 'held' : 'not-applicable', ...details };
+  }
 }
 
 function withoutRepeats(texts: readonly LocalText[]): LocalText[] {

@@ -5,7 +5,7 @@ import type { LocalText } from '../../../common/model/text.js';
 import type { Derivation } from '../../scenario/generate/derivation.js';
 import { listInvariants } from '../../scenario/scenario.js';
 import { hasUndecided } from '../coverage.js';
-import type { Exploration } from '../explore.js';
+import { type Exploration, isFinished } from '../exploration.js';
 import { deriveScenario } from './derive.js';
 import type { PlanContext, Trial, TrialBound, TrialContext, TrialFailure, TrialOutcome } from './trial.js';
 
@@ -56,11 +56,16 @@ export async function performSearch(plan: PlanContext, spec: SearchSpec, context
 }
 
 async function searchWithControls(plan: PlanContext, spec: SearchSpec, context: TrialContext): Promise<TrialOutcome> {
-  const { maxFaults, runsLast, faults, situation } = spec;
+  const { maxFaults, runsLast, faults, maxDepth, situation } = spec;
   const search = (derivation: Derivation, bound: TrialBound) =>
     context.search(deriveScenario(plan.base, derivation), bound);
   const knownErrors = listUncaughtErrors(plan.base.scenario.processes).map(({ id }) => id);
-  const exploration = await search(spec.derivation, { maxFaults, runsLast, ...(faults && { faults }) });
+  const exploration = await search(spec.derivation, {
+    maxFaults,
+    runsLast,
+    ...(faults && { faults }),
+    ...(maxDepth && { maxDepth }),
+  });
   const violated = listViolated(exploration);
   const counterexample = exploration.counterexample ?? exploration.stall ?? null;
   const failure: TrialFailure = { base: exploration.base, counterexample, violated, situation, exploration };
@@ -69,10 +74,10 @@ async function searchWithControls(plan: PlanContext, spec: SearchSpec, context: 
     return hasNewError || exploration.stall ? { kind: 'failed', failure } : judgePass(plan, spec, exploration);
   }
   for (const { derivation, explain } of spec.controls) {
-    const control = await search(derivation, { maxFaults: faults ? 0 : maxFaults, runsLast });
+    const control = await search(derivation, { maxFaults: faults ? 0 : maxFaults, runsLast, isControl: true });
     const violatedAnyway = listViolated(control);
     if (violatedAnyway.length === 0) {
-      if (control.complete) continue;
+      if (isFinished(control)) continue;
       return { kind: 'incomplete', exploration: control };
     }
     const why = explain ? explain(violatedAnyway) : texts.needsOtherSteps(violatedAnyway.join(', '));
@@ -82,8 +87,8 @@ async function searchWithControls(plan: PlanContext, spec: SearchSpec, context: 
 }
 
 function judgePass({ workload }: PlanContext, { testedWithFault }: SearchSpec, exploration: Exploration): TrialOutcome {
-  const { complete, coverage, fired } = exploration;
-  if (!complete || hasUndecided(coverage)) return { kind: 'incomplete', exploration };
+  const { coverage, fired } = exploration;
+  if (!isFinished(exploration) || hasUndecided(coverage)) return { kind: 'incomplete', exploration };
   // A derived scenario also declares `drained`.
   const declared = listInvariants(workload.branch);
   const isChecked = coverage.invariants.some(({ name, isExercised }) => isExercised && declared.includes(name));

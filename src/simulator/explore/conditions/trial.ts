@@ -9,7 +9,7 @@ import type { Run } from '../../engine/run.js';
 import type { OutageTarget } from '../../scenario/challenge.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
-import type { Exploration } from '../explore.js';
+import type { Exploration } from '../exploration.js';
 import type { Workload } from './inputs.js';
 
 /** What a challenge's own keys set. Each one replaces what the planner would derive. */
@@ -34,6 +34,10 @@ export interface TrialBound {
   readonly runsLast: readonly string[];
   /** The faults that are the condition itself. They replace the caller's. */
   readonly faults?: readonly SearchFault[];
+  /** The search goes no deeper, whatever the caller allows. */
+  readonly maxDepth?: number;
+  /** Marks a search without the condition. It looks deeper, because the condition may only have made a bug shallower. */
+  readonly isControl?: boolean;
 }
 
 export interface TrialContext {

@@ -3,8 +3,8 @@
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { CachingServer } from '../reply-cache/caching-server.js';
 import type { Explorer } from '../search/explorer.js';
+import type { SearchState } from '../search/search-state.js';
 import type { State } from '../search/state-graph.js';
-import type { SearchState } from '../search/state-space.js';
 import { type Counterexample, toScenario } from './counterexample.js';
 import { recordSteps } from './schedule-recorder.js';
 import { shortestPaths } from './shortest-paths.js';

@@ -1,8 +1,6 @@
 import { assert } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
-import { isEntryConsumer } from '../../../common/model/program-module.js';
 import { type DatabaseServer, EngineRefusal } from '../../../servers/postgres/database.js';
-import { groupInstances } from '../../scenario/generate/instances.js';
 import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
 import { isDatabaseOnly } from '../free-run/run-state.js';
@@ -15,10 +13,12 @@ import { findSqlTraits } from '../reply-cache/sql-traits.js';
 import { type FaultBound, noFaultsUsed } from './bound.js';
 import type { Chooser } from './chooser.js';
 import { finishAndCheck } from './end-check.js';
+import { type Entrance, everything, type Focus, WithinDepth, withoutFaults } from './focus.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
 import { InnerRaceDetector } from './inner-races.js';
 import { LateWorkPlanner } from './late-work.js';
-import { type Focus, type SearchEdge, type SearchState, StateSpace, withoutFaults } from './state-space.js';
+import { createEdge, type SearchEdge, type SearchState } from './search-state.js';
+import { StateSpace } from './state-space.js';
 import { type MoveFailure, TransitionCache } from './transition-cache.js';
 
 /**
@@ -36,6 +36,7 @@ export class Explorer {
   /** The moves of the latest schedule that was run. */
   moves: Move[] = [];
   readonly #lateWork: LateWorkPlanner;
+  readonly #start: Entrance = { move: null, exploredDepth: -1 };
   /** The run that supplied the root state. The first schedule reuses it. */
   #unusedRun: FreeRun | null;
   /** Whether the current state was read from the run, and not predicted by a cache. */
@@ -54,7 +55,7 @@ export class Explorer {
     this.space = new StateSpace(new TransitionCache(run.participants, server), bound);
     this.root = this.space.internState(this.interner.capture(run), noFaultsUsed);
     for (const move of listScaleDowns(setup.scenario).toReversed())
-      this.space.expandEdges(this.root).unshift({ move, to: null, pruned: false });
+      this.space.expandEdges(this.root).unshift(createEdge(move));
     this.#unusedRun = run;
   }
 
@@ -65,51 +66,61 @@ export class Explorer {
     return new Explorer(setup, server, bound, await startRun(setup, server));
   }
 
-  /** Advances the search by one schedule or one batch of queries. Returns false once the search is complete. */
-  async explore(): Promise<boolean> {
+  /** Every schedule up to this depth is covered. */
+  get exploredDepth(): number {
+    return this.root.done ? Number.POSITIVE_INFINITY : this.#start.exploredDepth;
+  }
+
+  /** Advances the search by one schedule or one batch of queries. Returns false once `maxDepth` is finished. */
+  async explore(maxDepth = Number.POSITIVE_INFINITY): Promise<boolean> {
+    if (this.exploredDepth >= maxDepth) return false;
     const { space, root } = this;
-    // Schedules with a fault are the vast majority, so a race that needs none would otherwise be found late.
-    const focus = this.executedCounts.schedules % 2 === 0 ? withoutFaults : focusOnOneInstance(this.setup);
-    let path = this.#findPath(root, 0, focus);
+    const depth = this.exploredDepth + 1;
+    const mayGoDeeper = depth > 1 && maxDepth === Number.POSITIVE_INFINITY;
+    // Schedules with a fault are the vast majority, so a deep race that needs none would otherwise be found late.
+    const seeksRace = mayGoDeeper && this.executedCounts.schedules % 2 === 0 && !root.isDoneWithoutFaults;
+    let focus: Focus = seeksRace ? withoutFaults : new WithinDepth(this.#start, depth);
+    let path = space.findPathToUnexplored(root, 0, focus);
     if (!path || space.pendingQueries.size >= limits.explore.queriesPerBatch) {
       await this.#runPendingQueries();
-      return !root.done;
+      return this.exploredDepth < maxDepth;
     }
     const run = await this.#startRun();
     let state = root;
-    let depth = 0;
     while (path) {
       for (const edge of path) {
+        focus = focus.behind(state, edge);
         const to = await this.#take(run, state, edge);
         if (!to) return true;
         state = to;
-        depth++;
       }
       if (state.edges?.length === 0 && !state.done) {
         await this.#checkEndState(run, state);
         break;
       }
-      path = this.#findPath(state, depth, focus);
+      path = this.#findContinuation(state, focus, mayGoDeeper);
       if (path || state.done) continue;
       await this.#runPendingQueries();
-      path = this.#findPath(state, depth, focus);
+      path = this.#findContinuation(state, focus, mayGoDeeper);
     }
     return true;
   }
 
-  #findPath(state: SearchState, depth: number, focus: Focus | null): SearchEdge[] | null {
-    if (focus && !state[focus.doneKey]) {
-      const path = this.space.findPathToUnexplored(state, depth, focus);
-      if (path || this.space.pendingQueries.size > 0) return path;
-    }
-    return this.space.findPathToUnexplored(state, depth);
+  /** Reaching a state costs a whole run, so a run that has nothing left within its focus may do later work. */
+  #findContinuation(state: SearchState, focus: Focus, mayLeaveFocus: boolean): SearchEdge[] | null {
+    const { space, moves } = this;
+    const path = space.findPathToUnexplored(state, moves.length, focus);
+    if (path || !mayLeaveFocus || space.pendingQueries.size > 0) return path;
+    return space.findPathToUnexplored(state, moves.length, everything);
   }
 
-  /** Call it when the search is complete. Returns true if some schedules now continue at a later time. */
+  /** Call it when `explore` has returned false. Returns true if some schedules now continue at a later time. */
   continueWithLateWork(): boolean {
     const moves = this.#lateWork.plan(this.root);
-    if (moves.size > 0) this.space.continueEnds(this.root, moves);
-    return moves.size > 0;
+    if (moves.size === 0) return false;
+    this.space.continueEnds(this.root, moves);
+    this.#start.exploredDepth = -1;
+    return true;
   }
 
   async #runPendingQueries(): Promise<void> {
@@ -203,14 +214,4 @@ async function tryMove(run: FreeRun, move: Move): Promise<MoveResult | MoveFailu
     if (error instanceof EngineRefusal) return error.key;
     throw error;
   }
-}
-
-/** In nearly all schedules, a second instance reads the records again, and so repairs what the first one has lost. */
-function focusOnOneInstance({ scenario }: RunSetup): Focus | null {
-  const spare = groupInstances(scenario.processes.filter(isEntryConsumer)).flatMap((instances) => instances.slice(1));
-  if (spare.length === 0) return null;
-  return {
-    doneKey: 'isDoneAlone',
-    skips: ({ actor, action }) => action !== 'stand-by' && spare.some(({ name }) => name === actor),
-  };
 }

@@ -18,13 +18,13 @@ export class LateWorkPlanner {
     readonly work: WorkLog,
   ) {}
 
-  /** Returns the next move for each end state that continues. Call it when the graph is fully explored. */
+  /** Returns the next move for each end state that continues. Call it when the search has no schedule left. */
   plan<S extends State>(root: S): Map<S, Move> {
     const moves = new Map<S, Move>();
     const ends = (postOrder(root) as S[]).filter(({ violated, edges }) => violated && !edges?.length);
     const exempt: readonly string[] = notGuaranteedBy(this.setup);
     const hasFailed = ends.some(({ violated }) => violated?.some((name) => !exempt.includes(name)));
-    if (hasFailed || this.#roundCount++ >= limits.explore.lateAdvances) return moves;
+    if (hasFailed || this.#roundCount >= limits.explore.lateAdvances) return moves;
     const waitingEnds = findAlwaysWaitingEnds(root);
     const isUnreached = (work: string) => !this.work.inSchedules.has(work) && !this.#attempted.has(work);
     const hasUnreachedWork = ({ milliseconds, newWork }: RecoveryRound) =>
@@ -41,6 +41,7 @@ export class LateWorkPlanner {
       moves.set(end, { actor: clockName, action: 'late-advance', fault: null, milliseconds });
     }
     for (const work of targets.flatMap(({ newWork }) => newWork)) this.#attempted.add(work);
+    if (moves.size > 0) this.#roundCount++;
     return moves;
   }
 }

@@ -37,6 +37,10 @@ export interface State {
   done: boolean;
 }
 
+export function isExplored({ to, pruned }: Edge): boolean {
+  return pruned || to?.done === true;
+}
+
 /** The number of schedules that violate exactly these invariants. */
 export interface ScheduleCount {
   readonly violated: readonly string[];
@@ -118,7 +122,7 @@ export interface Cell {
   readonly fault: SearchFault;
   /** `masked`: the same invariants are also violated without a fault. `unknown`: not fully explored. */
   readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
-  /** Set for `unknown` in a stateless search if some schedules with this fault ran and none had a violation. */
+  /** Set for `unknown` if some schedules with this fault ran and none had a violation. */
   readonly heldSoFar?: true;
   readonly violated: readonly string[];
 }

@@ -3,38 +3,15 @@ import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import type { RefusalKey } from '../../../servers/postgres/database.js';
 import type { Move } from '../free-run/move.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
-import { countFault, countsAsFault, type FaultBound, type FaultsUsed } from './bound.js';
+import { countFault, type FaultBound, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
 import type { FinalCheckResult } from './end-check.js';
+import type { Focus } from './focus.js';
 import type { GlobalState } from './global-state.js';
 import { IdleStatements } from './idle-statements.js';
-import { type Edge, postOrder, type State } from './state-graph.js';
+import { createEdge, type SearchEdge, type SearchState } from './search-state.js';
+import { isExplored, postOrder } from './state-graph.js';
 import type { ExecutedMove, MoveFailure, TransitionCache } from './transition-cache.js';
-
-/** A node of the graph, identified by its global state and the faults used to reach it. */
-export interface SearchState extends State {
-  edges: SearchEdge[] | null;
-  readonly globalState: GlobalState;
-  readonly faultsUsed: FaultsUsed;
-  /** Whether everything that is reachable from it without another fault is explored. */
-  isDoneWithoutFaults: boolean;
-  /** The same, without a move of a spare instance. */
-  isDoneAlone?: boolean;
-  /** The number of the last search pass that visited this state. */
-  lastSearch: number;
-}
-
-/** A part of the graph that a search explores early, because it is small and has many of the bugs. */
-export interface Focus {
-  readonly doneKey: 'isDoneWithoutFaults' | 'isDoneAlone';
-  skips(move: Move): boolean;
-}
-
-export const withoutFaults: Focus = { doneKey: 'isDoneWithoutFaults', skips: countsAsFault };
-
-export interface SearchEdge extends Edge {
-  to: SearchState | null;
-}
 
 /** The invariants violated at an end state after the drain, or the reason why PostgreSQL refused to finish the run. */
 export type EndVerdict = Omit<FinalCheckResult, 'verdicts'> | RefusalKey;
@@ -85,59 +62,71 @@ export class StateSpace {
   }
 
   /**
-   * Searches depth-first for a path from `start` to an uncached move or an unchecked end state. `depth` is the distance
-   * of `start` from the root. Returns null if there is no such path or this pass reaches its limit. On the way it
+   * Searches depth-first for a path from `start` to an uncached move or an unchecked end state. `distance` is the number
+   * of moves from the root to `start`. Returns null if there is no such path or this pass reaches its limit. On the way it
    * collects pending queries and marks fully explored states as done.
    */
-  findPathToUnexplored(start: SearchState, depth: number, focus: Focus | null = null): SearchEdge[] | null {
+  findPathToUnexplored(start: SearchState, distance: number, startFocus: Focus): SearchEdge[] | null {
     const searchNumber = ++this.#searchCount;
-    const isFinished = focus ? (edge: SearchEdge) => isExploredIn(focus, edge) : isExplored;
     const states = [start];
+    const focuses = [startFocus];
     const path: SearchEdge[] = [];
     for (let visits = 0; visits < limits.explore.statesPerSearch; visits++) {
       const state = states.at(-1);
-      if (!state) return null;
+      const focus = focuses.at(-1);
+      if (!state || !focus) return null;
       if (state.lastSearch !== searchNumber) {
         state.lastSearch = searchNumber;
-        const uncached = this.#resolveEdges(state, isFinished);
+        const uncached = this.#resolveEdges(state, focus);
         if (uncached) return [...path, uncached];
         // An edge back into the current path is a cycle.
-        for (const edge of this.expandEdges(state)) if (edge.to && states.includes(edge.to)) this.markEndless(edge);
+        for (const edge of this.expandEdges(state))
+          if (edge.to && !edge.pruned && states.includes(edge.to)) this.markEndless(edge);
       }
       // A state also becomes an end if all its moves turn out to be impossible.
       if (state.edges?.length === 0 && !state.done && !this.#reuseVerdict(state)) return path;
-      const next = state.edges?.find((edge) => edge.to && !isFinished(edge) && edge.to.lastSearch !== searchNumber);
+      const next = state.edges?.find(
+        (edge) => edge.to && edge.to.lastSearch !== searchNumber && !focus.skips(state, edge),
+      );
       if (!next?.to) {
-        state.done ||= state.edges?.every(isExplored) ?? false;
-        state.isDoneWithoutFaults ||= state.edges?.every((edge) => isExploredIn(withoutFaults, edge)) ?? false;
-        if (focus) state[focus.doneKey] ||= state.edges?.every(isFinished) ?? false;
+        this.#leave(state, focus);
         states.pop();
+        focuses.pop();
         path.pop();
-      } else if (depth + states.length > limits.explore.moves) this.markEndless(next);
+      } else if (distance + states.length > limits.explore.moves) this.markEndless(next);
       else {
         path.push(next);
         states.push(next.to);
+        focuses.push(focus.behind(state, next));
       }
     }
     return null;
+  }
+
+  #leave(state: SearchState, focus: Focus): void {
+    const edges = this.expandEdges(state);
+    state.done ||= edges.every(isExplored);
+    if (!edges.every((edge) => focus.skips(state, edge))) return;
+    focus.markDone(state);
+    // This pass may reach it again with more depth to spare.
+    state.lastSearch = 0;
   }
 
   expandEdges(state: SearchState): SearchEdge[] {
     const { locals, shared } = state.globalState;
     state.edges ??= this.#enabled
       .list(this.transitions.participants, locals, shared.state, state.faultsUsed)
-      .map((move) => ({
-        move,
-        to: null,
-        pruned: false,
-      }));
+      .map(createEdge);
     return state.edges;
   }
 
   /** Gives each of these end states a move, and reopens the states that lead to it. */
   continueEnds(root: SearchState, moves: ReadonlyMap<SearchState, Move>): void {
-    for (const [state, move] of moves) state.edges = [{ move, to: null, pruned: false }];
-    for (const state of postOrder(root)) state.done &&= state.edges?.every(isExplored) ?? false;
+    for (const [state, move] of moves) state.edges = [createEdge(move)];
+    for (const state of postOrder(root) as SearchState[]) {
+      state.done &&= state.edges?.every(isExplored) ?? false;
+      for (const edge of state.edges ?? []) edge.exploredDepth = -1;
+    }
   }
 
   markEndless(edge: SearchEdge): void {
@@ -176,12 +165,12 @@ export class StateSpace {
   }
 
   /** Resolves the state's edges from the transition cache. Stops at the first edge that must be run and returns it. */
-  #resolveEdges(state: SearchState, isFinished: (edge: SearchEdge) => boolean): SearchEdge | undefined {
+  #resolveEdges(state: SearchState, focus: Focus): SearchEdge | undefined {
     const edges = this.expandEdges(state);
     const commit =
       this.#idleStatements.prefersCommit(state) && edges.find(({ move }) => move.action === IMPLICIT_COMMIT);
     for (const edge of commit ? [commit, ...edges] : edges) {
-      if (edge.to || isFinished(edge)) continue;
+      if (edge.to || focus.skips(state, edge)) continue;
       const lookupResult = this.transitions.lookUp(state.globalState, edge.move);
       if (lookupResult === null) return edge;
       if (typeof lookupResult === 'object' && 'query' in lookupResult)
@@ -207,15 +196,6 @@ export class StateSpace {
   #countRefusal(reason: RefusalKey): void {
     this.refused.set(reason, (this.refused.get(reason) ?? 0) + 1);
   }
-}
-
-function isExplored({ to, pruned }: Edge): boolean {
-  return pruned || to?.done === true;
-}
-
-/** Whether a search with this focus has nothing left to do behind the edge. */
-function isExploredIn({ skips, doneKey }: Focus, edge: SearchEdge): boolean {
-  return isExplored(edge) || skips(edge.move) || edge.to?.[doneKey] === true;
 }
 
 function globalStateKey({ serverStateId, shared, locals, invariants }: GlobalState): string {

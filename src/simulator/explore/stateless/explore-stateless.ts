@@ -10,8 +10,9 @@ import { type Counterexample, toScenario } from '../counterexample/counterexampl
 import { findErrors } from '../counterexample/find-errors.js';
 import { groupByImpact } from '../counterexample/impact.js';
 import { recordSteps } from '../counterexample/schedule-recorder.js';
-import { type Exploration, type ExploreOptions, type Progress, summarizeGraph } from '../explore.js';
+import type { Exploration, ExploreOptions, Progress } from '../exploration.js';
 import type { Move } from '../free-run/move.js';
+import { summarizeGraph } from '../graph-summary.js';
 import { planRecovery } from '../plan-recovery.js';
 import { SearchLimiter } from '../search/search-limits.js';
 import { type CallSiteCell, countSchedules, postOrder } from '../search/state-graph.js';

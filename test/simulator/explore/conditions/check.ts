@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { resolveBound } from '../../../../src/app/explore.js';
 import type { SurvivesItem } from '../../../../src/common/model/survives.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { type ConditionResult, checkConditions } from '../../../../src/simulator/explore/conditions/checklist.js';
+import { ConditionChecker, type ConditionResult } from '../../../../src/simulator/explore/conditions/checklist.js';
 import type { TrialBound } from '../../../../src/simulator/explore/conditions/trial.js';
 import { explore } from '../../../../src/simulator/explore/explore.js';
 import type { BaseScenario } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
@@ -22,12 +22,19 @@ export async function check(
   source: string,
   ...survives: SurvivesItem[]
 ): Promise<ConditionResult[]> {
-  const search = (base: BaseScenario, { maxFaults, runsLast }: TrialBound) =>
+  const search = (base: BaseScenario, { maxFaults, runsLast, maxDepth }: TrialBound) =>
     explore(base, server, {
+      maxDepth,
       bound: { ...resolveBound({ maxFaults }), runsLast },
       shouldStop: ({ foundViolation }) => foundViolation,
     });
   const ordinary = await search(toBase(source), { maxFaults: 0, runsLast: [] });
   const { signal } = new AbortController();
-  return checkConditions(ordinary, survives, { server, signal, search, shouldContinue: async () => true });
+  const checker = new ConditionChecker(ordinary.base, survives, {
+    server,
+    signal,
+    search,
+    shouldContinue: async () => true,
+  });
+  return checker.check(ordinary, () => ({ search: Number.POSITIVE_INFINITY, control: Number.POSITIVE_INFINITY }));
 }

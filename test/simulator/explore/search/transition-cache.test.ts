@@ -8,7 +8,7 @@ import { CachingServer } from '../../../../src/simulator/explore/reply-cache/cac
 import { finishAndCheck } from '../../../../src/simulator/explore/search/end-check.js';
 import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
 import type { GlobalState } from '../../../../src/simulator/explore/search/global-state.js';
-import type { SearchState } from '../../../../src/simulator/explore/search/state-space.js';
+import type { SearchState } from '../../../../src/simulator/explore/search/search-state.js';
 import { bundledText } from '../../../support/bundled.js';
 import { loadValidScenario } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';

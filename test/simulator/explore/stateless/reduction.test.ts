@@ -11,7 +11,7 @@ import {
   postOrder,
   type State,
 } from '../../../../src/simulator/explore/search/state-graph.js';
-import type { SearchState } from '../../../../src/simulator/explore/search/state-space.js';
+import type { SearchState } from '../../../../src/simulator/explore/search/search-state.js';
 import { StatelessSearch } from '../../../../src/simulator/explore/stateless/stateless-search.js';
 import { historyWorld } from '../../../support/explore.js';
 import { loadValidScenario } from '../../../support/play.js';

@@ -1,0 +1,34 @@
+// Says how deep a search went, unless it is complete.
+
+import type { Wording } from '../../wording/wordings.js';
+import { type CheckedExploration, listOpenConditions } from './checked.js';
+
+/** The depth that the user asked for, if it has left some schedules out. */
+export function findDepthLimit({ deepen, depth, checklist }: CheckedExploration): number | undefined {
+  if (deepen) return depth;
+  const { conditions = [], maxDepth } = checklist ?? {};
+  const isLimited = conditions.some((result) => result.status !== 'incomplete' && result.depth === maxDepth);
+  return isLimited ? maxDepth : undefined;
+}
+
+/** The depth that everything has finished, if a budget, a limit or the user has stopped a search. */
+function findStoppedDepth(exploration: CheckedExploration): number | undefined {
+  const stopped = [...(exploration.deepen ? [] : [exploration]), ...listOpenConditions(exploration)];
+  const depths = stopped.flatMap(({ depth }) => depth ?? []);
+  return depths.length > 0 ? Math.min(...depths) : undefined;
+}
+
+/** The sentences that follow the result.  */
+export function depthTexts(
+  exploration: CheckedExploration,
+  hasFailed: boolean,
+
+  { exploration: { depth: texts } }: Wording,
+): string[] {
+  const stoppedAt = findStoppedDepth(exploration);
+  if (stoppedAt !== undefined) return [texts.finished(stoppedAt)];
+  const { conditions = [], maxDepth } = exploration.checklist ?? {};
+  if (hasFailed && maxDepth !== 1 && conditions.some(({ depth }) => depth === 1)) return [texts.afterFailure];
+  const limit = findDepthLimit(exploration);
+  return limit === undefined ? [] : [texts.limited(limit)];
+}
