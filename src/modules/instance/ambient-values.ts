@@ -47,10 +47,11 @@ export class AmbientValues {
   }
 
   readClock(): Instant {
-    const { behaviors } = this.owner.module;
-    if (!behaviors.has('reads-clock') && !isCalledByClient()) behaviors.add('reads-clock');
+    const { module, history } = this.owner;
+    const isNews = !module.behaviors.has('reads-clock') && !history.isKnownTurn;
+    if (isNews && !isCalledByClient()) module.behaviors.add('reads-clock');
     this.#noteReader('Date.now()');
-    if (!this.#isClockInput) this.owner.history.addRead('Date.now()');
+    if (!this.#isClockInput) history.addRead('Date.now()');
     return this.owner.now();
   }
 

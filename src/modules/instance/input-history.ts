@@ -55,6 +55,11 @@ export class InputHistory {
     return this.#noticed.copy().update(`${this.#latest}unread\n${this.#unread}`).digest('base64').slice(0, digestChars);
   }
 
+  /** Whether an earlier run has finished the current turn. */
+  get isKnownTurn(): boolean {
+    return typeof this.log.next.get(this.#id) === 'object';
+  }
+
   /** Declares that the latest input has run none of the program's code; see `unread-replies.ts`. */
   markUnread(): void {
     this.#unread.push(this.#latest);
