@@ -93,8 +93,9 @@ export async function exploreWithConditions(
   results = await checklist.check(ordinary, (condition, hasFailure) => {
     if (hasFailure) return shallow;
     const { scenario, branch } = readWorkload(ordinary.base);
-    skipsPauses = condition === 'pauses' && maxDepth === unlimited && hasOnlyClientTimers(scenario, branch);
-    return skipsPauses ? shallow : { ...shallow, search: maxDepth };
+    const isSkipped = condition === 'pauses' && maxDepth === unlimited && hasOnlyClientTimers(scenario, branch);
+    skipsPauses ||= isSkipped;
+    return isSkipped ? shallow : { ...shallow, search: maxDepth };
   });
   const explain = (result: ConditionResult) =>
     skipsPauses && result.condition === 'pauses' && result.depth === 1

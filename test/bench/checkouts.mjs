@@ -64,6 +64,7 @@ export function obstaclesIn(checkout) {
     modules: missing ? `these figures import modules, and the other checkout has no ${missing}` : null,
     solution: help('run').includes('--solution') ? null : 'the other checkout has no run --solution',
     thorough: help('explore').includes('--thorough') ? null : 'the other checkout has no explore --thorough',
+    depth: help('explore').includes('--depth') ? null : 'the other checkout has no explore --depth',
     programs: help('explore').includes('--module') ? null : 'the other checkout has no explore --module',
     entries: help('explore').includes('--entry') ? null : 'the other checkout has no explore --entry',
     servers: existsSync(join(checkout, 'dist/node/servers.js')) ? null : 'the other checkout has no inbox-sim/servers',

@@ -74,6 +74,13 @@ export const measurements = [
   { file: 'verdicts.mjs', run: 'exploreEntry', needs: 'entries', seconds: 30, figures: [time('entry', 2)] },
   {
     file: 'verdicts.mjs',
+    run: 'exploreDepth',
+    needs: 'depth',
+    seconds: 90,
+    figures: [time('consumer-depth-1', 15), time('consumer-full', 35), time('relay-depth-1', 8)],
+  },
+  {
+    file: 'verdicts.mjs',
     run: 'exploreThorough',
     needs: 'thorough',
     seconds: 60,

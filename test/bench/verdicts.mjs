@@ -58,6 +58,22 @@ export function exploreEntry({ repeat }) {
   }));
 }
 
+/** A correct consumer and a correct relay, as entries. The command fails unless it passes. */
+export function exploreDepth({ repeat }) {
+  const consumer = [pathOf('depth/billing.yaml'), '--entry', `billing=${pathOf('entry/main.cjs')}`, '--thorough'];
+  const commands = {
+    'consumer-depth-1': [...consumer, '--depth', '1'],
+    'consumer-full': consumer,
+    'relay-depth-1': [pathOf('depth/relay.yaml'), '--entry', `relay=${pathOf('depth/relay.cjs')}`, '--depth', '1'],
+  };
+  return repeat(async () => {
+    const pair = {};
+    for (const [name, args] of Object.entries(commands))
+      pair[name] = [(await measureCommand(['explore', ...args])).milliseconds, await measureLesson()];
+    return pair;
+  });
+}
+
 /** The correct textbook designs: their total, and the one with the highest ratio. */
 export function exploreThorough({ repeat }) {
   const folder = pathOf('../simulator/explore/conditions/textbook');

@@ -145,6 +145,6 @@ export interface StatelessFacts {
 }
 
 /** Whether the search covered all that it was asked to. */
-export function isFinished({ complete, deepen }: Exploration): boolean {
-  return complete || deepen !== undefined;
+export function isFinished({ complete, depth, deepen }: Exploration): boolean {
+  return complete || (deepen !== undefined && depth !== undefined);
 }

@@ -92,6 +92,7 @@ class Search {
     const search = await Search.open(this.base, this.server, options);
     search.#finishedDepth = this.#finishedDepth;
     search.#needsLateWork = true;
+    search.explorer.executedCounts.schedules = this.explorer.executedCounts.schedules;
     const deeper = await search.run(options);
     const wasStopped = deeper.depth === this.#finishedDepth;
     if (!wasStopped || search.explorer.space.foundViolation) return deeper;
@@ -195,26 +196,25 @@ class Search {
   }
 
   #addDepth(exploration: Exploration, options: ExploreOptions): Exploration {
-    const { complete, refused, endless, cells, callSites } = exploration;
+    const { complete, cells, callSites } = exploration;
     const { chooser, maxDepth = Number.POSITIVE_INFINITY } = options;
+    if (complete || chooser) return exploration;
     const depth = this.#findCoveredDepth();
-    if (complete || chooser || refused.size + endless > 0) return exploration;
-    if (depth === 0) return { ...exploration, depth };
-    const isAtLimit = depth >= maxDepth;
-    const settle = <C extends Cell>(cell: C): C => {
-      if (cell.verdict !== 'unknown') return cell;
-      return isAtLimit ? { ...cell, verdict: 'held' } : { ...cell, heldSoFar: true };
-    };
+    const isAtLimit = depth >= maxDepth && Number.isFinite(depth);
     const deepen = (deeperOptions: ExploreOptions) => {
       this.cachingServer.release();
       return this.run(deeperOptions);
     };
-    return {
-      ...exploration,
-      depth,
-      cells: cells.map(settle),
-      callSites: callSites.map(settle),
-      ...(isAtLimit && { deepen }),
+    const resumable = { ...exploration, ...(isAtLimit && { deepen }) };
+    if (hasAbandonedSchedules(exploration)) return resumable;
+    const settle = <C extends Cell>(cell: C): C => {
+      if (cell.verdict !== 'unknown' || depth === 0) return cell;
+      return isAtLimit ? { ...cell, verdict: 'held' } : { ...cell, heldSoFar: true };
     };
+    return { ...resumable, depth, cells: cells.map(settle), callSites: callSites.map(settle) };
   }
+}
+
+function hasAbandonedSchedules({ refused, endless }: Exploration): boolean {
+  return refused.size > 0 || endless > 0;
 }

@@ -44,11 +44,12 @@ export function expectCurrentFindings(name: string): void {
   expect(readFindings(name).sources, advice).toBe(hashSources(name));
 }
 
-export async function expectAgreement(name: string, { signal }: TestContext): Promise<void> {
+export async function expectAgreement(name: string, { signal }: TestContext, depth?: number): Promise<void> {
   expectCurrentFindings(name);
   const result = await exploreScenario(serviceFile(name, 'scenario.yaml'), {
     entries: { service: serviceFile(name, 'index.cjs') },
     thorough: true,
+    depth,
     signal,
   });
   expect(findDisagreements(readFindings(name), result, searchOnlyReasons[name]), result.text).toEqual([]);

@@ -2,7 +2,7 @@ import { test } from 'vitest';
 import { expectAgreement } from './comparison.js';
 
 test.for(['relay-logs-failed-send', 'message-upsert', 'message-marks-afterwards'])(
-  'explore --entry agrees with verify on %s',
+  'explore --entry --depth 1 agrees with verify on %s',
   { tags: 'slow' },
-  expectAgreement,
+  (name, context) => expectAgreement(name, context, 1),
 );

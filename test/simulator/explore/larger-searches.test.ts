@@ -1,4 +1,4 @@
-// More instances, faults or fault kinds must never turn a violation into a complete pass.
+// More instances, faults, fault kinds or depth must never turn a violation into a complete pass.
 
 import { describe, expect, test } from 'vitest';
 import { mutateCode } from '../../../src/app/challenge/mutants/mutations.js';
@@ -88,5 +88,45 @@ test.for(Object.entries({ ...designs, store }))(
         expect(await findVerdict(yaml, { ...smallest, ...addition }), code).toBe('violated');
     }
     expect(failingCount).not.toBe(0);
+  },
+);
+
+const depthBound: ExploreOptions = { faults: ['crash-after'], processes: 2 };
+const enoughDepth = 99;
+
+async function searchTo(yaml: string, depth: number | undefined) {
+  const {
+    verdict,
+    violated: names,
+    complete,
+    schedules,
+    ends,
+  } = await exploreScenario({ yaml }, { ...depthBound, depth });
+  const counts = ends.map((end) => `${end.violated} ${end.count}`).sort();
+  return { verdict, violated: names.toSorted(), complete, schedules, counts };
+}
+
+test.for(Object.entries({ ...designs, store }))(
+  'a greater depth never finds less in a mutant of %s, and enough depth is exhaustive',
+  { tags: 'slow' },
+  async ([, design]) => {
+    const random = seededRandom(Number(process.env.INBOX_SIM_SEED ?? 1));
+    const mutants = mutateCode(design.code, design.role === 'handler');
+    let searchedCount = 0;
+    while (mutants.length > 0 && searchedCount < casesPerDesign / 2) {
+      const code = mutants.splice(random(mutants.length), 1)[0]?.text;
+      const yaml = design.yaml.replace('CODE', JSON.stringify(code));
+      if ((await findVerdict(yaml, smallest)) === 'cannot run') continue;
+      searchedCount++;
+      let shallower = await searchTo(yaml, 1);
+      for (const depth of [2, enoughDepth]) {
+        const deeper = await searchTo(yaml, depth);
+        expect(deeper.violated, code).toEqual(expect.arrayContaining(shallower.violated));
+        expect(deeper.schedules, code).toBeGreaterThanOrEqual(shallower.schedules);
+        shallower = deeper;
+      }
+      expect(shallower, code).toEqual(await searchTo(yaml, undefined));
+    }
+    expect(searchedCount).not.toBe(0);
   },
 );

@@ -66,7 +66,7 @@ export class TrialLog {
     const earlier = this.#searches.get(key);
     if (earlier && (!mayDeepen(earlier) || (earlier.depth ?? 0) >= maxDepth)) return earlier;
     const exploration = await this.context.search(base, bound, earlier);
-    if (isFinished(exploration) || listViolated(exploration).length > 0) this.#searches.set(key, exploration);
+    if (exploration.complete || exploration.deepen || listViolated(exploration).length > 0) this.#searches.set(key, exploration);
     else this.#searches.delete(key);
     return exploration;
   }
