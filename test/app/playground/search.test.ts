@@ -67,7 +67,7 @@ test('says that the budget or Stop ended the search', async () => {
   expect(await searched({ budget: 2 })).toMatchObject({
     verdict: 'open',
     endedBy: 'budget',
-    report: { en: { verdict: 'No violations so far. The search is incomplete.' } },
+    report: { en: { verdict: 'No violations so far. The search is incomplete. Depth 1 is not finished.' } },
   });
   expect(await searched({}, () => true)).toMatchObject({
     verdict: 'open',

@@ -1,7 +1,7 @@
 // A trial may be performed several times, each time with deeper searches. They continue where they had stopped.
 
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
-import { type Exploration, isFinished } from '../exploration.js';
+import type { Exploration } from '../exploration.js';
 import { listViolated } from './search-trial.js';
 import type { Trial, TrialBound, TrialContext, TrialOutcome } from './trial.js';
 
@@ -66,7 +66,8 @@ export class TrialLog {
     const earlier = this.#searches.get(key);
     if (earlier && (!mayDeepen(earlier) || (earlier.depth ?? 0) >= maxDepth)) return earlier;
     const exploration = await this.context.search(base, bound, earlier);
-    if (exploration.complete || exploration.deepen || listViolated(exploration).length > 0) this.#searches.set(key, exploration);
+    if (exploration.complete || exploration.deepen || listViolated(exploration).length > 0)
+      this.#searches.set(key, exploration);
     else this.#searches.delete(key);
     return exploration;
   }

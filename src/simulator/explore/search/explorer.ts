@@ -13,7 +13,7 @@ import { findSqlTraits } from '../reply-cache/sql-traits.js';
 import { type FaultBound, noFaultsUsed } from './bound.js';
 import type { Chooser } from './chooser.js';
 import { finishAndCheck } from './end-check.js';
-import { type Entrance, everything, type Focus, WithinDepth, withoutFaults } from './focus.js';
+import { type Entrance, everything, type Focus, faultAllowance, WithinCost, withoutFaults } from './focus.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
 import { InnerRaceDetector } from './inner-races.js';
 import { LateWorkPlanner } from './late-work.js';
@@ -36,7 +36,7 @@ export class Explorer {
   /** The moves of the latest schedule that was run. */
   moves: Move[] = [];
   readonly #lateWork: LateWorkPlanner;
-  readonly #start: Entrance = { move: null, exploredDepth: -1 };
+  readonly #start: Entrance = { move: null, exploredCost: -1 };
   /** The run that supplied the root state. The first schedule reuses it. */
   #unusedRun: FreeRun | null;
   /** Whether the current state was read from the run, and not predicted by a cache. */
@@ -68,18 +68,18 @@ export class Explorer {
 
   /** Every schedule up to this depth is covered. */
   get exploredDepth(): number {
-    return this.root.done ? Number.POSITIVE_INFINITY : this.#start.exploredDepth;
+    return this.root.done ? Number.POSITIVE_INFINITY : Math.floor(this.#start.exploredCost - faultAllowance);
   }
 
   /** Advances the search by one schedule or one batch of queries. Returns false once `maxDepth` is finished. */
   async explore(maxDepth = Number.POSITIVE_INFINITY): Promise<boolean> {
     if (this.exploredDepth >= maxDepth) return false;
     const { space, root } = this;
-    const depth = this.exploredDepth + 1;
-    const mayGoDeeper = depth > 1 && maxDepth === Number.POSITIVE_INFINITY;
+    const cost = Math.max(0, this.#start.exploredCost + faultAllowance);
+    const mayGoDeeper = this.exploredDepth >= 1 && maxDepth === Number.POSITIVE_INFINITY;
     // Schedules with a fault are the vast majority, so a deep race that needs none would otherwise be found late.
     const seeksRace = mayGoDeeper && this.executedCounts.schedules % 2 === 0 && !root.isDoneWithoutFaults;
-    let focus: Focus = seeksRace ? withoutFaults : new WithinDepth(this.#start, depth);
+    let focus: Focus = seeksRace ? withoutFaults : new WithinCost(this.#start, cost);
     let path = space.findPathToUnexplored(root, 0, focus);
     if (!path || space.pendingQueries.size >= limits.explore.queriesPerBatch) {
       await this.#runPendingQueries();
@@ -119,7 +119,7 @@ export class Explorer {
     const moves = this.#lateWork.plan(this.root);
     if (moves.size === 0) return false;
     this.space.continueEnds(this.root, moves);
-    this.#start.exploredDepth = -1;
+    this.#start.exploredCost = -1;
     return true;
   }
 

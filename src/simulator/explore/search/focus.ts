@@ -30,40 +30,50 @@ export const withoutFaults: Focus = {
   },
 };
 
+/**
+ * A fault costs slightly more than a deviation. Within each depth, the schedules without a fault can then come first: they
+ * are far fewer, and their violations mask the others.
+ */
+const faultSurcharge = 1 / 32;
+/** Pays the surcharge for any number of faults that a bound allows. */
+export const faultAllowance = 0.5;
+
 /** An edge, or the start of all schedules. The usual order in a state depends on the move that led there. */
 export interface Entrance {
   readonly move: Move | null;
-  /** Every continuation that adds at most this depth is explored; -1 if none is. */
-  exploredDepth: number;
+  /** Every continuation that costs at most this much is explored; negative if none is. */
+  exploredCost: number;
 }
 
-/** The continuations that add at most `depth` to a schedule. */
-export class WithinDepth implements Focus {
+/** The continuations that add at most `cost` to the depth of a schedule, with the surcharge for faults. */
+export class WithinCost implements Focus {
   /** The edges for which `#usual` was found. The list is replaced if a move turns out to be impossible. */
   #edges: readonly SearchEdge[] | null = null;
   #usual: Move | undefined;
 
   constructor(
     readonly entrance: Entrance,
-    readonly depth: number,
+    readonly cost: number,
   ) {}
 
   skips(state: SearchState, edge: SearchEdge): boolean {
-    return isExplored(edge) || this.#findDepthBehind(state, edge) <= edge.exploredDepth;
+    if (isExplored(edge)) return true;
+    const remainder = this.#findRemainder(state, edge);
+    return remainder < 0 || remainder <= edge.exploredCost;
   }
 
   behind(state: SearchState, edge: SearchEdge): Focus {
-    return new WithinDepth(edge, this.#findDepthBehind(state, edge));
+    return new WithinCost(edge, this.#findRemainder(state, edge));
   }
 
   markDone(): void {
-    this.entrance.exploredDepth = Math.max(this.entrance.exploredDepth, this.depth);
+    this.entrance.exploredCost = Math.max(this.entrance.exploredCost, this.cost);
   }
 
-  #findDepthBehind({ edges }: SearchState, { move }: SearchEdge): number {
+  #findRemainder({ edges }: SearchState, { move }: SearchEdge): number {
     const previous = this.entrance.move;
     if (edges !== this.#edges) this.#usual = findUsualMove(edges?.map((edge) => edge.move) ?? [], previous);
     this.#edges = edges;
-    return this.depth - measureDepth(move, this.#usual, previous);
+    return this.cost - measureDepth(move, this.#usual, previous) - (countsAsFault(move) ? faultSurcharge : 0);
   }
 }

@@ -17,9 +17,9 @@ export interface SearchState extends State {
 export interface SearchEdge extends Edge {
   to: SearchState | null;
   /** See `Entrance`. */
-  exploredDepth: number;
+  exploredCost: number;
 }
 
 export function createEdge(move: Move): SearchEdge {
-  return { move, to: null, pruned: false, exploredDepth: -1 };
+  return { move, to: null, pruned: false, exploredCost: -1 };
 }

@@ -125,7 +125,7 @@ export class StateSpace {
     for (const [state, move] of moves) state.edges = [createEdge(move)];
     for (const state of postOrder(root) as SearchState[]) {
       state.done &&= state.edges?.every(isExplored) ?? false;
-      for (const edge of state.edges ?? []) edge.exploredDepth = -1;
+      for (const edge of state.edges ?? []) edge.exploredCost = -1;
     }
   }
 

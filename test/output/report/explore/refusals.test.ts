@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { exploreScenario } from '../../../../src/index.js';
 import { cli, inFolder } from '../../../support/cli.js';
 
 const scenario = (schema: string, code: string) => `id: refused
@@ -49,4 +50,19 @@ test('a refusal in only some schedules is not a pass', async () => {
     code: 3,
     text: expect.stringMatching(/No verdict: some schedules.* api sent pg_current_xact_id/),
   });
+});
+
+test('a refusal at depth 1 does not hide a deeper violation', { tags: 'slow' }, async () => {
+  const text = `id: deep
+survives: [outages]
+databases:
+  d: { schema: "${asNumber}" }
+  e: { schema: "CREATE TABLE t (steps text); INSERT INTO t VALUES ('')" }
+processes: { api: { program: endpoint, database: d, code: "SELECT 1; on any error; INSERT INTO ids DEFAULT VALUES" } }
+actors: { A: { database: e }, B: { database: e } }
+invariants: [{ name: order, database: e, sql: "SELECT FROM t WHERE steps = 'BABA'", message: Forbidden. }]
+steps: [${[...'AABB'].map((name) => `${name}: "UPDATE t SET steps = steps || '${name}'"`)}, { run: api, request: { n: 1 } }]`;
+  const search = async (depth?: number) =>
+    (await exploreScenario({ yaml: text }, { faults: ['error'], depth })).verdict;
+  expect([await search(1), await search()]).toEqual(['inconclusive', 'violated']);
 });
