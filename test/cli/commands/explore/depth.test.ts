@@ -30,7 +30,7 @@ async function summarize(yaml: string, options: ExploreOptions) {
 
 describe('explore --depth', () => {
   test('finds an order exactly from its depth on', async () => {
-    const search = (depth: number) => summarize(forbidding('ABAB'), { faults: [], depth });
+    const search = (depth: number) => summarize(forbidding('BAAB'), { faults: [], depth });
     expect([await search(1), await search(2), await search(20)]).toEqual([
       { verdict: 'held', complete: false, depth: 1 },
       { verdict: 'violated', complete: false, depth: 2 },
