@@ -7,7 +7,7 @@ import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { type Run, runBranch } from '../../simulator/engine/run.js';
 import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
 import { hasFailed } from '../../simulator/explore/conditions/single-run.js';
-import type { TrialFailure } from '../../simulator/explore/conditions/trial.js';
+import type { TrialFailure, TrialOutcome } from '../../simulator/explore/conditions/trial.js';
 import type { Counterexample } from '../../simulator/explore/counterexample/counterexample.js';
 import type { Exploration } from '../../simulator/explore/exploration.js';
 import { selectedBranch } from '../../simulator/explore/free-run/setup.js';
@@ -20,7 +20,7 @@ import { explainLoss, worksForever } from './feedback/loss.js';
 import { explainRepeatedSend } from './feedback/module.js';
 import { Searcher } from './searcher.js';
 import { type SearchLimits, withNeededTime } from './searches.js';
-import { findSkippedShare } from './skipped-trials.js';
+import { findSkippedShare, isTrialAdded } from './skipped-trials.js';
 import { challengeTexts, joinSentences } from './texts.js';
 import type { PlannedTrial } from './trial-plan.js';
 import {
@@ -132,13 +132,13 @@ export class Attacker {
     const { record, signal } = this;
     const { name, condition } = trial;
     if (!(await this.#searcher.shouldContinue())) return this.#toUndecided(null);
+    if (trial.isOptional) return this.#performOptionalTrial(trial);
     const { outcome, excusedPart } = await this.#searcher.performTrial(trial, {
       onRun: (run) => this.#noteBusiestLine(run),
     });
     const hasPassed = outcome.kind === 'held' || outcome.kind === 'not-applicable';
     const skipped = hasPassed && !excusedPart ? 'none' : await findSkippedShare(name, this.#searcher);
-    const { run, exploration } = outcome.kind === 'incomplete' ? outcome : {};
-    const stop = (run && this.#explainStoppedRun(run)) ?? (exploration && this.#explainSearch(exploration));
+    const stop = this.#explainUnfinished(outcome);
     if (signal.aborted) return stop ?? this.#toUndecided(null);
     if (skipped === 'all') {
       if ('why' in outcome && !trial.isExtra) record.gaps.set(trial, outcome.why);
@@ -148,6 +148,33 @@ export class Attacker {
     if (excusedPart && skipped === 'none') return this.#explainFailure(trial, excusedPart);
     if (outcome.kind === 'held') record.heldConditions.add(condition);
     return hasPassed ? null : (stop ?? undecided(conditionTexts.incomplete(condition)));
+  }
+
+  /** Runs the author's solution only if the result depends on it. */
+  async #performOptionalTrial(trial: PlannedTrial): Promise<Setback | null> {
+    const { signal } = this;
+    const isIgnored = async () => !(await isTrialAdded(trial.name, this.#searcher)) && !signal.aborted;
+    // A module's uncaught error ends the attack, whichever trial has caused it.
+    if (this.#scenario.processes.some(({ module }) => module) && (await isIgnored())) return null;
+    const result = await this.#searcher
+      .performTrial(trial, { onRun: (run) => this.#noteBusiestLine(run) })
+      .catch(async (error: unknown) => {
+        if (signal.aborted || !(await isIgnored())) throw error;
+      });
+    if (!result) return null;
+    const { outcome, excusedPart } = result;
+    const hasPassed = (outcome.kind === 'held' || outcome.kind === 'not-applicable') && !excusedPart;
+    if (!hasPassed && (await isIgnored())) return null;
+    const stop = this.#explainUnfinished(outcome);
+    if (signal.aborted) return stop ?? this.#toUndecided(null);
+    const failure = 'failure' in outcome ? outcome.failure : excusedPart;
+    if (failure) return this.#explainFailure(trial, failure);
+    return hasPassed ? null : (stop ?? undecided(conditionTexts.incomplete(trial.condition)));
+  }
+
+  #explainUnfinished(outcome: TrialOutcome): Undecided | null {
+    const { run, exploration } = outcome.kind === 'incomplete' ? outcome : {};
+    return (run && this.#explainStoppedRun(run)) ?? (exploration && this.#explainSearch(exploration)) ?? null;
   }
 
   #explainFailure(

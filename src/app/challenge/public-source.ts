@@ -1,5 +1,8 @@
 import { withKeys, withoutEntry, withoutYamlComments } from '../../common/yaml/rewrite.js';
-import type { Challenge } from '../../simulator/scenario/challenge.js';
+import type { Challenge, FixChallenge } from '../../simulator/scenario/challenge.js';
+
+/** What a copy without the solution must know about it. */
+export type TrialLists = Pick<FixChallenge, 'skippedTrials' | 'addedTrials'>;
 
 /** Returns a scenario's YAML for a site or a link: without `must-win` and `must-lose`, and otherwise unchanged. */
 export function withoutTestSolutions(source: string): string {
@@ -13,7 +16,11 @@ export function withoutTestSolutions(source: string): string {
  * Returns a challenge's YAML for graded work. It also drops `teaches` and all comments, where authors often name the
  * fix.
  */
-export function withoutSolutions(source: string, challenge: Challenge, skippedTrials: readonly string[] = []): string {
+export function withoutSolutions(
+  source: string,
+  challenge: Challenge,
+  { skippedTrials, addedTrials }: TrialLists = { skippedTrials: [], addedTrials: [] },
+): string {
   const publicKeys = {
     hints: null,
     'must-win': null,
@@ -21,6 +28,7 @@ export function withoutSolutions(source: string, challenge: Challenge, skippedTr
     solution: emptySolution(challenge),
     withheld: true,
     'skipped-trials': skippedTrials.length > 0 ? skippedTrials : null,
+    'added-trials': addedTrials.length > 0 ? addedTrials : null,
   };
   return withKeys(withKeys(withoutYamlComments(source), { teaches: null }), publicKeys, ['challenge']);
 }

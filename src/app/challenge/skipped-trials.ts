@@ -1,5 +1,5 @@
 // A trial may invent an input that no solution can handle. Only the author's solution shows that, because a student's code
-// could fail on any invented input.
+// could fail on any invented input. An optional trial may also be newer than the challenge, so the solution must pass it.
 
 import { limits } from '../../common/base/limits.js';
 import { withoutModules } from '../../common/model/program-module.js';
@@ -9,26 +9,39 @@ import { type LoadedScenario, parseFile } from '../load.js';
 import { AttackRecord } from './attack-record.js';
 import { StudentCodeError } from './code-errors.js';
 import { applyPartTexts } from './edited-challenge.js';
+import type { TrialLists } from './public-source.js';
 import { Searcher } from './searcher.js';
+import type { PlannedTrial } from './trial-plan.js';
+import { findErrorStop } from './undecided.js';
 
 type ChallengeFile = LoadedScenario['file'];
 
-/** What each trial adds to `skipped-trials`. The solutions of a class share it. */
-const knownEntries = new WeakMap<ChallengeFile, Map<string, readonly string[]>>();
+const emptyLists: TrialLists = { skippedTrials: [], addedTrials: [] };
+
+/** What each trial adds to the lists. The solutions of a class share it. */
+const knownEntries = new WeakMap<ChallengeFile, Map<string, TrialLists>>();
+
+/** A student's code may read the clock although the author's does not. */
+const authorsOptions = { assumesClock: true };
 
 const namePart = (trialName: string) => `${trialName} (partly)`;
 
 /** How much of the trial counts for no solution. The answer is meaningless if the searcher was stopped. */
 export async function findSkippedShare(name: string, searcher: Searcher): Promise<'all' | 'part' | 'none'> {
-  const entries = await findEntries(name, searcher);
-  if (entries.includes(name)) return 'all';
-  return entries.includes(namePart(name)) ? 'part' : 'none';
+  const { skippedTrials } = await findEntries(name, searcher);
+  if (skippedTrials.includes(name)) return 'all';
+  return skippedTrials.includes(namePart(name)) ? 'part' : 'none';
 }
 
-async function findEntries(name: string, { record, server, signal }: Searcher): Promise<readonly string[]> {
+/** Whether the author's solution passes this optional trial. The answer is meaningless if the searcher was stopped. */
+export async function isTrialAdded(name: string, searcher: Searcher): Promise<boolean> {
+  return (await findEntries(name, searcher)).addedTrials.includes(name);
+}
+
+async function findEntries(name: string, { record, server, signal }: Searcher): Promise<TrialLists> {
   const { challenge, edited } = record;
-  if (challenge.isWithheld || !edited.scenario.survives || signal.aborted) return challenge.skippedTrials;
-  const known = knownEntries.get(edited.file) ?? new Map<string, readonly string[]>();
+  if (challenge.isWithheld || !edited.scenario.survives || signal.aborted) return challenge;
+  const known = knownEntries.get(edited.file) ?? new Map<string, TrialLists>();
   knownEntries.set(edited.file, known);
   const tryTrial = () => tryAuthorsSolution(edited.file, server, signal, name);
   const hasModule = edited.scenario.processes.some(({ module }) => module);
@@ -38,13 +51,10 @@ async function findEntries(name: string, { record, server, signal }: Searcher): 
 }
 
 /** For a copy of the challenge that has no solution. */
-export async function listSkippedTrials(
-  { file, scenario }: LoadedScenario,
-  server: DatabaseServer,
-): Promise<readonly string[]> {
+export async function checkTrials({ file, scenario }: LoadedScenario, server: DatabaseServer): Promise<TrialLists> {
   const { challenge, survives } = scenario;
-  if (challenge?.kind !== 'mend' || !survives) return [];
-  if (challenge.isWithheld) return challenge.skippedTrials;
+  if (challenge?.kind !== 'mend' || !survives) return emptyLists;
+  if (challenge.isWithheld) return challenge;
   server.setDefaultScenarioLimit?.(limits.grading.milliseconds);
   try {
     return await tryAuthorsSolution(file, server, new AbortController().signal);
@@ -53,30 +63,44 @@ export async function listSkippedTrials(
   }
 }
 
-/** Names the trials that cannot test it. A solution that cannot run excuses nothing, and `test` reports it. */
+/** Names the trials that cannot test it, and the optional ones that it passes. A solution that cannot run excuses nothing, and `test` reports it. */
 async function tryAuthorsSolution(
   file: ChallengeFile,
   server: DatabaseServer,
   signal: AbortSignal,
   onlyName?: string,
-): Promise<string[]> {
+): Promise<TrialLists> {
   const parsed = parseFile(file);
-  if (parsed.kind !== 'scenario') return [];
+  if (parsed.kind !== 'scenario') return emptyLists;
   const { scenario } = parsed;
   const texts = (scenario.challenge?.parts ?? []).map(({ id, start, solution }) => [id, solution ?? start]);
-  const names: string[] = [];
+  const skippedTrials: string[] = [];
+  const addedTrials: string[] = [];
   try {
     const edited = applyPartTexts({ file, scenario, lang: 'en', warnings: '' }, Object.fromEntries(texts));
     const searcher = new Searcher(new AttackRecord(edited, {}), server, signal);
     for (const trial of searcher.record.plan.trials) {
       if (onlyName !== undefined && trial.name !== onlyName) continue;
-      // A student's code may read the clock although the author's does not.
-      const { outcome, excusedPart } = await searcher.performTrial(trial, { assumesClock: true });
-      if (outcome.kind === 'excused' || outcome.kind === 'untested') names.push(trial.name);
-      else if (excusedPart) names.push(namePart(trial.name));
+      if (trial.isOptional) {
+        if (await passesTrial(trial, searcher)) addedTrials.push(trial.name);
+        continue;
+      }
+      const { outcome, excusedPart } = await searcher.performTrial(trial, authorsOptions);
+      if (outcome.kind === 'excused' || outcome.kind === 'untested') skippedTrials.push(trial.name);
+      else if (excusedPart) skippedTrials.push(namePart(trial.name));
     }
   } catch (error) {
     if (!(error instanceof StudentCodeError || error instanceof ScenarioFailed)) throw error;
   }
-  return names;
+  return { skippedTrials, addedTrials };
+}
+
+async function passesTrial(trial: PlannedTrial, searcher: Searcher): Promise<boolean> {
+  try {
+    const { outcome, excusedPart } = await searcher.performTrial(trial, authorsOptions);
+    return outcome.kind === 'held' && !excusedPart;
+  } catch (error) {
+    if (error instanceof ScenarioFailed || findErrorStop(error, searcher.record.edited.scenario)) return false;
+    throw error;
+  }
 }

@@ -9,12 +9,13 @@ import type { BaseScenario } from '../../simulator/scenario/generate/scenario-ya
 import type { EditedChallenge } from './edited-challenge.js';
 
 export interface PlannedTrial {
-  /** The same for every solution. `skipped-trials` stores it. */
+  /** The same for every solution. `skipped-trials` and `added-trials` store it. */
   readonly name: string;
   readonly id: string;
   readonly condition: Condition;
   readonly base: BaseScenario;
   readonly isExtra: boolean;
+  readonly isOptional: boolean;
 }
 
 /** A condition that applies, but could not be tested. `why` says what the author must add. */
@@ -23,7 +24,7 @@ export interface UntestedCondition {
   readonly why: LocalText;
 }
 
-/** The trials of one solution, by condition and then by branch. */
+/** The trials of one solution, by condition and then by branch. The optional ones follow the others. */
 export class TrialPlan {
   readonly trials: PlannedTrial[] = [];
   /** The conditions for which no branch has a trial. */
@@ -43,10 +44,14 @@ export class TrialPlan {
       for (const { base, plan } of branchPlans) {
         if (plan.kind === 'untested' && !hasTrials) this.gaps.push({ condition, why: plan.why });
         if (plan.kind !== 'trials') continue;
-        for (const { id, isExtra = false } of plan.trials)
-          this.trials.push({ name: [base.branch ?? [], condition, id].flat().join('/'), id, condition, base, isExtra });
+        for (const { id, isExtra = false, isOptional = false } of plan.trials) {
+          const name = [base.branch ?? [], condition, id].flat().join('/');
+          if (isOptional && challenge.isWithheld && !challenge.addedTrials.includes(name)) continue;
+          this.trials.push({ name, id, condition, base, isExtra, isOptional });
+        }
       }
     }
+    this.trials.sort((one, other) => Number(one.isOptional) - Number(other.isOptional));
     // Measuring a batch takes dynamic SQL, after which PostgreSQL has to restart.
     const isLongBacklog = ({ condition, id }: PlannedTrial) => condition === 'backlog' && id === 'long';
     this.trials.sort((one, other) => Number(isLongBacklog(one)) - Number(isLongBacklog(other)));

@@ -103,6 +103,8 @@ export type Challenge = {
       readonly replay: Readonly<Record<string, string>> | null;
       /** In a copy without the solution: the trials that could not test it. */
       readonly skippedTrials: readonly string[];
+      /** In such a copy: the optional trials that the solution passed. */
+      readonly addedTrials: readonly string[];
       readonly losses: readonly LossMessage[];
     }
 );

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { type AttackResult, attack } from '../../../src/app/challenge/attack.js';
 import { applyPartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { withoutSolutions } from '../../../src/app/challenge/public-source.js';
-import { listSkippedTrials } from '../../../src/app/challenge/skipped-trials.js';
+import { checkTrials } from '../../../src/app/challenge/skipped-trials.js';
 import { TrialPlan } from '../../../src/app/challenge/trial-plan.js';
 import { type LoadedScenario, loadFile, parseFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
@@ -51,7 +51,7 @@ challenge: { goal: Count the seats., max-faults: 0, solution: { code: { office: 
 }
 
 async function publish(loaded: LoadedScenario): Promise<LoadedScenario> {
-  return load(withoutSolutions(loaded.file.text, loaded.scenario.challenge!, await listSkippedTrials(loaded, server)));
+  return load(withoutSolutions(loaded.file.text, loaded.scenario.challenge!, await checkTrials(loaded, server)));
 }
 
 const grade = (loaded: LoadedScenario, code: string) => attack(loaded, { 'code:office': code }, server);

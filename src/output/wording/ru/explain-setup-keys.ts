@@ -46,6 +46,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
     'Отмечает копию задачи с пустым "solution": решение в ней не предлагается. Такие копии пишет "site --no-solutions".',
   'challenge.skipped-trials':
     'Вместе с "withheld": производные переборы и прогоны, которыми не удалось проверить решение. Этот список пишет "site --no-solutions".',
+  'challenge.added-trials':
+    'Вместе с "withheld": необязательные переборы и прогоны, которые прошло решение. Этот список пишет "site --no-solutions".',
   'challenge.must-win':
     'Другие верные решения, по именам. "inbox-sim test" проверяет, что каждое из них проходит. На сайт и в ссылки они не попадают.',
   'challenge.must-lose':

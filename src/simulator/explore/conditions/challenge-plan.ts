@@ -35,6 +35,7 @@ export function planChallengeBranch(base: BaseScenario, challenge: FixChallenge)
     if (plan.kind !== 'trials' || !searchedConditions.includes(condition)) continue;
     const trials = plan.trials
       .filter(({ needs }) => maxFaults > 0 || !needs.includes('faults'))
+      .filter(({ isOptional }) => isFirst || !isOptional)
       .filter((trial) => condition !== 'races' || !isSearchedAnyway(trial, base, challenge));
     plans.set(condition, { ...plan, trials });
   }

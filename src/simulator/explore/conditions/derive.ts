@@ -15,19 +15,20 @@ export const diskFull = '53100';
 
 /** Generates the scenario that tests a condition. It remembers its origin, so that a token works with the user's file. */
 export function deriveScenario(base: BaseScenario, derivation: Derivation): BaseScenario {
-  const { steps, instances, split, admins, writers, copies, outage } = derivation;
+  const { steps, instances, split, spread, admins, writers, copies, outage, otherOutages = [] } = derivation;
   const plainSource = writeScript(
     {
       ...base,
       processes: 1,
       instances: new Map(instances),
       split,
+      spread,
       groupActors: new Map(admins),
       databaseActors: new Map(writers),
     },
     copies ? [...steps, ...listCopies(readWorkload(base), copies)] : steps,
   );
-  const source = outage ? withFailingTable(plainSource, outage) : plainSource;
+  const source = (outage ? [outage, ...otherOutages] : []).reduce(withFailingTable, plainSource);
   const { scenario } = loadScript(source);
   return { source, scenario, branch: null, variant: null, processes: 1, origin: { base, derivation } };
 }
@@ -40,16 +41,17 @@ export function listCopies(workload: Workload, { input, count }: Copies): Schedu
 }
 
 /** Adds a trigger, which also catches a write by a function or another trigger. A generated scenario has inline schemas. */
-function withFailingTable(source: string, { database, table, after, before }: TableOutage): string {
+function withFailingTable(source: string, { database, table, after, before }: TableOutage, index: number): string {
+  const name = index === 0 ? 'simulated_outage' : `simulated_outage_${index + 1}`;
   const path = ['databases', database, 'schema'];
   const schema = readScalar(source, path);
   const toInstant = (milliseconds: number) => isoInstant(scenarioStart + Number(milliseconds));
   const trigger = `
-CREATE FUNCTION simulated_outage() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE FUNCTION ${name}() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN RAISE EXCEPTION 'the disk is full' USING ERRCODE = '${diskFull}'; END $$;
-CREATE TRIGGER simulated_outage BEFORE INSERT OR UPDATE OR DELETE ON ${quoteTable(table, schema)} FOR EACH ROW
+CREATE TRIGGER ${name} BEFORE INSERT OR UPDATE OR DELETE ON ${quoteTable(table, schema)} FOR EACH ROW
   WHEN (clock_timestamp() > '${toInstant(after)}' AND clock_timestamp() < '${toInstant(before)}')
-  EXECUTE FUNCTION simulated_outage();
+  EXECUTE FUNCTION ${name}();
 `;
   return withBlocks(source, [[path, `${withSessionPath(schema)}\n;${trigger}`]]);
 }

@@ -4,6 +4,7 @@ import type { LocalText } from '../../../common/model/text.js';
 import { findCopyGap } from './gaps.js';
 import { identify } from './identity.js';
 import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
+import { listPairs, toPairSearch } from './pairs.js';
 import { listSamples, noteInputLimit, selectInputs } from './samples.js';
 import { createSearchTrial, type SearchSpec } from './search-trial.js';
 import type { ConditionPlan, PlanContext } from './trial.js';
@@ -66,6 +67,15 @@ export function planDuplicates(plan: PlanContext): ConditionPlan {
         { ...toSpec(sent, input, sent.length, 1), fallback: toSpec(inputs, input, inputs.indexOf(input) + 1, 1) },
       ),
     );
+  const pairs = listPairs(workload)
+    .filter(({ input }) => 'request' in input && hasIdentity(input))
+    .map((pair) =>
+      createSearchTrial(
+        plan,
+        { id: pair.id, tested: null, needs: ['faults'], isExtra: true, isOptional: true },
+        toPairSearch(workload, pair, toSpec(pair.inputs, pair.input, pair.inputs.length, 1)),
+      ),
+    );
   const notes = [...(inputs.every(hasIdentity) ? [] : [texts.someUnidentified]), ...noteInputLimit(workload)];
-  return { kind: 'trials', trials: [...repeats, ...retries], notes };
+  return { kind: 'trials', trials: [...repeats, ...retries, ...pairs], notes };
 }

@@ -1,14 +1,16 @@
-// Decides whether the two instances of a consumer can get different records.
+// Decides whether records can go to different partitions: for two instances of a consumer, or for one that reads them all.
 
 import type { LocalText } from '../../../common/model/text.js';
-import type { PartitionSplit } from '../../scenario/generate/derivation.js';
+import type { Derivation, PartitionSplit } from '../../scenario/generate/derivation.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { BranchSpec } from '../../scenario/scenario.js';
 import type { TopicSpec } from '../../scenario/setup.js';
 import { topicsOf } from '../../trace/world-event.js';
-import type { Workload } from './inputs.js';
+import { toSteps, type Workload } from './inputs.js';
 import type { Racer } from './racers.js';
-import type { Control } from './search-trial.js';
+import { type Control, createSearchTrial } from './search-trial.js';
+import type { PlanContext, Trial } from './trial.js';
+import { receiveInputsFirst } from './turn-order.js';
 
 const explainOrder = (topics: string, invariant: string): LocalText => ({
   en: `The records of ${topics} were not spread over partitions, because ${invariant} depends on their order.`,
@@ -23,6 +25,16 @@ const explainFixedLayout = (topic: string): LocalText => ({
 const describeAdded = (topic: string): LocalText => ({
   en: `This needed a second partition of ${topic}, which the scenario does not have. Records with the same key would share one.`,
   ru: `Для этого в ${topic} добавлена вторая партиция: записи без общего ключа могут попасть в разные.`,
+});
+
+const describeSpread = (topics: string): LocalText => ({
+  en: `Records without a common key went to different partitions of ${topics}.`,
+  ru: `Записи без общего ключа попали в разные партиции ${topics}.`,
+});
+
+const nameSpread = (topics: string): LocalText => ({
+  en: `keys spread over the partitions of ${topics}`,
+  ru: `распределение ключей по партициям ${topics}`,
 });
 
 export interface SplitPlan {
@@ -54,19 +66,55 @@ export function planSplit(workload: Workload, racer: Racer): SplitPlan {
   };
 }
 
+/** The keys of a scenario are examples, so a pass must not depend on their hashes. No instance or partition is added. */
+export function planSpread(plan: PlanContext): Trial[] {
+  const { workload } = plan;
+  const { scenario, branch, inputs } = workload;
+  const groups = branch.groups.filter(({ name }) =>
+    scenario.processes.some(({ consumer }) => consumer?.group === name),
+  );
+  const spread = scenario.topics
+    .filter((topic) => topic.partitions > 1 && !topic.spread && groups.flatMap(topicsOf).includes(topic.name))
+    .filter((topic) => !findReasonToKeep(workload, topic))
+    .map(({ name }) => name);
+  if (spread.length === 0) return [];
+  const steps = toSteps(workload, inputs);
+  const derivation = { steps, spread };
+  const details = {
+    id: 'partitions',
+    tested: nameSpread(spread.join(', ')),
+    needs: [],
+    isExtra: true,
+    isOptional: true,
+  };
+  const trial = createSearchTrial(plan, details, {
+    derivation,
+    situation: [describeSpread(spread.join(', '))],
+    controls: [{ derivation: { steps } }, ...excuseCustomQueries(workload, derivation, spread)],
+    maxFaults: 0,
+    maxDepth: 1,
+    runsLast: receiveInputsFirst(scenario),
+  });
+  return [trial];
+}
+
 /** Only a search with one instance shows whether a custom query depends on the order of the records. */
 export function listOrderControls(
-  { branch }: Workload,
+  workload: Workload,
   steps: readonly ScheduledStep[],
   split: PartitionSplit | undefined,
 ): Control[] {
+  return split ? excuseCustomQueries(workload, { steps, split }, split.spreadTopics) : [];
+}
+
+function excuseCustomQueries({ branch }: Workload, derivation: Derivation, spreadTopics: readonly string[]): Control[] {
   const customNames = branch.customInvariants.map(({ name }) => name);
-  if (!split || split.spreadTopics.length === 0 || customNames.length === 0) return [];
+  if (spreadTopics.length === 0 || customNames.length === 0) return [];
   const explain = (violated: readonly string[]) =>
     violated.every((name) => customNames.includes(name))
-      ? explainOrder(split.spreadTopics.join(', '), violated.join(', '))
+      ? explainOrder(spreadTopics.join(', '), violated.join(', '))
       : null;
-  return [{ derivation: { steps, split }, explain }];
+  return [{ derivation, explain }];
 }
 
 function findReasonToKeep({ scenario, branch }: Workload, topic: TopicSpec): LocalText | null {

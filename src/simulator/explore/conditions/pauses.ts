@@ -8,10 +8,11 @@ import { describeRepeat } from './duplicates.js';
 import { findCopyGap } from './gaps.js';
 import { identify } from './identity.js';
 import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
+import { listPairs, toPairSearch } from './pairs.js';
 import { listOrderControls, planSplit } from './partition-split.js';
 import { pauseStep } from './pause-step.js';
 import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.js';
-import { listSamples, noteInputLimit } from './samples.js';
+import { listSamples, noteInputLimit, type Sample } from './samples.js';
 import { performSearch, type SearchSpec } from './search-trial.js';
 import type { ConditionPlan, PlanContext, Prerequisite, Trial, TrialContext, TrialOutcome } from './trial.js';
 import { finishWorkFirst, interleaveInstances, receiveInputsFirst } from './turn-order.js';
@@ -34,6 +35,9 @@ interface PausedWork {
   readonly runsLast: readonly string[];
 }
 
+/** A scenario without inputs has one sample, which is empty. */
+type OptionalSample = Partial<Sample> & Pick<Sample, 'inputs'>;
+
 export function planPauses(plan: PlanContext): ConditionPlan {
   const { workload } = plan;
   const works = listWork(plan);
@@ -49,34 +53,62 @@ export function planPauses(plan: PlanContext): ConditionPlan {
         perform: (context) => searchWithPauses(plan, work, context),
       }),
     );
-  return { kind: 'trials', trials, notes: noteInputLimit(workload) };
+  return { kind: 'trials', trials: [...trials, ...planPairs(plan)], notes: noteInputLimit(workload) };
+}
+
+function planPairs(plan: PlanContext): Trial[] {
+  const { workload } = plan;
+  const pairs = listPairs(workload).map((pair) => ({ pair, work: toRetry(plan, pair) }));
+  const searchIds = pairs.map(({ work }) => JSON.stringify(derive(workload, work)));
+  return pairs
+    .filter((_, index) => searchIds.indexOf(searchIds[index] ?? '') === index)
+    .map(({ pair, work }) => {
+      const spec = toPairSearch(workload, pair, toSpec(workload, work, limits.conditions.pauseMilliseconds));
+      return {
+        id: pair.id,
+        tested: null,
+        needs: listNeeds(work),
+        isExtra: true,
+        isOptional: true,
+        perform: async (context) =>
+          needsPauses(workload, context) ? performSearch(plan, spec, context) : { kind: 'held' },
+      };
+    });
+}
+
+function toRepeat({ workload, conditions }: PlanContext, input: Input | undefined): Input | undefined {
+  const mayRepeat = conditions.includes('duplicates') && !findCopyGap(workload);
+  return mayRepeat && input && identify(workload, input) !== null ? input : undefined;
+}
+
+function toRetry(plan: PlanContext, { input, inputs }: OptionalSample): PausedWork {
+  return {
+    inputs,
+    maxFaults: 1,
+    // Kafka retries a record, but only its client retries a request.
+    repeated: input && 'request' in input ? toRepeat(plan, input) : undefined,
+    runsLast: receiveInputsFirst(plan.workload.scenario),
+  };
 }
 
 function listWork(plan: PlanContext): PausedWork[] {
   const { workload, conditions } = plan;
   const { inputs, scenario } = workload;
-  const samples = inputs.length > 0 ? listSamples(workload) : [{ input: undefined, inputs }];
-  const mayRepeat = conditions.includes('duplicates') && !findCopyGap(workload);
-  const toRepeat = (input: Input | undefined) =>
-    mayRepeat && input && identify(workload, input) !== null ? input : undefined;
+  const samples: OptionalSample[] = inputs.length > 0 ? listSamples(workload) : [{ inputs }];
   const withoutFaults = [finishWorkFirst(scenario), receiveInputsFirst(scenario)].map((runsLast) => ({
     inputs,
     maxFaults: 0,
-    repeated: toRepeat(inputs[0]),
+    repeated: toRepeat(plan, inputs[0]),
     runsLast,
   }));
-  const retries = samples.map(({ input, inputs: sampled }) => ({
-    inputs: sampled,
-    maxFaults: 1,
-    // Kafka retries a record, but only its client retries a request.
-    repeated: input && 'request' in input ? toRepeat(input) : undefined,
-    runsLast: receiveInputsFirst(scenario),
-  }));
+  const retries = samples.map((sample) => toRetry(plan, sample));
   const races = (conditions.includes('races') ? listRacers(plan) : []).flatMap((racer): PausedWork[] => {
     const race = { maxFaults: 0, racer, runsLast: interleaveInstances(scenario, racer.spec) };
     const onSameInput = samples.flatMap(({ input, inputs: sampled }) => {
       if (!racer.isEndpoint) return { ...race, inputs: sampled };
-      return input && isRequestTo(racer, input) && toRepeat(input) ? { ...race, inputs: sampled, repeated: input } : [];
+      return input && isRequestTo(racer, input) && toRepeat(plan, input)
+        ? { ...race, inputs: sampled, repeated: input }
+        : [];
     });
     if (inputs.length < 2) return onSameInput;
     return [...onSameInput, { ...race, inputs: inputs.slice(0, 2), isSplit: true }];
@@ -92,10 +124,13 @@ function listNeeds({ maxFaults, repeated, racer }: PausedWork): Prerequisite[] {
   return needs;
 }
 
+function needsPauses({ scenario, branch }: Workload, { assumesClock }: TrialContext): boolean {
+  return assumesClock || mayProgressWithTime(scenario, branch);
+}
+
 async function searchWithPauses(plan: PlanContext, work: PausedWork, context: TrialContext): Promise<TrialOutcome> {
   const { workload } = plan;
-  if (!context.assumesClock && !mayProgressWithTime(workload.scenario, workload.branch))
-    return { kind: 'held', tested: texts.noClock };
+  if (!needsPauses(workload, context)) return { kind: 'held', tested: texts.noClock };
   for (const milliseconds of listDurations(workload, work)) {
     const spec = toSpec(workload, work, milliseconds);
     const isSample = work.inputs.length < workload.inputs.length;

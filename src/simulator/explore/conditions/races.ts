@@ -9,7 +9,8 @@ import { describeRepeat } from './duplicates.js';
 import { hasScriptedReader } from './gaps.js';
 import { identify, inventCopy } from './identity.js';
 import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
-import { listOrderControls, listReadTopics, planSplit } from './partition-split.js';
+import { secondIsCopy } from './pairs.js';
+import { listOrderControls, listReadTopics, planSplit, planSpread } from './partition-split.js';
 import { deriveRace, describeRace, isRequestTo, listRacers, type Racer } from './racers.js';
 import { listSamples, noteInputLimit, selectInputs } from './samples.js';
 import { createSearchTrial, type SearchSpec } from './search-trial.js';
@@ -32,10 +33,6 @@ const texts = {
     en: 'Both read the same partition, as they can during a rebalance.',
     ru: 'Оба читали одну партицию: так бывает при ребалансировке.',
   },
-  copied: {
-    en: 'The second input is a copy of the first, with a new identity.',
-    ru: 'Второе сообщение — копия первого, но с новым идентификатором.',
-  },
   needsSecondInput: (name: string) => ({
     en: `${name} has only one input, and a copy of it fails even without a race. Add a second input.`,
     ru: `У ${name} только один запрос или запись, а копия приводит к нарушению и без гонки. Добавьте второй запрос или запись.`,
@@ -54,7 +51,8 @@ interface RaceSearch extends Partial<Pick<Trial, 'needs' | 'isExtra'>> {
 export function planRaces(plan: PlanContext): ConditionPlan {
   const { workload } = plan;
   const racers = listRacers(plan);
-  if (racers.length === 0) return { kind: 'not-applicable', why: texts.noRacer };
+  const spreadTrials = planSpread(plan);
+  if (racers.length === 0 && spreadTrials.length === 0) return { kind: 'not-applicable', why: texts.noRacer };
   const tested = texts.tested(racers.map(({ name }) => name).join(', '));
   // Different inputs come first: their race needs neither a rebalance nor a repeat, so it is the better example.
   const trials = racers.flatMap((racer) =>
@@ -71,7 +69,7 @@ export function planRaces(plan: PlanContext): ConditionPlan {
     ...racers.flatMap((racer) => planSplit(workload, racer).notes),
     ...noteInputLimit(workload),
   ];
-  return { kind: 'trials', trials, notes };
+  return { kind: 'trials', trials: [...trials, ...spreadTrials], notes };
 }
 
 function toRace(workload: Workload, racer: Racer, inputs: readonly Input[], ...situation: LocalText[]): SearchSpec {
@@ -136,7 +134,7 @@ function planDifferentInputs(workload: Workload, racer: Racer): RaceSearch[] {
   const { split, situation } = planSplit(workload, racer);
   if (racer.spec.consumer && !split) return [];
   const toSpec = (sent: readonly Input[], failedCopy?: LocalText): SearchSpec => {
-    const race = toRace(workload, racer, sent, ...situation, ...(failedCopy ? [texts.copied] : []));
+    const race = toRace(workload, racer, sent, ...situation, ...(failedCopy ? [secondIsCopy] : []));
     const steps = toSteps(workload, sent);
     const inOrder = { derivation: { steps }, ...(failedCopy && { explain: () => failedCopy }) };
     if (!split) return { ...race, controls: [inOrder] };

@@ -11,12 +11,15 @@ export interface Sample {
   readonly inputs: readonly Input[];
 }
 
+export function findDestination(input: Input): string {
+  return 'request' in input ? input.actor : input.record.topic;
+}
+
 /** Inputs of one kind go to the same place, and differ only in their identity and their numbers. */
-function describeKind(workload: Workload, input: Input): string {
+export function describeKind(workload: Workload, input: Input): string {
   const identityFields = listIdentityFields(workload, input);
   const fields = Object.entries(fieldsOf(input)).filter(([name]) => !identityFields.includes(name));
-  const target = 'request' in input ? input.actor : input.record.topic;
-  return `${target} ${JSON.stringify(fields).replace(/\d+/g, '0')}`;
+  return `${findDestination(input)} ${JSON.stringify(fields).replace(/\d+/g, '0')}`;
 }
 
 function listKinds(workload: Workload): Input[] {

@@ -23,6 +23,8 @@ const texts = {
 /** A search without the condition, but with something else that we changed. */
 export interface Control {
   readonly derivation: Derivation;
+  /** Replaces the bound of the search. */
+  readonly maxFaults?: 0;
   /** Says what to do if it fails. Null means that the failure still counts. */
   readonly explain?: (violated: readonly string[]) => LocalText | null;
 }
@@ -73,8 +75,8 @@ async function searchWithControls(plan: PlanContext, spec: SearchSpec, context: 
     const hasNewError = [...exploration.crashPaths.keys()].some((id) => !knownErrors.includes(id));
     return hasNewError || exploration.stall ? { kind: 'failed', failure } : judgePass(plan, spec, exploration);
   }
-  for (const { derivation, explain } of spec.controls) {
-    const control = await search(derivation, { maxFaults: faults ? 0 : maxFaults, runsLast, isControl: true });
+  for (const { derivation, explain, maxFaults: controlFaults = maxFaults } of spec.controls) {
+    const control = await search(derivation, { maxFaults: faults ? 0 : controlFaults, runsLast, isControl: true });
     const violatedAnyway = listViolated(control);
     if (violatedAnyway.length === 0) {
       if (isFinished(control)) continue;

@@ -94,6 +94,11 @@ export interface Trial {
   readonly needs: readonly Prerequisite[];
   /** Whether the condition counts as tested even if this trial is excused. */
   readonly isExtra?: boolean;
+  /**
+   * Whether a challenge uses this trial only if its author's solution passes it. Set it on every trial that you add, because
+   * published challenges were not checked against it.
+   */
+  readonly isOptional?: boolean;
   perform(context: TrialContext): Promise<TrialOutcome>;
 }
 

@@ -26,6 +26,12 @@ export function receiveInputsFirst(scenario: Scenario): string[] {
   return listNames(scenario, (spec) => !programOf(spec).request);
 }
 
+/** A poller finds the rows of all inputs at once, even if a consumer writes them. Without one, the consumers wait. */
+export function fillBatches(scenario: Scenario): string[] {
+  const pollers = listNames(scenario, (spec) => !programOf(spec).request && !spec.consumer);
+  return pollers.length > 0 ? pollers : receiveInputsFirst(scenario);
+}
+
 /** Pollers and consumers finish their work before an endpoint goes on. A record can wait in Kafka instead. */
 export function finishWorkFirst(scenario: Scenario): string[] {
   // One program has only one order, and an equal list lets the caller drop the second search.

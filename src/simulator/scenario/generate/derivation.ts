@@ -29,9 +29,13 @@ export interface Derivation {
   readonly steps: readonly ScheduledStep[];
   readonly instances?: readonly (readonly [process: string, count: number])[];
   readonly split?: PartitionSplit;
+  /** The topics whose records are spread over the partitions that they declare. */
+  readonly spread?: readonly string[];
   /** Their steps follow `steps`. */
   readonly copies?: Copies;
   readonly outage?: TableOutage;
+  /** The tables that fail together with that of `outage`. */
+  readonly otherOutages?: readonly TableOutage[];
   /** The actors to add, which reset the offsets of their groups. */
   readonly admins?: readonly (readonly [group: string, name: string])[];
   /** The actors to add, which insert rows into their databases. */

@@ -55,6 +55,8 @@ export interface BaseScenario extends InstanceCounts {
   /** Spreads the records of each topic over this many partitions, and deals those to the instances of each consumer. */
   readonly partitions?: number | undefined;
   readonly split?: PartitionSplit | undefined;
+  /** The topics that get `spread`, and keep their partitions. */
+  readonly spread?: readonly string[] | undefined;
   /** Set if a condition derived this scenario from the user's. */
   readonly origin?: { readonly base: BaseScenario; readonly derivation: Derivation };
   /** The `recovery` to set, and the custom invariants that get `when: eventually`. Null removes the author's key. Replay tokens store these keys. */
@@ -105,6 +107,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   for (const [database, name] of base.databaseActors ?? []) addActor(name, { database });
   if (base.partitions) spreadRecords(root, base.partitions, document);
   if (base.split) spreadRecords(root, base.split.partitions, document, base.split.spreadTopics);
+  for (const topic of base.spread ?? []) asMap(asMap(root.get('topics')).get(topic)).set('spread', true);
   const expectsDrain = [script.end.violates].flat().includes('drained');
   const addsDrain = !base.asWritten || expectsDrain;
   for (const key of setupKeys) {

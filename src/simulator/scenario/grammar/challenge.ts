@@ -143,6 +143,10 @@ export const challenge = mapping({
     'With "withheld": the derived searches and runs that could not test the solution. "site --no-solutions" writes this list.',
     list(text),
   ),
+  'added-trials': optionalKey(
+    'With "withheld": the optional searches and runs that the solution passed. "site --no-solutions" writes this list.',
+    list(text),
+  ),
   'must-win': optionalKey(
     'More solutions, by name. "inbox-sim test" checks that each one wins. Sites and links omit them.',
     entries(text, solution),

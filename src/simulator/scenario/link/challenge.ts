@@ -33,6 +33,10 @@ const problemTexts = {
     en: '"skipped-trials" needs "withheld"; to leave out a condition, list the others in "survives"',
     ru: 'для "skipped-trials" нужен "withheld"; чтобы исключить условие, перечислите остальные в "survives"',
   },
+  addedOnlyIfWithheld: {
+    en: '"added-trials" needs "withheld"; a challenge with a solution uses every optional trial that the solution passes',
+    ru: 'для "added-trials" нужен "withheld"; в задаче с решением действуют все необязательные испытания, которые оно проходит',
+  },
   noActors: {
     en: 'an actor would continue after an error; in a challenge it may only produce, so use a process with "code"',
     ru: 'актор после ошибки пошёл бы дальше; в задаче он может только отправлять записи, поэтому возьмите процесс с "code"',
@@ -94,6 +98,8 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
     reportProblem(firstCharacterOf(solution.span), problemTexts.notWithheld);
   if (parsed['skipped-trials'] && !isWithheld)
     reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyIfWithheld);
+  if (parsed['added-trials'] && !isWithheld)
+    reportProblem(firstCharacterOf(parsed.span), problemTexts.addedOnlyIfWithheld);
   if (!parsed.break) {
     if (kind === 'mend' && (!hasTexts || solution.moves))
       reportProblem(firstCharacterOf(solution.span), problemTexts.needsCode);
@@ -108,6 +114,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       sleeps: linkSleeps(parsed, scenario, reader),
       ...linkConditions(parsed, scenario, reader),
       skippedTrials: (parsed['skipped-trials'] ?? []).map(({ value }) => value),
+      addedTrials: (parsed['added-trials'] ?? []).map(({ value }) => value),
       losses: linkLosses(parsed, scenario, reader),
     };
   }

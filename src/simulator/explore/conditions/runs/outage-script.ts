@@ -27,6 +27,8 @@ const switchMilliseconds = 1000;
 
 export interface Outage {
   readonly target: WriteTarget;
+  /** They fail for as long as `target` does. The code writes to them only after a failure. */
+  readonly fallbacks?: readonly WriteTarget[];
   readonly before: readonly ScheduledStep[];
   /** The milliseconds that the steps of `before` take. */
   readonly startsAfter: number;
@@ -44,7 +46,7 @@ export function listRejected(events: readonly TraceEvent[]): OperationDone[] {
 }
 
 export function writeOutageScript(workload: Workload, outage: Outage): Script {
-  const { target, before, startsAfter, during, after, waits } = outage;
+  const { target, fallbacks = [], before, startsAfter, during, after, waits } = outage;
   const { scenario } = workload;
   const workers = listWorkers(scenario);
   // A module may go on with a request when a timer fires.
@@ -54,22 +56,29 @@ export function writeOutageScript(workload: Workload, outage: Outage): Script {
     .filter(({ module, program }) => module && program !== 'poller')
     .map(({ name }) => ({ run: name, until: 'idle' }) as const);
   const restarts = scenario.processes.map(({ name }) => ({ restart: name }));
-  const [refuse, accept] = 'topic' in target ? writeBrokerSteps(target.topic) : [];
-  const hasTrigger = 'table' in target && isInOwnSchema(workload, target);
+  const targets = [target, ...fallbacks];
+  const topics = targets.flatMap((failing) => ('topic' in failing ? JSON.stringify(failing.topic) : []));
+  const refusals = topics.map((topic) => ({ yaml: `broker: { refuse: { topic: ${topic}, error: ${topicError} } }` }));
+  const acceptances = topics.map((topic) => ({ yaml: `broker: { accept: { topic: ${topic} } }` }));
+  const withTrigger = targets.filter((failing) => 'table' in failing).filter((table) => isInOwnSchema(workload, table));
+  const withFault = targets.filter((failing) => !withTrigger.some((table) => table === failing));
+  const hasTrigger = withTrigger.length > 0;
   const lastWait = hasTrigger && !waits.at(-1) ? switchMilliseconds : 0;
   const endsAfter = waits.reduce((sum, wait) => sum + wait, startsAfter + switchMilliseconds + lastWait);
   const work = names.map((run) => ({ run }));
+  const [first, ...otherOutages] = withTrigger.map((table) => ({ ...table, after: startsAfter, before: endsAfter }));
   return {
-    steps: [before, refuse ?? [], during, work, accept ?? [], restarts, finishes, after].flat(),
-    ...(hasTrigger && { setup: { outage: { ...target, after: startsAfter, before: endsAfter } } }),
+    steps: [before, refusals, during, work, acceptances, restarts, finishes, after].flat(),
+    ...(first && { setup: { outage: first, ...(otherOutages.length > 0 && { otherOutages }) } }),
     *follow(world) {
       yield* before;
-      if (refuse) yield refuse;
+      yield* refusals;
       if (hasTrigger) yield switchMilliseconds;
-      else world.chooseFault = (call) => chooseFault(call, target);
+      if (withFault.length > 0)
+        world.chooseFault = (call) => withFault.map((failing) => chooseFault(call, failing)).find(Boolean) ?? null;
       yield* makeAttempts(world, outage, names);
       world.chooseFault = null;
-      if (accept) yield accept;
+      yield* acceptances;
       if (lastWait > 0) yield lastWait;
       for (const step of finishes) yield* finishRetries(world, step);
       if (after.length === 0) return;
@@ -107,13 +116,6 @@ function* finishRetries(world: World, step: ScheduledStep & { readonly run: stri
     yield step;
     if (isInUnit(world, step.run)) yield limits.modules.timerMilliseconds;
   }
-}
-
-function writeBrokerSteps(topic: string): ScheduledStep[] {
-  return [
-    { yaml: `broker: { refuse: { topic: ${JSON.stringify(topic)}, error: ${topicError} } }` },
-    { yaml: `broker: { accept: { topic: ${JSON.stringify(topic)} } }` },
-  ];
 }
 
 function isInOwnSchema(

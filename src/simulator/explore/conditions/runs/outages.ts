@@ -3,11 +3,12 @@
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
 import { scenarioStart } from '../../../../common/base/time.js';
+import { declaredName } from '../../../../common/model/instance-name.js';
 import type { LocalText } from '../../../../common/model/text.js';
 import type { OutageTarget } from '../../../scenario/challenge.js';
 import { findFirstInput } from '../../../scenario/first-input.js';
 import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
-import type { TraceEvent } from '../../../trace/event.js';
+import type { OperationDone, TraceEvent } from '../../../trace/event.js';
 import { eventsOf } from '../../../trace/steps.js';
 import { toSteps, type Workload } from '../inputs.js';
 import type { ConditionPlan, PlanContext, TrialOutcome } from '../trial.js';
@@ -15,7 +16,7 @@ import { listRejected, type Outage, writeOutageScript } from './outage-script.js
 import { createRunTrial, type Runner } from './runner.js';
 import { type ScriptRun, toAdvance } from './script.js';
 import { handleOneByOne } from './workers.js';
-import { listWrites, nameTarget, type Write } from './writes.js';
+import { listWrites, nameTarget, type Write, type WriteTarget } from './writes.js';
 
 const { attempts: maxAttempts, milliseconds: outageMilliseconds } = limits.outage;
 const evenWaits: readonly number[] = Array(maxAttempts).fill(outageMilliseconds / maxAttempts);
@@ -26,6 +27,11 @@ const texts = {
     ru: 'Код не пишет ни в таблицы, ни в топики, ни во внешние системы.',
   },
   tested: (names: string) => ({ en: `an hour without ${names}`, ru: `час без ${names}` }),
+  testedFallbacks: (names: string) => ({ en: `also without ${names}`, ru: `в том числе без ${names}` }),
+  fallbacksFailed: (names: string) => ({
+    en: `The code then tried to write to ${names}, which failed too.`,
+    ru: `После этого код пытался писать в ${names}, но тоже получал ошибку.`,
+  }),
   notReached: (names: string) => ({
     en: `The code did not write to ${names} during the outage.`,
     ru: `Пока длился отказ, код не писал в ${names}.`,
@@ -37,7 +43,14 @@ export function planOutages(plan: PlanContext): ConditionPlan {
     const id = nameTarget(target);
     const details = { id, tested: texts.tested(id), needs: [], isConfigured: true };
     return createRunTrial(plan, details, (runner) => tryConfigured(runner, target));
-  }) ?? [createRunTrial(plan, { id: 'writes', tested: null, needs: ['faults'] }, tryEveryWrite)];
+  }) ?? [
+    createRunTrial(plan, { id: 'writes', tested: null, needs: ['faults'] }, tryEveryWrite),
+    createRunTrial(
+      plan,
+      { id: 'fallbacks', tested: null, needs: ['faults'], isExtra: true, isOptional: true },
+      tryFallbacks,
+    ),
+  ];
   return { kind: 'trials', trials, notes: [] };
 }
 
@@ -59,15 +72,24 @@ async function tryConfigured(runner: Runner, target: OutageTarget): Promise<Tria
   return runner.hasFailed(result) ? runner.fail(result, [describeOutage(outage, result)], 1) : runner.pass(result);
 }
 
+function runBaseline(runner: Runner): Promise<ScriptRun> {
+  const { workload } = runner.plan;
+  return runner.runShared(handleOneByOne(workload, toSteps(workload, workload.inputs)), 'outage baseline');
+}
+
+function runOutage(runner: Runner, outage: Outage): Promise<ScriptRun> {
+  return runner.runShared(writeOutageScript(runner.plan.workload, outage), JSON.stringify(outage));
+}
+
 async function tryEveryWrite(runner: Runner): Promise<TrialOutcome> {
   const { workload } = runner.plan;
-  const baseline = await runner.run(handleOneByOne(workload, toSteps(workload, workload.inputs)));
+  const baseline = await runBaseline(runner);
   if (runner.hasFailed(baseline)) return runner.excuse(baseline);
   const outages = listOutages(workload, baseline);
   if (outages.length === 0) return { kind: 'not-applicable', why: texts.noWrites };
   const reached = new Set<string>();
   for (const outage of outages) {
-    const result = await runner.run(writeOutageScript(workload, outage));
+    const result = await runOutage(runner, outage);
     if (listRejected(result.run.trace).length === 0) continue;
     if (runner.hasFailed(result)) return reportShortest(runner, outage, result);
     reached.add(nameTarget(outage.target));
@@ -75,6 +97,49 @@ async function tryEveryWrite(runner: Runner): Promise<TrialOutcome> {
   const missed = new Set(outages.map(({ target }) => nameTarget(target)).filter((name) => !reached.has(name)));
   if (missed.size > 0) return { kind: 'untested', why: texts.notReached([...missed].join(', ')) };
   return runner.pass(baseline, { tested: texts.tested([...reached].join(', ')) });
+}
+
+/** Repeats each outage that the code survived by writing somewhere else, while that target fails too. */
+async function tryFallbacks(runner: Runner): Promise<TrialOutcome> {
+  const baseline = await runBaseline(runner);
+  if (runner.hasFailed(baseline)) return runner.excuse(baseline);
+  const usualWrites = listWrites(baseline.run.trace);
+  const pending = listOutages(runner.plan.workload, baseline).map((outage) => ({ outage, known: usualWrites }));
+  if (pending.length === 0) return { kind: 'not-applicable', why: texts.noWrites };
+  const reached = new Set<string>();
+  // The list grows, because a fallback may have one of its own.
+  for (const { outage, known } of pending) {
+    const survived = await runOutage(runner, outage);
+    if (runner.hasFailed(survived)) continue;
+    const writes = listWrites(survived.run.trace);
+    const rejectedBefore = new Set(listRejected(survived.run.trace).map(identifyWrite));
+    for (const fallback of listFallbacks(runner.plan.workload, outage, writes, known)) {
+      const wider = { ...outage, fallbacks: [...(outage.fallbacks ?? []), fallback] };
+      const result = await runOutage(runner, wider);
+      if (listRejected(result.run.trace).every((write) => rejectedBefore.has(identifyWrite(write)))) continue;
+      if (runner.hasFailed(result)) return reportShortest(runner, wider, result);
+      reached.add(nameTarget(fallback));
+      pending.push({ outage: wider, known: [...known, ...writes] });
+    }
+  }
+  return runner.pass(baseline, reached.size > 0 ? { tested: texts.testedFallbacks([...reached].join(', ')) } : {});
+}
+
+/** The targets that work during the outage, and that a process writes to in `writes` but not in `known`. */
+function listFallbacks(
+  { scenario }: Workload,
+  { target: failing, fallbacks = [] }: Outage,
+  writes: readonly Write[],
+  known: readonly Write[],
+): WriteTarget[] {
+  // Another instance may take over the usual work.
+  const programs = new Map(scenario.processes.map((spec) => [spec.name, declaredName(spec)]));
+  const toKey = ({ target, actor }: Write) => JSON.stringify([target, programs.get(actor)]);
+  const knownKeys = new Set(known.map(toKey));
+  const newWrites = writes.filter((write) => programs.has(write.actor) && !knownKeys.has(toKey(write)));
+  const targets = new Map(newWrites.map(({ target }) => [JSON.stringify(target), target]));
+  for (const target of [failing, ...fallbacks]) targets.delete(JSON.stringify(target));
+  return [...targets.values()];
 }
 
 /** One outage for each target, process and path through its code. */
@@ -114,13 +179,14 @@ function listOutages({ scenario }: Workload, { taken, run: { trace } }: ScriptRu
   return [...inSteps, ...inDrain];
 }
 
+function identifyWrite({ subject, sql }: OperationDone): string {
+  return JSON.stringify([subject, sql]);
+}
+
 /** The attempts at the write that failed most often. Each row of a batch has its own. */
 function countRepeats(events: readonly TraceEvent[]): number {
   const counts = new Map<string, number>();
-  for (const { subject, sql } of listRejected(events)) {
-    const key = JSON.stringify([subject, sql]);
-    counts.set(key, (counts.get(key) ?? 0) + 1);
-  }
+  for (const key of listRejected(events).map(identifyWrite)) counts.set(key, (counts.get(key) ?? 0) + 1);
   return Math.max(0, ...counts.values());
 }
 
@@ -144,14 +210,15 @@ async function reportShortest(runner: Runner, whole: Outage, failed: ScriptRun):
   const { waits } = outage;
   const shortest = await runner.minimize(1, waits.length, result, (size) => runWith({ waits: waits.slice(0, size) }));
   const situation = describeOutage({ ...outage, waits: waits.slice(0, shortest.size) }, shortest.result);
-  return runner.fail(shortest.result, [situation], 1);
+  const fallbacks = whole.fallbacks ? [texts.fallbacksFailed(whole.fallbacks.map(nameTarget).join(', '))] : [];
+  return runner.fail(shortest.result, [situation, ...fallbacks], 1);
 }
 
-function describeOutage({ target, waits }: Outage, { run }: ScriptRun): LocalText {
+function describeOutage({ target, fallbacks, waits }: Outage, { run }: ScriptRun): LocalText {
   const milliseconds = waits.reduce((sum, wait) => sum + wait, 0);
   const { en, ru } = describeLength(milliseconds);
   const count = listRejected(run.trace).length;
-  const showsCount = !('table' in target) || milliseconds < outageMilliseconds;
+  const showsCount = !fallbacks && (!('table' in target) || milliseconds < outageMilliseconds);
   const end = showsCount ? { en: ` (attempts: ${count}).`, ru: ` (попыток: ${count}).` } : { en: '.', ru: '.' };
   if ('topic' in target)
     return {

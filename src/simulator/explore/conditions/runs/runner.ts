@@ -90,10 +90,9 @@ export class Runner {
     return result;
   }
 
-  /** Runs fixed steps once for all trials of the plan. */
-  runShared(script: Omit<Script, 'follow'>): Promise<ScriptRun> {
+  /** Runs a script once for all trials of the plan. A script with `follow` needs a `key`, because its steps do not identify it. */
+  runShared(script: Script, key = JSON.stringify(script.steps)): Promise<ScriptRun> {
     const runs = sharedRuns.get(this.plan) ?? new Map<string, Promise<ScriptRun>>();
-    const key = JSON.stringify(script.steps);
     // The trial that started the run may be stopped on its own.
     const result = runs.get(key)?.catch(() => this.run(script)) ?? this.run(script);
     sharedRuns.set(this.plan, runs.set(key, result));
