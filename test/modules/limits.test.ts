@@ -67,6 +67,22 @@ describe('a limit ends a search with a partial report', { tags: 'slow' }, () => 
     expect({ verdict, complete, slowQueries }).toEqual({ verdict: 'inconclusive', complete: false, slowQueries: 7 });
   });
 
+  test('an abort interrupts a schedule', async () => {
+    const controller = new AbortController();
+    let queries = 0;
+    vi.spyOn(nodeHost, 'milliseconds').mockImplementation(() => queries * 1000);
+    const relay: Poller = async ({ pool }) => {
+      for (; queries < 100; queries++) {
+        await pool.query(`SELECT ${queries}`);
+        controller.abort();
+      }
+    };
+    await expect(exploreScenario({ yaml }, { programs: { relay }, signal: controller.signal })).rejects.toThrow(
+      'abort',
+    );
+    expect(queries).toBeLessThan(10);
+  });
+
   test('the next search gets the memory back', async () => {
     const script = fileURLToPath(new URL('./search-after-limit.mjs', import.meta.url));
     const { stdout } = await promisify(execFile)(process.execPath, [script], { timeout: 120_000 });

@@ -40,7 +40,7 @@ export const limits = {
   loopLines: 30_000,
   /** Rounds over all processes in a drain. Processes that keep making work for each other stop there. */
   drainRounds: 100,
-  /** A process that runs until idle gives up after this many unknown outcomes in a row for one record. */
+  /** A process that runs until idle gives up after this many unknown outcomes for one record, with no success in between. */
   attemptsPerRecord: 10,
   /** Virtual time that consumer groups get at the end of a run to finish rebalancing. */
   settlingMilliseconds: 3_600_000,

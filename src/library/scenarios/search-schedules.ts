@@ -41,12 +41,15 @@ export interface SearchSettings extends ChosenBound {
   readonly onFirstCounterexample?: ExploreOptions['onFirstCounterexample'];
 }
 
-/** The grace period starts at the first check after the deadline, so PostgreSQL's startup does not use it up. */
-function watchDeadline(deadline: number): () => boolean {
+/**
+ * An abort also ends the time budget. The grace period starts at the first check after that, so PostgreSQL's startup does
+ * not use it up.
+ */
+function watchDeadline(deadline: number, signal: AbortSignal): () => boolean {
   let noticedAt: number | undefined;
   return () => {
     const now = nodeHost.milliseconds();
-    if (now < deadline) return false;
+    if (now < deadline && !signal.aborted) return false;
     noticedAt ??= now;
     return now - noticedAt >= limits.explore.graceMilliseconds;
   };
@@ -80,7 +83,8 @@ export async function searchSchedules(
     for (const { kind } of findHandlerBugs({ trace: recorder.events, world: recorder.monitor.world }))
       bugPatterns.add(kind);
   };
-  const isOverdue = 'milliseconds' in budget ? watchDeadline(startedAt + budget.milliseconds) : undefined;
+  const deadline = 'milliseconds' in budget ? startedAt + budget.milliseconds : Number.POSITIVE_INFINITY;
+  const isOverdue = watchDeadline(deadline, signal);
   const options = {
     isOverdue,
     endsAtLimit: true,

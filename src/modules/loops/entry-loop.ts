@@ -159,7 +159,7 @@ export class EntryLoop extends WorkLoop {
       this.records.failFrom(position, this.#failedOperation);
     });
     if (repeated.length > 0) {
-      this.busyPolls = this.failures.record === repeated.join() ? this.busyPolls + 1 : 0;
+      this.busyPolls = this.failures.has(repeated.join()) ? this.busyPolls + 1 : 0;
       this.countFailure(repeated.join());
     }
     const { tested } = members;

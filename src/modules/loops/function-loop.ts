@@ -163,7 +163,7 @@ export class FunctionLoop extends WorkLoop {
       () => this.#handle?.(this.records.deliver(record)),
       () => {
         this.records.finish(record);
-        this.failures = { record: '', attempts: 0, conflicts: 0 };
+        this.failures.clear();
         this.endUnit('handled');
       },
       (error) => {

@@ -1,5 +1,6 @@
 import type { FaultKind } from '../../common/model/fault.js';
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
+import { FailedAttempts } from '../../simulator/explore/free-run/failed-attempts.js';
 import { serializationFailure } from '../../simulator/explore/free-run/failures.js';
 import type { Request } from '../../simulator/programs/ports.js';
 import type { WorkResult } from '../../simulator/programs/program.js';
@@ -43,8 +44,7 @@ export abstract class WorkLoop {
   result: WorkResult = 'idle';
   /** The number of consecutive polls that found work, or of an entry's attempts at the same records. */
   busyPolls = 0;
-  /** The consecutive attempts at one record that failed without a fault. */
-  failures = { record: '', attempts: 0, conflicts: 0 };
+  readonly failures = new FailedAttempts();
   readonly busyLoop: BusyLoopDetector;
   protected readonly records: HeldRecords;
   protected facts = newFacts();
@@ -93,7 +93,7 @@ export abstract class WorkLoop {
       this.isBusy,
       this.hasSeenError,
       this.busyPolls,
-      this.failures,
+      this.failures.fingerprint,
       this.isBusy && this.facts,
       this.busyLoop.fingerprint,
     ];
@@ -143,9 +143,8 @@ export abstract class WorkLoop {
 
   protected countFailure(record: string): void {
     const { hadFault, hadConflict } = this.facts;
-    const isRepeated = record === this.failures.record && !hadFault;
-    this.failures = isRepeated ? { ...this.failures } : { record, attempts: 0, conflicts: 0 };
-    if (!hadFault) this.failures[hadConflict ? 'conflicts' : 'attempts']++;
+    if (hadFault) this.failures.add(record, 'fault');
+    else this.failures.add(record, hadConflict ? 'conflict' : 'error');
   }
 
   protected beginUnit(): void {

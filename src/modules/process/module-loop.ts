@@ -43,8 +43,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   get choices(): ModuleChoice[] {
     const { choices, current, state } = this.process;
     if (state === 'frozen' || this.#isInCrashLoop) return [];
-    const { attempts = 0, conflicts = 0 } = current?.work.failures ?? {};
-    const givesUp = attempts >= limits.explore.failedAttempts || conflicts >= limits.explore.serializationFailures;
+    const givesUp = current?.work.failures.isExhausted;
     const lacksRequest = current?.work.role === 'endpoint' && this.#requests.length === 0;
     return givesUp || lacksRequest || this.isIdle ? choices.slice(0, current?.instance.calls.length) : choices;
   }
@@ -104,8 +103,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
 
   override retry(): void {
     this.#restarts = 0;
-    const { current } = this.process;
-    if (current) current.work.failures = { record: '', attempts: 0, conflicts: 0 };
+    this.process.current?.work.failures.clear();
     this.process.keepPolling();
   }
 

@@ -81,7 +81,8 @@ export class ModuleProcess extends Process {
   override get isLeftRunning(): boolean {
     const { entryLoop } = this;
     if (this.spec.program === 'poller') return entryLoop?.keepsNodeRunning ?? true;
-    return this.state === 'ready' && entryLoop?.keepsNodeRunning === true && entryLoop.isStalled;
+    if (this.state !== 'ready') return false;
+    return entryLoop ? entryLoop.keepsNodeRunning && entryLoop.isStalled : this.#state?.work.failures.isStuck === true;
   }
 
   /** The pending operations in the order in which they were issued, and then the start of the next unit of work. */

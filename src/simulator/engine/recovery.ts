@@ -147,7 +147,9 @@ class Recovery {
     const { events, monitor } = this.world.recorder;
     const firstEventIndex = events.length;
     process.keepPolling();
-    const hasProgressed = await this.#makesProgress(() => runUnits(process, new FaultPlan([])));
+    // One attempt shows whether the time that has passed helps a stuck consumer.
+    const maxAttempts = process.isLeftRunning ? 1 : limits.attemptsPerRecord;
+    const hasProgressed = await this.#makesProgress(() => runUnits(process, new FaultPlan([]), maxAttempts));
     if (this.#undrained && discardsUnsentRow(events.slice(firstEventIndex), monitor.world))
       monitor.finalize(this.#undrained);
     return hasProgressed;

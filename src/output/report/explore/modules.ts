@@ -34,10 +34,14 @@ export function nameWithSource(operation: OperationDone): string {
   return operation.source ? `${name} (${escapeControlChars(operation.source)})` : name;
 }
 
+function mayStall({ module, program }: ProcessSpec): boolean {
+  return module !== undefined && (module.isEntry === true || program === 'handler');
+}
+
 /** The modules that `drain`, the events after the steps, does not restart. */
 export function listUnrestarted({ processes }: Scenario, drain: readonly TraceEvent[]): ProcessSpec[] {
   const started = eventsOf(drain, 'process').flatMap(({ name, state }) => (state === 'started' ? name : []));
-  return processes.filter((spec) => (spec.module?.isEntry ? !started.includes(spec.name) : isModulePoller(spec)));
+  return processes.filter((spec) => (mayStall(spec) ? !started.includes(spec.name) : isModulePoller(spec)));
 }
 
 /** Says what follows the steps of a counterexample; null if every process restarts. */

@@ -41,10 +41,14 @@ export async function runUntilIdle(process: Process, plan: FaultPlan, origin: St
  * Runs units of work while the process is ready and finds work. Returns `busy` if it found any, and `endless` if it
  * keeps failing on one record or reaches the limit of units.
  */
-export async function runUnits(process: Process, plan: FaultPlan): Promise<'busy' | 'idle' | 'endless'> {
+export async function runUnits(
+  process: Process,
+  plan: FaultPlan,
+  maxAttempts: number = limits.attemptsPerRecord,
+): Promise<'busy' | 'idle' | 'endless'> {
   const recorder = process.world.recorder;
-  let attempts = 0;
-  let lastUnresolvedRecord: string | null = null;
+  // The records of different partitions may fail in turn.
+  const attemptsByRecord = new Map<string, number>();
   for (let unit = 0; unit < limits.unitsPerStep; unit++) {
     if (process.state !== 'ready') return unit > 0 ? 'busy' : 'idle';
     const firstEventIndex = recorder.events.length;
@@ -57,13 +61,13 @@ export async function runUnits(process: Process, plan: FaultPlan): Promise<'busy
     if (!mayHaveMoreWork) return unit > 0 ? 'busy' : 'idle';
     const lastOutcome = result === 'handled' ? recorder.lastConcluded.get(process.name) : undefined;
     if (!lastOutcome || isApplied(lastOutcome.outcome) || hadFault) {
-      lastUnresolvedRecord = null;
+      attemptsByRecord.clear();
       continue;
     }
     const record = recordName(lastOutcome.record);
-    attempts = record === lastUnresolvedRecord ? attempts + 1 : 1;
-    lastUnresolvedRecord = record;
-    if (attempts >= limits.attemptsPerRecord) return 'endless';
+    const attempts = (attemptsByRecord.get(record) ?? 0) + 1;
+    attemptsByRecord.set(record, attempts);
+    if (attempts >= maxAttempts) return 'endless';
   }
   return 'endless';
 }

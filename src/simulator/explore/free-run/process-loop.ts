@@ -1,5 +1,4 @@
 import { present } from '../../../common/base/assert.js';
-import { limits } from '../../../common/base/limits.js';
 import type { FaultKind } from '../../../common/model/fault.js';
 import { isApplied } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
@@ -9,12 +8,11 @@ import { listProcessInstructions } from '../../programs/inline/programs.js';
 import type { Request } from '../../programs/ports.js';
 import type { RecordRef, TraceEvent } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
+import { FailedAttempts } from './failed-attempts.js';
 import { serializationFailure } from './failures.js';
 import { createFault, type Move } from './move.js';
 import type { RepliesSeen } from './replies-seen.js';
 import { readsChanges } from './run-state.js';
-
-const noAttempts = { record: '', times: 0, conflicts: 0 };
 
 /** Runs a process's units of work in a free run. Add any new field to `fingerprint`. */
 export class ProcessLoop {
@@ -31,11 +29,8 @@ export class ProcessLoop {
   #hadFault = false;
   /** The program's memory at the start of the current unit of work, as JSON. */
   #memoryAtUnitStart = '';
-  /**
-   * How many times in a row the same record had the outcome `unknown` without a fault. Serialization failures are
-   * counted separately, because a retry after one is ordinary.
-   */
-  #failedAttempts = noAttempts;
+  /** The records that were not applied, although no fault hit them, since the last one that was. */
+  readonly #failedAttempts = new FailedAttempts();
   /**
    * The records whose latest outcome since the process started is `unknown`; null if no further redelivery is allowed.
    */
@@ -64,7 +59,7 @@ export class ProcessLoop {
       this.isIdle,
       this.#isStopped,
       this.#hadFault,
-      this.#failedAttempts,
+      this.#failedAttempts.fingerprint,
       this.#failedRecords,
     ];
     return [
@@ -99,7 +94,7 @@ export class ProcessLoop {
     this.#isStopped = false;
     this.#hadFault = false;
     this.#memoryAtUnitStart = '';
-    this.#failedAttempts = noAttempts;
+    this.#failedAttempts.clear();
     if (this.#failedRecords) this.#failedRecords = [];
   }
 
@@ -111,7 +106,7 @@ export class ProcessLoop {
   /** Lets a process that gave up try again, because time has passed. */
   retry(): void {
     this.#isStopped = false;
-    this.#failedAttempts = noAttempts;
+    this.#failedAttempts.clear();
     this.process.keepPolling();
   }
 
@@ -154,17 +149,9 @@ export class ProcessLoop {
     this.#hadFault = false;
     this.isIdle = result === 'idle' && !hadFault;
     const failedRecord = result === 'handled' && !hadFault ? this.#unknownRecord : '';
-    this.#failedAttempts = failedRecord === '' ? noAttempts : this.#attemptsAfterFailure(failedRecord);
-    const { times, conflicts } = this.#failedAttempts;
-    const { failedAttempts, serializationFailures } = limits.explore;
-    const givesUp = failedRecord !== '' && (times >= failedAttempts || conflicts >= serializationFailures);
-    this.#isStopped = result === 'stopped' || givesUp;
-  }
-
-  #attemptsAfterFailure(record: string): typeof noAttempts {
-    const { times, conflicts } = record === this.#failedAttempts.record ? this.#failedAttempts : noAttempts;
-    if (this.#hadSerializationFailure) return { record, times, conflicts: conflicts + 1 };
-    return { record, times: times + 1, conflicts };
+    if (failedRecord === '') this.#failedAttempts.clear();
+    else this.#failedAttempts.add(failedRecord, this.#hadSerializationFailure ? 'conflict' : 'error');
+    this.#isStopped = result === 'stopped' || this.#failedAttempts.isExhausted;
   }
 
   /** Whether an operation of the last unit of work failed with a serialization failure. */

@@ -11,6 +11,7 @@ import { fetchedRecords } from '../../../trace/fetched-records.js';
 import { eventsOf } from '../../../trace/steps.js';
 import { type Counterexample, scheduleToYaml, toScenario } from '../../counterexample/counterexample.js';
 import { runGenerated } from '../../counterexample/generated-run.js';
+import { RunOverdue } from '../../search/search-limits.js';
 import { hasFailed, loadScript, writeScript } from '../single-run.js';
 import type { PlanContext, Trial, TrialContext, TrialFailure, TrialOutcome } from '../trial.js';
 import { joinOperations, runScript, type Script, type ScriptRun, type TakenStep, toSchedule } from './script.js';
@@ -46,6 +47,7 @@ export function createRunTrial(
     perform: (context) =>
       perform(new Runner(plan, context, isConfigured)).catch((error: unknown) => {
         if (error instanceof TrialStopped) return { kind: 'incomplete', ...(error.run && { run: error.run }) };
+        if (error instanceof RunOverdue) return { kind: 'incomplete' };
         if (error instanceof StepRefused && !isConfigured) return { kind: 'incomplete' };
         throw error;
       }),

@@ -16,6 +16,7 @@ import type { TraceEvent } from '../../../trace/event.js';
 import { eventsOf } from '../../../trace/steps.js';
 import { KafkaLosses } from '../../free-run/kafka-losses.js';
 import { encodeReplayToken } from '../../replay.js';
+import { createTimeCheck } from '../../search/search-limits.js';
 import { deriveScenario, listCopies } from '../derive.js';
 import { readWorkload } from '../inputs.js';
 import { loadScript, writeScript } from '../single-run.js';
@@ -52,7 +53,10 @@ export function toAdvance(milliseconds: number): ScheduledStep {
 
 const toKey = (step: ScheduledStep) => JSON.stringify({ ...step, order: undefined });
 
-/** The result means nothing if the signal was aborted. */
+/**
+ * The result means nothing if the signal was aborted.
+ * @throws RunOverdue if that happens in the middle of a step.
+ */
 export async function runScript(base: BaseScenario, script: Script, context: TrialContext): Promise<ScriptRun> {
   const { copies: _copies, ...setup } = script.setup ?? {};
   const { scenario } = deriveScenario(base, { ...setup, steps: [...script.steps, toAdvance(1)] });
@@ -60,6 +64,7 @@ export async function runScript(base: BaseScenario, script: Script, context: Tri
   const link = createLinker(script.steps, branch.steps);
   const taken: TakenStep[] = [];
   const losses = new KafkaLosses(true);
+  const checkTime = createTimeCheck(() => context.signal.aborted);
   function* chooseSteps(world: World): Generator<Step> {
     const { events } = world.recorder;
     for (const action of script.follow?.(world) ?? script.steps) {
@@ -77,7 +82,10 @@ export async function runScript(base: BaseScenario, script: Script, context: Tri
   try {
     const run = await runBranch(scenario, branch, context.server, {
       chooseSteps,
-      onEvent: (event, world) => losses.observe(event, world),
+      onEvent: (event, world) => {
+        losses.observe(event, world);
+        checkTime();
+      },
     });
     const lost = run.invariants.filter((result) => result.verdict === 'violated' && losses.explains(result, run.world));
     return { script, run, taken, unavoidable: lost.map(({ name }) => name) };
