@@ -16,6 +16,7 @@ import {
   fixOthersFirst,
 } from '../simulator/explore/conditions/checklist.js';
 import { readWorkload } from '../simulator/explore/conditions/inputs.js';
+import { listPartitionPins } from '../simulator/explore/conditions/partition-split.js';
 import type { TrialBound } from '../simulator/explore/conditions/trial.js';
 import type { TrialDepths } from '../simulator/explore/conditions/trial-log.js';
 import { listUncaughtExamples } from '../simulator/explore/counterexample/failed-module.js';
@@ -186,7 +187,9 @@ class ChecklistRun {
       ? encodeReplayToken(base, counterexample, programs.size > 0)
       : (uncaught[0]?.schedule?.token ?? null);
     const cause = counterexample && (await import('./explore-cause.js')).findCause(counterexample.run, ordinary);
-    return { ...result, failure: { ...failure, condition: result.condition, token, cause, uncaught } };
+    const { split } = base.origin?.derivation ?? {};
+    const partitionPins = split ? listPartitionPins(readWorkload(ordinary.base), split) : [];
+    return { ...result, failure: { ...failure, condition: result.condition, token, cause, partitionPins, uncaught } };
   }
 }
 

@@ -123,6 +123,8 @@ export interface ConsumerSpec {
    * assigns them.
    */
   readonly partitions: readonly number[] | null;
+  /** Whether the scenario lists `partitions`. Not enumerable, because it makes no difference between two instances. */
+  readonly listsPartitions?: boolean;
   /** Set if the consumer also assigns itself partitions that are added to the topic later. */
   readonly discoversPartitions?: true;
   readonly config: ConfigValues;

@@ -3,6 +3,7 @@
 import { CONDITIONS, type Condition } from '../../../common/model/survives.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { ConditionResult } from '../../../simulator/explore/conditions/checklist.js';
+import type { PartitionPin } from '../../../simulator/explore/conditions/partition-split.js';
 import type { TrialFailure } from '../../../simulator/explore/conditions/trial.js';
 import type { UncaughtExample } from '../../../simulator/explore/counterexample/failed-module.js';
 import type { Exploration } from '../../../simulator/explore/exploration.js';
@@ -12,6 +13,8 @@ export interface ConditionFailure extends TrialFailure {
   /** Replays the counterexample with the user's file. */
   readonly token: string | null;
   readonly cause: LocalText | null;
+  /** Not empty if the failure needed a partition that the scenario does not have. */
+  readonly partitionPins: readonly PartitionPin[];
   /** The errors that crash a module under this condition. */
   readonly uncaught: readonly UncaughtExample[];
 }

@@ -146,7 +146,7 @@ function describeSearch(failure: ConditionFailure, { scenario }: Counterexample,
 }
 
 function describeExclusion(
-  { condition, base }: ConditionFailure,
+  { condition, base, partitionPins }: ConditionFailure,
   { checklist }: CheckedExploration,
   wording: Wording,
 ): string[] {
@@ -157,6 +157,10 @@ function describeExclusion(
     .map((result) => result.condition);
   const [racer] = base.origin?.derivation.instances?.[0] ?? [];
   return [
+    ...partitionPins.flatMap(({ topic, process, yaml }) => [
+      process ? texts.pinReader(topic, process) : texts.pinRecord(topic),
+      yaml,
+    ]),
     ...(racer ? [texts.singleInstance(racer)] : []),
     ...exclusionTexts(condition, others, checklist?.isThorough === true, wording),
   ];

@@ -22,6 +22,8 @@ export const conditions = {
   andSoOn: (step: number) => `and so on, up to step ${step}`,
   during: (condition: string) => `This happened while testing ${condition}.`,
   why: 'Why:',
+  pinRecord: (topic: string) => `If ${topic} always has one partition, add this to one of its records in the scenario:`,
+  pinReader: (topic: string, process: string) => `If ${topic} always has one partition, add this to ${process}:`,
   singleInstance: (name: string) => `If ${name} never runs twice at once, give it "instances: 1".`,
   exclude: (condition: string) => `To exclude ${condition}, write this in the scenario:`,
   removeKey: (condition: string) => `To exclude ${condition}, remove "survives".`,

@@ -20,6 +20,8 @@ export const conditions = {
   andSoOn: (step) => `и так далее до шага ${step}`,
   during: (condition) => `Это случилось при проверке ${condition}.`,
   why: 'Причина:',
+  pinRecord: (topic) => `Если в ${topic} всегда одна партиция, добавьте в любую его запись в сценарии:`,
+  pinReader: (topic, process) => `Если в ${topic} всегда одна партиция, добавьте в процесс ${process}:`,
   singleInstance: (name) => `Если ${name} всегда работает один, укажите для него "instances: 1".`,
   exclude: (condition) => `Чтобы исключить ${condition}, напишите в сценарии:`,
   removeKey: (condition) => `Чтобы исключить ${condition}, уберите "survives".`,

@@ -1,10 +1,11 @@
 // Decides whether records can go to different partitions: for two instances of a consumer, or for one that reads them all.
 
+import { findDeclared } from '../../../common/model/instance-name.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Derivation, PartitionSplit } from '../../scenario/generate/derivation.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { BranchSpec } from '../../scenario/scenario.js';
-import type { TopicSpec } from '../../scenario/setup.js';
+import type { ConsumerSpec, TopicSpec } from '../../scenario/setup.js';
 import { topicsOf } from '../../trace/world-event.js';
 import { toSteps, type Workload } from './inputs.js';
 import type { Racer } from './racers.js';
@@ -125,13 +126,36 @@ function findReasonToKeep({ scenario, branch }: Workload, topic: TopicSpec): Loc
   const isFixed =
     groups.some(({ reset, committed }) => reset !== 'earliest' || committed.some(({ offset }) => offset > 0)) ||
     scenario.actors.some(({ consumer }) => isRead(consumer?.group)) ||
-    scenario.processes.some(
-      ({ consumer }) =>
-        isRead(consumer?.group) && (consumer?.partitions?.length ?? topic.partitions) < topic.partitions,
-    ) ||
+    scenario.processes.some(({ consumer }) => consumer && isRead(consumer.group) && isPinned(consumer, topic)) ||
     topic.records?.some(({ partition }) => partition !== null) ||
     branch.steps.some((step) => step.action === 'produce' && step.record.topic === topic.name && step.record.partition);
   return isFixed ? explainFixedLayout(topic.name) : null;
+}
+
+function isPinned({ partitions, listsPartitions }: ConsumerSpec, topic: TopicSpec): boolean {
+  if (topic.partitions === 1) return listsPartitions === true;
+  return (partitions?.length ?? topic.partitions) < topic.partitions;
+}
+
+/** Where a scenario can say that a topic has only one partition. */
+export interface PartitionPin {
+  readonly topic: string;
+  /** Null if the line belongs in one of the topic's records. */
+  readonly process: string | null;
+  readonly yaml: string;
+}
+
+/** For each topic to which `split` has added a partition, the line that prevents this. */
+export function listPartitionPins({ scenario, branch }: Workload, split: PartitionSplit): PartitionPin[] {
+  const { consumer } = findDeclared(split.process, scenario.processes) ?? {};
+  return scenario.topics
+    .filter(({ name, partitions }) => partitions === 1 && split.spreadTopics.includes(name))
+    .flatMap(({ name: topic, records = [] }): PartitionPin[] => {
+      const isProduced = branch.steps.some((step) => step.action === 'produce' && step.record.topic === topic);
+      if (records.length > 0 || isProduced) return [{ topic, process: null, yaml: 'partition: 0' }];
+      if (!consumer?.partitions || consumer.discoversPartitions) return [];
+      return [{ topic, process: split.process, yaml: `partitions: [${consumer.partitions.join(', ')}]` }];
+    });
 }
 
 /** Without a version, the last record of a row decides what its copy must hold. */

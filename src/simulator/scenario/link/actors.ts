@@ -107,12 +107,13 @@ export function linkConsumer(
     reader.wrongValue(discoverPartitions.span, 'discovery-alone');
   const allPartitions = Array.from({ length: symbols.partitionCount(largestTopic) }, (_, index) => index);
   const assignedPartitions = partitions?.map((partition) => partition.value) ?? allPartitions;
-  return {
+  const spec: ConsumerSpec = {
     group: group.name,
     partitions: isSubscriber ? null : assignedPartitions,
     ...(discoverPartitions?.value && { discoversPartitions: true }),
     config: isSubscriber ? linkSubscriberConfig(name, consumer, symbols) : linkConfig('consumer', consumer, reader),
   };
+  return Object.defineProperty(spec, 'listsPartitions', { value: partitions !== undefined });
 }
 
 /** Links a subscriber's settings, and reports a session timeout that the broker would reject. */
