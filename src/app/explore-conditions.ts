@@ -19,6 +19,7 @@ import { readWorkload } from '../simulator/explore/conditions/inputs.js';
 import { listPartitionPins } from '../simulator/explore/conditions/partition-split.js';
 import type { TrialBound } from '../simulator/explore/conditions/trial.js';
 import type { TrialDepths } from '../simulator/explore/conditions/trial-log.js';
+import { checkTies } from '../simulator/explore/counterexample/clock-ties.js';
 import { listUncaughtExamples } from '../simulator/explore/counterexample/failed-module.js';
 import type { Exploration, Progress } from '../simulator/explore/exploration.js';
 import { encodeReplayToken } from '../simulator/explore/replay.js';
@@ -177,7 +178,8 @@ class ChecklistRun {
     const { failure, ...result } = { ...found, ...(isOrdered && depth !== undefined && { depth }) };
     const knownErrors = new Set(this.listOrdinaryErrors(ordinary));
     if (!failure) return { ...result, isBlocked: result.notes.includes(fixOthersFirst) };
-    const { base, counterexample, exploration } = failure;
+    const { base, exploration } = failure;
+    const counterexample = failure.counterexample && (await checkTies(failure.counterexample, server));
     const crashes = exploration
       ? (await listUncaughtExamples(exploration, server)).filter(({ error }) => exploration.crashPaths.has(error.id))
       : (counterexample?.run.uncaughtErrors ?? []).map((error) => ({ error, schedule: null }));
@@ -189,7 +191,8 @@ class ChecklistRun {
     const cause = counterexample && (await import('./explore-cause.js')).findCause(counterexample.run, ordinary);
     const { split } = base.origin?.derivation ?? {};
     const partitionPins = split ? listPartitionPins(readWorkload(ordinary.base), split) : [];
-    return { ...result, failure: { ...failure, condition: result.condition, token, cause, partitionPins, uncaught } };
+    const { condition } = result;
+    return { ...result, failure: { ...failure, condition, counterexample, token, cause, partitionPins, uncaught } };
   }
 }
 
@@ -214,7 +217,7 @@ function withCondition(
 /** Stays within the user's bound, and ends a few schedules after the first violation. */
 function searchTrial(
   base: BaseScenario,
-  { maxDepth, isControl: _, ...trialBound }: TrialBound,
+  { maxDepth, isControl, ...trialBound }: TrialBound,
   earlier: Exploration | undefined,
   ordinary: Exploration,
   server: DatabaseServer,
@@ -231,6 +234,7 @@ function searchTrial(
     isOverdue,
     endsAtLimit,
     ignoresErrors: true,
+    avoidsTies: !isControl,
     shouldStop: async (progress) => {
       const { foundViolation, executedSchedules } = progress;
       if (foundViolation) lastSchedule ??= executedSchedules + limits.grading.schedulesAfterViolation;

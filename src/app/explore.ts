@@ -9,6 +9,7 @@ import type { DatabaseServer } from '../servers/postgres/database.js';
 import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.js';
 import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
+import { checkTies } from '../simulator/explore/counterexample/clock-ties.js';
 import type { Exploration } from '../simulator/explore/exploration.js';
 import { AddedPartitionUsed, selectedBranch } from '../simulator/explore/free-run/setup.js';
 import { findMissingEventIds, mayLackEventIds } from '../simulator/explore/missing-event-ids.js';
@@ -82,17 +83,25 @@ export async function searchScenario(
   const written = await runWrittenSteps(base, server, writtenOptions);
   let earlier: Exploration | undefined;
   const searchOrdinary = async (maxDepth: number | undefined) => {
-    const options = { ...searchOptions, maxDepth };
+    const options = { ...searchOptions, maxDepth, avoidsTies: true };
     earlier = await (earlier?.deepen?.(options) ?? conditions.search(base, server, options));
     const exploration = { ...earlier, written };
     const needsExample = violatedInvariants(exploration).length > 0 && violatedInSchedules(exploration).length === 0;
     if (!needsExample || writtenOptions.signal.aborted) return exploration;
     return { ...exploration, counterexample: await toWrittenExample(base, server, writtenOptions.programs) };
   };
-  if (!conditions.thorough && !base.scenario.survives?.length)
-    return withOriginalLineNumbers(searchOrdinary(conditions.maxDepth), base, server);
-  const { exploreWithConditions } = await import('./explore-conditions.js');
-  return withOriginalLineNumbers(exploreWithConditions(searchOrdinary, server, conditions), base, server);
+  const search = async () => {
+    if (!conditions.thorough && !base.scenario.survives?.length) return searchOrdinary(conditions.maxDepth);
+    const { exploreWithConditions } = await import('./explore-conditions.js');
+    return exploreWithConditions(searchOrdinary, server, conditions);
+  };
+  return explainCounterexample(await withOriginalLineNumbers(search(), base, server), server);
+}
+
+async function explainCounterexample(found: CheckedExploration, server: DatabaseServer): Promise<CheckedExploration> {
+  if (!found.counterexample || found.exceededLimit) return found;
+  const counterexample = await checkTies(found.counterexample, server);
+  return { ...found, counterexample };
 }
 
 async function runWrittenSteps(base: BaseScenario, server: DatabaseServer, options: WrittenOptions) {

@@ -105,6 +105,8 @@ export const limits = {
     queriesPerBatch: 32,
     /** Schedules tried as a counterexample, shortest first. */
     counterexampleCandidates: 200,
+    /** Random schedules tried in place of a counterexample that needs equal timestamps: without faults, and again with. */
+    tieFreeCandidates: 20,
     /** The number of candidates to run when shortening a counterexample without the caches. */
     shorteningRuns: 80,
     /** Real time for the current schedule to finish after a time budget has run out. */

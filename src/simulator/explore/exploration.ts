@@ -49,6 +49,8 @@ export interface ExploreOptions extends LimitOptions {
   readonly onShorten?: () => void;
   /** Called with the state graph when the search has ended. */
   readonly onGraph?: (states: readonly State[]) => void;
+  /** Prefers a counterexample that does not need two statements with the same time. */
+  readonly avoidsTies?: boolean;
   /** Whether to look for {@link Exploration.stall} if no invariant is violated. */
   readonly findsStall?: boolean;
   /** Leaves {@link Exploration.errors} empty, which lets more states merge. */

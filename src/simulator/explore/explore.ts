@@ -7,7 +7,7 @@ import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import { type Counterexample, confirm, toScenario } from './counterexample/counterexample.js';
 import { withFailedSchedule } from './counterexample/failed-module.js';
-import { findCounterexample, recordFirstViolation } from './counterexample/find-counterexample.js';
+import { avoidTies, findCounterexample, recordFirstViolation } from './counterexample/find-counterexample.js';
 import { findErrors } from './counterexample/find-errors.js';
 import { findStall } from './counterexample/find-stall.js';
 import { recordSteps } from './counterexample/schedule-recorder.js';
@@ -160,7 +160,12 @@ class Search {
     if (foundViolation && !(signal?.aborted && this.#counterexample)) {
       onShorten?.();
       const find = () => findCounterexample(setup, root, states, cachingServer, server, signal);
-      this.#counterexample = (await limiter.findExample(find)) ?? this.#counterexample;
+      const shortest = await limiter.findExample(find);
+      const better =
+        shortest &&
+        options.avoidsTies &&
+        (await limiter.findExample(() => avoidTies(shortest, explorer, cachingServer, server, signal)));
+      this.#counterexample = better || (shortest ?? this.#counterexample);
     }
     const stall = findsStall && !foundViolation && (await findStall(explorer, states, cachingServer, server));
     const errors = await findErrors(root, states, (moves) =>

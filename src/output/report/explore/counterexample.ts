@@ -1,6 +1,6 @@
 import { outlastsRetries } from '../../../common/model/fault.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import type { Language } from '../../../common/model/text.js';
+import type { Language, LocalText } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { rankByImpact } from '../../../simulator/explore/counterexample/impact.js';
@@ -41,6 +41,11 @@ export interface StepSummary {
 }
 
 const maxOperations = 16;
+
+const tieText: LocalText = {
+  en: 'It needs two transactions with the same now(): the virtual clock stands still between operations, and nothing is violated if each statement gets a later time. On a real server, such a tie is rare, but possible.',
+  ru: 'Для этого у двух транзакций должен совпасть now(): между операциями виртуальные часы стоят, а если время каждого запроса больше предыдущего, нарушения нет. На настоящем сервере такое совпадение редко, но возможно.',
+};
 
 /** The heading above the steps. */
 export function shortestTitle(
@@ -180,6 +185,7 @@ export function violationTexts(example: Counterexample, result: Exploration, wor
     .map(({ name }) => name);
   const notes = [
     ...(faults === 0 && !isWritten && !findSharedReaders(run) ? [faultFreeNote] : []),
+    ...(example.needsTie ? [tieText[wording.language]] : []),
     ...(unwaitedQueries.length > 0 && !isWritten ? [exploration.suggestEventually(unwaitedQueries.join(', '))] : []),
     ...handlerBugs,
   ];

@@ -82,6 +82,8 @@ interface VariantDocument {
     readonly token: string;
     /** A YAML scenario that reproduces the violation. */
     readonly scenario: string;
+    /** Present if the violation needs two statements with the same `now()`. */
+    readonly needsClockTie?: true;
     /** The errors that modules and entries logged; absent if there are none. */
     readonly loggedErrors?: readonly Omit<LoggedError, 'isFromClient'>[];
     /** The bugs detected in the handler. This field and the next are present only with `--program`. */
@@ -234,6 +236,7 @@ function counterexampleDocument(counterexample: Exploration['counterexample'], t
       steps: stepTexts(counterexample),
       token: token ?? '',
       scenario: counterexample.text,
+      ...(counterexample.needsTie && { needsClockTie: true as const }),
       ...loggedErrorFields(counterexample),
       ...externalHandlerFields(counterexample),
     }

@@ -15,6 +15,7 @@ import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
 import type { TimeDependence } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
 import { findSqlTraits } from '../reply-cache/sql-traits.js';
+import { listViolatedWithoutTies } from './clock-ties.js';
 import { type Description, describeRun } from './description.js';
 import { describeFinalState } from './final-state.js';
 import { type GeneratedRun, runGenerated } from './generated-run.js';
@@ -28,12 +29,16 @@ export interface Counterexample extends GeneratedRun {
   readonly text: string;
   /** Set if these are the scenario's own steps, and not a schedule of the search. */
   readonly isWritten?: true;
+  /** Whether it violates nothing if each statement gets a later time; absent if that was not checked. */
+  readonly needsTie?: boolean;
 }
 
 /** The violation that shrinking must preserve. */
 export interface Violation {
   readonly invariant: string;
   readonly reason: EvidenceCode | undefined;
+  /** Whether it must also occur if each statement gets a later time. */
+  readonly isTieFree?: boolean;
 }
 
 export interface ViolatingSteps {
@@ -102,6 +107,10 @@ export async function shrink(
     )
       return false;
     if (original && jumpsOverWork(original, { schedule: smaller, run: executed.run })) return false;
+    if (violation.isTieFree) {
+      const violatedAnyway = await listViolatedWithoutTies(executed.scenario, serverFor(executed.scenario));
+      if (!violatedAnyway?.includes(violation.invariant)) return false;
+    }
     if (hasBuggyVariant) return isCausedByVariant(base, smaller, violation, serverFor);
     return !omitsInput(setup, schedule.steps, smaller.steps, executed.run);
   };

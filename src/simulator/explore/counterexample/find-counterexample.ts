@@ -1,11 +1,14 @@
 import { limits } from '../../../common/base/limits.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { loadScenario } from '../../scenario/load.js';
 import type { Move } from '../free-run/move.js';
 import { type RunSetup, runsBuggyVariant, startRun } from '../free-run/setup.js';
 import type { CachingServer } from '../reply-cache/caching-server.js';
 import { postOrder, type State, violatedWithoutFaults } from '../search/state-graph.js';
-import { type Counterexample, shrink, type ViolatingSteps } from './counterexample.js';
+import { checkTies, listViolatedWithoutTies } from './clock-ties.js';
+import { type Counterexample, scheduleToYaml, shrink, type ViolatingSteps } from './counterexample.js';
 import { groupByImpact } from './impact.js';
+import { sampleViolatingPaths } from './random-paths.js';
 import { ScheduleRecorder } from './schedule-recorder.js';
 import { shortestPaths } from './shortest-paths.js';
 
@@ -30,6 +33,43 @@ export async function findCounterexample(
     }
   }
   return null;
+}
+
+/** If `shortest` needs two statements with the same time, looks for a counterexample that does not. */
+export async function avoidTies(
+  shortest: Counterexample,
+  { setup, root }: { readonly setup: RunSetup; readonly root: State },
+  cachingServer: CachingServer,
+  server: DatabaseServer,
+  signal: AbortSignal | undefined,
+): Promise<Counterexample> {
+  const checked = await checkTies(shortest, server);
+  if (!checked.needsTie) return checked;
+  const states = postOrder(root);
+  const targetInvariants = [...new Set(states.flatMap(({ violated }) => violated ?? []))];
+  const tried = new Set<string>();
+  // The graph ignores the order of statements that differ only in their time, so its shortest paths are not enough.
+  for (const allowsFaults of [false, true]) {
+    const count = limits.explore.tieFreeCandidates;
+    for (const moves of await sampleViolatingPaths(root, states, { count, allowsFaults })) {
+      if (signal?.aborted) return checked;
+      if (tried.has(JSON.stringify(moves))) continue;
+      tried.add(JSON.stringify(moves));
+      cachingServer.release();
+      const recorded = await recordViolation(setup, moves, targetInvariants, cachingServer);
+      if (!recorded || !(await occursWithoutTies(setup, recorded, server))) continue;
+      const example = await shrink(setup, recorded.steps, { ...recorded.violation, isTieFree: true }, server, signal);
+      if (example) return { ...example, needsTie: false };
+    }
+  }
+  cachingServer.release();
+  return checked;
+}
+
+async function occursWithoutTies({ base }: RunSetup, { steps, violation }: ViolatingSteps, server: DatabaseServer) {
+  const loaded = loadScenario(scheduleToYaml(base, { steps, without: {} }));
+  const violated = loaded.kind === 'scenario' ? await listViolatedWithoutTies(loaded.scenario, server) : null;
+  return violated?.includes(violation.invariant) ?? false;
 }
 
 /** Records the shortest schedule to a violating end state of an unfinished search. */
