@@ -22,9 +22,11 @@ import type { TrialDepths } from '../simulator/explore/conditions/trial-log.js';
 import { checkTies } from '../simulator/explore/counterexample/clock-ties.js';
 import { listUncaughtExamples } from '../simulator/explore/counterexample/failed-module.js';
 import type { Exploration, Progress } from '../simulator/explore/exploration.js';
+import { WorkLog } from '../simulator/explore/free-run/work-log.js';
 import { encodeReplayToken } from '../simulator/explore/replay.js';
 import type { StatelessOptions } from '../simulator/explore/stateless/explore-stateless.js';
 import type { ExternalHandlers } from '../simulator/explore/stateless/program-setup.js';
+import { reviewUntestedLines } from '../simulator/explore/untested-lines.js';
 import { hasOnlyClientTimers } from '../simulator/scenario/clock-use.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 
@@ -112,6 +114,8 @@ class ChecklistRun {
   readonly #checker: ConditionChecker;
   /** The errors that crashed a module before any condition was tested. */
   readonly #firstErrors: readonly string[];
+  /** What the conditions have reached. */
+  readonly #work: WorkLog;
   #current: Condition | undefined;
 
   constructor(
@@ -126,10 +130,17 @@ class ChecklistRun {
       (condition) => programs.size === 0 || externalConditions.includes(condition),
     );
     this.#firstErrors = listUncaughtErrors(processes).map(({ id }) => id);
+    this.#work = new WorkLog(ordinary.scenario);
+    const onWork = (work: WorkLog) => this.#work.merge(work, (name) => findInstanceSpec(name, processes)?.name ?? name);
     this.#checker = new ConditionChecker(ordinary.base, this.#testable, {
       server,
       signal,
-      search: (base, bound, earlier) => searchTrial(base, bound, earlier, ordinary, server, options),
+      search: async (base, bound, earlier) => {
+        const exploration = await searchTrial(base, bound, earlier, ordinary, server, options);
+        onWork(exploration.work);
+        return exploration;
+      },
+      onWork,
       shouldContinue: async () => !(await shouldStop(noProgress)),
       onTrial: (condition, number, count) => {
         this.#current = condition;
@@ -166,8 +177,12 @@ class ChecklistRun {
         notes: [needsOwnCode],
       });
     const ordinaryErrors = this.listOrdinaryErrors(ordinary);
+    const { coverage, scenario, codeSites, work } = ordinary;
+    this.#work.merge(work);
+    const untestedLines = reviewUntestedLines(coverage.untestedLines, scenario, codeSites, this.#work);
     return {
       ...ordinary,
+      coverage: { ...coverage, untestedLines },
       checklist: { conditions, isThorough: thorough, wasStopped: signal.aborted, ordinaryErrors, maxDepth },
     };
   }

@@ -114,6 +114,8 @@ export interface Exploration {
   /** Schedules with an error that no fault caused. They do not affect the verdict. */
   readonly errors: readonly ErrorExample[];
   readonly coverage: SearchCoverage;
+  /** What the schedules have reached. A deeper search adds to it. */
+  readonly work: WorkLog;
   readonly crashPaths: WorkLog['crashPaths'];
   /** A schedule that leaves a process waiting for a lock until the holder restarts. */
   readonly stall?: Counterexample;

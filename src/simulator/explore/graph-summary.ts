@@ -55,6 +55,7 @@ export function summarizeGraph(
     schedules: ends.reduce((sum, { count }) => sum + count, 0n),
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
     coverage: measureCoverage(setup, states, codeSites, work),
+    work,
     crashPaths: work.crashPaths,
     actors: exploredActors(setup),
     omittedSteps: setup.script.omitted,

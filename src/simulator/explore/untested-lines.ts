@@ -18,6 +18,25 @@ export interface UntestedLine {
   readonly reason: 'never-ran' | 'changed-no-row' | 'only-in-recovery';
   /** `warning` for a statement that writes rows, a `send` or an `effect`. */
   readonly severity: 'warning' | 'note';
+  /** Present if the conditions got further than the ordinary search; null if they tested the line. */
+  readonly reasonWithConditions?: UntestedLine['reason'] | null;
+}
+
+/** Marks the lines with which the conditions got further. `work` includes that of the ordinary search. */
+export function reviewUntestedLines(
+  lines: readonly UntestedLine[],
+  scenario: Scenario,
+  sites: readonly CodeSite[],
+  work: WorkLog,
+): UntestedLine[] {
+  const remaining = [...findUntestedLines(sites, work), ...findUntestedModuleSites(scenario, work)];
+  return lines.map((untested) => {
+    const sameLines = remaining.filter(
+      ({ process, line, label }) => process === untested.process && line === untested.line && label === untested.label,
+    );
+    if (sameLines.some(({ reason }) => reason === untested.reason)) return untested;
+    return { ...untested, reasonWithConditions: sameLines[0]?.reason ?? null };
+  });
 }
 
 export function findUntestedLines(sites: readonly CodeSite[], work: WorkLog): UntestedLine[] {

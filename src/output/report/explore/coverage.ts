@@ -17,7 +17,11 @@ type Texts = Wording['exploration']['coverage'];
 
 /** The lines that a pass did not test. A failed search may have stopped before them. */
 export function listUntestedLines(exploration: Exploration): readonly UntestedLine[] {
-  return isPass(exploration) ? exploration.coverage.untestedLines : [];
+  if (!isPass(exploration)) return [];
+  return exploration.coverage.untestedLines.flatMap((line) => {
+    const { reasonWithConditions: reason = line.reason } = line;
+    return reason ? { ...line, reason } : [];
+  });
 }
 
 function isPass(exploration: CheckedExploration): boolean {
@@ -107,7 +111,8 @@ function suggestOption(exploration: CheckedExploration, options: Texts['options'
   const { base, bound, branch, coverage, fired, time } = exploration;
   const programs = coverage.programs.filter(({ isScalable }) => isScalable);
   const mayNeedTime = time === null && !hasHeld(exploration, 'pauses') && sqlMayReadClock(base.scenario, branch);
-  if (mayNeedTime && coverage.untestedLines.some(({ severity }) => severity === 'warning')) return options.advance;
+  if (mayNeedTime && listUntestedLines(exploration).some(({ severity }) => severity === 'warning'))
+    return options.advance;
   // An instance handles its requests one at a time.
   const scarceProgram = programs.find(({ instances, requests }) => instances < (requests ?? 2));
   if (scarceProgram?.instances === 1 && hasHeld(exploration, 'races'))

@@ -4,6 +4,7 @@
 import type { Operation } from '../../../common/model/names.js';
 import type { UncaughtError } from '../../../common/model/program-module.js';
 import { parseRowCount, type RowChange } from '../../../common/model/sql.js';
+import type { World } from '../../engine/world/world.js';
 import type { Doubt } from '../../invariants/registry.js';
 import { commandList, isAction } from '../../programs/inline/commands.js';
 import { groupInstances } from '../../scenario/generate/instances.js';
@@ -52,7 +53,7 @@ export class WorkLog {
   readonly doubts = new Map<string, Doubt>();
   /** Maps each process to the first instance of its program. */
   readonly #programs = new Map<string, string>();
-  readonly #readEventCounts = new WeakMap<FreeRun, number>();
+  readonly #readEventCounts = new WeakMap<World, number>();
 
   constructor({ processes }: Scenario) {
     for (const instances of groupInstances(processes))
@@ -71,6 +72,20 @@ export class WorkLog {
 
   addMoves(run: FreeRun): void {
     for (const work of this.#readWork(run)) this.inSchedules.add(work);
+  }
+
+  /** Adds what a single run has done since the last call. */
+  addSingleRun(world: World, phase: 'inSchedules' | 'inRecovery'): void {
+    for (const work of this.#readWorld(world)) this[phase].add(work);
+  }
+
+  /** Adds the work of another scenario with the same code. `findProcess` maps its processes to ours. */
+  merge(other: WorkLog, findProcess = (name: string) => name): void {
+    for (const phase of ['inSchedules', 'inRecovery'] as const)
+      for (const work of other[phase]) {
+        const [verb, program = '', ...rest] = work.split(' ');
+        this[phase].add([verb, this.#programOf(findProcess(program)), ...rest].join(' '));
+      }
   }
 
   addRecoveryRound(run: FreeRun, milliseconds: number, hasFinishedWork: boolean): RecoveryRound {
@@ -98,8 +113,12 @@ export class WorkLog {
 
   /** Returns the run's work since the last call. */
   #readWork(run: FreeRun): Set<string> {
-    const { processes, recorder } = run.world;
     if (run.world.modules) this.#readModuleFindings(run);
+    return this.#readWorld(run.world);
+  }
+
+  #readWorld(world: World): Set<string> {
+    const { processes, recorder } = world;
     const work = new Set<string>();
     for (const { name, reachedLines } of processes.values()) {
       for (const line of reachedLines) work.add(reachedWork(this.#programOf(name), line));
@@ -107,7 +126,7 @@ export class WorkLog {
     }
     // An operation follows its commit in the trace. The initial rows precede the start of the participants.
     let changes: readonly RowChange[] = [];
-    for (const event of recorder.events.slice(this.#readEventCounts.get(run) ?? 0)) {
+    for (const event of recorder.events.slice(this.#readEventCounts.get(world) ?? 0)) {
       if (event.kind === 'rows-committed') changes = event.changes;
       else if (event.kind === 'process') changes = [];
       if (event.kind !== 'operation') continue;
@@ -116,7 +135,7 @@ export class WorkLog {
       changes = [];
       if (hasWritten(event)) work.add(writtenWork(program, event.codeLine ?? event.name));
     }
-    this.#readEventCounts.set(run, recorder.events.length);
+    this.#readEventCounts.set(world, recorder.events.length);
     return work;
   }
 

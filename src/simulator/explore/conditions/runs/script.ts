@@ -15,6 +15,7 @@ import type { Step } from '../../../scenario/scenario.js';
 import type { TraceEvent } from '../../../trace/event.js';
 import { eventsOf } from '../../../trace/steps.js';
 import { KafkaLosses } from '../../free-run/kafka-losses.js';
+import { WorkLog } from '../../free-run/work-log.js';
 import { encodeReplayToken } from '../../replay.js';
 import { createTimeCheck } from '../../search/search-limits.js';
 import { deriveScenario, listCopies } from '../derive.js';
@@ -65,6 +66,8 @@ export async function runScript(base: BaseScenario, script: Script, context: Tri
   const taken: TakenStep[] = [];
   const losses = new KafkaLosses(true);
   const checkTime = createTimeCheck(() => context.signal.aborted);
+  const work = new WorkLog(scenario);
+  let endedWorld: World | undefined;
   function* chooseSteps(world: World): Generator<Step> {
     const { events } = world.recorder;
     for (const action of script.follow?.(world) ?? script.steps) {
@@ -82,11 +85,17 @@ export async function runScript(base: BaseScenario, script: Script, context: Tri
   try {
     const run = await runBranch(scenario, branch, context.server, {
       chooseSteps,
+      onLastStepEnded: (world) => {
+        work.addSingleRun(world, 'inSchedules');
+        endedWorld = world;
+      },
       onEvent: (event, world) => {
         losses.observe(event, world);
         checkTime();
       },
     });
+    if (endedWorld) work.addSingleRun(endedWorld, 'inRecovery');
+    context.onWork?.(work);
     const lost = run.invariants.filter((result) => result.verdict === 'violated' && losses.explains(result, run.world));
     return { script, run, taken, unavoidable: lost.map(({ name }) => name) };
   } catch (error) {
