@@ -6,14 +6,13 @@ import { listUncaughtErrors, ModuleFailed } from '../common/model/program-module
 import { type Condition, listConditions } from '../common/model/survives.js';
 import type { Language, LocalText } from '../common/model/text.js';
 import type { CheckedCondition, CheckedExploration } from '../output/report/explore/checked.js';
-import { exclusionTexts } from '../output/report/explore/checklist.js';
+import { type Exclusion, exclusionTexts } from '../output/report/explore/checklist.js';
 import { wordings } from '../output/wording/wordings.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
 import {
   ConditionChecker,
   type ConditionResult,
   type DepthChooser,
-  fixOthersFirst,
 } from '../simulator/explore/conditions/checklist.js';
 import { readWorkload } from '../simulator/explore/conditions/inputs.js';
 import { listPartitionPins } from '../simulator/explore/conditions/partition-split.js';
@@ -158,7 +157,15 @@ class ChecklistRun {
       return await this.#checker.check(ordinary, chooseDepths);
     } catch (error) {
       if (!this.#current || !(error instanceof ModuleFailed)) throw error;
-      throw withCondition(error, this.#current, this.#requested, this.options.thorough === true);
+      const others = this.#requested.filter((name) => name !== this.#current);
+      const kept = others.filter((name) => this.#testable.includes(name) && !this.#checker.isUntestable(name));
+      const dropped = others.filter((name) => !kept.includes(name));
+      throw withCondition(error, {
+        condition: this.#current,
+        kept,
+        dropped,
+        isThorough: this.options.thorough === true,
+      });
     }
   }
 
@@ -192,7 +199,7 @@ class ChecklistRun {
     const { programs, isOrdered } = this.options;
     const { failure, ...result } = { ...found, ...(isOrdered && depth !== undefined && { depth }) };
     const knownErrors = new Set(this.listOrdinaryErrors(ordinary));
-    if (!failure) return { ...result, isBlocked: result.notes.includes(fixOthersFirst) };
+    if (!failure) return result;
     const { base, exploration } = failure;
     const counterexample = failure.counterexample && (await checkTies(failure.counterexample, server));
     const crashes = exploration
@@ -212,17 +219,11 @@ class ChecklistRun {
 }
 
 /** Some failures of a module end the whole command, as they do in the ordinary search. */
-function withCondition(
-  error: ModuleFailed,
-  condition: Condition,
-  requested: readonly Condition[],
-  isThorough: boolean,
-): ModuleFailed {
-  const others = requested.filter((name) => name !== condition);
+function withCondition(error: ModuleFailed, exclusion: Exclusion): ModuleFailed {
   const describe = (language: Language) => {
     const wording = wordings[language];
-    const exclusion = exclusionTexts(condition, others, isThorough, wording);
-    return [error.text[language], wording.exploration.conditions.during(condition), ...exclusion].join('\n');
+    const advice = exclusionTexts(exclusion, wording);
+    return [error.text[language], wording.exploration.conditions.during(exclusion.condition), ...advice].join('\n');
   };
   const named = new ModuleFailed({ en: describe('en'), ru: describe('ru') }, error.kind, { cause: error.cause });
   named.schedule = error.schedule;

@@ -20,8 +20,6 @@ export interface ConditionFailure extends TrialFailure {
 }
 
 export interface CheckedCondition extends ConditionResult {
-  /** Whether it can be tested once another failure is fixed. */
-  readonly isBlocked?: boolean;
   readonly failure?: ConditionFailure;
 }
 

@@ -1,6 +1,7 @@
 // The checklist of conditions, and the account of each one that failed, for every format.
 
 import { findInstanceSpec } from '../../../common/model/instance-name.js';
+import type { Condition } from '../../../common/model/survives.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { hasUndecided } from '../../../simulator/explore/coverage.js';
@@ -151,10 +152,12 @@ function describeExclusion(
   wording: Wording,
 ): string[] {
   const texts = wording.exploration.conditions;
-  // A condition that is listed by name must be testable.
-  const others = (checklist?.conditions ?? [])
-    .filter((result) => result.condition !== condition && (result.status !== 'untested' || result.isBlocked))
-    .map((result) => result.condition);
+  const others = (checklist?.conditions ?? []).filter((result) => result.condition !== condition);
+  // A condition that is listed by name must be testable, and its searches must finish.
+  const staysOpen = ({ status, isBlocked }: CheckedCondition) =>
+    status === 'incomplete' ? !checklist?.wasStopped : status === 'untested' && !isBlocked;
+  const dropped = others.filter(staysOpen).map((result) => result.condition);
+  const kept = others.map((result) => result.condition).filter((name) => !dropped.includes(name));
   const [racer] = base.origin?.derivation.instances?.[0] ?? [];
   return [
     ...partitionPins.flatMap(({ topic, process, yaml }) => [
@@ -162,20 +165,25 @@ function describeExclusion(
       yaml,
     ]),
     ...(racer ? [texts.singleInstance(racer)] : []),
-    ...exclusionTexts(condition, others, checklist?.isThorough === true, wording),
+    ...exclusionTexts({ condition, kept, dropped, isThorough: checklist?.isThorough === true }, wording),
   ];
 }
 
-export function exclusionTexts(
-  condition: string,
-  others: readonly string[],
-  isThorough: boolean,
-  wording: Wording,
-): string[] {
+/** How to stop testing a condition. */
+export interface Exclusion {
+  readonly condition: Condition;
+  readonly kept: readonly Condition[];
+  /** The other requested conditions, which would make the result inconclusive if `survives` listed them. */
+  readonly dropped: readonly Condition[];
+  readonly isThorough: boolean;
+}
+
+export function exclusionTexts({ condition, kept, dropped, isThorough }: Exclusion, wording: Wording): string[] {
   const texts = wording.exploration.conditions;
-  if (others.length === 0) return [texts.removeKey(condition)];
+  const note = dropped.length > 0 ? [texts.alsoDropped(dropped.join(', '))] : [];
+  if (kept.length === 0) return [(isThorough ? texts.removeKeyAndFlag : texts.removeKey)(condition), ...note];
   const exclude = isThorough ? texts.excludeWithoutFlag : texts.exclude;
-  return [exclude(condition), `survives: [${others.join(', ')}]`];
+  return [exclude(condition), `survives: [${kept.join(', ')}]`, ...note];
 }
 
 /** The sentences of the verdict that name the failed conditions. */

@@ -27,6 +27,9 @@ export const conditions = {
   singleInstance: (name: string) => `If ${name} never runs twice at once, give it "instances: 1".`,
   exclude: (condition: string) => `To exclude ${condition}, write this in the scenario:`,
   removeKey: (condition: string) => `To exclude ${condition}, remove "survives".`,
+  removeKeyAndFlag: (condition: string) => `To exclude ${condition}, use neither "survives" nor a thorough search.`,
+  alsoDropped: (names: string) =>
+    `This also leaves out ${names}, which could not be fully tested and would make the result inconclusive.`,
   excludeWithoutFlag: (condition: string) =>
     `To exclude ${condition}, write this in the scenario (--thorough overrides it):`,
   unrequested: (names: string) => `Not tested: ${names}.`,

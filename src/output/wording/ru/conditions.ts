@@ -25,6 +25,9 @@ export const conditions = {
   singleInstance: (name) => `Если ${name} всегда работает один, укажите для него "instances: 1".`,
   exclude: (condition) => `Чтобы исключить ${condition}, напишите в сценарии:`,
   removeKey: (condition) => `Чтобы исключить ${condition}, уберите "survives".`,
+  removeKeyAndFlag: (condition) => `Чтобы исключить ${condition}, не используйте ни "survives", ни тщательный поиск.`,
+  alsoDropped: (names) =>
+    `Это исключит и то, что не удалось проверить до конца: ${names}. Иначе результат будет неопределённым.`,
   excludeWithoutFlag: (condition) => `Чтобы исключить ${condition}, уберите --thorough и напишите в сценарии:`,
   unrequested: (names) => `Не проверялись: ${names}.`,
   testThem: 'Проверить их:',

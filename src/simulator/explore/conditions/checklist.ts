@@ -19,6 +19,8 @@ export interface ConditionResult {
   /** Sentences: why the condition was not tested, or what its trials left out. They may contain the user's text. */
   readonly notes: readonly LocalText[];
   readonly failure?: TrialFailure;
+  /** Set if nothing but another failure kept it from being tested. */
+  readonly isBlocked?: true;
   /** The depth that all its searches have finished, if they are not complete. It is 0 if they have not finished 1. */
   readonly depth?: number;
   /** The first trial that did not finish. */
@@ -35,7 +37,7 @@ export type DepthChooser = (condition: Condition, hasFailure: boolean) => TrialD
 
 type Summary = Omit<ConditionResult, 'condition' | 'isListed'>;
 
-export const fixOthersFirst: LocalText = {
+const fixOthersFirst: LocalText = {
   en: 'Fix the other failure first.',
   ru: 'Сначала исправьте другое нарушение.',
 };
@@ -44,6 +46,7 @@ export const fixOthersFirst: LocalText = {
 export class ConditionChecker {
   readonly #plans: ReadonlyMap<Condition, ConditionPlan>;
   readonly #log: TrialLog;
+  readonly #untestable = new Set<Condition>();
 
   /** `base` is that of the ordinary search. */
   constructor(
@@ -53,6 +56,12 @@ export class ConditionChecker {
   ) {
     this.#plans = planConditions(base, listConditions(survives));
     this.#log = new TrialLog(context);
+    for (const [condition, { kind }] of this.#plans) if (kind === 'untested') this.#untestable.add(condition);
+  }
+
+  /** Whether the condition is known so far to be untestable, even once the failures are fixed. */
+  isUntestable(condition: Condition): boolean {
+    return this.#untestable.has(condition);
   }
 
   /** `ordinary` is the search of the scenario as it is written. */
@@ -70,6 +79,7 @@ export class ConditionChecker {
         chooseDepths(condition, failed.size > 0),
       );
       if (summary.status === 'failed') failed.add(condition);
+      if (summary.status === 'untested' && !summary.isBlocked) this.#untestable.add(condition);
       results.push({ condition, isListed: this.survives.includes(condition), ...summary });
     }
     return results.toSorted((one, other) => CONDITIONS.indexOf(one.condition) - CONDITIONS.indexOf(other.condition));
@@ -81,7 +91,7 @@ export class ConditionChecker {
     failed: ReadonlySet<Prerequisite>,
     depths: TrialDepths,
   ): Promise<Summary> {
-    if (plan.kind !== 'trials') return { status: plan.kind, tested: [], notes: [plan.why] };
+    if (plan.kind !== 'trials') return { status: plan.kind, tested: [], notes: [plan.why], ...markBlocked([plan.why]) };
     const tested: LocalText[] = [];
     const notes = [...plan.notes];
     const gaps: LocalText[] = [];
@@ -111,9 +121,13 @@ export class ConditionChecker {
       ...(reachedDepths.length > 0 && { depth: Math.min(...reachedDepths) }),
     };
     if (unfinished) return { status: 'incomplete', ...details, unfinished };
-    if (gaps.length > 0) return { status: 'untested', ...details };
+    if (gaps.length > 0) return { status: 'untested', ...details, ...markBlocked(gaps) };
     return { status: hasHeld ? 'held' : 'not-applicable', ...details };
   }
+}
+
+function markBlocked(gaps: readonly LocalText[]): Pick<Summary, 'isBlocked'> {
+  return gaps.every((gap) => gap === fixOthersFirst) ? { isBlocked: true } : {};
 }
 
 function withoutRepeats(texts: readonly LocalText[]): LocalText[] {
