@@ -99,9 +99,12 @@ export async function searchScenario(
 }
 
 async function explainCounterexample(found: CheckedExploration, server: DatabaseServer): Promise<CheckedExploration> {
-  if (!found.counterexample || found.exceededLimit) return found;
-  const counterexample = await checkTies(found.counterexample, server);
-  return { ...found, counterexample };
+  if (!found.counterexample) return found;
+  const counterexample = found.exceededLimit ? found.counterexample : await checkTies(found.counterexample, server);
+  // Most lessons have no inline code, and need not load the explanations.
+  if (found.codeSites.length === 0) return { ...found, counterexample };
+  const { findCause } = await import('./explore-cause.js');
+  return { ...found, counterexample, cause: findCause(counterexample.run, found) };
 }
 
 async function runWrittenSteps(base: BaseScenario, server: DatabaseServer, options: WrittenOptions) {

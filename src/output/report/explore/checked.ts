@@ -37,6 +37,8 @@ export interface Checklist {
 /** Everything but `checklist` describes the ordinary search. */
 export interface CheckedExploration extends Exploration {
   readonly checklist?: Checklist;
+  /** Explains `counterexample`, if a known pattern fits. */
+  readonly cause?: LocalText | null;
   /** Whether the default number of schedules ended before depth 1 did. */
   readonly isTooShallow?: boolean;
 }

@@ -11,7 +11,7 @@ import { stopText } from '../../stored/problems/stop.js';
 import type { Wording } from '../../wording/wordings.js';
 import { assumptionTexts } from './assumptions.js';
 import { type CheckedCondition, type CheckedExploration, type ConditionFailure, listFailures } from './checked.js';
-import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
+import { causeTexts, type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
 import { drainTexts } from './drain.js';
 import { foldSteps } from './fold-steps.js';
 import { loggedErrorTexts } from './logged-errors.js';
@@ -106,12 +106,12 @@ export function summarizeFailure(
 ): FailureSummary {
   const { language } = wording;
   const texts = wording.exploration.conditions;
-  const { condition, counterexample, cause } = failure;
+  const { condition, counterexample } = failure;
   const crashes = failure.uncaught.map((example) => `✗ ${uncaughtTexts(example, language).join(' ')}`);
   const common = {
     title: texts.failureTitle(condition),
     situation: failure.situation.map((sentence) => sentence[language]).join(' '),
-    cause: cause ? [`${texts.why} ${cause[language]}`] : [],
+    cause: causeTexts(failure, wording),
   };
   const exclusion = describeExclusion(failure, ordinary, wording);
   if (!counterexample) {

@@ -191,3 +191,7 @@ export function violationTexts(example: Counterexample, result: Exploration, wor
   ];
   return [...new Set(findings), ...failures, ...notes];
 }
+
+export function causeTexts({ cause }: { readonly cause?: LocalText | null }, wording: Wording): string[] {
+  return cause ? [`${wording.exploration.conditions.why} ${cause[wording.language]}`] : [];
+}

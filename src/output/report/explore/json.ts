@@ -90,6 +90,8 @@ interface VariantDocument {
     readonly mistakes?: readonly BugPattern[];
     readonly programFailure?: ProgramFailed | null;
   } | null;
+  /** Explains the counterexample of the ordinary search; absent if its cause is unknown. The wording may change. */
+  readonly cause?: string;
   /** Present with `survives` or `--thorough`. Except for `counterexample`, the other keys describe the ordinary search. */
   readonly conditions?: readonly ConditionDocument[];
   readonly coverage: SearchCoverage;
@@ -195,6 +197,7 @@ function variantDocument({
     matrix: cells,
     callSites: exploration.callSites,
     counterexample: counterexampleDocument(counterexample, token) ?? conditionExample,
+    ...(exploration.cause && { cause: exploration.cause.en }),
     ...(conditions && { conditions }),
     coverage: exploration.coverage,
     ...(assumptions.length > 0 && { assumptions }),

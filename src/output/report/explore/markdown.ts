@@ -6,7 +6,7 @@ import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
 import { listFailures, needsMatrix } from './checked.js';
 import { buildChecklist, summarizeFailure } from './checklist.js';
-import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { causeTexts, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { passCoverageTexts, suggestsThorough, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
@@ -61,6 +61,7 @@ function counterexampleParts({ name, exploration, replay }: NamedExploration, la
     ...[
       ...drainTexts(counterexample, wording, lang).flat(),
       ...violationTexts(counterexample, exploration, wording),
+      ...causeTexts(exploration, wording),
       ...assumptionTexts(counterexample, exploration, wording),
       ...loggedErrorTexts(counterexample.run, lang).flat(),
     ].map(escapeMarkdown),

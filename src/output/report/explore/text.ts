@@ -14,7 +14,7 @@ import { assumptionTexts } from './assumptions.js';
 import { describeBugPattern } from './bug-patterns.js';
 import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';
 import { buildChecklist, summarizeFailure } from './checklist.js';
-import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { causeTexts, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { passCoverageTexts, suggestsThorough, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { summarizeErrors } from './errors.js';
@@ -216,6 +216,7 @@ function counterexampleLines(
     ...violationTexts(counterexample, exploration, wording).flatMap((text) =>
       wrapHanging(text, 3, columns).map(paint.bad),
     ),
+    ...causeTexts(exploration, wording).flatMap((text) => wrapParagraph(text, 3, columns)),
     ...assumptionTexts(counterexample, exploration, wording).flatMap((text) =>
       wrapParagraph(text, 3, columns).map(paint.warning),
     ),

@@ -5,7 +5,7 @@ import { type Wording, wordings } from '../../wording/wordings.js';
 import { assumptionTexts } from './assumptions.js';
 import { type CheckedExploration, listFailures, needsMatrix } from './checked.js';
 import { buildChecklist, type ChecklistRow, type FailureSummary, summarizeFailure } from './checklist.js';
-import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { causeTexts, type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { passCoverageTexts, untestedTexts } from './coverage.js';
 import { drainTexts } from './drain.js';
 import { type ErrorSummary, summarizeErrors } from './errors.js';
@@ -65,6 +65,7 @@ export function explorationView(name: string, exploration: CheckedExploration, l
       findings: [
         ...drainTexts(counterexample, wording, lang).flat(),
         ...violationTexts(counterexample, exploration, wording),
+        ...causeTexts(exploration, wording),
         ...assumptionTexts(counterexample, exploration, wording),
       ],
     },
