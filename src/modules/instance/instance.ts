@@ -4,6 +4,7 @@ import type { Instant } from '../../common/base/time.js';
 import type { ModuleFailed } from '../../common/model/program-module.js';
 import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
 import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import type { CallSignal } from '../../simulator/engine/participants/unit-of-work.js';
 import { locateCaller } from '../call-stack.js';
 import { type EntryLoadError, loadErrors, MissingModule } from '../entry/load-error.js';
@@ -36,6 +37,7 @@ export interface PendingCall {
   readonly statement?: PendingCall;
   /** The origin of the timer that led to the call, if any. */
   readonly timerOrigin?: string | null | undefined;
+  readonly opening?: ModuleChoice['opening'];
 }
 
 interface Input {
@@ -168,6 +170,7 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
           state: id,
           timerOrigin,
           codeLine: this.module.numberSite(site),
+          opening: request.opening,
         });
       });
     });

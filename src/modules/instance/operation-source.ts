@@ -2,6 +2,7 @@ import type { ModuleFailed, SourceSite } from '../../common/model/program-module
 import type { Database } from '../../servers/postgres/database.js';
 import type { ClientResult } from '../../simulator/engine/operations/send-with-fault.js';
 import type { ServerCall } from '../../simulator/engine/operations/server-call.js';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import type { Process } from '../../simulator/engine/participants/process.js';
 import type { ObservedModule } from '../scope/observed-module.js';
 
@@ -17,6 +18,7 @@ export interface OperationRequest<Call extends ServerCall, Reply> {
   /** Everything that is sent, as plain data. */
   readonly content: unknown;
   readonly summary: string;
+  readonly opening?: ModuleChoice['opening'];
   createCall(): Call;
   /** Returns plain data, which becomes part of the program's history. */
   toReply(result: ClientResult, call: Call): Reply;

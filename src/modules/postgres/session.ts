@@ -12,6 +12,7 @@ import type { Connection } from '../../simulator/engine/clients/connection.js';
 import { postgresDriver } from '../../simulator/engine/operations/client-library.js';
 import type { ClientLibrary, ServerResult } from '../../simulator/engine/operations/server-call.js';
 import { SqlCall } from '../../simulator/engine/operations/sql-call.js';
+import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import { isUserLocation } from '../call-stack.js';
 import type { OperationSource } from '../instance/operation-source.js';
 import { mayReadApplicationName, setApplicationNameSql } from './application-name.js';
@@ -71,6 +72,8 @@ export class ProgramSession implements SocketHost {
   /** Where the program issued the latest statement. */
   location: string | null = null;
   #beginLocation: string | null = null;
+  /** The statements so far, as long as they all belong to the opening of the session. */
+  #openingStatements: Set<string> | null = new Set();
   #isBusy = false;
   #isClosed = false;
 
@@ -90,7 +93,7 @@ export class ProgramSession implements SocketHost {
     return name !== this.database && (name === 'postgres' || databases.some((database) => database.name === name));
   }
 
-  async execute({ statement, parameters }: HostRequest): Promise<HostReply<HostResult>> {
+  async execute({ statement, parameters, isImplicit }: HostRequest): Promise<HostReply<HostResult>> {
     const { instance } = this;
     const { operation, label, sentText } = instance.module.analyze(statement);
     const typed = { text: sentText, parameters, restoreFailure: (failure: SqlFailure) => failure };
@@ -102,6 +105,7 @@ export class ProgramSession implements SocketHost {
       locate: () => ({ label, location: this.#locate(operation) }),
       content: [this.number, statement, parameters],
       summary: parameters.length > 0 ? `${statement} ${JSON.stringify(shown)}` : statement,
+      opening: this.#classifyOpening(statement, isImplicit === true),
       createCall: () => {
         const call = new ModuleSqlCall(instance.process.world, this.#connect(), request);
         if (this.applicationName && this.#mayReadName(statement)) call.applicationName = this.applicationName;
@@ -156,6 +160,19 @@ export class ProgramSession implements SocketHost {
   toText = rejectCall;
   toBinary = rejectCall;
   cancel = rejectCall;
+
+  /** The BEGIN and COMMIT around a query with several statements are implicit. A repeated statement is a loop, not a setup. */
+  #classifyOpening(statement: string, isImplicit: boolean): ModuleChoice['opening'] {
+    const earlier = this.#openingStatements;
+    if (!earlier) return undefined;
+    if (!isImplicit && (earlier.has(statement) || !this.instance.module.analyze(statement).isSessionLocal)) {
+      this.#openingStatements = null;
+      return undefined;
+    }
+    const isFirst = earlier.size === 0;
+    earlier.add(statement);
+    return isFirst ? 'first' : 'later';
+  }
 
   /** If a library sends a statement on its own, such as a COMMIT, the place of the transaction is more useful. */
   #locate(operation: SqlOperation): string | null {

@@ -4,6 +4,7 @@ import { isOperator, isWord } from '../../servers/postgres/sql/split.js';
 import { describeStatement } from '../../servers/postgres/sql/statement.js';
 import { withSeededFunctions } from '../../servers/postgres/sql/unrepeatable.js';
 import { summarizeSql } from '../../simulator/scenario/sql-summary.js';
+import { isSessionLocal } from './session-local.js';
 
 /** What the text of a statement says. */
 export interface StatementFacts {
@@ -11,6 +12,7 @@ export interface StatementFacts {
   readonly label: string;
   /** The text that PostgreSQL gets, with repeatable random functions. */
   readonly sentText: string;
+  readonly isSessionLocal: boolean;
 }
 
 function findFunctionName(text: string): string {
@@ -29,5 +31,6 @@ export function analyzeStatement(text: string): StatementFacts {
       ? kind.toUpperCase()
       : `${verb.toUpperCase()} ${summarizeSql(text).table ?? findFunctionName(text)}`.trim(),
     sentText: withSeededFunctions(text),
+    isSessionLocal: isSessionLocal(text),
   };
 }

@@ -126,7 +126,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
         : [{ line: 0, operation: action, fault: this.#createFault(kind, action, move?.form), occurrence: 1 }];
     if (kind !== null) this.#restarts = 0;
     const hasCompany = this.sharesDatabase || process.choices.length > 1 || waitingCalls.size > 0 || this.awaitsTimer;
-    const splits = kind === null && hasCompany && process.canSplit(index);
+    const splits = kind === null && hasCompany && !choice.opening && process.canSplit(index);
     const pending = instance.calls[index];
     await process.take(index, new FaultPlan(faults), splits);
     const isPaused = instance.calls[index]?.statement === pending;

@@ -96,6 +96,7 @@ export class ModuleProcess extends Process {
         codeLine: pending.codeLine,
         ...(this.#isQueued(pending) && { isQueued: true }),
         ...(retriedFaults && { retriedFaults }),
+        ...(pending.opening && { opening: pending.opening }),
       };
     });
     return work.canStartUnit ? [...calls, ...work.unitChoices] : calls;

@@ -18,6 +18,8 @@ export interface ModuleChoice {
   readonly isPartial?: true;
   /** The faults that the service's own Kafka client retries, and that may therefore also last until it gives up. */
   readonly retriedFaults?: readonly FaultKind[];
+  /** Marks a statement that only sets up a new session. No other operation can tell when it ran. */
+  readonly opening?: 'first' | 'later';
 }
 
 /** How a rebalance hits the consumer of an entry. */

@@ -81,6 +81,28 @@ function listLastingFaults(moves: readonly Move[], retriedFaults: readonly Searc
   );
 }
 
+/**
+ * A partial-order reduction: a statement that opens a session commutes with every other move, so it goes first. Only the
+ * first one of a session gets faults, which stand for a failed connect.
+ */
+function selectOpening(
+  participants: readonly ParticipantSessions[],
+  locals: readonly { readonly state: LocalState }[],
+  moves: readonly Move[],
+): Move[] | null {
+  for (const [index, { state }] of locals.entries()) {
+    for (const [position, { action, opening }] of state.choices?.entries() ?? []) {
+      if (!opening) continue;
+      const name = participants[index]?.name;
+      const own = moves.filter(
+        (move) => move.actor === name && move.action === action && (move.choice ?? 0) === position,
+      );
+      if (own.length > 0) return opening === 'first' ? own : own.filter(({ fault }) => fault === null);
+    }
+  }
+  return null;
+}
+
 export class EnabledMoves {
   readonly #moveLists = new Map<string, readonly Move[]>();
 
@@ -110,6 +132,8 @@ export class EnabledMoves {
     faultsUsed: FaultsUsed,
   ): Move[] {
     const moves = this.#listWork(participants, locals, shared, faultsUsed);
+    const openingMoves = selectOpening(participants, locals, moves);
+    if (openingMoves) return openingMoves;
     const mayRebalance = this.bound.faults.includes(REBALANCE) && faultsUsed.faults < this.bound.maxFaults;
     // A state without other moves must remain the end of a schedule.
     const rebalances = mayRebalance && moves.length > 0 ? listRebalances(participants, locals) : [];
