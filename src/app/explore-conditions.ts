@@ -58,8 +58,8 @@ const needsOwnCode: LocalText = { en: 'Not available with --program.', ru: 'Не
 const unlimited = Number.POSITIVE_INFINITY;
 const firstDepths: TrialDepths = { search: 1, control: 2 };
 const needsNoDepth: LocalText = {
-  en: 'Only kafkajs and pg depend on time here, so this search went no deeper; --depth overrides that.',
-  ru: 'От времени здесь зависят только kafkajs и pg, поэтому перебор не пошёл глубже; это меняет --depth.',
+  en: 'Your code has no timers and reads no clock, so this search went no deeper; --depth overrides that.',
+  ru: 'Ваш код не ставит таймеров и не читает часы, поэтому перебор не пошёл глубже; глубину задаёт --depth.',
 };
 
 /**

@@ -35,7 +35,8 @@ export const projectConfig = defineConfig({
     tags,
     server: { deps: { external: external ? [/\/out\/(?:[\w-]+\/)*[\w-]+\.js$/] : [] } },
     // Every core has a worker, so helper threads of the garbage collector would only add work.
-    execArgv: ['--enable-source-maps', '--single-threaded-gc'],
+    // A search makes much short-lived garbage, which a larger young generation collects less often.
+    execArgv: ['--enable-source-maps', '--single-threaded-gc', '--max-semi-space-size=48'],
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
     setupFiles: ['test/support/require-build.ts', 'test/support/own-memory.ts', 'test/support/unicode-prompts.ts'],
