@@ -31,7 +31,10 @@ export async function listViolatedWithoutTies(scenario: Scenario, server: Databa
 }
 
 /** Sets `needsTie`, unless it is already known. */
-export async function checkTies<Example extends ViolatingRun>(example: Example, server: DatabaseServer): Promise<Example> {
+export async function checkTies<Example extends ViolatingRun>(
+  example: Example,
+  server: DatabaseServer,
+): Promise<Example> {
   const { scenario, run, violated, needsTie } = example;
   const hasExternalHandler = scenario.processes.some(({ externalHandler }) => externalHandler);
   const mayNeedTie = violated.length > 0 && !hasExternalHandler && sqlMayReadClock(scenario, run.branch);
