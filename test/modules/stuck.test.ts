@@ -20,6 +20,20 @@ test('a handler that only a restart would repair is stuck, and the report has it
   expect(text.replace(/\s+/g, ' ')).toMatch(/Not restarted: billing\..* each delivery fails \(unknown partition/);
 });
 
+test('a handler that a fault has broken is still restarted', async () => {
+  const billing: Handler = () => {
+    let isBroken = false;
+    return async ({ commitOffset }) => {
+      if (isBroken) throw new Error('restart me');
+      isBroken = true;
+      await commitOffset();
+      isBroken = false;
+    };
+  };
+  const options = { programs: { billing }, faults: ['error'] } as const;
+  expect(await exploreScenario({ yaml: twoRecords }, options)).toMatchObject({ violated: [], complete: true });
+});
+
 test('a search ends if a handler fails on two partitions in turn', async () => {
   const billing: Handler = () => () => Promise.reject(new Error('broken'));
   expect(await search(twoRecords, { billing }, { maxFaults: 0 })).toEqual(violated(0, 'drained'));

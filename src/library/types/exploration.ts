@@ -78,6 +78,8 @@ export interface ExplorationResult {
     readonly token: string;
     /** A scenario that reproduces the violation. Pass it to `runScenario()` as `{ yaml }`. */
     readonly scenario: string;
+    /** Present if the violation needs two statements with the same `now()`. */
+    readonly needsClockTie?: true;
     /** The errors that modules and entries logged in this schedule; absent if there are none. */
     readonly loggedErrors?: readonly {
       readonly process: string;

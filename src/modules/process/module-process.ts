@@ -82,7 +82,10 @@ export class ModuleProcess extends Process {
     const { entryLoop } = this;
     if (this.spec.program === 'poller') return entryLoop?.keepsNodeRunning ?? true;
     if (this.state !== 'ready') return false;
-    return entryLoop ? entryLoop.keepsNodeRunning && entryLoop.isStalled : this.#state?.work.failures.isStuck === true;
+    if (entryLoop) return entryLoop.keepsNodeRunning && entryLoop.isStalled;
+    // After a failed operation, a function may rely on its restart, for example to get a new client.
+    const work = this.#state?.work;
+    return work?.failures.isStuck === true && !work.hasSeenError;
   }
 
   /** The pending operations in the order in which they were issued, and then the start of the next unit of work. */
