@@ -94,6 +94,7 @@ test("a scripted branch and an author's race get no trials, and a race is not se
       "main/races/office different",
       "main/races/office copy",
       "pair/races/office different",
+      "main/outages/fallbacks",
     ]
   `);
 });
