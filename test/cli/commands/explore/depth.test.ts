@@ -139,6 +139,6 @@ describe('a search without --depth', { tags: 'slow' }, () => {
     const yaml = correct('survives: pauses');
     const { verdict, conditions } = await exploreScenario({ yaml }, { ...options, programs, faults: ['error'] });
     const [pauses] = conditions ?? [];
-    expect([verdict, pauses?.depth, pauses?.notes.length]).toEqual(['held', depth, depth ?? 0]);
+    expect([verdict, pauses?.depth, pauses?.notes.join().includes('--depth overrides')]).toEqual(['held', depth, depth === 1]);
   });
 });
