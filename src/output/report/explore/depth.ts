@@ -1,7 +1,7 @@
 // Says how deep a search went, unless it is complete.
 
 import type { Wording } from '../../wording/wordings.js';
-import { type CheckedExploration, listOpenConditions } from './checked.js';
+import { type CheckedCondition, type CheckedExploration, listOpenConditions } from './checked.js';
 
 /** The depth that the user asked for, if it has left some schedules out. */
 export function findDepthLimit({ deepen, depth, checklist }: CheckedExploration): number | undefined {
@@ -28,7 +28,8 @@ export function depthTexts(
   const stoppedAt = findStoppedDepth(exploration);
   if (stoppedAt !== undefined) return [texts.finished(stoppedAt)];
   const { conditions = [], maxDepth } = exploration.checklist ?? {};
-  if (hasFailed && maxDepth !== 1 && conditions.some(({ depth }) => depth === 1)) return [texts.afterFailure];
+  const isShallow = ({ status, depth }: CheckedCondition) => status === 'held' && depth === 1;
+  if (hasFailed && maxDepth !== 1 && conditions.some(isShallow)) return [texts.afterFailure];
   const limit = findDepthLimit(exploration);
   return limit === undefined ? [] : [texts.limited(limit)];
 }
