@@ -77,7 +77,7 @@ export const measurements = [
     run: 'exploreDepth',
     needs: 'depth',
     seconds: 90,
-    figures: [time('consumer-depth-1', 15), time('consumer-full', 35), time('relay-depth-1', 8)],
+    figures: [time('consumer-shallow', 15), time('consumer-full', 35), time('relay-shallow', 8)],
   },
   {
     file: 'verdicts.mjs',

@@ -62,9 +62,9 @@ export function exploreEntry({ repeat }) {
 export function exploreDepth({ repeat }) {
   const consumer = [pathOf('depth/billing.yaml'), '--entry', `billing=${pathOf('entry/main.cjs')}`, '--thorough'];
   const commands = {
-    'consumer-depth-1': [...consumer, '--depth', '1'],
+    'consumer-shallow': [...consumer, '--depth', '1'],
     'consumer-full': consumer,
-    'relay-depth-1': [pathOf('depth/relay.yaml'), '--entry', `relay=${pathOf('depth/relay.cjs')}`, '--depth', '1'],
+    'relay-shallow': [pathOf('depth/relay.yaml'), '--entry', `relay=${pathOf('depth/relay.cjs')}`, '--depth', '1'],
   };
   return repeat(async () => {
     const pair = {};
