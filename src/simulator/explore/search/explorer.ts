@@ -13,7 +13,17 @@ import { findSqlTraits } from '../reply-cache/sql-traits.js';
 import { type FaultBound, noFaultsUsed } from './bound.js';
 import type { Chooser } from './chooser.js';
 import { finishAndCheck } from './end-check.js';
-import { type Entrance, everything, type Focus, faultAllowance, WithinCost, withoutFaults } from './focus.js';
+import {
+  allMoves,
+  createOneInstanceScope,
+  type Entrance,
+  everything,
+  type Focus,
+  faultAllowance,
+  type Scope,
+  WithinCost,
+  withoutFaults,
+} from './focus.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
 import { InnerRaceDetector } from './inner-races.js';
 import { LateWorkPlanner } from './late-work.js';
@@ -36,6 +46,8 @@ export class Explorer {
   /** The moves of the latest schedule that was run. */
   moves: Move[] = [];
   readonly #lateWork: LateWorkPlanner;
+  /** Within each depth, these schedules come first. */
+  readonly #oneInstance: Scope | null;
   readonly #start: Entrance = { move: null, exploredCost: -1 };
   /** The run that supplied the root state. The first schedule reuses it. */
   #unusedRun: FreeRun | null;
@@ -50,6 +62,7 @@ export class Explorer {
   ) {
     this.innerRaces = new InnerRaceDetector(setup.scenario);
     this.work = new WorkLog(setup.scenario);
+    this.#oneInstance = createOneInstanceScope(setup.scenario);
     this.#lateWork = new LateWorkPlanner(setup, this.work);
     this.interner = new StateInterner(server);
     this.space = new StateSpace(new TransitionCache(run.participants, server), bound);
@@ -75,11 +88,8 @@ export class Explorer {
   async explore(maxDepth = Number.POSITIVE_INFINITY): Promise<boolean> {
     if (this.exploredDepth >= maxDepth) return false;
     const { space, root } = this;
-    const cost = Math.max(0, this.#start.exploredCost + faultAllowance);
     const mayGoDeeper = this.exploredDepth >= 1 && maxDepth === Number.POSITIVE_INFINITY;
-    // Schedules with a fault are the vast majority, so a deep race that needs none would otherwise be found late.
-    const seeksRace = mayGoDeeper && this.executedCounts.schedules % 2 === 0 && !root.isDoneWithoutFaults;
-    let focus: Focus = seeksRace ? withoutFaults : new WithinCost(this.#start, cost);
+    let focus = this.#chooseFocus(mayGoDeeper);
     let path = space.findPathToUnexplored(root, 0, focus);
     if (!path || space.pendingQueries.size >= limits.explore.queriesPerBatch) {
       await this.#runPendingQueries();
@@ -104,6 +114,18 @@ export class Explorer {
       path = this.#findContinuation(state, focus, mayGoDeeper);
     }
     return true;
+  }
+
+  #chooseFocus(mayGoDeeper: boolean): Focus {
+    const start = this.#start;
+    // Schedules with a fault are the vast majority, so a deep race that needs none would otherwise be found late.
+    if (mayGoDeeper && this.executedCounts.schedules % 2 === 0 && !this.root.isDoneWithoutFaults) return withoutFaults;
+    const cost = Math.max(0, start.exploredCost + faultAllowance);
+    const costOfDepth = Math.floor(cost) + faultAllowance;
+    const oneInstance = this.#oneInstance;
+    if (oneInstance && oneInstance.getExploredCost(start) < costOfDepth)
+      return new WithinCost(start, costOfDepth, oneInstance);
+    return new WithinCost(start, cost, allMoves);
   }
 
   /** Reaching a state costs a whole run, so a run that has nothing left within its focus may do later work. */

@@ -1,5 +1,8 @@
 // The parts of the state graph that a pass of the search can be limited to.
 
+import { isEntryConsumer } from '../../../common/model/program-module.js';
+import { groupInstances } from '../../scenario/generate/instances.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { Move } from '../free-run/move.js';
 import { countsAsFault } from './bound.js';
 import type { SearchEdge, SearchState } from './search-state.js';
@@ -45,6 +48,34 @@ export interface Entrance {
   exploredCost: number;
 }
 
+/** The moves that a search in order of depth may take, and how far it has got with them. */
+export interface Scope {
+  excludes(move: Move): boolean;
+  /** See `Entrance.exploredCost`. */
+  getExploredCost(entrance: Entrance): number;
+  setExploredCost(entrance: Entrance, cost: number): void;
+}
+
+export const allMoves: Scope = {
+  excludes: () => false,
+  getExploredCost: (entrance) => entrance.exploredCost,
+  setExploredCost: (entrance, cost) => {
+    entrance.exploredCost = cost;
+  },
+};
+
+/** In nearly all schedules, a second instance reads the records again, and so repairs what the first one has lost. */
+export function createOneInstanceScope({ processes }: Scenario): Scope | null {
+  const spare = groupInstances(processes.filter(isEntryConsumer)).flatMap((instances) => instances.slice(1));
+  if (spare.length === 0) return null;
+  const costs = new Map<Entrance, number>();
+  return {
+    excludes: ({ actor, action }) => action !== 'stand-by' && spare.some(({ name }) => name === actor),
+    getExploredCost: (entrance) => costs.get(entrance) ?? -1,
+    setExploredCost: (entrance, cost) => costs.set(entrance, cost),
+  };
+}
+
 /** The continuations that add at most `cost` to the depth of a schedule, with the surcharge for faults. */
 export class WithinCost implements Focus {
   /** The edges for which `#usual` was found. The list is replaced if a move turns out to be impossible. */
@@ -54,20 +85,22 @@ export class WithinCost implements Focus {
   constructor(
     readonly entrance: Entrance,
     readonly cost: number,
+    readonly scope: Scope,
   ) {}
 
   skips(state: SearchState, edge: SearchEdge): boolean {
-    if (isExplored(edge)) return true;
+    if (isExplored(edge) || this.scope.excludes(edge.move)) return true;
     const remainder = this.#findRemainder(state, edge);
-    return remainder < 0 || remainder <= edge.exploredCost;
+    return remainder < 0 || remainder <= this.scope.getExploredCost(edge);
   }
 
   behind(state: SearchState, edge: SearchEdge): Focus {
-    return new WithinCost(edge, this.#findRemainder(state, edge));
+    return new WithinCost(edge, this.#findRemainder(state, edge), this.scope);
   }
 
   markDone(): void {
-    this.entrance.exploredCost = Math.max(this.entrance.exploredCost, this.cost);
+    const { entrance, cost, scope } = this;
+    if (cost > scope.getExploredCost(entrance)) scope.setExploredCost(entrance, cost);
   }
 
   #findRemainder({ edges }: SearchState, { move }: SearchEdge): number {
