@@ -106,10 +106,17 @@ async function exploreVariant(
 ): Promise<ExplorationWithToken> {
   const status = new StatusLine({ silenceMilliseconds: 0 });
   onInterrupt(() => status.end());
-  const pinCounterexample = (soFar: Exploration) =>
-    status.pin(firstCounterexampleLines(soFar, { ...detectDisplay(process.stderr, process.env, false), lang }));
-  const pinChecklist = (soFar: CheckedExploration) =>
-    status.pin(firstDepthLines(soFar, { ...detectDisplay(process.stderr, process.env, false), lang }));
+  const describeStderr = () => ({ ...detectDisplay(process.stderr, process.env, false), lang });
+  let counterexampleLines: readonly string[] = [];
+  let checklistLines: readonly string[] = [];
+  const pinCounterexample = (soFar: Exploration) => {
+    counterexampleLines = firstCounterexampleLines(soFar, describeStderr());
+    status.pin([...checklistLines, ...counterexampleLines]);
+  };
+  const pinChecklist = (soFar: CheckedExploration) => {
+    checklistLines = firstDepthLines(soFar, describeStderr());
+    status.pin([...checklistLines, ...counterexampleLines]);
+  };
   const toCommand = (token: string) =>
     suggestCommand(`run ${quoteArgument(file.target)} --replay ${token}`, { ...flags, scenarioTimeout: undefined });
   const result = await searchSchedules(base, server, {

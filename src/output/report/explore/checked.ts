@@ -23,7 +23,7 @@ export interface CheckedCondition extends ConditionResult {
   readonly failure?: ConditionFailure;
 }
 
-export interface Checklist {
+interface Checklist {
   readonly conditions: readonly CheckedCondition[];
   /** Whether an option asked for all conditions, whatever `survives` says. */
   readonly isThorough: boolean;

@@ -29,7 +29,7 @@ async function summarize(yaml: string, options: ExploreOptions) {
 }
 
 describe('explore --depth', () => {
-  test('finds an order exactly from its depth on', async () => {
+  test('finds an order exactly from its depth on', { tags: 'slow' }, async () => {
     const search = (depth: number) => summarize(forbidding('BAAB'), { faults: [], depth });
     expect([await search(1), await search(2), await search(20)]).toEqual([
       { verdict: 'held', complete: false, depth: 1 },
@@ -139,6 +139,10 @@ describe('a search without --depth', { tags: 'slow' }, () => {
     const yaml = correct('survives: pauses');
     const { verdict, conditions } = await exploreScenario({ yaml }, { ...options, programs, faults: ['error'] });
     const [pauses] = conditions ?? [];
-    expect([verdict, pauses?.depth, pauses?.notes.join().includes('--depth overrides')]).toEqual(['held', depth, depth === 1]);
+    expect([verdict, pauses?.depth, pauses?.notes.join().includes('--depth overrides')]).toEqual([
+      'held',
+      depth,
+      depth === 1,
+    ]);
   });
 });

@@ -5,13 +5,13 @@ import { prepareSetup } from '../../../../src/simulator/explore/free-run/setup.j
 import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
 import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
 import type { GlobalState } from '../../../../src/simulator/explore/search/global-state.js';
+import type { SearchState } from '../../../../src/simulator/explore/search/search-state.js';
 import {
   buildFaultMatrix,
   countSchedules,
   postOrder,
   type State,
 } from '../../../../src/simulator/explore/search/state-graph.js';
-import type { SearchState } from '../../../../src/simulator/explore/search/search-state.js';
 import { StatelessSearch } from '../../../../src/simulator/explore/stateless/stateless-search.js';
 import { historyWorld } from '../../../support/explore.js';
 import { loadValidScenario } from '../../../support/play.js';
