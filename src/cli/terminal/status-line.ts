@@ -6,6 +6,8 @@ const refreshMilliseconds = 200;
 const tickMilliseconds = 250;
 /** For the command and the status. */
 const reservedRows = 2;
+/** The terminal prints it after the status, and must not wrap then. */
+const interruptEcho = '^C';
 
 /** Whether stderr can erase a line. */
 export function hasStatusLine(): boolean {
@@ -58,7 +60,7 @@ export class StatusLine {
     const line = text();
     if (line === null) return;
     if (hasStatusLine()) {
-      process.stderr.write(clearLine + fitToWidth(line, (process.stderr.columns || 80) - 1));
+      process.stderr.write(clearLine + fitToWidth(line, (process.stderr.columns || 80) - interruptEcho.length));
       this.#isShown = true;
     } else if (!this.#logsOnlyChanges || line !== this.#lastLine) writeStderr(`${line}\n`);
     this.#lastLine = line;
