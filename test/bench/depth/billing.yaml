@@ -5,7 +5,11 @@ databases:
       CREATE TABLE inbox (event_id text PRIMARY KEY);
       CREATE TABLE accounts (customer text PRIMARY KEY, balance int); INSERT INTO accounts VALUES ('anna', 0);
 topics:
-  orders: { partitions: 2, records: [{ partition: 0, value: { event_id: e1, customer: anna, amount: 5 } }, { partition: 1, value: { event_id: e2, customer: anna, amount: 7 } }] }
+  orders:
+    partitions: 2
+    records:
+      - { partition: 0, value: { event_id: e1, customer: anna, amount: 5 } }
+      - { partition: 1, value: { event_id: e2, customer: anna, amount: 7 } }
 groups:
   billing: { topic: orders, reset: earliest }
 processes:

@@ -36,8 +36,8 @@ test('a long step shows a status line on a terminal, and erases it', () => {
   expect(writtenDuring(25_000, { isTTY: true, hasExternalHandler: true })).toEqual([]);
 });
 
-test('a status line is never wider than the terminal, and a dumb terminal counts as a log', () => {
-  expect(writtenDuring(2100, { isTTY: true, columns: 5 })[0]).toBe('\r\u001b[Kste…');
+test('a status line leaves room for ^C in the terminal, and a dumb terminal counts as a log', () => {
+  expect(writtenDuring(2100, { isTTY: true, columns: 5 })[0]).toBe('\r\u001b[Kst…');
   expect(writtenDuring(11_000, { isTTY: true, term: 'dumb' })).toEqual(['step 3\n']);
 });
 
