@@ -1,4 +1,4 @@
-// `run --solution` with correct solutions, from the start of the process to its end. The floor is a lesson.
+// `run --solution` from the start of the process to its end. The floor is a lesson, or for a mistake, the correct solution.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -24,19 +24,22 @@ function buildLockingSolutions(scenarios) {
   ];
 }
 
-async function measureSlowest(solutions) {
+async function measureSolution(id, text, options) {
   const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-bench-'));
   const file = join(folder, 'solution.yaml');
-  let slowest = 0;
   try {
-    for (const [id, solution] of solutions) {
-      writeFileSync(file, stringify(solution));
-      slowest = Math.max(slowest, (await measureCommand(['run', id, '--solution', file])).milliseconds);
-    }
-    return slowest;
+    writeFileSync(file, text);
+    return await measureCommand(['run', id, '--solution', file, '--lang', 'en'], options);
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+async function measureSlowest(solutions) {
+  let slowest = 0;
+  for (const [id, solution] of solutions)
+    slowest = Math.max(slowest, (await measureSolution(id, stringify(solution))).milliseconds);
+  return slowest;
 }
 
 export function challenges({ repeat }) {
@@ -50,5 +53,29 @@ export function challenges({ repeat }) {
       'challenge-final': [await measureSlowest(solutions.filter(isFinal)), lesson],
       'challenge-locks': [await measureSlowest(buildLockingSolutions(scenarios)), lesson],
     };
+  });
+}
+
+/** Each turns a text of the author's solution into a beginner's mistake. */
+const mistakes = [
+  ['mend-the-relay', 'NOT sent', 'sent = NULL'],
+  ['mend-the-relay', ' WHERE event_id = :event_id', ''],
+  ['the-order-sent-twice', ' PRIMARY KEY', ''],
+  ['save-boris', '(:event_id)', '(:customer)'],
+];
+
+export function culprits({ repeat }) {
+  const scenarios = readFixChallenges();
+  return repeat(async () => {
+    let losing = 0;
+    let winning = 0;
+    for (const [id, right, wrong] of mistakes) {
+      const text = stringify(scenarios.find((scenario) => scenario.id === id).challenge.solution);
+      const loss = await measureSolution(id, text.replace(right, wrong), { allowExit: [1] });
+      if (!loss.printed.includes('enough to win')) throw new Error(`No culprit in ${id}:\n${loss.printed}`);
+      losing += loss.milliseconds;
+      winning += (await measureSolution(id, text)).milliseconds;
+    }
+    return { culprit: [losing, winning] };
   });
 }

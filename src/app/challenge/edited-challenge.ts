@@ -37,11 +37,10 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
     (part) => part.solution !== null && !isModule(part),
   );
   const blocks = parts.map((part) => {
-    const text = normalizeTypography(texts[part.id] ?? part.start);
-    validatePart(part, text, scenario);
-    // A text must not be empty, and a schema must not be read as a path or the name of a built-in schema.
-    const suffix = part.kind === 'code' ? '\n' : '\n;\n--\n';
-    return [yamlPathOf(part), withSeededFunctions(text) + suffix] as const;
+    const text = texts[part.id] ?? part.start;
+    const error = findPartError(part, normalizeTypography(text), scenario);
+    if (error) throw error;
+    return toBlock(part, text);
   });
   const source = withBlocks(file.text, blocks);
   const loaded = parseFile({ ...file, text: source });
@@ -74,11 +73,25 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
   throw new StudentCodeError(null, null, asSchemaMessage(why));
 }
 
-function validatePart({ id, kind, of: owner }: ChallengePart, text: string, { processes }: Scenario): void {
-  if (text.trim().length > maxCharacters) throw new StudentCodeError(id, null, challengeTexts.tooLong(maxCharacters));
+/** The path and the value of a part in a scenario's YAML. */
+export function toBlock(part: ChallengePart, text: string): readonly [path: string[], value: string] {
+  // A text must not be empty, and a schema must not be read as a path or the name of a built-in schema.
+  const suffix = part.kind === 'code' ? '\n' : '\n;\n--\n';
+  return [yamlPathOf(part), withSeededFunctions(normalizeTypography(text)) + suffix];
+}
+
+/** Returns null if the text is short enough, and parses. */
+export function findPartError(
+  { id, kind, of: owner }: ChallengePart,
+  text: string,
+  { processes }: Scenario,
+): StudentCodeError | null {
+  if (text.trim().length > maxCharacters) return new StudentCodeError(id, null, challengeTexts.tooLong(maxCharacters));
   try {
     if (kind === 'code') parseCode(text, findDeclared(owner, processes)?.program as CodeRole);
+    return null;
   } catch (error) {
-    throw error instanceof CodeProblem ? new StudentCodeError(id, error.line, error.why) : error;
+    if (error instanceof CodeProblem) return new StudentCodeError(id, error.line, error.why);
+    throw error;
   }
 }

@@ -13,8 +13,18 @@ export interface PartHint extends CodeHint {
 
 type Part = Pick<PagePart, 'id' | 'kind' | 'start' | 'solution' | 'scope'>;
 
+/**
+ * A correction of valid code changes its meaning, and may be wrong. Only the search for the culprit offers it, after it has
+ * won. `hasRun` means that all of the code counts as valid.
+ */
+export function diagnoseParts(parts: readonly Part[], texts: PartTexts, { hasRun = false } = {}): PartHint[] {
+  return listUncheckedHints(parts, texts).map((hint) =>
+    hasRun || hint.mayRun ? { ...hint, correctedLine: null } : hint,
+  );
+}
+
 /** Unchanged starter code gets no hint, because finding its bug is the task. */
-export function diagnoseParts(parts: readonly Part[], texts: PartTexts): PartHint[] {
+export function listUncheckedHints(parts: readonly Part[], texts: PartTexts): PartHint[] {
   const textOf = ({ id, start }: Part) => normalizeTypography(texts[id] ?? start);
   const diagnose = (part: Part): CodeHint[] => {
     const { kind, start, solution, scope } = part;

@@ -27,7 +27,7 @@ export async function attackAndDiagnose(...args: Parameters<typeof attack>): Pro
 
 function withDiagnosis(result: AttackResult, scenario: Scenario, texts: PartTexts): DiagnosedResult {
   const parts = present(scenario.challenge, 'challenge').parts.map((part) => withScope(part, scenario));
-  const hints = diagnoseParts(parts, texts);
+  const hints = diagnoseParts(parts, texts, { hasRun: result.kind !== 'mistake' });
   if (hints.length === 0) return result;
   if (result.kind === 'won') return { ...result, hints };
   if (result.kind !== 'mistake')

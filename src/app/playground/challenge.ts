@@ -5,9 +5,12 @@ import type { LocalText } from '../../common/model/text.js';
 import type { PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../output/picture/picture.js';
 import { buildPicture } from '../../output/report/picture/picture.js';
+import type { Culprit } from '../../output/wording/challenge-culprit.js';
 import { runBranch } from '../../simulator/engine/run.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import type { FirstLoss } from '../challenge/attack-result.js';
+import type { Loss } from '../challenge/culprit/screening.js';
+import { canFindCulprit, findCulprit } from '../challenge/culprit/search.js';
 import { applyPartTexts, type PartTexts } from '../challenge/edited-challenge.js';
 import { scoreMoves } from '../challenge/moves.js';
 import { attackAndDiagnose, type DiagnosedResult } from '../diagnosis/verdict.js';
@@ -62,6 +65,8 @@ export interface FixAttemptResult {
   readonly end: DiagnosedResult;
   /** The shortest attack after a loss, and the run without faults after a win. */
   readonly picture: Picture | null;
+  /** Whether `findFaultyLine` applies to this result. */
+  readonly canFindCulprit?: boolean;
 }
 
 export interface AttackProgress {
@@ -96,7 +101,21 @@ export async function attackCode(
   if (end.kind !== 'lost') return { end, picture: null };
   const replaySource = 'text' in source ? { ...source, text: end.source } : { text: end.source };
   const { scenario } = loadSource(replaySource, lang);
-  return { end, picture: await runAndDraw(loaded, scenario, end.branch, engine) };
+  const picture = await runAndDraw(loaded, scenario, end.branch, engine);
+  return { end, picture, canFindCulprit: canFindCulprit(loaded.scenario, texts) };
+}
+
+/**
+ * Finds the culprit of a loss. Its progress keeps the page from reporting PostgreSQL as busy.
+ * @throws UsageError or SetupAborted
+ */
+export async function findFaultyLine(
+  { source, texts, loss }: FixAttempt & { readonly loss: Loss },
+  { lang, signal, engine, onProgress }: PlaygroundContext<number>,
+): Promise<Culprit | null> {
+  const loaded = loadSource(source, lang);
+  const { server } = await engine({ withoutScenarioTimeout: true });
+  return withExplainedErrors(findCulprit(loaded, texts, loss, server, { signal, onProgress }), loaded);
 }
 
 async function runAndDraw(

@@ -1,4 +1,4 @@
-import { attackCode, playMoves } from './challenge.js';
+import { attackCode, findFaultyLine, playMoves } from './challenge.js';
 import { complete } from './complete.js';
 import type { PlaygroundContext } from './context.js';
 import { diagnose } from './diagnose.js';
@@ -18,6 +18,7 @@ export const playgroundMethods = {
   complete,
   diagnose,
   diagnoseRun,
+  findFaultyLine,
   loadSolution,
   play,
   playMoves,

@@ -15,7 +15,7 @@ const pasteStart = '\u001b[200~';
 const pasteEnd = '\u001b[201~';
 const textCharacter = /^[\P{Cc}\t\r\n]$/u;
 
-interface Keypress {
+export interface Keypress {
   readonly text: string | undefined;
   readonly key: Key;
 }

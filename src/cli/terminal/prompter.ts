@@ -9,7 +9,7 @@ import { LineInput } from './line-input.js';
 import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
 import { wrapPromptText, wrapSuffix } from './prompt-layout.js';
 import { rowMenu } from './row-menu.js';
-import { isQuitInput, joinLines, lineBreak, type PromptKind, runPrompt } from './run-prompt.js';
+import { isQuitInput, joinLines, lineBreak, type PromptKind, printAboveMenu, runPrompt } from './run-prompt.js';
 import { detectDisplay } from './terminal.js';
 
 export interface Choice<T> {
@@ -43,6 +43,8 @@ export interface Prompter {
 export interface TextPrompter extends Prompter {
   /** Reads a long line, prefilled with `text` if the terminal supports editing. */
   edit(message: string, text: string): Promise<string>;
+  /** Prints text while a menu waits for its answer. Returns false, and prints nothing, if none does. */
+  interject(text: string): boolean;
 }
 
 /** With `plain`, prompts never redraw the screen, which suits screen readers and slow connections. */
@@ -80,6 +82,7 @@ const menuPrompter: TextPrompter = {
     const index = await runPrompt('menu', (context) => rowMenu({ message, choices, panel }, context));
     return present(choices[index], 'choice').value;
   },
+  interject: printAboveMenu,
   input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, { isPrefilled: false }),
   edit: (message, text) => readText(message, text, undefined, { isPrefilled: true }),
   editCode: (message, text) => readText(message, text, undefined, { isPrefilled: text !== undefined, kind: 'lines' }),
@@ -137,6 +140,8 @@ function splitAnswer(text: string): string[] {
 
 class LinePrompter implements TextPrompter {
   #lines: LineInput | null;
+  /** The last line of the menu that waits for its answer. */
+  #menuPrompt: string | null = null;
 
   constructor(private readonly pipedInput: LineInput | null = null) {
     this.#lines = pipedInput;
@@ -177,6 +182,11 @@ class LinePrompter implements TextPrompter {
     return this.#read('lines', `${message} (${cliMessages().prompts.leaveLine})`, text, () => null);
   }
 
+  interject(text: string): boolean {
+    if (this.#menuPrompt !== null) process.stdout.write(`\n\n${text}${this.#menuPrompt}`);
+    return this.#menuPrompt !== null;
+  }
+
   async #read(
     kind: PromptKind,
     message: string,
@@ -185,9 +195,12 @@ class LinePrompter implements TextPrompter {
   ): Promise<string> {
     this.#lines ??= new LineInput(process.stdin);
     for (;;) {
-      process.stdout.write(`${message}${defaultText === '' ? '' : ` [${defaultText}]`}: `);
+      const prompt = `${message}${defaultText === '' ? '' : ` [${defaultText}]`}: `;
+      process.stdout.write(prompt);
+      if (kind === 'menu') this.#menuPrompt = prompt.slice(prompt.lastIndexOf('\n') + 1);
       // Several menu choices may be entered at once, but the lines of pasted code must not act as choices.
       const line = await this.#lines.nextPaste((first) => kind !== 'menu' || !/^\s*\d*\s*$/.test(first));
+      this.#menuPrompt = null;
       if (this.pipedInput) process.stdout.write(`${escapeControlChars(line ?? '')}\n`);
       if (line === null) throw new PromptCancelled(exitCodes.success);
       if (isQuitInput(line)) throw new PromptDismissed();

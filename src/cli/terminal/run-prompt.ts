@@ -3,7 +3,7 @@
 import { PassThrough } from 'node:stream';
 import { cliMessages } from '../../app/cli-messages.js';
 import { exitCodes } from '../exit-codes.js';
-import { holdPaste, KeyReader, setKeyMode, takeHeldPaste } from './key-reader.js';
+import { holdPaste, type Keypress, KeyReader, setKeyMode, takeHeldPaste } from './key-reader.js';
 import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
 
 /** Stands for a pasted line break in a prompt's one line. Unicode reserves this code point for internal use. */
@@ -17,17 +17,46 @@ export function isQuitInput(text: string): boolean {
   return ['q', 'й', '\u001b'].includes(text.trim().toLowerCase());
 }
 
+/** Erases the menu that is on the screen, for the text that goes above it. */
+let interruptMenu: ((notice: string) => void) | null = null;
+
+/** Returns false, and prints nothing, if no menu is open. */
+export function printAboveMenu(text: string): boolean {
+  if (!interruptMenu) return false;
+  interruptMenu(text);
+  return true;
+}
+
+/** A menu that was erased for a notice. Repeating its keys restores its cursor. */
+class Interruption {
+  constructor(
+    readonly notice: string,
+    readonly keys: readonly Keypress[],
+  ) {}
+}
+
 /** @throws PromptCancelled */
 export async function runPrompt<T>(kind: PromptKind, ask: Ask<T>): Promise<T> {
-  for (let isFirst = true; ; isFirst = false) {
-    const result = await runUntilPaste(kind, ask);
-    if (result) return result.answer;
-    if (isFirst) process.stdout.write(`${cliMessages().prompts.pasteHeld}\n`);
+  let interruption: Interruption | null = null;
+  let hasPasted = false;
+  for (;;) {
+    const result: PromptResult<T> = await runUntilErased(kind, ask, interruption);
+    if (result && 'answer' in result) return result.answer;
+    interruption = result;
+    if (interruption) process.stdout.write(interruption.notice);
+    else if (!hasPasted) process.stdout.write(`${cliMessages().prompts.pasteHeld}\n`);
+    hasPasted ||= !interruption;
   }
 }
 
-/** Returns null if the user pastes text into a menu. */
-async function runUntilPaste<T>(kind: PromptKind, ask: Ask<T>): Promise<{ answer: T } | null> {
+/** Null if the user pastes text into a menu. */
+type PromptResult<T> = { readonly answer: T } | Interruption | null;
+
+async function runUntilErased<T>(
+  kind: PromptKind,
+  ask: Ask<T>,
+  earlier: Interruption | null,
+): Promise<PromptResult<T>> {
   const { stdin } = process;
   // On a TTY, Inquirer ignores the keys that were pressed before it asked. Between lines of code, they are the next line.
   const input = Object.assign(new PassThrough(), { isTTY: kind !== 'lines', setRawMode: setKeyMode });
@@ -37,7 +66,7 @@ async function runUntilPaste<T>(kind: PromptKind, ask: Ask<T>): Promise<{ answer
   const close = () => abortController.abort();
   process.once('beforeExit', close);
   const context = { input, signal: abortController.signal, clearPromptOnDone: false };
-  const erase = (reason: PromptDismissed | 'paste') => {
+  const erase = (reason: PromptDismissed | Interruption | 'paste') => {
     context.clearPromptOnDone = true;
     abortController.abort(reason);
   };
@@ -48,11 +77,13 @@ async function runUntilPaste<T>(kind: PromptKind, ask: Ask<T>): Promise<{ answer
       input.emit('keypress', kind === 'line' ? joinLines(text) : text.replaceAll('\n', lineBreak), {});
     if (kind === 'menu') erase('paste');
   };
+  const keys = [...(earlier?.keys ?? [])];
   const reader = new KeyReader({
     takesText: kind !== 'menu',
     onPaste: paste,
     onKey: (text, key) => {
-      input.emit('keypress', text, key);
+      if (isShown || earlier) keys.push({ text, key });
+      if (isShown || !earlier) input.emit('keypress', text, key);
       if (key.name === 'escape' || (kind === 'menu' && isQuitInput(text ?? ''))) erase(new PromptDismissed());
     },
   });
@@ -64,17 +95,24 @@ async function runUntilPaste<T>(kind: PromptKind, ask: Ask<T>): Promise<{ answer
   try {
     const answer = ask(context);
     if (kind !== 'menu') setImmediate(() => paste(takeHeldPaste()));
+    else interruptMenu = (notice) => erase(new Interruption(notice, keys));
+    if (earlier)
+      setImmediate(() => {
+        for (const { text, key } of keys) input.emit('keypress', text, key);
+      });
     stdin.resume();
     return { answer: await answer };
   } catch (error) {
     const { reason } = abortController.signal;
     if (reason === 'paste') return null;
+    if (reason instanceof Interruption) return reason;
     if (reason instanceof PromptDismissed) throw reason;
     if (error instanceof Error && error.name === 'ExitPromptError') throw new PromptCancelled(exitCodes.interrupted);
     if (error instanceof Error && error.name === 'AbortPromptError') throw new PromptCancelled(exitCodes.success);
     throw error;
   } finally {
     process.off('beforeExit', close);
+    interruptMenu = null;
     reader.stop();
   }
 }

@@ -207,6 +207,15 @@ export const limits = {
     /** The last resort for one solution of a class, and for the SQL of one search. Time spent waiting for a CPU is free. */
     milliseconds: 600_000,
   },
+  /** The search for the faulty line of a losing solution. */
+  culprit: {
+    /** The edits that are tried on single runs. */
+    candidates: 60,
+    /** Those of them that may be graded in full. */
+    gradedCandidates: 6,
+    /** A longer part is not edited, because the number of its moves is quadratic. */
+    instructions: 60,
+  },
   /** A solution file that is loaded into the page or the menu, which display and store all of it. */
   loadedSolutionBytes: 64 * 1024,
   /** How many errors of such a file are shown. */

@@ -192,3 +192,29 @@ it('underlines mistakes without PostgreSQL, in an editor with 80 columns and ind
   const toColumn = ({ left }: typeof first) => Math.round(Math.abs(left - first.left) / (first.width / 80));
   expect(rows.map((line) => line.map(toColumn))).toEqual([[0], [0, 2], [4, 6]]);
 });
+
+it('adds the faulty line below an unchanged verdict, and marks its clause or its gap', async () => {
+  const student = await studentAt('test/app/challenge/culprit/ledger.yaml', 'laptop');
+  const { page } = student;
+  const insert = (amount: string) => `INSERT INTO payments VALUES (:event_id, ${amount}) ON CONFLICT DO NOTHING`;
+  await student.write(code, `${insert('0')}\ncommit offset`);
+  expect(await student.attack()).toBe('lost');
+  const verdict = await student.result.textContent();
+  expect({
+    culprit: await page.locator('[data-culprit=change]').textContent({ timeout: 120_000 }),
+    verdict: await student.result.textContent(),
+    lines: await student.wrongLines(),
+    clause: await page.locator('[data-underlined]').allTextContents(),
+    findings: await axeFindings(page),
+  }).toEqual({
+    culprit: `Changing line 1 in the code of billing is enough to win:1 ${insert('0')}`,
+    verdict,
+    lines: ['1'],
+    clause: ['0'],
+    findings: [],
+  });
+  await student.write(code, insert(':amount'));
+  expect(await student.attack()).toBe('lost');
+  expect(await page.locator('[data-add-after]').textContent({ timeout: 120_000 })).toBe(insert(':amount'));
+  expect(await student.wrongLines()).toEqual([]);
+});

@@ -1,6 +1,7 @@
 // Splits code and schemas into the units that a mutation changes.
 
 import { codeTokens, isString } from '../../../servers/postgres/sql/code.js';
+import type { Span } from '../../../servers/postgres/sql/lexer.js';
 import { splitStatements } from '../../../servers/postgres/sql/split.js';
 import { splitInstructions } from '../../../simulator/programs/inline/split.js';
 
@@ -11,18 +12,22 @@ export interface Line {
   readonly masked: string;
   /** Its first words, numbered if several lines start with them. */
   readonly label: string;
+  /** Its place in the original text. */
+  readonly span: Span;
 }
 
 export function splitCode(code: string): Line[] {
-  return labelLines(splitInstructions(code).map(({ text }) => text));
+  const spans = splitInstructions(code).map(({ start, text }) => ({ start, end: start + text.length }));
+  return labelLines(code, spans, '');
 }
 
 export function splitSchema(schema: string): Line[] {
-  return labelLines(splitStatements(schema).map(({ start, end }) => `${schema.slice(start, end)};`));
+  const spans = splitStatements(schema).map(({ start, end }) => ({ start, end }));
+  return labelLines(schema, spans, ';');
 }
 
-function labelLines(sources: readonly string[]): Line[] {
-  const lines = sources.map(joinTokens);
+function labelLines(source: string, spans: readonly Span[], terminator: string): Line[] {
+  const lines = spans.map((span) => ({ ...joinTokens(source.slice(span.start, span.end) + terminator), span }));
   const starts = lines.map(({ text }) => text.split(' ').slice(0, 3).join(' '));
   return lines.map((line, at) => {
     const occurrence = starts.slice(0, at + 1).filter((start) => start === starts[at]).length;
@@ -30,7 +35,7 @@ function labelLines(sources: readonly string[]): Line[] {
   });
 }
 
-function joinTokens(source: string): Omit<Line, 'label'> {
+function joinTokens(source: string): Pick<Line, 'text' | 'masked'> {
   let text = '';
   let masked = '';
   let previousEnd = Number.POSITIVE_INFINITY;

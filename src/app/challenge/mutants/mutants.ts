@@ -3,12 +3,11 @@
 import { present } from '../../../common/base/assert.js';
 import { findDeclared } from '../../../common/model/instance-name.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { CodeProblem, parseCode } from '../../../simulator/programs/inline/code.js';
-import type { CodeRole } from '../../../simulator/programs/inline/commands.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { LoadedScenario } from '../../load.js';
 import { type AttackResult, attack } from '../attack.js';
+import { findPartError } from '../edited-challenge.js';
 import { solutionTexts } from '../soundness.js';
 import { splitCode, splitSchema } from './lines.js';
 import { type Mutation, mutateCode, mutateCounters, mutateSchema } from './mutations.js';
@@ -24,15 +23,14 @@ export interface GradedMutant extends Mutant {
 }
 
 /** Lists the distinct mutants that parse, with the likely bugs first. */
-export function listMutants({ challenge, processes }: Scenario): Mutant[] {
-  const mutants = present(challenge, 'challenge').parts.flatMap((part) => {
-    const { kind, of: owner, solution } = part;
+export function listMutants(scenario: Scenario): Mutant[] {
+  const mutants = present(scenario.challenge, 'challenge').parts.flatMap((part) => {
+    const { kind, solution } = part;
     if (solution === null) return [];
     const lines = kind === 'code' ? splitCode(solution) : splitSchema(solution);
     const original = lines.map(({ text }) => text).join('\n');
-    const role = findDeclared(owner, processes)?.program as CodeRole;
     const byText = new Map<string, Mutant>();
-    for (const mutation of kind === 'code' ? listCodeMutations(solution, role) : mutateSchema(solution)) {
+    for (const mutation of kind === 'code' ? listCodeMutations(part, solution, scenario) : mutateSchema(solution)) {
       const first = byText.get(mutation.text) ?? mutation;
       byText.set(mutation.text, { ...first, rank: Math.min(first.rank, mutation.rank), part, original });
     }
@@ -42,16 +40,11 @@ export function listMutants({ challenge, processes }: Scenario): Mutant[] {
   return mutants.sort((one, other) => one.rank - other.rank);
 }
 
-function listCodeMutations(code: string, role: CodeRole): Mutation[] {
-  return [...mutateCounters(code), ...mutateCode(code, role === 'handler')].filter(({ text }) => {
-    try {
-      parseCode(text, role);
-      return true;
-    } catch (error) {
-      if (error instanceof CodeProblem) return false;
-      throw error;
-    }
-  });
+function listCodeMutations(part: ChallengePart, code: string, scenario: Scenario): Mutation[] {
+  const isHandler = findDeclared(part.of, scenario.processes)?.program === 'handler';
+  return [...mutateCounters(code), ...mutateCode(code, isHandler)].filter(
+    ({ text }) => !findPartError(part, text, scenario),
+  );
 }
 
 /** A mutant whose grading `signal` interrupts is left out, like those after it. */

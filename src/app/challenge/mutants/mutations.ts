@@ -35,6 +35,13 @@ const codeClauses = [
 ];
 const keyClause = /, (?:PRIMARY KEY|UNIQUE) ?\([^)]*\)| (?:PRIMARY KEY|UNIQUE)\b/gi;
 const columnClauses = [/ NOT NULL/gi, / DEFAULT [\w']+(?:\(\))?/gi, /,? CHECK ?\((?:[^()]|\([^()]*\))*\)/gi];
+/** Matches `a, ` and `, b` in `UNIQUE (a, b)`. */
+const keyColumns = [
+  /(?<=(?:PRIMARY KEY|UNIQUE) ?\([\w, ]*)\b\w+ ?, ?/gi,
+  /(?<=(?:PRIMARY KEY|UNIQUE) ?\([\w, ]*), ?\w+(?= ?\))/gi,
+];
+/** The variants of a line are quadratic in the number of parameters. */
+const maxSwappedParameters = 20;
 
 export function mutateCode(code: string, isHandler: boolean): Mutation[] {
   const lines = splitCode(code);
@@ -56,6 +63,16 @@ export function mutateSchema(schema: string): Mutation[] {
     ...withRank(ranks.missingLine, dropClauses(lines, [keyClause])),
     ...withRank(ranks.oftenHarmless, dropClauses(lines, columnClauses)),
   ];
+}
+
+/** The mutations within one line, which can also undo a bug. `context` supplies other parameters. */
+export function listLineVariants(line: Line, kind: 'code' | 'schema', context: readonly Line[]): string[] {
+  const lines = [line];
+  if (kind === 'schema')
+    return dropClauses(lines, [...keyColumns, keyClause, ...columnClauses]).map(({ text }) => text);
+  const parameters = [...new Set(context.flatMap(({ masked }) => masked.match(parameterPattern) ?? []))];
+  const swaps = parameters.length > maxSwappedParameters ? [] : replaceParameters(lines, parameters);
+  return [...dropClauses(lines, codeClauses), ...negateConditions(lines), ...swaps].map(({ text }) => text);
 }
 
 /** Turns an atomic increment into a read and a write, which can lose an update, and into a plain assignment. */

@@ -41,7 +41,8 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
     const server = async () => (await command.engine).server;
     const openServer = (serverCount: number) => openExtraServer(flags, serverCount);
     const savesDraft = isTerminal && flags.progress !== false;
-    const game = newGame({ loaded, screen, server, openServer }, savesDraft);
+    const suggest = (args: string) => suggestCommand(args, flags);
+    const game = newGame({ loaded, screen, server, openServer, suggest, isInteractive: isTerminal }, savesDraft);
     try {
       await game.showStart();
       if (!isTerminal) await screen.flush();
@@ -59,6 +60,7 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
       return hasInput && !game.isWon ? exitCodes.inconclusive : exitCodes.success;
     } finally {
       pipedInput?.close();
+      await game.stop?.();
     }
   });
 }

@@ -2,16 +2,18 @@ import type { AttackResult } from '../../../app/challenge/attack.js';
 import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { describeVocabulary } from '../../../app/challenge/fields.js';
-import { formatFixSolution } from '../../../app/challenge/solution-format.js';
+import { formatFixSolution, solutionFileName } from '../../../app/challenge/solution-format.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
 import { listDeclared } from '../../../common/model/instance-name.js';
 import { describeGoal } from '../../../output/report/challenge/conditions.js';
 import { meaningLines } from '../../../output/report/challenge/keywords.js';
 import { goalLines, partLines, wrapGoal } from '../../../output/report/challenge/parts.js';
+import { type Culprit, listCulpritLines } from '../../../output/wording/challenge-culprit.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import { attackWithProgress } from './attack-progress.js';
 import { blamedLines, type Loss, showAttack, showViolations } from './attack-report.js';
+import { CulpritSearch } from './culprit-search.js';
 import { Draft } from './draft.js';
 import { configuredEditor, editInFile } from './external-editor.js';
 import { FileMenu, type PendingLoad } from './file-menu.js';
@@ -33,6 +35,7 @@ export class FixGame implements Game {
   #loss: Loss | null = null;
   /** The lines that the last attack pointed at, until the code changes. */
   #blame: Pick<Loss, 'lines'> | null = null;
+  #search: CulpritSearch | null = null;
 
   constructor(
     private readonly context: GameContext,
@@ -80,6 +83,10 @@ export class FixGame implements Game {
   showFarewell(): void {
     const { screen } = this.context;
     if (this.#draft.isChanged && this.#draft.isSaved) screen.say(screen.texts.editor.codeSaved);
+  }
+
+  async stop(): Promise<void> {
+    await this.#search?.stop();
   }
 
   offerToSave(): Promise<void> {
@@ -139,16 +146,33 @@ export class FixGame implements Game {
     const { screen } = this.context;
     if (screen.isPlain) screen.say(screen.texts.attack.searching);
     await screen.flush();
+    await this.stop();
     const result = await attackWithProgress(this.#draft.texts, this.context);
     this.#isAttacked = true;
     this.#loss = result.kind === 'lost' ? result : null;
     this.#blame = findBlame(result);
     this.isWon = result.kind === 'won';
     await showAttack(result, this.challenge, this.#draft, this.context);
+    if (result.kind === 'lost') await this.#findCulprit(result);
+  }
+
+  /** A script waits for the search, so that its output does not depend on the machine. */
+  async #findCulprit(loss: Loss): Promise<void> {
+    const { screen, loaded, isInteractive } = this.context;
+    const search = new CulpritSearch(this.context, this.#draft.texts, loss);
+    this.#search = search;
+    const conclude = (culprit: Culprit | null) => {
+      if (culprit) this.#blame = { lines: listCulpritLines(culprit) };
+      const commands = culprit ? [] : search.renderCommands('saveAndWatchRun', solutionFileName(loaded.scenario.id));
+      return [...search.render(culprit), ...commands];
+    };
+    if (isInteractive && search.isPossible) search.startInBackground((culprit) => screen.notify(conclude(culprit)));
+    else screen.show(conclude(await search.runWithProgress()));
   }
 
   #save(texts: PartTexts): void {
     this.#draft.change(texts, this.#hints.hasShownSolution);
+    this.#search?.cancel();
     this.#isAttacked = false;
     this.#loss = null;
     this.#blame = null;
@@ -177,9 +201,9 @@ export class FixGame implements Game {
 
   async #edit(part: ChallengePart): Promise<undefined> {
     const save = (text: string) => this.#save({ [part.id]: text });
-    const markedLines = blamedLines(this.#blame, part.id);
+    const listMarkedLines = () => blamedLines(this.#blame, part.id);
     const lastHint = this.#hints.lines(1);
-    await new LineEditor(this.context, part, this.#draft.textOf(part), markedLines, lastHint, save).run();
+    await new LineEditor(this.context, part, this.#draft.textOf(part), listMarkedLines, lastHint, save).run();
     this.#showChanged([part]);
   }
 

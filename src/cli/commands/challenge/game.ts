@@ -10,6 +10,10 @@ export interface GameContext {
   /** Waits for PostgreSQL, which starts in the background while the goal is shown. */
   server(): Promise<DatabaseServer>;
   readonly openServer?: AttackOptions['openServer'];
+  /** False if a script gives the answers, or if nothing is asked. */
+  readonly isInteractive: boolean;
+  /** Turns arguments into a command that the user can copy. */
+  suggest(args: string): string;
 }
 
 /** The terminal interface for one kind of challenge. */
@@ -24,6 +28,8 @@ export interface Game {
   chooseAction(): Promise<Action>;
   /** Called if the student quits without winning. */
   showFarewell?(): void;
+  /** Ends the work that goes on while the menus are shown. */
+  stop?(): Promise<void>;
 }
 
 /**

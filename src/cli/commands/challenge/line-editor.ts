@@ -18,14 +18,14 @@ export class LineEditor {
     private readonly context: GameContext,
     private readonly part: ChallengePart,
     text: string,
-    /** The 1-based lines that caused the last loss or error. The first change clears them. */
-    private markedLines: readonly number[],
+    /** The 1-based lines that caused the last loss or error. They may change while the editor is open. */
+    private readonly listMarkedLines: () => readonly number[],
     /** Shown while the student types. */
     private readonly hint: readonly string[],
     private readonly onChange: (text: string) => void,
   ) {
     this.#lines = splitLines(text);
-    this.#cursor = (markedLines[0] ?? 1) - 1;
+    this.#cursor = (listMarkedLines()[0] ?? 1) - 1;
   }
 
   /** @throws PromptCancelled */
@@ -43,7 +43,7 @@ export class LineEditor {
     const { whichLine, append, done, explain } = screen.texts.editor;
     // A plain menu numbers its entries itself.
     const nameOf = (line: string, index: number) => {
-      const isMarked = this.markedLines.includes(index + 1);
+      const isMarked = this.listMarkedLines().includes(index + 1);
       const plainMargin = isMarked ? '▶ ' : '';
       const margin = screen.isPlain ? plainMargin : lineMargin(index + 1, isMarked);
       return margin + line;
@@ -130,7 +130,6 @@ export class LineEditor {
   #setLines(lines: readonly string[], cursor: number): void {
     this.#lines = this.part.kind === 'code' ? reindent(lines) : lines;
     this.#cursor = cursor;
-    this.markedLines = [];
     this.onChange(this.#lines.join('\n'));
   }
 }

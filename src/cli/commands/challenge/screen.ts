@@ -21,6 +21,8 @@ const menuMargin = 3;
 export class Screen {
   readonly texts: ChallengeWording;
   #blocks: string[] = [];
+  /** The text of {@link notify} that waits for the next menu. */
+  #notice = '';
 
   constructor(
     readonly format: Formatter,
@@ -40,6 +42,16 @@ export class Screen {
 
   say(text: string, paint = (line: string) => line): void {
     this.show(this.format.item(text, 0).map(paint));
+  }
+
+  /** Prints the result of background work above the open menu, or else above the next one. */
+  notify(lines: readonly string[]): void {
+    const text = `${lines.join('\n')}\n\n`;
+    if (!this.prompter.interject(text)) this.#notice = text;
+  }
+
+  withdrawNotice(): void {
+    this.#notice = '';
   }
 
   /**
@@ -65,6 +77,8 @@ export class Screen {
     preselected?: T,
   ): Promise<T> {
     await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu);
+    if (this.#notice !== '') this.output.write(this.#notice);
+    this.withdrawNotice();
     const displayedChoices = choices.map(({ value, name, short = name, isCode }) => {
       const text = truncateToWidth(escapeControlChars(name), this.format.columns - menuMargin);
       return {

@@ -1,12 +1,21 @@
 import { wrapValue } from '../../../common/text/layout.js';
 import { blankUnsafe } from '../../../common/text/visible.js';
-import { type CodeHint, correctionLabel, locateHint } from '../../../simulator/programs/inline/diagnosis/hint.js';
+import {
+  type CodeHint,
+  correctionLabel,
+  type HintPlace,
+  locateHint,
+} from '../../../simulator/programs/inline/diagnosis/hint.js';
 import { spanFrame } from '../errors/diagnostics.js';
 import { LineIndex } from '../errors/line-index.js';
 import type { Formatter } from '../formatter.js';
 
 /** Shows the hint's line of `text` with carets under the word, and then the corrected line. */
-export function hintFrameLines(hint: CodeHint, text: string, { paint, columns, language }: Formatter): string[] {
+export function hintFrameLines(
+  hint: HintPlace & Pick<CodeHint, 'correctedLine'>,
+  text: string,
+  { paint, columns, language }: Formatter,
+): string[] {
   const line = text.split('\n')[hint.line - 1] ?? '';
   const { start, end } = locateHint(hint, line);
   const padding = '\n'.repeat(hint.line - 1);

@@ -11,7 +11,8 @@ import {
 import { Compartment, type Range, StateEffect, StateField, type Text, Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { highlight } from '../../../output/report/challenge/highlight.js';
-import { type CodeHint, locateHint } from '../../../simulator/programs/inline/diagnosis/hint.js';
+import type { Culprit } from '../../../output/wording/challenge-culprit.js';
+import { type HintPlace, locateHint } from '../../../simulator/programs/inline/diagnosis/hint.js';
 import { hangingIndent } from '../write/hanging-indent.js';
 import { plainReplacement } from '../write/plain-replacement.js';
 import { changedPart } from '../write/text-edits.js';
@@ -28,6 +29,8 @@ interface Marks {
   readonly isInvalid: boolean;
   readonly currentLine: number | null;
   readonly wrongLines: readonly number[];
+  /** Where a line is missing. */
+  readonly gap: Pick<Culprit, 'line' | 'edit'> | null;
 }
 
 /** The page's style sheet does not apply inside the shadow root, but its CSS variables do. */
@@ -39,6 +42,8 @@ const theme = EditorView.theme({
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '24px', cursor: 'pointer' },
   '[data-current]': { background: 'var(--changed-bg)' },
   '[data-wrong]': { background: 'var(--lost-bg)', boxShadow: 'inset 3px 0 var(--lost)' },
+  '[data-add-before]': { boxShadow: 'inset 0 3px var(--lost)' },
+  '[data-add-after]': { boxShadow: 'inset 0 -3px var(--lost)' },
   '[data-underlined]': {
     textDecoration: 'underline wavy var(--lost)',
     textDecorationSkipInk: 'none',
@@ -105,14 +110,18 @@ export class CodeField {
     (direction < 0 ? moveLineUp : moveLineDown)(this.view);
   }
 
-  mark({ label, isInvalid, currentLine, wrongLines }: Marks): void {
+  mark({ label, isInvalid, currentLine, wrongLines, gap }: Marks): void {
     const lines = EditorView.decorations.compute(['doc'], ({ doc }) => {
       const markLine = (line: number | null, name: string) =>
         line && line <= doc.lines
           ? [Decoration.line({ attributes: { [name]: String(line) } }).range(doc.line(line).from)]
           : [];
       return Decoration.set(
-        [...markLine(currentLine, 'data-current'), ...wrongLines.flatMap((line) => markLine(line, 'data-wrong'))],
+        [
+          ...markLine(currentLine, 'data-current'),
+          ...wrongLines.flatMap((line) => markLine(line, 'data-wrong')),
+          ...(gap ? markLine(gap.line, `data-${gap.edit}`) : []),
+        ],
         true,
       );
     });
@@ -120,7 +129,7 @@ export class CodeField {
     this.view.dispatch({ effects: marks.reconfigure([lines, attributes]) });
   }
 
-  underline(hints: readonly CodeHint[]): void {
+  underline(hints: readonly HintPlace[]): void {
     const { doc } = this.view.state;
     const underline = Decoration.mark({ attributes: { 'data-underlined': '' } });
     const ranges = hints

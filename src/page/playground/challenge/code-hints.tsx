@@ -30,13 +30,18 @@ export function HintText({ hint: { cause, correctedLine }, lang }: { hint: PartH
   return (
     <>
       {cause[lang]}
-      {correctedLine !== null && (
-        <span class="editor-correction">
-          {' '}
-          {correctionLabel[lang]} <code>{correctedLine}</code>
-        </span>
-      )}
+      <Correction line={correctedLine} lang={lang} />
     </>
+  );
+}
+
+export function Correction({ line, lang }: { line: string | null; lang: Language }) {
+  if (line === null) return null;
+  return (
+    <span class="editor-correction">
+      {' '}
+      {correctionLabel[lang]} <code>{line}</code>
+    </span>
   );
 }
 

@@ -4,6 +4,7 @@ import type { PartHint } from '../../../app/diagnosis/parts.js';
 import type { DiagnosedResult } from '../../../app/diagnosis/verdict.js';
 import type { Language } from '../../../common/model/text.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
+import { type Culprit, isGap, listCulpritLines } from '../../../output/wording/challenge-culprit.js';
 import type { CodeField } from './code-field.js';
 import { HintNotice, HintText } from './code-hints.js';
 import type { ChallengeLabels } from './labels.js';
@@ -16,6 +17,8 @@ interface Props {
   readonly codeError: (DiagnosedResult & { readonly kind: 'mistake' }) | null;
   /** The 1-based lines that caused a loss. */
   readonly markedLines: readonly number[];
+  /** Null unless it is in this part. */
+  readonly culprit: Culprit | null;
   /** Those of all parts. */
   readonly hints: readonly PartHint[];
   /** False while the verdict explains the hints. */
@@ -23,14 +26,34 @@ interface Props {
   onChange(text: string): void;
 }
 
-export function Editor({ part, text, words, lang, codeError, markedLines, hints, explainsHints, onChange }: Props) {
+export function Editor({
+  part,
+  text,
+  words,
+  lang,
+  codeError,
+  markedLines,
+  culprit,
+  hints,
+  explainsHints,
+  onChange,
+}: Props) {
   const { host, field, line, hasFailed } = useCodeField(text, onChange);
   const label = words.part[part.kind](part.of);
   const ownHints = hints.filter((hint) => hint.part === part.id);
-  const wrongLines = codeError?.line ? [codeError.line] : markedLines;
-  const marks = { label, wrongLines, isInvalid: codeError !== null, currentLine: part.kind === 'code' ? line : null };
+  const gap = culprit && isGap(culprit) ? culprit : null;
+  const faultyLines = culprit && !gap ? listCulpritLines(culprit).map((faulty) => faulty.line) : markedLines;
+  const clauses = culprit?.clause ? [{ line: culprit.line, ...culprit.clause }] : [];
+  const wrongLines = codeError?.line ? [codeError.line] : faultyLines;
+  const marks = {
+    label,
+    wrongLines,
+    gap,
+    isInvalid: codeError !== null,
+    currentLine: part.kind === 'code' ? line : null,
+  };
   useLayoutEffect(() => field?.mark(marks), [field, JSON.stringify(marks)]);
-  useLayoutEffect(() => field?.underline(ownHints), [field, hints]);
+  useLayoutEffect(() => field?.underline([...ownHints, ...clauses]), [field, hints, culprit]);
   const unexplained = ownHints.filter((hint) => explainsHints && hint.line !== codeError?.cause?.line);
   const shownHint = unexplained.find((hint) => hint.line === line) ?? unexplained[0];
   return (

@@ -6,6 +6,7 @@ import { highlight } from '../../../output/report/challenge/highlight.js';
 import { CodeLine } from '../../diagram/code-line.js';
 import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
 import { HintNotice, useLiveHints } from './code-hints.js';
+import { CulpritNotice, useCulprit } from './culprit.js';
 import { Editor } from './editor.js';
 import { FileButtons } from './file-buttons.js';
 import { FoldedPart, Hints, Listing, SyntaxReference } from './help.js';
@@ -28,7 +29,9 @@ export function FixTask({ game }: { game: Game }) {
     const isTextUnchanged = textOf(part) === textOf(part, result?.texts);
     return isTextUnchanged ? codeError : null;
   };
-  const faultyLines = result && 'lines' in result.end && !isOutdated ? result.end.lines : [];
+  const search = useCulprit(game, result, isOutdated);
+  const culprit = isOutdated ? null : search?.culprit;
+  const faultyLines = result && 'lines' in result.end && !isOutdated && !culprit ? result.end.lines : [];
   const isErrorInEditor = editableParts.some(({ id }) => codeError?.part === id);
   const replaceTexts = (texts: ChallengeWork['texts']) => {
     attack.cancel();
@@ -51,6 +54,7 @@ export function FixTask({ game }: { game: Game }) {
           text={textOf(part)}
           codeError={codeErrorIn(part)}
           markedLines={faultyLines.flatMap((faulty) => (faulty.part === part.id ? faulty.line : []))}
+          culprit={culprit?.part === part.id ? culprit : null}
           onChange={(text) => changeWork({ texts: { ...work.texts, [part.id]: text } })}
         />
       ))}
@@ -65,6 +69,7 @@ export function FixTask({ game }: { game: Game }) {
         {attack.progress?.firstLoss && <EarlyLoss game={game} loss={attack.progress.firstLoss} />}
         {result && !isErrorInEditor && <Result game={game} result={result} isOutdated={isOutdated} />}
       </div>
+      <div aria-live="polite">{search && <CulpritNotice game={game} search={search} />}</div>
       <div class="playground-row challenge-links">
         {!result?.picture && <WatchRun game={game} />}
         {editableParts.some((part) => textOf(part) !== part.start) && (

@@ -10,6 +10,8 @@ import { continuesSql, expectsMore, isNamePrefix } from './sql-words.js';
 export interface InstructionSource {
   /** The 1-based line on which the instruction starts. */
   readonly line: number;
+  /** The offset of `text` in the code. */
+  readonly start: number;
   readonly text: string;
   /** The tokens of `text`, without comments. */
   readonly tokens: readonly Token[];
@@ -56,6 +58,7 @@ export function splitInstructions(text: string): InstructionSource[] {
     const words = group.map(({ value }) => value).join(' ');
     return {
       line: text.slice(0, first.start).split('\n').length,
+      start: first.start,
       text: instructionText,
       tokens: tokenize(instructionText).filter(({ kind }) => kind !== 'comment'),
       words: words.replace(trailingColonOrThen, ''),

@@ -17,7 +17,7 @@ export interface UnknownLine {
 const commonVerbs = ['select', 'insert', 'update', 'delete', 'begin', 'rollback', 'listen', 'unlisten', 'notify'];
 const commandWords = [...new Set(commandList.map(firstWordOf))];
 
-export function findUnknownLine(statement: Omit<InstructionSource, 'words'>): UnknownLine | null {
+export function findUnknownLine(statement: Omit<InstructionSource, 'words' | 'start'>): UnknownLine | null {
   const word = findUnknownWord(statement);
   if (!word) return null;
   const linesBefore = statement.text.slice(0, word.start).split('\n').length - 1;

@@ -2,6 +2,7 @@ import { emptySolution } from '../../../../app/challenge/solution-file.js';
 import type { LoadedScenario } from '../../../../app/load.js';
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
+import { suggestCommand } from '../../../../library/suggest-command.js';
 import { Formatter } from '../../../../output/report/formatter.js';
 import { readSolutionFile } from '../../../files/read-solution.js';
 import type { Output } from '../../../output.js';
@@ -27,7 +28,8 @@ export function createGradingContext(
   const format = new Formatter(lang, { ...display, tables: 'changed' });
   const screen = new Screen(format, output, createPrompter(true), flags.plain === true, null);
   const openServer = (serverCount: number) => openExtraServer(flags, serverCount);
-  return { loaded, screen, server: async () => (await engine).server, openServer };
+  const suggest = (args: string) => suggestCommand(args, flags);
+  return { loaded, screen, server: async () => (await engine).server, openServer, suggest, isInteractive: false };
 }
 
 /** `path` is null if the solution consists only of modules. */

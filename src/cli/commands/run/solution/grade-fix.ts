@@ -2,11 +2,13 @@ import type { PartTexts } from '../../../../app/challenge/edited-challenge.js';
 import { locateCodeError, locateHints, type SolutionFile } from '../../../../app/challenge/solution-file.js';
 import type { DiagnosedResult } from '../../../../app/diagnosis/verdict.js';
 import type { Language } from '../../../../common/model/text.js';
+import type { Culprit } from '../../../../output/wording/challenge-culprit.js';
 import type { FixChallenge } from '../../../../simulator/scenario/challenge.js';
 import { showAttack } from '../../challenge/attack-report.js';
+import { CulpritSearch } from '../../challenge/culprit-search.js';
 import { Draft } from '../../challenge/draft.js';
 import type { GameContext } from '../../challenge/game.js';
-import type { Grade, GradeOrErrors } from './grade.js';
+import type { CulpritRecord, CulpritReport, Grade, GradeOrErrors } from './grade.js';
 
 /** Attacks the code, with the caller's progress display and time limit. */
 export type AttackRunner = (texts: PartTexts) => Promise<DiagnosedResult>;
@@ -30,7 +32,45 @@ export async function gradeFixSolution(
     details: describeResult(result, file, loaded.lang),
     hints,
     show: () => showAttack(result, challenge, draft, context),
-    ...(result.kind === 'lost' && { toScenario: async () => ({ text: result.source, branch: result.branch }) }),
+    ...(result.kind === 'lost' && {
+      toScenario: async () => ({ text: result.source, branch: result.branch }),
+      findCulprit: () => reportCulprit(new CulpritSearch(context, file.texts, result), file, challenge),
+    }),
+  };
+}
+
+async function reportCulprit(
+  search: CulpritSearch,
+  file: SolutionFile,
+  challenge: FixChallenge,
+): Promise<CulpritReport> {
+  const culprit = await search.runWithProgress();
+  return {
+    record: culprit && toCulpritRecord(culprit, file, challenge),
+    lines: search.render(culprit),
+    renderCommands: (solutionPath) => (culprit ? [] : search.renderCommands('watchRun', solutionPath)),
+  };
+}
+
+function toCulpritRecord(
+  { part, edit, line, lastLine, clause, correctedLine }: Culprit,
+  { texts, unpaddedTexts, locations }: SolutionFile,
+  { parts }: FixChallenge,
+): CulpritRecord {
+  const text = texts[part] ?? parts.find(({ id }) => id === part)?.start ?? '';
+  const paddingLines = text.length - (unpaddedTexts[part] ?? text).length;
+  return {
+    part: part.replace(':', '.'),
+    edit,
+    line: locations.get(part)?.lines === 'same' ? line : null,
+    lineInPart: line - paddingLines,
+    text: text
+      .split('\n')
+      .slice(line - 1, lastLine)
+      .join('\n')
+      .trim(),
+    clause: clause?.word ?? null,
+    correctedLine,
   };
 }
 

@@ -1,6 +1,7 @@
 import type { InvalidSolution, SolutionError } from '../../../../app/challenge/solution-file.js';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import type { Language } from '../../../../common/model/text.js';
+import type { Culprit } from '../../../../output/wording/challenge-culprit.js';
 
 /** The result of a solution that could run. */
 export interface Grade {
@@ -12,6 +13,26 @@ export interface Grade {
   show(): Promise<void> | void;
   /** Builds the scenario for `--save`. Absent if no run violated an invariant. */
   toScenario?(): Promise<{ readonly text: string; readonly branch: string | null } | null>;
+  /** Looks for the faulty line, which takes about as long as a win. Absent unless a fix challenge was lost. */
+  findCulprit?(): Promise<CulpritReport>;
+}
+
+export interface CulpritReport {
+  readonly record: CulpritRecord | null;
+  readonly lines: readonly string[];
+  /** How to see the run of a loss that has no explanation. */
+  renderCommands(solutionPath: string | null): readonly string[];
+}
+
+/** The key `culprit` of the JSON document. */
+export interface CulpritRecord extends Pick<Culprit, 'edit' | 'correctedLine'> {
+  /** Such as `code.billing`. */
+  readonly part: string;
+  /** The line in the file; null if the part is not there, or not written line by line. */
+  readonly line: number | null;
+  readonly lineInPart: number;
+  readonly text: string;
+  readonly clause: string | null;
 }
 
 interface GradeDetails {

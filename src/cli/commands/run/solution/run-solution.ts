@@ -56,10 +56,12 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
       const context = createGradingContext(command, loaded, output);
       const { screen } = context;
       const grade = await gradeFile(solutionPath ?? null, context, (texts) => attackWithProgress(texts, context));
-      if (flags.format === 'json') output.write(renderGradeJson(grade, path, loaded));
+      if (flags.format === 'json') output.write(await renderGradeJson(grade, path, loaded));
       else if ('errors' in grade) showSolutionErrors(grade, path, screen);
       else {
         await grade.show();
+        const report = await grade.findCulprit?.();
+        if (report) screen.show([...report.lines, ...(saveOutput ? [] : report.renderCommands(solutionPath ?? null))]);
         // A script is probably grading someone else's work, so its wins are not the user's progress.
         const isOwnWork = process.stdout.isTTY && out === undefined;
         if (grade.result === 'won' && isOwnWork) finishWin(command, loaded, isOwnWork, screen);

@@ -9,9 +9,21 @@ import { hintFrameLines } from '../../../../output/report/challenge/code-hint.js
 import type { Screen } from '../../challenge/screen.js';
 import { type GradeOrErrors, toGradeRecord } from './grade.js';
 
-export function renderGradeJson(grade: GradeOrErrors, path: string, { scenario, lang }: LoadedScenario): string {
+/** Waits for the culprit of a loss. */
+export async function renderGradeJson(
+  grade: GradeOrErrors,
+  path: string,
+  { scenario, lang }: LoadedScenario,
+): Promise<string> {
+  const report = 'errors' in grade ? null : await grade.findCulprit?.();
   const record = toGradeRecord(grade, path, lang);
-  const document = { format: 'inbox-sim/solution', version: 1, challenge: scenario.id, ...record };
+  const document = {
+    format: 'inbox-sim/solution',
+    version: 1,
+    challenge: scenario.id,
+    ...record,
+    ...(report && { culprit: report.record }),
+  };
   return `${toEscapedJson(document, 2)}\n`;
 }
 

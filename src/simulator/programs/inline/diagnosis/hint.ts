@@ -14,6 +14,8 @@ export interface CodeHint {
   readonly mayRun: boolean;
 }
 
+export type HintPlace = Pick<CodeHint, 'line' | 'column' | 'word'>;
+
 export const correctionLabel: LocalText = { en: 'Corrected line:', ru: 'Исправленная строка:' };
 
 /** The cause and the corrected line, for a report that has one line for both. */
@@ -25,7 +27,7 @@ export function describeHint({ cause, correctedLine }: CodeHint): LocalText {
 }
 
 /** Finds the word in the line as it was typed, where typographic characters may have shifted it. */
-export function locateHint({ column, word }: CodeHint, line: string): { start: number; end: number } {
+export function locateHint({ column, word }: Omit<HintPlace, 'line'>, line: string): { start: number; end: number } {
   const found = line.indexOf(word, column - 1);
   const start = Math.min(found < 0 ? column - 1 : found, line.length);
   return { start, end: Math.min(start + word.length, line.length) };

@@ -1,0 +1,38 @@
+import type { Line } from '../mutants/lines.js';
+import { measureSimilarity, splitWords, type Word } from './words.js';
+
+/** The costs are integers, so that equal distances compare as equal. */
+const lineCost = 100;
+
+/** An edit distance from the author's solution, in which a similar instruction counts less than a missing one. */
+export class Distance {
+  readonly #target: readonly Word[][];
+  /** For each instruction, the cost of replacing it with each of the author's. */
+  readonly #costs = new Map<string, number[]>();
+
+  constructor(target: readonly Line[]) {
+    this.#target = target.map(({ text }) => splitWords(text));
+  }
+
+  measure(instructions: readonly string[]): number {
+    let previous = Array.from({ length: this.#target.length + 1 }, (_, count) => count * lineCost);
+    for (const [index, instruction] of instructions.entries()) {
+      const row = [(index + 1) * lineCost];
+      for (const [at, cost] of this.#listCosts(instruction).entries()) {
+        const withoutMatch = Math.min(row[at] ?? 0, previous[at + 1] ?? 0) + lineCost;
+        row.push(Math.min(withoutMatch, (previous[at] ?? 0) + cost));
+      }
+      previous = row;
+    }
+    return previous.at(-1) ?? 0;
+  }
+
+  #listCosts(instruction: string): number[] {
+    const known = this.#costs.get(instruction);
+    if (known) return known;
+    const words = splitWords(instruction);
+    const costs = this.#target.map((other) => Math.ceil(2 * lineCost * (1 - measureSimilarity(words, other))));
+    this.#costs.set(instruction, costs);
+    return costs;
+  }
+}

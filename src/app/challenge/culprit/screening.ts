@@ -1,0 +1,88 @@
+// Rejects most candidates with a few single runs, which cost far less than grading.
+
+import { present } from '../../../common/base/assert.js';
+import { findDeclared, listDeclared } from '../../../common/model/instance-name.js';
+import { withBlocks } from '../../../common/yaml/rewrite.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { type Run, runBranch } from '../../../simulator/engine/run.js';
+import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
+import { hasFailed } from '../../../simulator/explore/conditions/single-run.js';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
+import { type LoadedScenario, loadFile, parseFile } from '../../load.js';
+import type { AttackResult } from '../attack-result.js';
+import { StudentCodeError } from '../code-errors.js';
+import { applyPartTexts, type PartTexts, toBlock } from '../edited-challenge.js';
+import { findErrorStop } from '../undecided.js';
+
+export type Loss = AttackResult & { readonly kind: 'lost' };
+
+/** The run that a solution lost, which can be repeated with other code. */
+export class FailingSchedule {
+  readonly #scenario: Scenario;
+
+  constructor(
+    readonly loaded: LoadedScenario,
+    readonly loss: Loss,
+  ) {
+    this.#scenario = loadFile({ ...loaded.file, text: loss.source }, 'en').scenario;
+  }
+
+  /** False if the schedule does not fit the texts, for example because it names an operation that they lack. */
+  async rejects(texts: PartTexts, server: DatabaseServer): Promise<boolean> {
+    const { loaded, loss } = this;
+    const parsed = parseFile({ ...loaded.file, text: withBlocks(loss.source, this.#listBlocks(texts)) });
+    if (parsed.kind !== 'scenario') return false;
+    const { branches } = parsed.scenario;
+    const branch = present(branches.find(({ name }) => name === loss.branch) ?? branches[0], 'branch');
+    const run = await tryRun(parsed.scenario, branch, server);
+    // The expectations describe the code that lost, so only the invariants count.
+    const violated = run?.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
+    return violated.some(({ name }) => loss.violations.some(({ invariant }) => invariant === name));
+  }
+
+  #listBlocks(texts: PartTexts) {
+    const parts = present(this.loaded.scenario.challenge, 'challenge').parts.filter(
+      ({ solution }) => solution !== null,
+    );
+    return parts.flatMap((part) => {
+      const owners = part.kind === 'code' ? this.#listInstances(part.of) : [part.of];
+      return owners.map((owner) => toBlock({ ...part, of: owner }, texts[part.id] ?? part.start));
+    });
+  }
+
+  /** A schedule declares each further instance as a process with a copy of the code. */
+  #listInstances(owner: string): string[] {
+    const { processes } = this.#scenario;
+    const code = findDeclared(owner, processes)?.programOptions.code;
+    if (code === undefined) return [];
+    return listDeclared(processes)
+      .filter(({ programOptions }) => programOptions.code === code)
+      .map(({ name }) => name)
+      .filter((name) => name === owner || !findDeclared(name, this.loaded.scenario.processes));
+  }
+}
+
+/** Whether the solution cannot run, or fails a branch as it is written. */
+export async function failsBranch(loaded: LoadedScenario, texts: PartTexts, server: DatabaseServer): Promise<boolean> {
+  try {
+    const { scenario } = applyPartTexts(loaded, texts);
+    for (const branch of scenario.branches) {
+      const run = await tryRun(scenario, branch, server);
+      if (!run || hasFailed(run)) return true;
+    }
+    return false;
+  } catch (error) {
+    if (error instanceof StudentCodeError) return true;
+    throw error;
+  }
+}
+
+/** Returns null if the run cannot start or finish. */
+async function tryRun(scenario: Scenario, branch: BranchSpec, server: DatabaseServer): Promise<Run | null> {
+  try {
+    return await runBranch(scenario, { ...branch, end: { ...branch.end, violates: null } }, server);
+  } catch (error) {
+    if (error instanceof ScenarioFailed || findErrorStop(error, scenario)) return null;
+    throw error;
+  }
+}
