@@ -1,6 +1,6 @@
+import { compareStrings } from '../../../src/common/base/compare.js';
 import type { FinalDocument } from '../../../src/output/json-trace/document.js';
 import { traceDocument } from '../../../src/output/report/json-trace.js';
-import { comparePartitions } from '../../../src/servers/kafka/client/topic-partition.js';
 import { exceptionOf } from '../../../src/servers/kafka/errors.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Run } from '../../../src/simulator/engine/run.js';
@@ -82,7 +82,7 @@ function nameOf({ topic, partition, offset, event }: RecordRef): string {
 function logs({ world }: Run, hasTransactions: boolean): string[] {
   return [...world.partitions.values()]
     .flat()
-    .sort(comparePartitions)
+    .sort((one, other) => compareStrings(one.topic, other.topic) || one.partition - other.partition)
     .flatMap((log) => {
       const { topic, partition, start, highWatermark, lastStableOffset, records } = log;
       const line = (range: string, end: number, readable: readonly StoredRecord[]) => {

@@ -1,5 +1,3 @@
-import { compareStrings } from '../../../common/base/compare.js';
-
 export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
@@ -8,10 +6,6 @@ export interface TopicPartition {
 /** Formats a partition as the Java client does. The name is unique, because the number contains no hyphen. */
 export function partitionName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
-}
-
-export function comparePartitions(one: TopicPartition, other: TopicPartition): number {
-  return compareStrings(one.topic, other.topic) || one.partition - other.partition;
 }
 
 /** Returns the numbers of the partitions that belong to `topic`. */
