@@ -11,6 +11,7 @@ import {
   scenarioFailedText,
   setupStoppedText,
 } from '../output/report/errors/failures.js';
+import { describeEarlierFaults } from '../output/report/explore/uncaught.js';
 import { wordings } from '../output/wording/wordings.js';
 import { EngineBroken, LimitExceeded } from '../servers/postgres/database.js';
 import { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
@@ -49,10 +50,9 @@ export function explainModuleFailure(
 ): unknown {
   if (!(error instanceof ModuleFailed)) return error;
   const { text, schedule } = error;
-  const faultsLabel = { en: 'Faults before that:', ru: 'Сбои перед этим:' };
   const lines = [
     text[lang],
-    ...(schedule?.faults.length ? [`${faultsLabel[lang]} ${schedule.faults.join(', ')}.`] : []),
+    ...describeEarlierFaults(schedule?.faults ?? [], lang),
     ...(schedule && toReplay ? [`${wordings[lang].exploration.replay} ${toReplay(schedule.token)}`] : []),
   ];
   return new ModuleStopped(lines.join('\n'), error);

@@ -34,6 +34,9 @@ export function withReplays(
 }
 
 export function uncaughtTexts({ error, schedule }: UncaughtExample, language: Language): string[] {
-  const faults = schedule?.faults.length ? [`${faultsBeforeLabel[language]} ${schedule.faults.join(', ')}.`] : [];
-  return [...describeUncaught(error, language), ...faults];
+  return [...describeUncaught(error, language), ...describeEarlierFaults(schedule?.faults ?? [], language)];
+}
+
+export function describeEarlierFaults(faults: readonly string[], language: Language): string[] {
+  return faults.length > 0 ? [`${faultsBeforeLabel[language]} ${faults.join(', ')}.`] : [];
 }
