@@ -13,6 +13,24 @@ const nullComparison = (typed: string, fix: string) => ({
   ru: `${typed} никогда не бывает истинным; пишите ${fix}`,
 });
 
+const anyOf = (...patterns: RegExp[]) => new RegExp(patterns.map(({ source }) => source).join('|'));
+
+/** The semicolon in `DELETE FROM jobs; WHERE done`. */
+const semicolonBeforeClause =
+  /;(?=\s*(?:on conflict|where|returning|from|order by|and|do nothing|do update|for update|limit)\b)/;
+/** The semicolon in `INSERT INTO inbox (id); VALUES (1)`. */
+const semicolonBeforeValues = /;(?<=\binto \w+ ?(?:\([^()]*\))?;)(?=\s*values\b)/;
+/** For example, `GETDATE()`. */
+const foreignTimeCall = /\b(?:get(?:utc)?date|sysdatetime|curdate|current_timestamp)\(\)/;
+/** For example, `SYSDATE`, `DateTime.UtcNow` or `Instant.now()`. */
+const foreignTimeValue = /\b(?:sysdate|(?:\w*datetime|instant|date)\.(?:utc)?now)\b(?:\(\))?/;
+/** The `&&` in `id = :id && token < 2`, or in `lease IS NULL && NOT done`. */
+const andAfterComparison = / ?&&(?<=(?:[^->#][=<>] *[:\w.']+|\bnull) ?&&) ?(?=\(?[:\w.]+ *(?:[=<>!]|is\b)|not\b|!)/;
+/** The `&&` in `NOT done && token < 2`. */
+const andAfterNegation = / &&(?<=\bnot \w+ &&) (?=\(?\w+ *(?:[=<>]|is\b))/;
+/** The `||` in `lease IS NULL || lease < now()`. */
+const orBetweenComparisons = / ?\|\|(?<=(?:[^->#][=<>] *[:\w.']+|\bis null) ?\|\|) ?(?=[:\w.]+ *[=<>!])/;
+
 /** These change where a statement ends. */
 export const foreignClauses: readonly Pattern[] = [
   { pattern: /`([^`\n]+)`/, fix: '$1', cause: instead },
@@ -30,8 +48,7 @@ export const foreignClauses: readonly Pattern[] = [
   { pattern: /\b(?:(?:insert or )?replace|upsert|insert or update)(?= into\b)/, cause: upsert },
   { pattern: /\b(begin|commit|rollback) trans?\b/, fix: '$1', cause: instead },
   {
-    pattern:
-      /;(?=\s*(?:on conflict|where|returning|from|order by|and|do nothing|do update|for update|limit)\b)|;(?<=\binto \w+ ?(?:\([^()]*\))?;)(?=\s*values\b)/,
+    pattern: anyOf(semicolonBeforeClause, semicolonBeforeValues),
     fix: '',
     cause: {
       en: 'this semicolon ends the statement before its next clause; delete it',
@@ -82,12 +99,7 @@ export const foreignSql: readonly Pattern[] = [
     }),
   },
   { pattern: /\bfrom dual\b|\bwith \(nolock\)/, fix: '', cause: notInPostgres },
-  {
-    pattern:
-      /\b(?:(?:get(?:utc)?date|sysdatetime|curdate|current_timestamp)\(\)|(?:sysdate|(?:\w*datetime|instant|date)\.(?:utc)?now)\b(?:\(\))?)/,
-    fix: 'now()',
-    cause: instead,
-  },
+  { pattern: anyOf(foreignTimeCall, foreignTimeValue), fix: 'now()', cause: instead },
   { pattern: /\b(?:ifnull|isnull|nvl)(?=\()/, fix: 'coalesce', cause: instead },
   { pattern: /\b(?:uuid|newid)\(\)/, fix: 'gen_random_uuid()', cause: instead },
   {
@@ -113,13 +125,8 @@ export const foreignSql: readonly Pattern[] = [
   { pattern: /=([<>])(?<![(,]\s*"?\w+"?\s*=>)/, fix: '$1=', cause: instead },
   { pattern: /:=(?<![(,]\s*\w+\s*:=)/, fix: '=', cause: instead },
   // Both are operators of PostgreSQL too, but one comparison cannot be the operand of another.
-  {
-    pattern:
-      / ?&&(?<=(?:[^->#][=<>] *[:\w.']+|\bnull) ?&&) ?(?=\(?[:\w.]+ *(?:[=<>!]|is\b)|not\b|!)| &&(?<=\bnot \w+ &&) (?=\(?\w+ *(?:[=<>]|is\b))/,
-    fix: ' AND ',
-    cause: instead,
-  },
-  { pattern: / ?\|\|(?<=(?:[^->#][=<>] *[:\w.']+|\bis null) ?\|\|) ?(?=[:\w.]+ *[=<>!])/, fix: ' OR ', cause: instead },
+  { pattern: anyOf(andAfterComparison, andAfterNegation), fix: ' AND ', cause: instead },
+  { pattern: orBetweenComparisons, fix: ' OR ', cause: instead },
   { pattern: /(?<=[\s(])!(\w+)/, fix: 'NOT $1', cause: instead },
   { pattern: /\b(\w+) *([-+*])=/, fix: '$1 = $1 $2', cause: (typed, fix) => instead(`${typed} …`, `${fix} …`) },
   { pattern: /\b(\w+)\+\+(?<=\b\1 *= *\w+\+\+)/, fix: '$1 + 1', cause: instead },
