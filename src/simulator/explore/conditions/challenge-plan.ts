@@ -61,7 +61,6 @@ function isSearchedAnyway(race: Trial, { scenario, branch }: BaseScenario, chall
   return scenario.processes.some((spec) => {
     const name = declaredName(spec);
     const count = instances.length > 0 ? (new Map(instances).get(name) ?? 1) : challenge.instanceCount;
-    if (count < 2) return false;
-    return spec.program === 'poller' ? race.id === `${name} different` : race.id === `${name} same` && !partitions;
+    return name === race.plainRaceOf && count >= 2 && (spec.program === 'poller' || !partitions);
   });
 }

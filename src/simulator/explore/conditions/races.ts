@@ -43,7 +43,7 @@ const texts = {
   }),
 };
 
-interface RaceSearch extends Partial<Pick<Trial, 'needs' | 'isExtra'>> {
+interface RaceSearch extends Partial<Pick<Trial, 'needs' | 'isExtra' | 'plainRaceOf'>> {
   readonly id: string;
   readonly spec: SearchSpec;
 }
@@ -103,7 +103,8 @@ function planSameInput({ workload, conditions }: PlanContext, racer: Racer): Rac
   if (racer.spec.consumer) {
     const situation = hasOwnPartitions(workload, racer) ? [] : [texts.sameRecords];
     const smaller = inputs.length > 1 && toRace(workload, racer, inputs.slice(0, 1), ...situation);
-    return [{ id: 'same', spec: { ...toRace(workload, racer, inputs, ...situation), ...(smaller && { smaller }) } }];
+    const spec = { ...toRace(workload, racer, inputs, ...situation), ...(smaller && { smaller }) };
+    return [{ id: 'same', spec, plainRaceOf: racer.name }];
   }
   if (!racer.isEndpoint || hasScriptedReader(workload)) return [];
   const samples = listSamples(workload).filter(({ input }) => isRequestTo(racer, input));
@@ -143,7 +144,10 @@ function planDifferentInputs(workload: Workload, racer: Racer): RaceSearch[] {
   };
   const ownInputs = listOwnInputs(workload, racer);
   const [onlyInput] = ownInputs.length === 1 && !hasScriptedReader(workload) ? ownInputs : [];
-  const searches: RaceSearch[] = [{ id: 'different', spec: toSpec(inputs), isExtra: split !== null }];
+  const isPoller = racer.spec.program === 'poller';
+  const searches: RaceSearch[] = [
+    { id: 'different', spec: toSpec(inputs), isExtra: split !== null, ...(isPoller && { plainRaceOf: racer.name }) },
+  ];
   if (onlyInput) {
     const sent = [...inputs, inventCopy(workload, onlyInput, 1)];
     searches.push({ id: 'copy', spec: toSpec(sent, texts.needsSecondInput(racer.name)), isExtra: true });

@@ -102,6 +102,8 @@ export interface Trial {
    * published challenges were not checked against it.
    */
   readonly isOptional?: boolean;
+  /** The consumer or poller whose two instances get the scenario's inputs unchanged. */
+  readonly plainRaceOf?: string;
   perform(context: TrialContext): Promise<TrialOutcome>;
 }
 
