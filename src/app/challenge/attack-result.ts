@@ -29,7 +29,14 @@ export type AttackResult =
       readonly condition?: Condition;
     })
   /** The student's code has an error and cannot run. `line` is 1-based within the part. */
-  | { readonly kind: 'mistake'; readonly part: string | null; readonly line: number | null; readonly why: LocalText }
+  | {
+      readonly kind: 'mistake';
+      readonly part: string | null;
+      readonly line: number | null;
+      readonly why: LocalText;
+      /** Whether an error without a part is caused by a schema. */
+      readonly blamesSchema?: boolean;
+    }
   | Undecided;
 
 /** What a student can be told about a loss before its shortest attack is known. */

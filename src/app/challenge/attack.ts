@@ -16,7 +16,7 @@ import { planAttack } from './attack-plan.js';
 import { type AttackOptions, AttackRecord } from './attack-record.js';
 import type { AttackResult } from './attack-result.js';
 import { Attacker, type Setback } from './attacker.js';
-import { openTransactionRemark, StudentCodeError } from './code-errors.js';
+import { openTransactionRemark, SchemaMismatchError, StudentCodeError } from './code-errors.js';
 import { applyPartTexts, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { describeCoverage } from './feedback/win.js';
 import { runInOrder } from './run-in-order.js';
@@ -57,7 +57,8 @@ export async function attack(
     return lateLoss ?? describeWin(record, concurrencyLesson);
   } catch (error) {
     if (!(error instanceof StudentCodeError)) throw error;
-    return { kind: 'mistake', part: error.part, line: error.line, why: error.why };
+    const { part, line, why } = error;
+    return { kind: 'mistake', part, line, why, ...(error instanceof SchemaMismatchError && { blamesSchema: true }) };
   } finally {
     server.setDefaultScenarioLimit?.(limits.engine.scenarioMilliseconds);
   }

@@ -51,6 +51,13 @@ export class StudentCodeError extends Error {
   }
 }
 
+/** Thrown if the student's schemas lack a table or a column that the challenge needs. */
+export class SchemaMismatchError extends StudentCodeError {
+  constructor(problem: LocalText) {
+    super(null, null, challengeTexts.keepTables(problem));
+  }
+}
+
 export const lineAt = (text: string, offset: number) => text.slice(0, offset).split('\n').length;
 
 /** A remark for code that leaves a transaction open. Such code wins only because the program rolls back after it. */
@@ -60,14 +67,6 @@ export function openTransactionRemark({ processes }: Scenario): LocalText | null
       code !== undefined && leavesTransactionOpen(parseCode(code, program as CodeRole)),
   );
   return leakingProcess ? challengeTexts.openTransaction(declaredName(leakingProcess)) : null;
-}
-
-export function asSchemaMessage(problem: LocalText): LocalText {
-  return challengeTexts.keepTables(problem);
-}
-
-export function isSchemaMessage({ en }: LocalText): boolean {
-  return en.startsWith(asSchemaMessage({ en: '', ru: '' }).en);
 }
 
 /** Builds the error for a failure that stopped a run or a search. */
@@ -89,8 +88,7 @@ function setupCodeError({ subject, problem, statement }: ScenarioFailed, { datab
     if (viewError) return viewError;
   }
   const isSomethingMissing = problem.kind.startsWith('no-');
-  if (database?.schema.kind !== 'custom' || isSomethingMissing)
-    return new StudentCodeError(null, null, asSchemaMessage(why));
+  if (database?.schema.kind !== 'custom' || isSomethingMissing) return new SchemaMismatchError(why);
   const { sql } = database.schema;
   const start = statement ? sql.indexOf(statement.text) : -1;
   const offset = statement && start >= 0 ? start + textOffset(statement.text, statement.position ?? 1) : null;

@@ -11,7 +11,7 @@ import type { CodeRole } from '../../simulator/programs/inline/commands.js';
 import type { ChallengePart } from '../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { type LoadedScenario, parseFile } from '../load.js';
-import { asSchemaMessage, findViewError, lineAt, StudentCodeError } from './code-errors.js';
+import { findViewError, lineAt, SchemaMismatchError, StudentCodeError } from './code-errors.js';
 import { challengeTexts } from './texts.js';
 import { normalizeTypography } from './typography.js';
 
@@ -70,7 +70,7 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
     throw new StudentCodeError(null, null, challengeTexts.keepCommand(problem.args.operation));
   if (problem.code === 'unknown-name' && problem.args.what === 'end-of-run')
     throw new StudentCodeError(null, null, challengeTexts.keepCommand(problem.args.name));
-  throw new StudentCodeError(null, null, asSchemaMessage(why));
+  throw new SchemaMismatchError(why);
 }
 
 /** The path and the value of a part in a scenario's YAML. */

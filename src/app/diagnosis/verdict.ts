@@ -7,7 +7,6 @@ import { describeHint } from '../../simulator/programs/inline/diagnosis/hint.js'
 import { splitInstructions } from '../../simulator/programs/inline/split.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { type AttackResult, attack } from '../challenge/attack.js';
-import { isSchemaMessage } from '../challenge/code-errors.js';
 import type { PartTexts } from '../challenge/edited-challenge.js';
 import { normalizeTypography } from '../challenge/typography.js';
 import { diagnoseParts, type PartHint } from './parts.js';
@@ -38,7 +37,7 @@ function withDiagnosis(result: AttackResult, scenario: Scenario, texts: PartText
   const { line: errorLine } = result;
   const related = hints.filter(({ part, line }) => {
     // An error without a place is about a table or a command that the challenge misses.
-    if (result.part === null) return part.startsWith(isSchemaMessage(result.why) ? 'schema:' : 'code:');
+    if (result.part === null) return part.startsWith(result.blamesSchema ? 'schema:' : 'code:');
     return part === result.part && (!role || (errorLine !== null && mayCause(line, errorLine, text, role as CodeRole)));
   });
   // A hint about valid code, such as a missing COMMIT, must not hide the error.
