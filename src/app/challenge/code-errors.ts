@@ -20,13 +20,16 @@ import {
 } from '../../simulator/programs/inline/code.js';
 import { codeTexts } from '../../simulator/programs/inline/code-texts.js';
 import type { CodeRole } from '../../simulator/programs/inline/commands.js';
+import {
+  explainParameterError,
+  explainParameterInSchema,
+} from '../../simulator/programs/inline/diagnosis/rejected-parameters.js';
 import { findErrorSection } from '../../simulator/programs/inline/execution.js';
 import { invalidStatementCodes } from '../../simulator/scenario/declared-errors.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { availableFields } from './fields.js';
-import { explainParameterError, explainParameterInSchema } from './parameter-errors.js';
 import { challengeTexts } from './texts.js';
 
 const texts = {

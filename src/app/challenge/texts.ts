@@ -28,14 +28,6 @@ export const challengeTexts = {
     en: `the challenge tests the operation "${operation}", but no line of the code performs it`,
     ru: `задача проверяет операцию «${operation}», но в коде нет строки, которая её выполняет`,
   }),
-  noValue: (name: string, known: string) => ({
-    en: `:${name} has no value here; you can use ${known}, and the columns that an earlier statement returned`,
-    ru: `у :${name} здесь нет значения; есть ${known} и колонки, которые вернул один из прежних запросов`,
-  }),
-  noField: (name: string) => ({
-    en: `:${name} has no value here; you can use only the columns that an earlier statement returned`,
-    ru: `у :${name} здесь нет значения; оно есть только у колонок, которые вернул один из прежних запросов`,
-  }),
   postgres: (message: string) => ({ en: `PostgreSQL says: ${message}`, ru: `PostgreSQL отвечает: ${message}` }),
   openTransaction: (process: string) => ({
     en: `But one code path in ${process} has a BEGIN without a COMMIT or ROLLBACK. The simulator rolls back for you when the code ends. In a real program, the transaction would stay open and hold its locks.`,

@@ -5,30 +5,8 @@ import type { Span, Token } from '../../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord } from '../../../../servers/postgres/sql/split.js';
 import { expectsMore, isNamePrefix } from '../sql-words.js';
 import { readInsert } from './insert.js';
+import { parameterTexts } from './parameter-texts.js';
 import { type Finding, type Source, spanOf, spanOfMatch } from './source.js';
-
-const texts = {
-  foreign: (typed: string, name: string | undefined) => ({
-    en: `a parameter is a colon and a field's name: write :${name ?? 'name'} instead of ${typed}`,
-    ru: `параметр — это двоеточие и имя поля: вместо ${typed} пишите :${name ?? 'имя'}`,
-  }),
-  quoted: (typed: string, name: string) => ({
-    en: `inside quotes, ${typed} is plain text, not a parameter; write :${name} without quotes`,
-    ru: `в кавычках ${typed} — обычный текст, а не параметр; пишите :${name} без кавычек`,
-  }),
-  misspelled: (typed: string, name: string) => ({
-    en: `there is no field ${typed}; did you mean :${name}?`,
-    ru: `поля ${typed} нет; может быть, :${name}?`,
-  }),
-  noColon: (name: string) => ({
-    en: `without a colon, ${name} is a column; the parameter is :${name}`,
-    ru: `без двоеточия ${name} — это колонка; параметр пишется :${name}`,
-  }),
-  itself: (name: string) => ({
-    en: `both sides are the same value; the column is ${name}, and the parameter is :${name}`,
-    ru: `с обеих сторон одно и то же значение; колонка пишется ${name}, а параметр — :${name}`,
-  }),
-};
 
 const foreignForms = [
   /[$#:]?\{+ *[\w.:]* *\}+/,
@@ -66,7 +44,7 @@ export function* findForeignPlaceholders(source: Source): Iterable<Finding> {
       isWord(tokens[0], 'select')
     )
       continue;
-    yield { at, cause: texts.foreign(typed, name), fix: name && `:${name}` };
+    yield { at, cause: parameterTexts.foreign(typed, name), fix: name && `:${name}` };
   }
 }
 
@@ -105,7 +83,7 @@ export function* findQuotedParameters(source: Source): Iterable<Finding> {
     if (name)
       yield {
         at,
-        cause: texts.quoted(token.value, name),
+        cause: parameterTexts.quoted(token.value, name),
         fix: `:${name}`,
         mayRun: token.kind === 'string' && !hasPrefix && !/\bkey +$/i.test(source.text.slice(0, at.start)),
       };
@@ -120,7 +98,7 @@ export function* findMisspelledParameters(source: Source): Iterable<Finding> {
     const value = word.toLowerCase();
     if (parameters.includes(value) || (schema.words.has(value) && source.masked.includes('*'))) continue;
     const name = findIntended(typed, parameters);
-    if (name) yield { at: spanOfMatch(match), cause: texts.misspelled(typed, name), fix: `:${name}` };
+    if (name) yield { at: spanOfMatch(match), cause: parameterTexts.misspelled(typed, name), fix: `:${name}` };
   }
 }
 
@@ -129,7 +107,7 @@ export function* findMissingColons(source: Source): Iterable<Finding> {
     for (const [token, next] of readInsert(statement, source)?.values ?? []) {
       const name = token?.kind === 'word' && !next && findIntended(token.value, source.parameters);
       if (name && !isWord(token, 'true', 'false', 'null', 'default'))
-        yield { at: token, cause: texts.noColon(name), fix: `:${name}` };
+        yield { at: token, cause: parameterTexts.noColon(name), fix: `:${name}` };
     }
     yield* findSelfComparisons(statement.tokens, source);
   }
@@ -144,7 +122,7 @@ function* findSelfComparisons(tokens: readonly Token[], source: Source): Iterabl
     const hasColons = isOperator(prefix, ':') && isOperator(tokens[index + 1], ':');
     const [right, after] = tokens.slice(index + (hasColons ? 2 : 1));
     if (!right || !isWord(right, left.value) || (after?.kind === 'operator' && !/[,)]/.test(after.text))) continue;
-    const cause = texts.itself(left.value);
+    const cause = parameterTexts.itself(left.value);
     const tableCount = tokens.filter((token) => isWord(token, 'from', 'join', 'update', 'using')).length;
     // `SET n = n` is a way to lock a row, unless the input has a new value for it.
     const isLock =
