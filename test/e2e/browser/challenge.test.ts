@@ -175,7 +175,7 @@ it('underlines mistakes without PostgreSQL, in an editor with 80 columns and ind
   await student.write(code, 'INSERT INTO inbox VALUES (@event_id)\ncomit offset');
   await expect.poll(underlined, { timeout: 20_000 }).toEqual(['@event_id', 'comit']);
   expect(await page.locator('[data-code-hint]').textContent()).toBe(
-    'Line 2: "comit offset" is not a command; did you mean "commit offset"? Corrected line: commit offset',
+    'Line 2: the line with "comit offset" is neither a command nor an SQL statement; did you mean "commit offset"? Corrected line: commit offset',
   );
   expect(await axeFindings(page)).toEqual([]);
 

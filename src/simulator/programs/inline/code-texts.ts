@@ -19,9 +19,10 @@ export const codeTexts = {
     en: 'No transaction is open here. After an error, it stays open only if the "on" section starts with ROLLBACK TO.',
     ru: 'Здесь нет открытой транзакции. После ошибки она остаётся открытой, только если блок «on» начинается с ROLLBACK TO.',
   },
+  // Users store the English text of `misspelled` and `unknownWord`, in the notes of `runScenario()`.
   misspelled: (word: string, forms: string) => ({
     en: `the line with "${word}" is neither a command nor an SQL statement; did you mean ${forms}?`,
-    ru: `строка со словом "${word}" — не команда и не SQL-запрос; может быть, ${forms}?`,
+    ru: `строка с "${word}" — не команда и не SQL-запрос; может быть, ${forms}?`,
   }),
   unknownWord: (word: string, commands: string) => ({
     en: `"${word}" starts neither a command nor an SQL statement; commands start with: ${commands}`,

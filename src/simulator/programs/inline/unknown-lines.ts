@@ -1,4 +1,6 @@
 // Finds the lines that would reach PostgreSQL although they are probably not SQL, such as a misspelled command.
+// `runScenario()` returns these warnings, and users store them, so neither the rule nor its English text may change.
+// `diagnosis/command-lines.ts` builds on it, and is the place to recognize more.
 
 import type { LocalText } from '../../../common/model/text.js';
 import { findSimilarNames } from '../../../common/yaml/nearest.js';
@@ -24,26 +26,36 @@ export function findUnknownLine(statement: Omit<InstructionSource, 'words' | 'st
   const [nearest] = findSimilarNames(word.value, [...commandWords, ...commonVerbs]);
   const why = nearest
     ? codeTexts.misspelled(word.text, listForms(nearest) || nearest.toUpperCase())
-    : codeTexts.unknownWord(word.text, commandWords.join(', '));
+    : describeUnknownWord(word);
   return { line: statement.line + linesBefore, why };
+}
+
+export function describeUnknownWord({ text }: Token): LocalText {
+  return codeTexts.unknownWord(text, commandWords.join(', '));
 }
 
 /** A statement needs no semicolon, so an unknown line after one has become a part of it. */
 function findUnknownWord({ tokens, text }: Pick<InstructionSource, 'text' | 'tokens'>): Token | undefined {
-  const [first] = tokens;
-  if (first && !isOperator(first, '(') && !sqlVerbs.has(first.value)) return first;
   return tokens.find((token, index) => {
-    const beginsLine = index > 0 && text.slice(tokens[index - 1]?.end, token.start).includes('\n');
-    if (!beginsLine || token.kind !== 'word' || continuesSql(token) || sqlVerbs.has(token.value)) return false;
-    const statement = tokens.slice(0, index);
-    if (scanNesting(statement).depth > 0 || expectsMore(statement)) return false;
-    return !mayBeAlias(token, tokens.slice(index + 1, index + 3));
+    const beginsLine = index === 0 || text.slice(tokens[index - 1]?.end, token.start).includes('\n');
+    return beginsLine && isUnknownWord(token, tokens);
   });
+}
+
+/** Whether the first token of a line can neither start nor continue its statement. */
+export function isUnknownWord(token: Token, statement: readonly Token[]): boolean {
+  const index = statement.indexOf(token);
+  if (sqlVerbs.has(token.value)) return false;
+  if (index === 0) return !isOperator(token, '(');
+  if (token.kind !== 'word' || continuesSql(token)) return false;
+  const before = statement.slice(0, index);
+  if (scanNesting(before).depth > 0 || expectsMore(before)) return false;
+  return !mayBeAlias(token, statement.slice(index + 1));
 }
 
 const maxTypicalAliasLength = 2;
 
-function mayBeAlias(word: Token, [next, afterNext]: readonly Token[]): boolean {
+export function mayBeAlias(word: Token, [next, afterNext]: readonly Token[]): boolean {
   if (!next) return word.value.length <= maxTypicalAliasLength;
   if (isWord(next, 'for')) return isWord(afterNext, 'update', 'share', 'no', 'key');
   if (isWord(next, 'offset')) return afterNext !== undefined;

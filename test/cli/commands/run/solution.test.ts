@@ -142,7 +142,7 @@ test.each<[id: string, text: string, line: number | null, message: string]>([
   [fix, code('', 'SELECT 1', 'FROM inbx'), 6, 'the schema has no table "inbx"'],
   [fix, code('BEGIN', 'if row'), 5, 'needs a matching "end"'],
   [fix, '\n\ncode: { billing: SELEC 1 }', 3, 'did you mean "SELECT"?'],
-  [fix, '{"code":\n{"billing": "\\n\\nSELEC 1"}}', 2, 'code.billing:3: "SELEC" is not a command'],
+  [fix, '{"code":\n{"billing": "\\n\\nSELEC 1"}}', 2, 'code.billing:3: the line with "SELEC" is neither a command'],
   [fix, 'schema:\n  billing: |\n    CREATE TABLE payments (event_id text,\n    amount txet);', 4, 'txet'],
   [fix, 'code:\n\tbilling: x', 2, 'tab'],
   [

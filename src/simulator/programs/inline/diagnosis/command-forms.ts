@@ -2,7 +2,7 @@
 
 import type { LocalText } from '../../../../common/model/text.js';
 import { findIntended } from '../../../../common/yaml/intended-word.js';
-import { listForms } from '../code-texts.js';
+import { codeTexts, listForms } from '../code-texts.js';
 import { commandList, firstWordOf } from '../commands.js';
 import type { Source } from './source.js';
 
@@ -13,10 +13,7 @@ export interface Guess {
 }
 
 export const texts = {
-  nearest: (typed: string, meant: string) => ({
-    en: `"${typed}" is not a command; did you mean "${meant}"?`,
-    ru: `команды «${typed}» нет; может быть, «${meant}»?`,
-  }),
+  nearest: (typed: string, meant: string) => codeTexts.misspelled(typed, `"${meant}"`),
   forms: (word: string) => ({
     en: `this command has only these forms: ${listForms(word)}`,
     ru: `эта команда пишется только так: ${listForms(word)}`,

@@ -2,11 +2,11 @@
 
 import { findIntended } from '../../../../common/yaml/intended-word.js';
 import type { Token } from '../../../../servers/postgres/sql/lexer.js';
-import { isWord } from '../../../../servers/postgres/sql/split.js';
-import { codeTexts } from '../code-texts.js';
-import { commandList, firstWordOf, reservedWords } from '../commands.js';
+import { isOperator, isWord } from '../../../../servers/postgres/sql/split.js';
+import { reservedWords } from '../commands.js';
 import { scanNesting } from '../split.js';
-import { continuesSql, expectsMore, sqlVerbs } from '../sql-words.js';
+import { continuesSql, expectsMore } from '../sql-words.js';
+import { describeUnknownWord, isUnknownWord, mayBeAlias } from '../unknown-lines.js';
 import { guessCommand, texts } from './command-forms.js';
 import { type Finding, type Source, type Statement, spanOf, spanOfMatch } from './source.js';
 import { commonKeywords, isKeyword } from './vocabulary.js';
@@ -34,14 +34,14 @@ export function* findWrongCommands(source: Source): Iterable<Finding> {
       if (index === 0 ? startsSql(token, line) : continuesStatement(statement, index, line, source)) continue;
       const precedesElse = line === '}' && /^\s*else\b/i.test(source.masked.slice(end));
       const guess = precedesElse ? { cause: texts.braces, fix: '' } : guessCommand(line, source);
-      const next = statement.tokens[index + 1];
-      const mayBeAlias =
-        index > 0 && (next ? continuesSql(next) && next.text !== '.' && next.text !== '(' : token.text.length <= 2);
+      const rest = statement.tokens.slice(index + 1);
+      const isCall = isOperator(rest[0], '.') || isOperator(rest[0], '(');
+      const isAlias = index > 0 && !isCall && mayBeAlias(token, rest);
       const isClause = index > 0 && findIntended(token.value, commonKeywords) !== undefined;
       if (guess && !(isClause && !guess.fix)) {
         const keepsRest = guess.fix?.endsWith(line.slice(token.text.length)) && !guess.fix.startsWith(token.text);
         yield { ...guess, at: keepsRest ? token : at, replaces: at };
-      } else if (!mayBeAlias && !isClause && !reservedWords.includes(token.value)) yield describeUnknown(token);
+      } else if (!isAlias && !isClause && !reservedWords.includes(token.value)) yield describeUnknown(token);
     }
   }
 }
@@ -57,13 +57,12 @@ export function* findJoinedCommands({ masked }: Source): Iterable<Finding> {
 }
 
 function describeUnknown(token: Token): Finding {
-  if (/^[а-яё]/i.test(token.text)) return { at: token, cause: prose };
-  return { at: token, cause: codeTexts.unknownWord(token.text, [...new Set(commandList.map(firstWordOf))].join(', ')) };
+  return { at: token, cause: /^[а-яё]/i.test(token.text) ? prose : describeUnknownWord(token) };
 }
 
-function startsSql({ value }: Token, line: string): boolean {
-  if (reservedWords.includes(value)) return sqlCommitPattern.test(line);
-  return value === '(' || (sqlVerbs.has(value) && !falseSqlPattern.test(line));
+function startsSql(token: Token, line: string): boolean {
+  if (reservedWords.includes(token.value)) return sqlCommitPattern.test(line);
+  return !isUnknownWord(token, [token]) && !falseSqlPattern.test(line);
 }
 
 function continuesStatement({ tokens }: Statement, index: number, line: string, source: Source): boolean {
