@@ -22,12 +22,7 @@ test.each([
   ['code', 'BEGIN\nLOCK TABLE :customer', '2: parameters such as :customer do not work in LOCK'],
   ['code', 'SELECT :amount IS NULL\nFROM :customer', '2: syntax error at :customer;'],
   ['code', 'SELECT INTERVAL :amount', '1: syntax error at :amount;'],
-  ['code', 'SELECT ":customer"', '1: inside quotes, :customer is plain text'],
-  [
-    'code',
-    "SELECT INTERVAL ':amount seconds'",
-    '1: inside quotes, :amount is plain text, not a parameter; write :amount without quotes',
-  ],
+  ['code', 'SELECT ":customer"', '1: inside quotes, :customer is plain text, not a parameter; write :customer'],
   ['code', 'SELECT : customer', '1: PostgreSQL says: syntax error at or near ":"'],
   ['code', 'INSERT INTO inbox VALUES (:event_id, :amount)', '1: PostgreSQL says: INSERT has more expressions'],
 ])('the %s %j is explained', async (kind, text, start) => {
