@@ -56,6 +56,14 @@ test('an error in read-only code points at the line that gave it bad input', opt
   });
 });
 
+test('a missing table is not blamed on a typo in the code', options, async () => {
+  expect(await attackAndDiagnose(loaded, billing(edit(':amount', '@amount'), ''), server)).toMatchObject({
+    kind: 'mistake',
+    part: null,
+    why: { en: expect.stringContaining('keep the tables') },
+  });
+});
+
 test.each([
   [toFile(usual, '  '), 3],
   [toFile(usual, ''), 3],
