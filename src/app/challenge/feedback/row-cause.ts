@@ -1,6 +1,7 @@
 // Explains a result by the history of its row: which read became stale, who changed the row, and in which order.
 
 import type { Row } from '../../../common/model/sql.js';
+import { isSameRow } from '../../../output/picture/scene.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, type Pass, rowCount } from './passes.js';
 import { findStaleRead, listRelatedWrites, type StaleRead } from './related-writes.js';
@@ -21,7 +22,7 @@ const formatRow = (row: Row | null) => (row ?? []).map((value) => value ?? 'NULL
 const formatCells = (columns: readonly string[], row: Row, isShown = (_index: number) => true) =>
   columns.flatMap((column, index) => (isShown(index) ? `${column}=${row[index] ?? 'NULL'}` : [])).join(', ');
 
-export const changesValues = ({ change: { before, after } }: Write) => formatRow(before) !== formatRow(after);
+export const changesValues = ({ change: { before, after } }: Write) => !isSameRow(before, after);
 
 /** Returns a clause with the values that a write stored, replaced or deleted. */
 export function describeWrite(narrator: Narrator, write: Write): string {
