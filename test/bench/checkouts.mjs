@@ -63,6 +63,7 @@ export function obstaclesIn(checkout) {
   return {
     modules: missing ? `these figures import modules, and the other checkout has no ${missing}` : null,
     solution: help('run').includes('--solution') ? null : 'the other checkout has no run --solution',
+    culprit: existsSync(join(checkout, 'out/app/challenge/culprit')) ? null : 'the other checkout finds no faulty line',
     thorough: help('explore').includes('--thorough') ? null : 'the other checkout has no explore --thorough',
     depth: help('explore').includes('--depth') ? null : 'the other checkout has no explore --depth',
     programs: help('explore').includes('--module') ? null : 'the other checkout has no explore --module',

@@ -101,7 +101,7 @@ export const measurements = [
     seconds: 80,
     figures: [time('challenge', 3), time('challenge-final', 15), time('challenge-locks', 10)],
   },
-  { file: 'challenges.mjs', run: 'culprits', needs: 'modules', seconds: 40, figures: [time('culprit', 1.5)] },
+  { file: 'challenges.mjs', run: 'culprits', needs: 'culprit', seconds: 40, figures: [time('culprit', 1.5)] },
   { file: 'own-programs.mjs', run: 'nodeProgram', needs: 'modules', seconds: 30, figures: [time('own-node', 1.5)] },
   { file: 'own-programs.mjs', run: 'goProgram', needs: 'modules', seconds: 20, figures: [time('own-go', 2)] },
   { file: 'commands.mjs', run: 'check', seconds: 30, figures: [time('check')] },
