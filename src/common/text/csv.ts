@@ -30,6 +30,14 @@ const formulaStart = /(^|[,;])(?=[\s"]*[=+\-@＝＋－＠])/g;
 /** Matches text that a spreadsheet would convert to a date or a different number, such as 007 or 12-05. */
 const numberLike = /^(?![1-9]\d{0,10}$)\d[\d\s.,:/e%+-]*$/i;
 
+/** A spreadsheet cannot evaluate an ordinary email address, even one that starts with a sign. */
+const ordinaryEmail = /^[\w.+-]*\w@[\w.-]+$/;
+
+/** Whether the text is unsafe in a `verbatim` cell. */
+export function mayBeFormula(text: string): boolean {
+  return text !== '-' && text.search(formulaStart) >= 0 && !ordinaryEmail.test(text);
+}
+
 function cellText(cell: Cell): string {
   if (cell === null || typeof cell === 'number') return String(cell ?? '');
   if (typeof cell !== 'string') return `"${cell.verbatim.replaceAll('"', '""')}"`;
@@ -40,7 +48,7 @@ function cellText(cell: Cell): string {
 /** Stops before a row with a quoted cell that is not closed, or that has text after its closing quote. */
 export function parseCsv(text: string, separator: string): { rows: string[][]; isComplete: boolean } {
   const cell = new RegExp(
-    `(?:"([^"]*(?:""[^"]*)*)" *|(?!")([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`,
+    `(?: *"([^"]*(?:""[^"]*)*)" *|(?!")([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`,
     'gy',
   );
   const rows: string[][] = [];

@@ -7,7 +7,7 @@ export interface RosterStudent {
   readonly name: string;
   /** The name without its patronymic or middle name, which Moodle's folders usually omit. */
   readonly shortName: string;
-  /** The cells below `idHeadings`, unchanged. */
+  /** The cells below `idHeadings`, without the spaces around them. */
   readonly ids: readonly string[];
 }
 
@@ -31,14 +31,19 @@ const nameHeadings = {
 };
 const idHeading =
   /(?:\b|_|user|student)id\b|identifier|number|username|login|mail|идентификатор|номер|логин|почт|зач[её]т(?:к|ной)|билет/i;
-/** Moodle's headings of grade items, such as `Quiz: Numbers (Real)`. */
-const gradeHeading = /:.*\)$/;
+/** Moodle's headings of grade items, such as `Quiz: Numbers (Real)`. A manual item has no prefix. */
+const gradeHeading = /:.*\)$|\((?:real|percentage|letter|feedback|значение|процент|буква|отзыв)\)$/i;
+/** A grade as Moodle exports it. A bare integer may be an id. */
+const exportedGrade = /^(?:-|\d+[.,]\d+|[\d.,]+\s*%)$/;
+/** In `Lab number 1`, the number belongs to the assignment. */
+const assignmentNumber = /(?:number|номер)\s*\d+/i;
 const email = /^\S+@\S+$/;
 
 export function parseRoster(text: string): Roster | RosterProblem {
   // A title or Excel's `sep=;` may precede the headings. The right separator splits them into the most cells.
   const tables = [';', '\t', ','].flatMap((separator) => {
-    const { rows, isComplete } = parseCsv(text, separator);
+    const { rows: paddedRows, isComplete } = parseCsv(text, separator);
+    const rows = paddedRows.map((row) => row.map((cell) => cell.trim()));
     const start = rows.findIndex((row) => findNameColumns(row).length > 0);
     return start < 0 ? [] : { rows, isComplete, start, headings: rows[start] ?? [] };
   });
@@ -48,9 +53,8 @@ export function parseRoster(text: string): Roster | RosterProblem {
   if (!isComplete) return { problem: 'broken-row', row: rows.length + 1 };
   const nameColumns = findNameColumns(headings);
   const idColumns = headings.flatMap((heading, column) => {
-    const cells = rows.slice(start + 1).flatMap((row) => row[column]?.trim() || []);
-    const isId = (idHeading.test(heading) && !gradeHeading.test(heading)) || cells.every((cell) => email.test(cell));
-    return isId && cells.length > 0 ? column : [];
+    const cells = rows.slice(start + 1).flatMap((row) => row[column] || []);
+    return isIdColumn(heading, cells) ? column : [];
   });
   const students: RosterStudent[] = [];
   for (const [index, row] of rows.entries()) {
@@ -63,6 +67,15 @@ export function parseRoster(text: string): Roster | RosterProblem {
   }
   if (students.length === 0) return { problem: 'no-students' };
   return { idHeadings: idColumns.map((column) => headings[column] ?? ''), students };
+}
+
+function isIdColumn(heading: string, filledCells: readonly string[]): boolean {
+  if (filledCells.length === 0) return false;
+  if (filledCells.every((cell) => email.test(cell))) return true;
+  // Moodle translates the word in parentheses, so in other languages only the cells reveal a grade item.
+  const hasGrades = heading.endsWith(')') && filledCells.every((cell) => exportedGrade.test(cell));
+  if (hasGrades || gradeHeading.test(heading)) return false;
+  return idHeading.test(heading.replace(assignmentNumber, ''));
 }
 
 /** Returns one column with the full name, or those of the first and last name, and then that of the middle name. */
@@ -82,5 +95,5 @@ function shorten(parts: readonly string[]): string {
 }
 
 function isBlank(cells: readonly string[]): boolean {
-  return cells.every((cell) => cell.trim() === '');
+  return cells.every((cell) => cell === '');
 }

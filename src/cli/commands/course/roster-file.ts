@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { fileErrorText } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
+import { mayBeFormula } from '../../../common/text/csv.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { GradeSummary } from '../../../simulator/course/grade-summary.js';
 import { courseLimits } from '../../../simulator/course/limits.js';
@@ -38,8 +39,9 @@ export function collectRosterWarnings({ idHeadings, rows, unlisted }: GradeSumma
       if (otherFiles.length > 0) warnings.push(severalFiles(name, assignment, file, otherFiles.join(', ')));
   if (idHeadings.length === 0) warnings.push(texts.noIds);
   for (const [column, heading] of idHeadings.entries()) {
-    const distinctIds = new Set(rows.flatMap(({ ids }) => ids[column]?.trim() || []));
+    const distinctIds = new Set(rows.flatMap(({ ids }) => ids[column] || []));
     if (distinctIds.size < rows.length) warnings.push(texts.unusableIds(heading));
+    else if ([...distinctIds].some(mayBeFormula)) warnings.push(texts.formulaIds(heading));
   }
   const absentNames = rows.filter(({ status }) => status === 'nothing').map(({ name }) => name);
   if (absentNames.length > 0) warnings.push(texts.nothingFrom(absentNames.join('; ')));

@@ -1,5 +1,5 @@
 import type { Language } from '../../../common/model/text.js';
-import { type Cell, renderCsv, type Separator } from '../../../common/text/csv.js';
+import { type Cell, mayBeFormula, renderCsv, type Separator } from '../../../common/text/csv.js';
 import type { GradeSummary } from '../../../simulator/course/grade-summary.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 
@@ -23,7 +23,7 @@ export function renderSummaryCsv(
     const scores = grades.flatMap(({ score }) => score ?? []);
     return [
       name,
-      ...ids.map((id) => ({ verbatim: id })),
+      ...ids.map((id) => (mayBeFormula(id) ? id : { verbatim: id })),
       ...assignments.map(({ id }) => grades.find(({ assignment }) => assignment === id)?.score ?? noGrade),
       scores.length > 0 ? scores.reduce((sum, score) => sum + score) : noGrade,
       summary.statuses[status],

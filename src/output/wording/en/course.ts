@@ -154,6 +154,8 @@ export const en = {
       'broken-row': (row: number) => `row ${row} has an unpaired quote, or more cells than there are headings`,
       'no-name': (row: number) => `row ${row} has no name`,
       noIds: 'warning: the roster has no ID or email column, which Moodle needs for an import',
+      formulaIds: (heading: string) =>
+        `warning: the roster's column "${heading}" has values that a spreadsheet would read as formulas, so they got an apostrophe. Do not identify students by it in the import.`,
       unusableIds: (heading: string) =>
         `warning: the roster's column "${heading}" has empty or repeated values. Do not identify students by it in the import.`,
       unlisted: (file: string, assignment: string) =>

@@ -42,6 +42,37 @@ test.each([
   });
 });
 
+test.each([
+  ['=1+1', "'=1+1"],
+  ['@SUM(A1)', "'@SUM(A1)"],
+  ['+SUM(1)&a@x.example', "'+SUM(1)&a@x.example"],
+  ['a;-1+1', "a;'-1+1"],
+])('the id %s stays text, with a warning', async (id, cell) => {
+  expect(await run({ 'list.csv': `Name,ID,Login\nАлена Ким,${id},007` })).toEqual({
+    code: 0,
+    err: `warning: the roster's column "ID" has values that a spreadsheet would read as formulas, so they got an apostrophe. Do not identify students by it in the import.\n`,
+    rows: ['name,ID,Login,a1 (of 1),total (of 1),status', `Алена Ким,${cell},007,1,1,graded`],
+  });
+});
+
+test.each([
+  ['a manual grade item', 'Name,ID (campus),Lab number 1 (Real)\nАлена Ким,007,5.00'],
+  ['letters and feedback', 'Name,ID (campus),Login form (Letter),Почта (Отзыв)\nАлена Ким,007,A,Good'],
+  [
+    'grades in another language',
+    'Name;ID (campus);Mail (Punkte);Login (Prozent);Numbers (Punkte)\nАлена Ким;007;5,00;50 %;-',
+  ],
+  ['numbered assignments', 'Name,ID (campus),Lab number 1,Работа номер 2\nАлена Ким,007,5,4'],
+  ['spaces around cells', 'Name, ID (campus) , Quiz: Numbers (Real) \nАлена Ким, 007 , 5'],
+  ['spaces before quotes', '"Name", "ID (campus)", "Note"\n"Алена Ким", "007", "a, b"'],
+])('only the id is copied from a roster with %s', async (_, list) => {
+  expect(await run({ 'list.csv': list })).toEqual({
+    code: 0,
+    err: '',
+    rows: ['name,ID (campus),a1 (of 1),total (of 1),status', 'Алена Ким,007,1,1,graded'],
+  });
+});
+
 test("a grade goes only to a student who is certain, and Moodle's id is not the roster's", async () => {
   const names = ['Ivan,Li', 'Ivan,Li', 'Anna,Kim', 'Oleg,Pak', 'Vera,Tsoi', 'Zoe,Wu', 'Max,Ng'];
   const list = names.map((name, index) => `${name},${index + 1},s${index + 1}@x.example`);
