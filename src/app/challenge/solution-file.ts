@@ -20,6 +20,7 @@ import type { LoadedScenario } from '../load.js';
 import type { MovesResult } from './grade-moves.js';
 import { findChallengeId } from './solution-format.js';
 import { solutionMessages } from './solution-texts.js';
+import { expandUnnamedParts } from './unnamed-parts.js';
 
 export interface SolutionError {
   /** The 1-based line in the solution file; null if the error has no place in it. */
@@ -30,6 +31,7 @@ export interface SolutionError {
 }
 
 interface PartLocation {
+  /** The key above the text, as the file spells it. */
   readonly name: string;
   readonly keyLine: number;
   /** How the text's lines relate to the file's: one to one, joined by YAML, or written as escapes in quotes. */
@@ -101,6 +103,8 @@ function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): S
   }
   const { root, reader } = opened;
   if (!pairsOf(root).some(({ key }) => keys.includes(String(key)))) return explainShape(source, challenge, lang);
+  expandUnnamedParts(root, challenge.parts, reader);
+  if (reader.errorCount > 0) return toInvalidSolution(reader.diagnostics);
   const parsed = solutionGrammar.read(root, reader);
   const solution = parsed && reader.errorCount === 0 && linkSolution(parsed, challenge, scenario, reader);
   if (solution && reader.errorCount === 0) return locateSolution(solution, parsed, source);
@@ -130,7 +134,8 @@ function locateSolution(solution: Solution, parsed: ParsedSolution, source: Line
       const rawText = source.text.slice(value.span.start, value.span.end);
       const isBlock = rawText.startsWith('|');
       const lines = lineLayout(rawText, isBlock);
-      locations.set(id, { name: name.value, keyLine: source.at(name.span.start).line, lines });
+      const writtenName = source.text.slice(name.span.start, name.span.end);
+      locations.set(id, { name: writtenName, keyLine: source.at(name.span.start).line, lines });
       // A block's text starts on the line after its `|`.
       const firstLine = source.at(value.span.start).line + (isBlock ? 1 : 0);
       if (lines === 'same') texts[id] = '\n'.repeat(firstLine - 1) + texts[id];

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { type BreakChallenge, findMoveTargets, moveToEdit, runWithoutMoves } from '../../../src/app/challenge/moves.js';
-import { describeSolutionError, parseSolutionFile } from '../../../src/app/challenge/solution-file.js';
+import { describeSolutionError, locateCodeError, parseSolutionFile } from '../../../src/app/challenge/solution-file.js';
 import { formatBreakSolution, formatFixSolution } from '../../../src/app/challenge/solution-format.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
@@ -63,4 +63,27 @@ test.each([
   [/top-level keys/, 'SELECT 1'],
 ])('the error %s names the cause', (message, content) => {
   expect(parse(content)).toMatch(message);
+});
+
+test('text without a name belongs to the only editable part, and keeps its line numbers', () => {
+  const file = parseSolutionFile(Buffer.from('schema: SELECT 1\ncode: |\n  BEGIN\n  COMMIT\n'), fixChallenge);
+  expect('errors' in file ? file.errors : file.texts).toEqual({
+    'schema:billing': 'SELECT 1',
+    'code:billing': '\n\nBEGIN\nCOMMIT',
+  });
+});
+
+test('the advice for joined lines quotes the key that the student wrote', () => {
+  const file = parseSolutionFile(Buffer.from('code:\n  BEGIN\n  COMMIT\n'), fixChallenge);
+  const error = { kind: 'mistake', part: 'code:billing', line: 1, why: { en: 'invalid', ru: '' } } as const;
+  expect('errors' in file ? file.errors : locateCodeError(error, file, 'en')).toEqual([
+    { line: 1, message: 'YAML joins these lines into one; write "code: |" above them' },
+    { line: 1, message: 'code.billing:1: invalid' },
+  ]);
+});
+
+test('text without a name is refused if several parts are editable', () => {
+  expect(parse('code: |\n  BEGIN\n', loadFile(readScenario('build-it-all'), 'en'))).toBe(
+    'line 1: "code" has several editable parts in this challenge; put each text under its name: shop, relay, billing',
+  );
 });

@@ -1,0 +1,24 @@
+import { isScalar, type Node, Pair, Scalar, YAMLMap } from 'yaml';
+import { pairsOf, type Reader, spanOf } from '../../common/yaml/reader.js';
+import type { ChallengePart } from '../../simulator/scenario/challenge.js';
+import { solutionMessages } from './solution-texts.js';
+
+/**
+ * Rewrites `code: TEXT` in a solution file to `code: { NAME: TEXT }`, and likewise `schema`. The name gets the position
+ * of the outer key. Reports an error if several editable parts fit.
+ */
+export function expandUnnamedParts(root: Node, parts: readonly ChallengePart[], reader: Reader): void {
+  for (const pair of pairsOf(root)) {
+    if (!isScalar(pair.value) || pair.value.value === null) continue;
+    const key = String(pair.key);
+    const names = parts.filter(({ kind, solution }) => kind === key && solution !== null).map((part) => part.of);
+    if (names.length > 1)
+      reader.report('wrong-challenge', spanOf(pair.key), { why: solutionMessages.needsName(key, names.join(', ')) });
+    if (names.length !== 1) continue;
+    const name = new Scalar(names[0]);
+    name.range = pair.key.range ?? null;
+    const namedText = new YAMLMap();
+    namedText.add(new Pair(name, pair.value));
+    pair.value = namedText;
+  }
+}
