@@ -74,7 +74,12 @@ export interface ErrorArgs {
   readonly 'too-deep': { readonly limit: number };
   readonly empty: NoArgs;
   /** `step`: the key is in a step, so it may be a misspelled or undeclared actor. */
-  readonly 'unknown-key': NameSuggestions & { readonly key: string; readonly step: boolean };
+  readonly 'unknown-key': NameSuggestions & {
+    readonly key: string;
+    readonly step: boolean;
+    /** The key is in the place of an invariant's kind. */
+    readonly invariant?: true;
+  };
   /** Inside braces, YAML splits unquoted text at a comma and reads the `rest` as a key without a value. */
   readonly 'unquoted-text': { readonly rest: string };
   readonly 'look-alike-letter': LookAlike & { readonly name: string };

@@ -1,4 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
+import { diagnosticSentence } from '../../../src/output/report/errors/diagnostics.js';
+import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { openServer } from '../../support/server.js';
 import { commandOn, send, shop, verdictTexts } from '../../support/shop.js';
 
@@ -207,6 +209,7 @@ test('a fact before the initial offset needs no call', async () => {
 test.each([
   ['validate', 'once-per-fact', 'settings after the name'],
   ['validate', rows.replace('fact:', 'fakt:'), 'once-per-fact'],
+  ['validate', rows.replace('per-fact', 'per-fakt'), 'did you mean once-per-fact?'],
   ['validate', rows.replace('done', 'don'), 'app.done'],
   ['validate', 'once-per-fact: { fact: id }', '"table" or "effect" or "output" is required'],
   ['validate', `${rows}, ${calls}`, 'a different "name"'],
@@ -215,6 +218,15 @@ test.each([
   const { code, out, err } = await commandOn(command, shop(invariants, [e1]));
   expect(code).not.toBe(0);
   expect((out + err).replace(/\s+/g, ' ')).toContain(message);
+});
+
+test.each(['sql', 'custom'])('the unknown kind %s gets only an error with the form for SQL', (kind) => {
+  const text = `${shop(`${kind}: { name: mine, query: SELECT 1 }`, [e1])}\nend: { violates: [mine] }`;
+  const result = loadScenario(text);
+  const diagnostics = result.kind === 'diagnostics' ? result.diagnostics : [];
+  expect(diagnostics.map((diagnostic) => diagnosticSentence(diagnostic, 'en'))).toEqual([
+    `unknown key "${kind}"; available: copy-matches-source, once-per-fact, counter-matches-events. For your own SQL, write "- { name: my-rule, sql: SELECT ..., message: What went wrong }"; the query must return no rows`,
+  ]);
 });
 
 test('explore finds the order that leaves a copy stale, and accepts the fix', async () => {

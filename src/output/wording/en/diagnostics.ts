@@ -20,7 +20,9 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'yaml-syntax': ({ problem, message }) => `invalid YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
   'too-deep': ({ limit }) => `more than ${limit} levels of nesting; flatten the structure`,
   empty: () => 'the file contains no scenario; it needs at least an id',
-  'unknown-key': ({ key, step, nearest, known }) => {
+  'unknown-key': ({ key, step, invariant, nearest, known }) => {
+    if (invariant)
+      return `unknown key "${key}"${listAvailable(known)}. For your own SQL, write "- { name: my-rule, sql: SELECT ..., message: What went wrong }"; the query must return no rows`;
     if (!step) return `unknown key "${key}"${suggest(nearest, known)}`;
     const hint =
       nearest.length > 0 ? suggestNearest(nearest) : `; define it in "actors", or use one of ${formatNames(known)}`;

@@ -30,7 +30,9 @@ export const ru = {
       `некорректный YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
     'too-deep': ({ limit }) => `вложенность больше ${limit} уровней; упростите запись`,
     empty: () => 'в файле нет сценария; нужен хотя бы id',
-    'unknown-key': ({ key, step, nearest, known }) => {
+    'unknown-key': ({ key, step, invariant, nearest, known }) => {
+      if (invariant)
+        return `неизвестный ключ «${key}»${listAvailable(known)}. Инвариант на своём SQL пишется так: "- { name: my-rule, sql: SELECT ..., message: Что пошло не так }"; запрос не должен возвращать строк`;
       if (!step) return `неизвестный ключ «${key}»${suggest(nearest, known)}`;
       const hint =
         nearest.length > 0

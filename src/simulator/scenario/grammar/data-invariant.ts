@@ -1,6 +1,7 @@
 import { isMap, isScalar } from 'yaml';
 import { entries, mapping, oneOrMore, optional, required } from '../../../common/yaml/collections.js';
-import { pairsOf, sourceOf, spanOf } from '../../../common/yaml/reader.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
+import { type NodePair, pairsOf, type Reader, sourceOf, spanOf } from '../../../common/yaml/reader.js';
 import { described, type Read, type Rule, text, textMatching, trueOrFalse } from '../../../common/yaml/rules.js';
 import { type ColumnPair, DATA_INVARIANTS } from '../../invariants/data/spec.js';
 import { topicName } from './names.js';
@@ -113,7 +114,25 @@ export function orDataInvariant<T>(other: Rule<T>): Rule<T | ParsedDataInvariant
       const hasDataInvariantShape = pairs.length === 1 && isMap(pairs[0]?.value) && keys[0] !== 'message';
       const kinds = DATA_INVARIANTS.filter((kind) => keys.includes(kind));
       if (kinds.length > 1) return reader.wrongValue(spanOf(node), 'one-invariant-per-item');
+      const [pair] = pairs;
+      if (pair && hasDataInvariantShape && findSimilarNames(keys[0] ?? '', DATA_INVARIANTS).length === 0)
+        return reportUnknownKind(pair, reader);
       return hasDataInvariantShape || kinds.length > 0 ? dataInvariant.read(node, reader) : other.read(node, reader);
     },
   };
+}
+
+/** A kind that resembles no known one, such as `sql`, is usually a guess at the form of a custom invariant. */
+function reportUnknownKind(pair: NodePair, reader: Reader): undefined {
+  const key = text.read(pair.key, reader);
+  if (!key) return undefined;
+  const declaredName = isMap(pair.value) ? pair.value.get('name') : undefined;
+  reader.markBroken(typeof declaredName === 'string' ? declaredName : key.value);
+  return reader.report('unknown-key', key.span, {
+    key: key.value,
+    step: false,
+    invariant: true,
+    nearest: [],
+    known: DATA_INVARIANTS,
+  });
 }
