@@ -63,6 +63,10 @@ invariants:
       topic: purchases
       add: points
   - drained
+  # ${t({ en: 'Your own rule: a query that must return no rows.', ru: 'Ваше правило: запрос, который не должен возвращать строк.' })}
+  - name: one-account-per-customer
+    sql: SELECT customer FROM accounts GROUP BY customer HAVING count(*) > 1
+    message: ${t({ en: 'A customer has more than one account.', ru: 'У клиента больше одного счёта.' })}
 
 # ${t({ en: 'Each branch is one input. The later ones rule out shortcuts.', ru: 'Каждая ветка — отдельный набор входных данных. Все, кроме первой, отсекают обходные пути.' })}
 events:
@@ -92,6 +96,7 @@ const renderTask = (t: Translate) => `\
 challenge:
   goal: >-
     ${t({ en: 'Store one bonus for each purchase, and add its points to the balance exactly once.', ru: 'Сохраните по одному бонусу на покупку и добавьте его к балансу ровно один раз.' })}
+    ${t({ en: 'Keep one account for each customer.', ru: 'У каждого клиента должен остаться один счёт.' })}
     ${t({ en: 'Purchase ids can arrive out of order.', ru: 'Id покупок могут приходить не по порядку.' })}
   hints:
     - ${t({ en: 'What happens if loyalty crashes right after the INSERT?', ru: 'Что будет, если loyalty упадёт сразу после INSERT?' })}
@@ -148,6 +153,21 @@ const renderTestSolutions = (t: Translate) => `\
             INSERT INTO bonuses VALUES (:event_id, :customer, :points)
             SELECT balance FROM accounts WHERE customer = :customer
             UPDATE accounts SET balance = :balance + :points WHERE customer = :customer
+          end
+          COMMIT
+          commit offset
+    second-account:
+      schema:
+        loyalty: |
+          CREATE TABLE bonuses (event_id text UNIQUE, customer text, points integer);
+          CREATE TABLE accounts (customer text, balance integer);
+          INSERT INTO accounts VALUES ('Anna', 100), ('Vera', 100);
+      code:
+        loyalty: |
+          BEGIN
+          INSERT INTO bonuses VALUES (:event_id, :customer, :points) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO accounts VALUES (:customer, :points)
           end
           COMMIT
           commit offset
