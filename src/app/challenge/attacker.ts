@@ -232,10 +232,12 @@ export class Attacker {
     const stop = this.#explainStoppedRun(run);
     if (stop) return stop;
     const feedback = explainLoss(run, whyStuck, scenario, this.record.challenge);
+    // A title in both languages would make the author's other texts look untranslated.
+    const title = scenario.title.en === scenario.title.ru ? scenario.title.en : scenario.title;
     const loss = {
       kind: 'lost' as const,
       // An ordinary scenario with the challenge's title. `teaches` describes the starting code.
-      source: withKeys(replay.source, { challenge: null, teaches: null, title: scenario.title }),
+      source: withKeys(replay.source, { challenge: null, teaches: null, title }),
       branch: replay.branch,
       isOtherInput: attacked !== scenario.branches[0],
       ...feedback,
