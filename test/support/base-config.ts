@@ -27,6 +27,26 @@ const tags = [
   { name: 'linux', description: 'Skipped on other systems.', ...(process.platform !== 'linux' && { skip: true }) },
 ];
 
+/**
+ * With its defaults, V8's optimizing compiler takes more than a tenth of all CPU time. Only Node 20 gets these flags,
+ * because they change between versions, and Node refuses an unknown one.
+ */
+const compilerFlags = [
+  '--interrupt-budget=300000',
+  '--max-inlined-bytecode-size-cumulative=200',
+  '--no-turbo-escape',
+  '--no-turbo-loop-peeling',
+  '--no-flush-bytecode',
+];
+
+const v8Flags = [
+  // Every core has a worker, so helper threads of the garbage collector would only add work.
+  '--single-threaded-gc',
+  // A search makes much short-lived garbage, which a larger young generation collects less often.
+  '--max-semi-space-size=48',
+  ...(process.versions.node.startsWith('20.') ? compilerFlags : []),
+];
+
 export const rootOptions = { globalSetup: ['test/support/fresh-build.ts'] };
 
 export const projectConfig = defineConfig({
@@ -34,9 +54,7 @@ export const projectConfig = defineConfig({
   test: {
     tags,
     server: { deps: { external: external ? [/\/out\/(?:[\w-]+\/)*[\w-]+\.js$/] : [] } },
-    // Every core has a worker, so helper threads of the garbage collector would only add work.
-    // A search makes much short-lived garbage, which a larger young generation collects less often.
-    execArgv: ['--enable-source-maps', '--single-threaded-gc', '--max-semi-space-size=48'],
+    execArgv: ['--enable-source-maps', ...v8Flags],
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
     setupFiles: ['test/support/require-build.ts', 'test/support/own-memory.ts', 'test/support/unicode-prompts.ts'],
