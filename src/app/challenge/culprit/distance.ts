@@ -15,6 +15,17 @@ export class Distance {
   }
 
   measure(instructions: readonly string[]): number {
+    return this.#measureInOrder(instructions) + this.#measureInAnyOrder(instructions);
+  }
+
+  /** A correct solution may order its instructions differently, so each also counts against its nearest counterpart. */
+  #measureInAnyOrder(instructions: readonly string[]): number {
+    const rows = instructions.map((instruction) => this.#listCosts(instruction));
+    const columns = this.#target.map((_, at) => rows.map((row) => row[at] ?? 0));
+    return [...rows, ...columns].reduce((sum, costs) => sum + Math.min(2 * lineCost, ...costs), 0);
+  }
+
+  #measureInOrder(instructions: readonly string[]): number {
     let previous = Array.from({ length: this.#target.length + 1 }, (_, count) => count * lineCost);
     for (const [index, instruction] of instructions.entries()) {
       const row = [(index + 1) * lineCost];

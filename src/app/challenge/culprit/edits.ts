@@ -3,7 +3,7 @@
 import { present } from '../../../common/base/assert.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { Line } from '../mutants/lines.js';
-import { listLineVariants } from '../mutants/mutations.js';
+import { listVariants } from './variants.js';
 import { joinDifferences, listDifferences, locateWords, measureSimilarity, splitWords, type Word } from './words.js';
 
 /** `at` and `to` are indexes of instructions. `borrow` is a change that takes words from the author's solution. */
@@ -37,7 +37,7 @@ export function listEdits(lines: readonly Line[], target: readonly Line[], kind:
   if (lines.length === 0) return [];
   const changes = lines.flatMap((line, at) => [
     ...target.flatMap(({ text }) => borrowWords(line.text, text)).map((text): Edit => ({ kind: 'borrow', at, text })),
-    ...listLineVariants(line, kind, [...target, ...lines]).map((text): Edit => ({ kind: 'change', at, text })),
+    ...listVariants(line, kind, [...target, ...lines]).map((text): Edit => ({ kind: 'change', at, text })),
   ]);
   const gaps = kind === 'code' ? [...lines.keys(), lines.length] : [lines.length];
   return [

@@ -18,9 +18,10 @@ const withRank = (rank: number, edits: readonly Edit[]): Mutation[] => edits.map
 
 /** A line after which the outside world can see the work. */
 const commitPoint = /^(?:commit|send|effect|respond)\b/i;
-const parameterPattern = /(?<!:):[a-z_]\w*/gi;
+export const parameterPattern = /(?<!:):[a-z_]\w*/gi;
 const blockStart = /^(?:if|for each)\b/i;
-const sectionStart = /^on (?:duplicate|bad data|any error)/i;
+export const errorSections = ['on duplicate', 'on bad data', 'on any error'];
+export const sectionStart = /^on (?:duplicate|bad data|any error)/i;
 /** Text with balanced parentheses, up to the end of its clause. */
 const clauseBody = String.raw`(?:[^()]|\((?:[^()]|\([^()]*\))*\))*?(?= (?:ORDER|LIMIT|FOR|RETURNING|ON CONFLICT)\b|\)|$)`;
 const codeClauses = [
@@ -35,13 +36,6 @@ const codeClauses = [
 ];
 const keyClause = /, (?:PRIMARY KEY|UNIQUE) ?\([^)]*\)| (?:PRIMARY KEY|UNIQUE)\b/gi;
 const columnClauses = [/ NOT NULL/gi, / DEFAULT [\w']+(?:\(\))?/gi, /,? CHECK ?\((?:[^()]|\([^()]*\))*\)/gi];
-/** Matches `a, ` and `, b` in `UNIQUE (a, b)`. */
-const keyColumns = [
-  /(?<=(?:PRIMARY KEY|UNIQUE) ?\([\w, ]*)\b\w+ ?, ?/gi,
-  /(?<=(?:PRIMARY KEY|UNIQUE) ?\([\w, ]*), ?\w+(?= ?\))/gi,
-];
-/** The variants of a line are quadratic in the number of parameters. */
-const maxSwappedParameters = 20;
 
 export function mutateCode(code: string, isHandler: boolean): Mutation[] {
   const lines = splitCode(code);
@@ -65,14 +59,10 @@ export function mutateSchema(schema: string): Mutation[] {
   ];
 }
 
-/** The mutations within one line, which can also undo a bug. `context` supplies other parameters. */
-export function listLineVariants(line: Line, kind: 'code' | 'schema', context: readonly Line[]): string[] {
-  const lines = [line];
-  if (kind === 'schema')
-    return dropClauses(lines, [...keyColumns, keyClause, ...columnClauses]).map(({ text }) => text);
-  const parameters = [...new Set(context.flatMap(({ masked }) => masked.match(parameterPattern) ?? []))];
-  const swaps = parameters.length > maxSwappedParameters ? [] : replaceParameters(lines, parameters);
-  return [...dropClauses(lines, codeClauses), ...negateConditions(lines), ...swaps].map(({ text }) => text);
+/** The mutations of a line that do not depend on the other lines. They can also undo a bug. */
+export function mutateLine(line: Line, kind: 'code' | 'schema'): string[] {
+  const clauses = kind === 'code' ? codeClauses : [keyClause, ...columnClauses];
+  return [...dropClauses([line], clauses), ...negateConditions([line])].map(({ text }) => text);
 }
 
 /** Turns an atomic increment into a read and a write, which can lose an update, and into a plain assignment. */
@@ -174,7 +164,7 @@ function swallowErrors(lines: readonly Line[]): Mutation[] {
   const firstSection = lines.findIndex(({ text }) => sectionStart.test(text));
   const main = firstSection < 0 ? lines : lines.slice(0, firstSection);
   const last = main.findLast(({ text }) => !/^(?:end|COMMIT)$/i.test(text));
-  const added = ['on duplicate', 'on bad data', 'on any error'].flatMap((text) => {
+  const added = errorSections.flatMap((text) => {
     const empty = { ...toEdit(`add an empty [${text}]`, [...lines, { text }]), rank: ranks.oftenHarmless };
     const rank = text === 'on any error' ? ranks.missingSafeguard : ranks.oftenHarmless;
     return last ? [empty, { ...toEdit(`add [${text}] with ${last.label}`, [...lines, { text }, last]), rank }] : empty;

@@ -15,6 +15,7 @@ import { billing, charge, usual } from '../solutions.js';
 
 const { scenario, file } = loadFile(readScenario('save-boris'), 'en');
 const code = usual.join('\n');
+const lookUp = 'SELECT 1 FROM payments WHERE event_id = :event_id';
 const inbox = (columns: string) => `CREATE TABLE payments (event_id text);\nCREATE TABLE inbox (${columns});`;
 
 /** What the student would see if `fixed` won. It must be within the budget. */
@@ -39,6 +40,12 @@ test("each kind of edit marks its place, and shows only the student's words", ()
     ),
     'a statement with a comment and several lines': afterEdit(':amount', '-- the sum\n  500'),
     'an extra clause': afterEdit('inbox;', 'inbox FOR UPDATE SKIP LOCKED;', `SELECT 1 FROM inbox;\n${code}`),
+    'a section that catches too much': afterEdit('duplicate', 'any error', `${code}\non duplicate\ncommit offset`),
+    'a filter on another column': afterEdit(
+      'event_id = :event_id',
+      'customer = :customer',
+      `${lookUp}\n${code}\n${lookUp}`,
+    ),
     'a missing first line': afterEdit('BEGIN\n', ''),
     'a missing last line': afterEdit('\ncommit offset', ''),
     'an extra statement': afterEdit('COMMIT', 'DELETE\nFROM inbox\nCOMMIT'),

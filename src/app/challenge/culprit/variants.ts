@@ -1,0 +1,38 @@
+// Changes of one line that do not need a similar line in the author's solution.
+
+import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
+import type { Line } from '../mutants/lines.js';
+import { errorSections, mutateLine, parameterPattern, sectionStart } from '../mutants/mutations.js';
+
+/** Match `a, ` and `, b` in `UNIQUE (a, b)`. */
+const leadingKeyColumn = /(?<=(?:PRIMARY KEY|UNIQUE) ?\([\w, ]*)\b\w+ ?, ?/gi;
+const lastKeyColumn = /(?<=(?:PRIMARY KEY|UNIQUE) ?\([\w, ]*), ?\w+(?= ?\))/gi;
+/** Matches `id = :id` in `WHERE id = :id`. */
+const filterPattern = /(?<=\b(?:WHERE|AND) )\w+ ?= ?:\w+/gi;
+/** Matches the place where the condition of a WHERE starts. */
+const conditionStart = /(?<=\bWHERE )/gi;
+/** Of places in a line, and of texts for one place. Their product is the number of variants. */
+const maxChoices = 12;
+
+/** `context` supplies other parameters and filters. */
+export function listVariants(line: Line, kind: ChallengePart['kind'], context: readonly Line[]): string[] {
+  const replace = (pattern: RegExp, replacements: readonly string[]) =>
+    [...line.masked.matchAll(pattern)]
+      .slice(0, maxChoices)
+      .flatMap(({ 0: found, index }) =>
+        replacements.map((text) => line.text.slice(0, index) + text + line.text.slice(index + found.length)),
+      );
+  if (kind === 'schema')
+    return [...replace(leadingKeyColumn, ['']), ...replace(lastKeyColumn, ['']), ...mutateLine(line, kind)];
+  if (sectionStart.test(line.text)) return errorSections;
+  const collect = (pattern: RegExp) =>
+    [...new Set(context.flatMap(({ masked }) => masked.match(pattern) ?? []))].slice(0, maxChoices);
+  const filters = collect(filterPattern).filter((filter) => !line.masked.includes(filter));
+  const addedFilters = filters.map((filter) => `${filter} AND `);
+  return [
+    ...mutateLine(line, kind),
+    ...replace(filterPattern, filters),
+    ...replace(conditionStart, addedFilters),
+    ...replace(parameterPattern, collect(parameterPattern)),
+  ];
+}
