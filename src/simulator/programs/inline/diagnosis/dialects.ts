@@ -8,9 +8,10 @@ const notInPostgres = (typed: string) => ({
   en: `PostgreSQL has no ${typed}; delete it`,
   ru: `в PostgreSQL нет ${typed}; удалите это`,
 });
+/** It does not say what to write, because the student may not have meant NULL at all. */
 const nullComparison = (typed: string, fix: string) => ({
-  en: `${typed} is never true; write ${fix}`,
-  ru: `${typed} никогда не бывает истинным; пишите ${fix}`,
+  en: `${typed} is never true, unlike ${fix}`,
+  ru: `${typed} никогда не бывает истинным, в отличие от ${fix}`,
 });
 
 const anyOf = (...patterns: RegExp[]) => new RegExp(patterns.map(({ source }) => source).join('|'));
