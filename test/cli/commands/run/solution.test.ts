@@ -57,6 +57,7 @@ test('a solution with a savepoint wins, also in UTF-16 with CRLF', { tags: 'slow
 test('a loss names the lines of the file', { tags: 'slow', timeout: 60_000 }, async () => {
   expect(await gradeAsJson(fix, code(insert, 'commit offset'))).toMatchInlineSnapshot(`
     {
+      "culprit": null,
       "exitCode": 1,
       "faults": 1,
       "lines": [
