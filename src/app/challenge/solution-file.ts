@@ -14,13 +14,13 @@ import { type CodeHint, describeHint } from '../../simulator/programs/inline/dia
 import type { Challenge, Solution } from '../../simulator/scenario/challenge.js';
 import { type ParsedSolution, solution as solutionGrammar } from '../../simulator/scenario/grammar/challenge.js';
 import { linkSolution } from '../../simulator/scenario/link/solution.js';
+import { expandUnnamedParts } from '../../simulator/scenario/unnamed-parts.js';
 import type { PartHint } from '../diagnosis/parts.js';
 import type { DiagnosedResult } from '../diagnosis/verdict.js';
 import type { LoadedScenario } from '../load.js';
 import type { MovesResult } from './grade-moves.js';
 import { findChallengeId } from './solution-format.js';
 import { solutionMessages } from './solution-texts.js';
-import { expandUnnamedParts } from './unnamed-parts.js';
 
 export interface SolutionError {
   /** The 1-based line in the solution file; null if the error has no place in it. */

@@ -91,10 +91,6 @@ export const solutionMessages = {
     en: `a solution is a YAML file with only these top-level keys: ${keys}`,
     ru: `решение — это YAML-файл, в котором на верхнем уровне только эти ключи: ${keys}`,
   }),
-  needsName: (key: string, names: string) => ({
-    en: `"${key}" has several editable parts in this challenge; put each text under its name: ${names}`,
-    ru: `в этой задаче в "${key}" можно менять несколько частей; запишите каждую под её именем: ${names}`,
-  }),
   example: { en: 'You can start from this file:', ru: 'Можно начать с такого файла:' },
   joinedLines: (name: string) => ({
     en: `YAML joins these lines into one; write "${name}: |" above them`,

@@ -1,7 +1,11 @@
 import { isScalar, type Node, Pair, Scalar, YAMLMap } from 'yaml';
 import { pairsOf, type Reader, spanOf } from '../../common/yaml/reader.js';
-import type { ChallengePart } from '../../simulator/scenario/challenge.js';
-import { solutionMessages } from './solution-texts.js';
+import type { ChallengePart } from './challenge.js';
+
+const needsName = (key: string, names: string) => ({
+  en: `"${key}" has several editable parts in this challenge; put each text under its name: ${names}`,
+  ru: `в этой задаче в "${key}" можно менять несколько частей; запишите каждую под её именем: ${names}`,
+});
 
 /**
  * Rewrites `code: TEXT` in a solution file to `code: { NAME: TEXT }`, and likewise `schema`. The name gets the position
@@ -12,8 +16,7 @@ export function expandUnnamedParts(root: Node, parts: readonly ChallengePart[], 
     if (!isScalar(pair.value) || pair.value.value === null) continue;
     const key = String(pair.key);
     const names = parts.filter(({ kind, solution }) => kind === key && solution !== null).map((part) => part.of);
-    if (names.length > 1)
-      reader.report('wrong-challenge', spanOf(pair.key), { why: solutionMessages.needsName(key, names.join(', ')) });
+    if (names.length > 1) reader.report('wrong-challenge', spanOf(pair.key), { why: needsName(key, names.join(', ')) });
     if (names.length !== 1) continue;
     const name = new Scalar(names[0]);
     name.range = pair.key.range ?? null;
