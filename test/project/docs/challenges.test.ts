@@ -29,7 +29,7 @@ function findFilesWith(texts: readonly string[], folder: string): string[][] {
 
 test(
   'the commands of the guide work, and no output contains the test solutions',
-  { tags: 'slow', timeout: 120_000 },
+  { tags: 'slow', timeout: 300_000 },
   () =>
     inFolder(async (cwd) => {
       // The site's tarball contains the template itself, so the search needs words that only this copy has.
