@@ -29,6 +29,7 @@ const projects: TestUserConfig[] = [
     testTimeout: 60 * minute,
   },
   { name: 'mutants', include: ['test/mutants/matrix.ts'], testTimeout: 120 * minute },
+  { name: 'path', include: ['test/cli/commands/course/whole-path.ts'], testTimeout: 30 * minute },
   { name: 'agreement', include: ['test/agreement/every-scenario.ts'], testTimeout: 10 * minute },
   { name: 'entries', include: ['test/agreement/entries/every-service.ts'], testTimeout: 15 * minute },
   {

@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process';
 import { cliMessages, setLanguage } from '../../app/cli-messages.js';
 import { courseLessonTexts } from '../../app/lesson-texts.js';
 import type { Language } from '../../common/model/text.js';
@@ -13,6 +12,7 @@ import {
   type Chapter,
   chapterEntries,
   courseLessons,
+  findPathSuccessor,
   isChallenge,
   pathStops,
 } from '../../simulator/course/course.js';
@@ -21,7 +21,6 @@ import { findPathPosition, totalMinutes } from '../../simulator/course/path.js';
 import { computeScore, withDone } from '../../simulator/course/progress.js';
 import { resultsFileName } from '../../simulator/course/results-file.js';
 import { exitCodes } from '../exit-codes.js';
-import { ignoreCtrlCDuring } from '../interrupt.js';
 import { changeProgress, inMemoryProgress, openProgressFile, type ProgressStore, progressIn } from '../progress.js';
 import { Pager, pagerPrompt } from '../terminal/pager.js';
 import { PromptCancelled, unlessDismissed } from '../terminal/prompt-cancelled.js';
@@ -29,7 +28,8 @@ import { type Choice, createPrompter, menuLines, type Prompter } from '../termin
 import { resolveLanguage } from '../terminal/terminal.js';
 import { rememberLanguage } from './course/chosen-language.js';
 import { defaultTerminalRows, listOptions } from './course/list.js';
-import { chapterChoices, lessonChoice, localizedLine, pathChoices } from './course/menu-choices.js';
+import { runMenuChild } from './course/menu-child.js';
+import { chapterChoices, lessonChoice, localizedLine, nextLabel, pathChoices } from './course/menu-choices.js';
 import { askName } from './course/personal-results.js';
 
 export interface MenuFlags {
@@ -40,14 +40,15 @@ export interface MenuFlags {
   readonly course?: string;
 }
 
-/** Runs the interactive menu. Returns the exit code. */
-export async function menu(flags: MenuFlags): Promise<number> {
+/** Runs the interactive menu. With `start`, it follows the learning path from there first. Returns the exit code. */
+export async function menu(flags: MenuFlags, start?: CatalogEntry | 'recap'): Promise<number> {
   const progress = flags.progress ? openProgressFile(process.env) : inMemoryProgress();
   const lang = resolveLanguage(flags.lang, process.stdout, process.env, progress);
   setLanguage(lang);
   rememberLanguage(flags);
   const session = new Menu(createPrompter(flags.plain === true), progress, lang, flags);
   try {
+    if (start) await unlessDismissed(session.followPath(start));
     let isRunning = true;
     while (isRunning) isRunning = await session.runNextAction();
     return exitCodes.success;
@@ -78,8 +79,6 @@ class Menu {
     const texts = cliMessages().menu;
     const { done } = this.#progress();
     const nextLesson = this.#coursePosition().next ?? this.#lessons.find(({ id }) => !done.includes(id));
-    const formatNextLabel =
-      nextLesson && isChallenge(nextLesson) ? pathWordings[this.lang].menu.nextChallenge : texts.next;
     const homeworkChoice = this.#course.homework.length > 0 && {
       value: () => this.#showHomework(),
       name: texts.homework,
@@ -87,8 +86,7 @@ class Menu {
     const hasRecap = this.#course.recap && !this.#coursePosition().next;
     const choices: Choice<Action>[] = [];
     if (hasRecap) choices.push({ value: () => this.#showRecap(), name: pathWordings[this.lang].menu.recap });
-    if (nextLesson)
-      choices.push({ value: () => this.#openLesson(nextLesson), name: formatNextLabel(this.#titleOf(nextLesson)) });
+    if (nextLesson) choices.push({ value: () => this.followPath(nextLesson), name: nextLabel(nextLesson, this.lang) });
     else if (homeworkChoice) choices.push(homeworkChoice);
     choices.push(
       ...this.#browseChoices(),
@@ -104,6 +102,17 @@ class Menu {
     );
     const action = await this.prompter.choose(`${texts.mainPrompt} (${this.#status()})`, choices);
     return (await unlessDismissed(Promise.resolve(action()))) !== false;
+  }
+
+  /** Runs `entry`, and then each one that follows it on the learning path, until the student leaves. */
+  async followPath(entry: CatalogEntry | 'recap', mode?: LessonMode): Promise<void> {
+    if (entry === 'recap') return this.#showRecap();
+    // A challenge saves its own win, and asks whether to go on.
+    const goesOn = isChallenge(entry)
+      ? (await this.#spawnCommand(['run', entry.id])) === exitCodes.success
+      : await this.#takeLesson(entry, mode ?? this.#defaultMode(entry));
+    const next = findPathSuccessor(this.#course, entry.id);
+    if (goesOn && next) await this.followPath(next);
   }
 
   #progress() {
@@ -134,10 +143,6 @@ class Menu {
       { value: () => this.#browsePath(), name: menu.path(size(path.length, totalMinutes(pathStops(this.#course)))) },
       ...(chapters.length > 0 ? [{ value: () => this.#browseChapters(), name: menu.deeper }] : []),
     ];
-  }
-
-  #titleOf({ title }: CatalogEntry): string {
-    return localizedLine(title, this.lang);
   }
 
   /** Uses the pager, because the next menu would push the start of the text off a small screen. */
@@ -235,25 +240,39 @@ class Menu {
   }
 
   async #openLesson(entry: CatalogEntry): Promise<void> {
-    const { id } = entry;
-    // Only the challenge itself knows whether it was won.
-    if (isChallenge(entry)) return void (await this.#spawnCommand(['run', id]));
+    if (isChallenge(entry)) return this.followPath(entry);
     const { whichMode, modes, back } = cliMessages().menu;
     const modeChoices = (Object.keys(modes) as LessonMode[]).map((mode) => ({ value: mode, name: modes[mode] }));
-    const { answered, questions } = computeScore(this.#progress(), entry.questions);
     const mode = await this.prompter.choose<LessonMode | null>(
-      whichMode(this.#titleOf(entry)),
+      whichMode(localizedLine(entry.title, this.lang)),
       [...modeChoices, { value: null, name: back }],
-      // Default to the quiz while questions remain, because a plain run reveals the answers.
-      answered < questions ? 'predict' : 'run',
+      this.#defaultMode(entry),
     );
-    if (mode === null) return;
+    if (mode !== null) await this.followPath(entry, mode);
+  }
+
+  /** The quiz while questions remain, because a plain run reveals the answers. */
+  #defaultMode(lesson: CatalogEntry): LessonMode {
+    const { answered, questions } = computeScore(this.#progress(), lesson.questions);
+    return answered < questions ? 'predict' : 'run';
+  }
+
+  /** Returns whether the student goes on along the learning path. */
+  async #takeLesson({ id }: CatalogEntry, mode: LessonMode): Promise<boolean> {
     changeProgress(this.progress, this.#course.id, (progress) => ({ ...progress, last: id }));
     const code = await this.#spawnCommand(
       mode === 'predict' || mode === 'step' ? ['run', id, `--${mode}`] : [mode, id],
     );
-    if (mode !== 'explore' && code === exitCodes.success)
-      changeProgress(this.progress, this.#course.id, (progress) => withDone(progress, id));
+    if (mode === 'explore' || code !== exitCodes.success) return false;
+    changeProgress(this.progress, this.#course.id, (progress) => withDone(progress, id));
+    const next = findPathSuccessor(this.#course, id);
+    if (!next && this.flags.plain) return false;
+    // The main menu would push the lesson's summary off a small screen.
+    const { whatNext, toMainMenu } = cliMessages().menu;
+    return this.prompter.choose(whatNext, [
+      ...(next ? [{ value: true, name: nextLabel(next, this.lang) }] : []),
+      { value: false, name: toMainMenu },
+    ]);
   }
 
   /** Prints the command line, so that the user learns it, and runs it in a child process. */
@@ -267,20 +286,7 @@ class Menu {
     if (plain && command === 'explore') allArgs.push('--no-pager');
     if (!progress && command === 'run') allArgs.push('--no-progress');
     process.stdout.write(`\n$ ${launchCommand()} ${allArgs.map(quoteArgument).join(' ')}\n\n`);
-    // Leave the input to the child process.
-    process.stdin.pause();
-    const code = await ignoreCtrlCDuring(
-      () =>
-        new Promise<number>((resolve, reject) => {
-          const child = spawn(process.execPath, [process.argv[1] ?? '', ...allArgs], {
-            stdio: 'inherit',
-            env: { ...process.env, INBOX_SIM_MENU: '1' },
-          });
-          child.on('error', reject);
-          child.on('close', (exitCode) => resolve(exitCode ?? exitCodes.interrupted));
-        }),
-    );
-    process.stdin.resume();
+    const code = await runMenuChild(allArgs);
     process.stdout.write('\n');
     return code;
   }

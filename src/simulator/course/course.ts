@@ -102,6 +102,14 @@ export function stopEntries({ lesson, challenges }: PathStop | FinalStop): reado
   return lesson ? [lesson, ...challenges] : challenges;
 }
 
+/** Returns what follows a lesson or challenge on the learning path; undefined for any other id. */
+export function findPathSuccessor(course: Course, id: string): CatalogEntry | 'recap' | undefined {
+  const entries = pathStops(course).flatMap(stopEntries);
+  const index = entries.findIndex((entry) => entry.id === id);
+  if (index < 0) return undefined;
+  return entries[index + 1] ?? (course.recap ? 'recap' : undefined);
+}
+
 /** Returns the challenges of the learning path, in order. */
 export function courseChallenges(course: Pick<Course, 'path' | 'final'>): ChallengeEntry[] {
   return pathStops(course).flatMap(({ challenges }) => challenges);

@@ -9,7 +9,7 @@ import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { ownCourseFiles, ownLesson } from '../../support/course.js';
 import { OnTerminal } from '../../support/pty.js';
-import { SimulatedTerminal } from '../../support/terminal.js';
+import { SimulatedTerminal, type Terminal } from '../../support/terminal.js';
 import { writeFiles } from '../../support/write-files.js';
 
 const entries = {
@@ -28,6 +28,12 @@ const entries = {
 /** A course without a path has one entry for all its lessons. */
 const withoutPath = { search: entries.search - 1, results: entries.results - 1 };
 
+async function chooseFirstLesson(terminal: Terminal): Promise<void> {
+  terminal.choose(entries.path);
+  await terminal.shown(/Which lesson or challenge\?[\s\S]*↑ ↓/);
+  terminal.choose(0);
+}
+
 describe('inbox-sim without a command', () => {
   test('prints its help if there is no terminal', async () => {
     const alone = await cli([]);
@@ -35,16 +41,20 @@ describe('inbox-sim without a command', () => {
     expect(alone.code).toBe(0);
   });
 
-  test('opens the next lesson, and saves it along with the position in the course', { tags: 'slow' }, async () => {
+  test('shows a lesson without its quiz, and saves it along with the position in the course', {
+    tags: 'slow',
+  }, async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal([], { cwd });
       await terminal.shown(/\(0 of 11 lessons done, ~115 min left\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
-      terminal.choose(entries.next);
+      await chooseFirstLesson(terminal);
       await terminal.shown(/Kafka from zero.*\. How do you want to take it\?[\s\S]*↑ ↓/);
       // Move up from the quiz entry to watch the lesson instead.
       terminal.press('\u001b[A\r');
       await terminal.shown(/\$ inbox-sim run kafka-from-zero[\s\S]*q quit/);
       terminal.press('a');
+      await terminal.shown(/What you saw[\s\S]*❯ next challenge: .*\n {2}main menu[\s\S]*↑ ↓/);
+      terminal.choose(1);
       await terminal.shown(/\(1 of 11 lessons done, ~111 min left\)[\s\S]*next challenge: [\s\S]*↑ ↓/);
       const progress = readFileSync(join(cwd, 'inbox-sim/progress.json'), 'utf8');
       expect(JSON.parse(progress)).toEqual({ version: 1, done: ['kafka-from-zero'], last: 'kafka-from-zero' });
@@ -140,7 +150,7 @@ describe('inbox-sim without a command', () => {
         await terminal.shown(mainMenu);
       }
       terminal.choose(entries.homework);
-      await terminal.shown(/Homework[\s\S]*Space/i);
+      await terminal.shown(/Homework[\s\S]*Enter next/i);
       terminal.press('a');
       await terminal.shown(/inbox-sim verify[\s\S]*↑ ↓/);
       terminal.press('q');
@@ -154,7 +164,6 @@ describe('inbox-sim without a command', () => {
       const terminal = new OnTerminal(['--course', 'course.yaml', '--plain'], { cwd });
       for (const [question, line] of [
         [/\(0 of 5 lessons done\)\n1 next lesson: Lesson first[\s\S]*\[1\]: /, '1'],
-        [/How do you want to take it\?[\s\S]*\[2\]: /, ''],
         [/How many rows\?[\s\S]*\[1\]: /, '2'],
         [/\(1 of 5 lessons done\)[\s\S]*\[1\]: /, String(withoutPath.results + 1)],
         [/Your name.*: /, 'Анна П.'],
@@ -177,7 +186,7 @@ describe('inbox-sim without a command', () => {
       writeFiles(cwd, { 'inbox-sim/progress.json': JSON.stringify({ version: 1, done: [], answers }) });
       const terminal = new SimulatedTerminal([], { cwd, env: { NO_COLOR: '1' } });
       await terminal.shown(/quit[\s\S]*↑ ↓/);
-      terminal.choose(entries.next);
+      await chooseFirstLesson(terminal);
       await terminal.shown(/How do you want to take it\?[\s\S]*↑ ↓/);
       expect(terminal.raw).toContain(`❯ ${mode}`);
       terminal.press('\u0004');
@@ -188,7 +197,7 @@ describe('inbox-sim without a command', () => {
   test('Ctrl-C ends it at every prompt', async () => {
     await inFolder(async (cwd) => {
       for (const [entry, question] of [
-        [entries.next, /How do you want to take it\?[\s\S]*↑ ↓/],
+        [entries.path, /Which lesson or challenge\?[\s\S]*↑ ↓/],
         [entries.search, /Search for/],
         [entries.explore, /Which lesson\?[\s\S]*↑ ↓/],
       ] as const) {
@@ -213,17 +222,13 @@ describe('inbox-sim without a command', () => {
         /\(0 of 11 lessons done, ~115 min left\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 10 \[1\]: /,
       );
       terminal.press('\r');
-      await terminal.shown(
-        /How do you want to take it\?\n1 watch it[\s\S]*5 see it in the browser[\s\S]*A number from 1 to 6 \[2\]: /,
-      );
-      terminal.press('2\r');
       for (const question of [/What happens to that record[\s\S]*\[1\]: /, /Both orders are paid[\s\S]*\[1\]: /]) {
         await terminal.shown(question);
         terminal.press('2\r');
       }
-      await terminal.shown(
-        /Correct answers: 1 of 2\.[\s\S]*\(1 of 11 lessons done, ~111 min left\)[\s\S]*A number from 1 to 10 \[1\]: /,
-      );
+      await terminal.shown(/Correct answers: 1 of 2\.[\s\S]*1 next challenge[\s\S]*\[1\]: /);
+      terminal.press('2\r');
+      await terminal.shown(/\(1 of 11 lessons done, ~111 min left\)[\s\S]*A number from 1 to 10 \[1\]: /);
       terminal.press('10\r');
       expect(await terminal.ended).toBe(0);
     });

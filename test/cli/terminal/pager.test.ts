@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { cli } from '../../support/cli.js';
 import { SimulatedTerminal } from '../../support/terminal.js';
 
-const keys = 'Space next · b back · a all · q quit';
+const keys = 'Enter next · b back · a all · q quit';
 const paused = /q quit$/;
 
 function start(args: readonly string[] = [], env: NodeJS.ProcessEnv = {}): SimulatedTerminal {

@@ -15,7 +15,7 @@ test('text above a menu keeps its cursor, and loses no key', () =>
     expect(printAboveMenu('A notice\n')).toBe(true);
     await terminal.shown(/A notice/);
     terminal.press(`${down}\r`);
-    const screen = await terminal.shown(/✔[\s\S]*↑ ↓/);
+    const screen = await terminal.shown(/✔[\s\S]*Ctrl-Z/);
     const { menu, editor } = challengeWordings.en;
     expect(screen.match(/✔.*/g)).toEqual([`✔ ${menu.question} ${editor.change.schema('billing')}`]);
     terminal.press('\u0003');

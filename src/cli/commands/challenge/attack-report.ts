@@ -11,6 +11,7 @@ import { runBranch } from '../../../simulator/engine/run.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Draft } from './draft.js';
 import type { GameContext } from './game.js';
+import type { Screen } from './screen.js';
 
 export type Loss = DiagnosedResult & { readonly kind: 'lost' };
 
@@ -30,10 +31,7 @@ export async function showAttack(
   const texts = screen.texts.attack;
   if (result.kind === 'lost') await showLoss(result, challenge, draft, context);
   else if (result.kind === 'undecided')
-    screen.show([
-      ...format.item(`○ ${texts.undecided} ${result.why[language]}`, 0).map(paint.warning),
-      ...quoteLines(result, challenge, draft, format),
-    ]);
+    screen.show([...summarizeSetback(result, screen), ...quoteLines(result, challenge, draft, format)]);
   else if (result.kind === 'won')
     screen.show([
       ...format.item(`✓ ${texts.won}`, 0).map(paint.good),
@@ -44,14 +42,27 @@ export async function showAttack(
     const part = challenge.parts.find(({ id }) => id === result.part);
     const markedLines = result.line === null ? [] : [result.line];
     if (part) screen.show(partLines(part, draft.textOf(part), loaded.scenario, format, markedLines));
-    const linePrefix = result.line === null ? '' : `${screen.texts.editor.line(result.line)}: `;
     screen.show([
-      ...format.item(`✗ ${texts.cannotRun}`, 0).map(paint.bad),
-      ...format.prose(linePrefix + (result.cause?.cause ?? result.why)[language], 2),
+      ...summarizeSetback(result, screen),
       ...(result.cause && part ? hintFrameLines(result.cause, draft.textOf(part), format) : []),
     ]);
   }
   showHints(result, challenge, draft, context);
+}
+
+/** Says why the code has not won, without quoting it. */
+export function summarizeSetback(result: DiagnosedResult, { format, texts }: Screen): string[] {
+  const { paint, language } = format;
+  const failure = (what: string, why: string) => [
+    ...format.item(`✗ ${what}`, 0).map(paint.bad),
+    ...format.prose(why, 2),
+  ];
+  if (result.kind === 'won') return [];
+  if (result.kind === 'lost') return failure(result.what[language], result.why[language]);
+  if (result.kind === 'undecided')
+    return format.item(`○ ${texts.attack.undecided} ${result.why[language]}`, 0).map(paint.warning);
+  const linePrefix = result.line === null ? '' : `${texts.editor.line(result.line)}: `;
+  return failure(texts.attack.cannotRun, linePrefix + (result.cause?.cause ?? result.why)[language]);
 }
 
 function showHints(
@@ -91,8 +102,7 @@ async function showLoss(
   screen.show([format.paint.heading(heading), ...shortTimelineLines(scenario, run, 'start', format)]);
   screen.show(finalTableLines(run, format));
   screen.show([
-    ...format.item(`✗ ${loss.what[format.language]}`, 0).map(format.paint.bad),
-    ...format.prose(loss.why[format.language], 2),
+    ...summarizeSetback(loss, screen),
     ...quoteLines(loss, challenge, draft, format),
     ...(loss.isOtherInput ? format.prose(otherInput, 2).map(format.paint.quiet) : []),
   ]);

@@ -56,8 +56,8 @@ export class BreakGame implements Game {
     screen.show(this.#hints.lines());
   }
 
-  offerToSave(): Promise<void> {
-    return this.#fileMenu.offerToSave();
+  saveToFile(): Promise<string> {
+    return this.#fileMenu.save();
   }
 
   async chooseAction(): Promise<Action> {

@@ -4,14 +4,17 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import { pathArgument, suggestCommand } from '../../../library/suggest-command.js';
 import { Formatter } from '../../../output/report/formatter.js';
 import { nextInCourse } from '../../../output/report/run-report/course-suggestions.js';
+import { findPathSuccessor } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { exitCodes } from '../../exit-codes.js';
 import { LineInput } from '../../terminal/line-input.js';
 import { pagerPrompt } from '../../terminal/pager.js';
-import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
+import { PromptCancelled, unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import { createPrompter, pipedPrompter } from '../../terminal/prompter.js';
 import { detectDisplay, isInCi } from '../../terminal/terminal.js';
 import { recordWin } from '../course/lesson-record.js';
+import { isMenuChild } from '../course/menu-child.js';
+import { nextLabel } from '../course/menu-choices.js';
 import { withReportOutput } from '../report-output.js';
 import type { RunFlags } from '../run/run-flags.js';
 import type { ScenarioCommand } from '../scenario-command.js';
@@ -28,10 +31,12 @@ type Command = ScenarioCommand<RunFlags>;
 /**
  * Implements `run` for a challenge. Returns the exit code, which is inconclusive if the student quits without winning.
  */
-export function playChallenge(command: Command, loaded: LoadedScenario): Promise<number> {
+export async function playChallenge(command: Command, loaded: LoadedScenario): Promise<number> {
   const { flags, lang } = command;
   const { stdin, stdout, env } = process;
-  return withReportOutput(command, [], async (output) => {
+  const next = findPathSuccessor(currentCourse(), command.file.target);
+  let goesOn = false;
+  const code = await withReportOutput(command, [], async (output) => {
     const pipedInput = stdin.isTTY ? null : new LineInput(stdin);
     const isTerminal = !pipedInput && stdout.isTTY === true && !isInCi(env);
     const isPlain = !isTerminal || flags.plain === true || env.TERM === 'dumb';
@@ -50,10 +55,12 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
       if (hasInput) {
         if (pipedInput) output.write('\n');
         await runToEnd(game).catch(rethrowUnlessQuit);
-        if (game.isWon) finishWin(command, loaded, game.isOwnWork, screen);
+        if (game.isWon) finishWin(command, loaded, game.isOwnWork, screen, isTerminal && next !== undefined);
         else game.showFarewell?.();
         // A script's answers end with the winning one.
-        if (game.isWon && isTerminal) await game.offerToSave().catch(rethrowUnlessQuit);
+        if (game.isWon && isTerminal)
+          goesOn =
+            (await chooseAfterWin(game, next && nextLabel(next, lang), screen).catch(rethrowUnlessQuit)) === true;
       } else showHowToPlay(command, screen);
       await screen.flush().catch(rethrowUnlessQuit);
       await output.finish();
@@ -63,6 +70,26 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
       await game.stop?.();
     }
   });
+  if (isMenuChild()) return goesOn ? code : exitCodes.inconclusive;
+  if (!goesOn) return code;
+  const { menu } = await import('../menu.js');
+  return menu({ ...flags, progress: flags.progress !== false }, next);
+}
+
+/** Returns whether the student goes on along the learning path. @throws PromptCancelled */
+async function chooseAfterWin(game: Game, nextName: string | undefined, screen: Screen): Promise<boolean> {
+  const { menu, files } = screen.texts;
+  const save = { value: 'save', name: files.save };
+  const quit = { value: 'quit', name: menu.quit };
+  const choices = nextName
+    ? [{ value: 'next', name: nextName.replace(/^./, (letter) => letter.toUpperCase()) }, save, quit]
+    : [quit, save];
+  for (;;) {
+    const choice = await screen.choose(menu.question, choices);
+    if (choice !== 'save') return choice === 'next';
+    const savedPath = await unlessDismissed(game.saveToFile());
+    if (savedPath && !nextName) return false;
+  }
 }
 
 function newGame(context: GameContext, savesDraft: boolean): Game {
@@ -100,12 +127,14 @@ export function finishWin(
   { scenario }: LoadedScenario,
   isOwnWork: boolean,
   screen: Screen,
+  isNextInMenu = false,
 ): void {
   const { format, texts } = screen;
   if (isOwnWork) recordWin(file.target, flags);
   if (scenario.teaches) screen.show(format.prose(scenario.teaches[lang], 0));
   if (!isOwnWork) screen.say(texts.solution.notStored, format.paint.warning);
-  const nextLessonLines = nextInCourse(currentCourse(), file.target, lang).flatMap(({ command, why }) => [
+  const suggestions = nextInCourse(currentCourse(), file.target, lang).slice(isNextInMenu ? 1 : 0);
+  const nextLessonLines = suggestions.flatMap(({ command, why }) => [
     commandLine(command, flags, format),
     ...format.prose(why, 5).map(format.paint.quiet),
   ]);

@@ -45,6 +45,7 @@ export class CulpritSearch {
   startInBackground(onEnd: (culprit: Culprit | null) => void): void {
     const { screen, loaded } = this.context;
     screen.say(culpritTexts.searching[loaded.lang], screen.format.paint.quiet);
+    screen.expectNotice();
     this.#background = this.#find().then((culprit) => {
       if (!this.#controller.signal.aborted) onEnd(culprit);
     });

@@ -17,7 +17,6 @@ import { readSolutionFile } from '../../files/read-solution.js';
 import { isYaml } from '../../files/yaml-name.js';
 import { resolveDestination, withWriteError } from '../../output.js';
 import { scenarioInputPaths } from '../../scenario-inputs.js';
-import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import type { Choice } from '../../terminal/prompter.js';
 import type { GameContext } from './game.js';
 import type { Action } from './screen.js';
@@ -50,16 +49,6 @@ export class FileMenu {
     return { value: () => this.#saveOrLoad(), name: this.context.screen.texts.files.saveOrLoad };
   }
 
-  /** Asks until the student saves or quits. @throws PromptCancelled */
-  async offerToSave(): Promise<void> {
-    const { screen } = this.context;
-    const { menu, files } = screen.texts;
-    while (await screen.confirm(menu.question, menu.quit, files.save)) {
-      const savedPath = await unlessDismissed(this.#save());
-      if (savedPath) return;
-    }
-  }
-
   async #saveOrLoad(): Promise<undefined> {
     const { screen } = this.context;
     const { menu, files } = screen.texts;
@@ -68,7 +57,7 @@ export class FileMenu {
       { value: 'load', name: files.load },
       { value: 'back', name: menu.back },
     ]);
-    if (action === 'save') await this.#save();
+    if (action === 'save') await this.save();
     if (action === 'load') await this.#load();
   }
 
@@ -80,7 +69,7 @@ export class FileMenu {
     return unquoted.replace(/^~(?=[/\\]|$)/, () => homedir()) || this.#suggestedPath;
   }
 
-  async #save(): Promise<string> {
+  async save(): Promise<string> {
     const { screen, loaded } = this.context;
     const { format, texts } = screen;
     for (;;) {

@@ -6,20 +6,21 @@ import { formatFixSolution, solutionFileName } from '../../../app/challenge/solu
 import { solutionTexts } from '../../../app/challenge/soundness.js';
 import { listDeclared } from '../../../common/model/instance-name.js';
 import { describeGoal } from '../../../output/report/challenge/conditions.js';
-import { meaningLines } from '../../../output/report/challenge/keywords.js';
+import { meaningLines, reminderLines } from '../../../output/report/challenge/keywords.js';
 import { goalLines, partLines, wrapGoal } from '../../../output/report/challenge/parts.js';
 import { type Culprit, listCulpritLines } from '../../../output/wording/challenge-culprit.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import { attackWithProgress } from './attack-progress.js';
-import { blamedLines, type Loss, showAttack, showViolations } from './attack-report.js';
+import { blamedLines, type Loss, showAttack, showViolations, summarizeSetback } from './attack-report.js';
 import { CulpritSearch } from './culprit-search.js';
 import { Draft } from './draft.js';
-import { configuredEditor, editInFile } from './external-editor.js';
+import { CodeEditor, type EditTask } from './editor/code-editor.js';
+import { configuredEditor, editInFile } from './editor/external-editor.js';
+import { LineEditor } from './editor/line-editor.js';
 import { FileMenu, type PendingLoad } from './file-menu.js';
 import type { Game, GameContext } from './game.js';
 import { Hints } from './hints.js';
-import { LineEditor } from './line-editor.js';
 import type { Action } from './screen.js';
 
 /** A fix challenge: the student edits the code, and the explorer searches for a schedule that breaks it. */
@@ -36,6 +37,9 @@ export class FixGame implements Game {
   /** The lines that the last attack pointed at, until the code changes. */
   #blame: Pick<Loss, 'lines'> | null = null;
   #search: CulpritSearch | null = null;
+  #editor: CodeEditor | null = null;
+  /** What the last attack found. The editor repeats it, because it covers the report. */
+  #findings: string[][] = [];
 
   constructor(
     private readonly context: GameContext,
@@ -61,9 +65,9 @@ export class FixGame implements Game {
     return !this.#hints.hasShownSolution && !this.#draft.followsSolution;
   }
 
-  /** Shows only the editable parts and the tables that they use, so that everything fits on the first screen. */
-  showStart(): void {
-    const { screen, loaded } = this.context;
+  /** The editable parts, and the tables that they use. */
+  #listMainParts(): ChallengePart[] {
+    const { loaded } = this.context;
     const hasEditableCode = (process: string) =>
       this.#editableParts.some(({ kind, of: owner }) => kind === 'code' && owner === process);
     const isUsedSchema = ({ kind, of: databaseName }: ChallengePart) =>
@@ -71,12 +75,13 @@ export class FixGame implements Game {
       listDeclared(loaded.scenario.processes).some(
         ({ name, database }) => database === databaseName && hasEditableCode(name),
       );
+    return this.challenge.parts.filter((part) => part.solution !== null || isUsedSchema(part));
+  }
+
+  showStart(): void {
+    const { screen, loaded } = this.context;
     screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
-    screen.show(
-      this.challenge.parts.flatMap((part) =>
-        part.solution !== null || isUsedSchema(part) ? this.#renderPart(part) : [],
-      ),
-    );
+    screen.show(this.#listMainParts().flatMap((part) => this.#renderPart(part)));
     if (this.#draft.isChanged) screen.say(screen.texts.editor.codeRestored, screen.format.paint.quiet);
   }
 
@@ -89,8 +94,8 @@ export class FixGame implements Game {
     await this.#search?.stop();
   }
 
-  offerToSave(): Promise<void> {
-    return this.#fileMenu.offerToSave();
+  saveToFile(): Promise<string> {
+    return this.#fileMenu.save();
   }
 
   chooseAction(): Promise<Action> {
@@ -114,13 +119,22 @@ export class FixGame implements Game {
         name: menu.takeSolution,
       },
       { value: () => this.#showAll(), name: menu.overview },
+    ];
+    const rareChoices: (Choice<Action> | false)[] = [
       loss !== null &&
         loss.violations.length > 0 && { value: () => showViolations(loss, this.context), name: attack.violations },
       this.#draft.isChanged && { value: () => this.#restart(), name: menu.restart },
       this.#fileMenu.choice(),
       { value: () => true, name: menu.quit },
     ];
-    const offered = choices.filter((choice) => choice !== false);
+    const rare = rareChoices.filter((choice) => choice !== false);
+    const chooseRare = async () =>
+      (await screen.choose<Action>(menu.question, [...rare, { value: () => false, name: menu.back }]))();
+    // A short menu leaves room for the verdict. Piped answers rely on the numbers of the full one.
+    const offered = [
+      ...choices.filter((choice) => choice !== false),
+      ...(screen.isPlain ? rare : [{ value: chooseRare, name: menu.more }]),
+    ];
     const [attackChoice, ...editChoices] = offered;
     const blamedIndex = this.#editableParts.findIndex(({ id }) => blamedLines(this.#blame, id).length > 0);
     const preselected = this.#isAttacked ? editChoices[Math.max(0, blamedIndex)] : attackChoice;
@@ -152,6 +166,7 @@ export class FixGame implements Game {
     this.#loss = result.kind === 'lost' ? result : null;
     this.#blame = findBlame(result);
     this.isWon = result.kind === 'won';
+    this.#findings = [summarizeSetback(result, screen)];
     await showAttack(result, this.challenge, this.#draft, this.context);
     if (result.kind === 'lost') await this.#findCulprit(result);
   }
@@ -162,7 +177,11 @@ export class FixGame implements Game {
     const search = new CulpritSearch(this.context, this.#draft.texts, loss);
     this.#search = search;
     const conclude = (culprit: Culprit | null) => {
-      if (culprit) this.#blame = { lines: listCulpritLines(culprit) };
+      if (culprit) {
+        this.#blame = { lines: listCulpritLines(culprit) };
+        this.#findings.push(search.render(culprit));
+        this.#editor?.redraw();
+      }
       const commands = culprit ? [] : search.renderCommands('saveAndWatchRun', solutionFileName(loaded.scenario.id));
       return [...search.render(culprit), ...commands];
     };
@@ -188,6 +207,7 @@ export class FixGame implements Game {
 
   #replace(texts: PartTexts): undefined {
     this.#save(texts);
+    this.#findings = [];
     this.#showChanged(this.#editableParts.toReversed());
   }
 
@@ -200,11 +220,32 @@ export class FixGame implements Game {
   }
 
   async #edit(part: ChallengePart): Promise<undefined> {
-    const save = (text: string) => this.#save({ [part.id]: text });
-    const listMarkedLines = () => blamedLines(this.#blame, part.id);
-    const lastHint = this.#hints.lines(1);
-    await new LineEditor(this.context, part, this.#draft.textOf(part), listMarkedLines, lastHint, save).run();
+    const { isPlain } = this.context.screen;
+    const help = this.#listHelp(part);
+    const task: EditTask = {
+      part,
+      text: this.#draft.textOf(part),
+      listMarkedLines: () => blamedLines(this.#blame, part.id),
+      listNotes: () => (isPlain ? [this.#hints.lines(1)] : [...this.#findings, this.#hints.lines(), ...help]),
+      onChange: (text) => this.#save({ [part.id]: text }),
+    };
+    this.#editor = isPlain ? null : new CodeEditor(this.context, task);
+    await (this.#editor ?? new LineEditor(this.context, task)).run();
     this.#showChanged([part]);
+  }
+
+  #listHelp(part: ChallengePart): string[][] {
+    const { scenario } = this.context.loaded;
+    const { format } = this.context.screen;
+    const vocabulary = part.kind === 'code' ? describeVocabulary(part.of, scenario) : null;
+    return [
+      vocabulary ? reminderLines(vocabulary, format).map(format.paint.quiet) : [],
+      ...this.#listMainParts()
+        .filter((other) => other !== part)
+        .map((other) => this.#renderPart(other)),
+      goalLines(scenario, this.challenge, format),
+      vocabulary ? meaningLines(vocabulary, format) : [],
+    ];
   }
 
   #editInFile(editor: string): undefined {

@@ -21,8 +21,8 @@ export interface Game {
   readonly isWon: boolean;
   /** False if the student was shown the solution. */
   readonly isOwnWork: boolean;
-  /** Offers to save the solution to a file. @throws PromptCancelled */
-  offerToSave(): Promise<void>;
+  /** Asks for a file name, and returns it. @throws PromptCancelled */
+  saveToFile(): Promise<string>;
   showStart(): Promise<void> | void;
   /** Shows the main menu. @throws PromptCancelled */
   chooseAction(): Promise<Action>;

@@ -61,8 +61,8 @@ export class ScheduleGame implements Game {
     this.#show(start);
   }
 
-  offerToSave(): Promise<void> {
-    return this.#fileMenu.offerToSave();
+  saveToFile(): Promise<string> {
+    return this.#fileMenu.save();
   }
 
   chooseAction(): Promise<Action> {

@@ -16,6 +16,8 @@ export type Action = () => Promise<boolean | undefined> | boolean | undefined;
 /** An empty line, the question, and the two lines of key hints. */
 const rowsAroundMenu = 4;
 const menuMargin = 3;
+/** A sentence and the lines that it quotes. */
+const noticeRows = 7;
 
 /** Buffers text until the next prompt, and pauses if that prompt would scroll unread text off the screen. */
 export class Screen {
@@ -23,6 +25,7 @@ export class Screen {
   #blocks: string[] = [];
   /** The text of {@link notify} that waits for the next menu. */
   #notice = '';
+  #expectsNotice = false;
 
   constructor(
     readonly format: Formatter,
@@ -44,14 +47,21 @@ export class Screen {
     this.show(this.format.item(text, 0).map(paint));
   }
 
+  /** Makes the menus leave room for the text of {@link notify}. */
+  expectNotice(): void {
+    this.#expectsNotice = true;
+  }
+
   /** Prints the result of background work above the open menu, or else above the next one. */
   notify(lines: readonly string[]): void {
     const text = `${lines.join('\n')}\n\n`;
+    this.#expectsNotice = false;
     if (!this.prompter.interject(text)) this.#notice = text;
   }
 
   withdrawNotice(): void {
     this.#notice = '';
+    this.#expectsNotice = false;
   }
 
   /**
@@ -66,8 +76,11 @@ export class Screen {
     const fitsOnScreen = height === 0 || height - 1 + freeRows <= rows;
     const rowsBelowText = Math.max(1, rows - height);
     const pager = new Pager(this.output.write, fitsOnScreen ? null : this.pagerPrompt, rowsBelowText);
-    for (const text of blocks) pager.add(text);
-    if (height > 0 && freeRows > 1) pager.add('\n');
+    const lastBlock = blocks.pop() ?? '';
+    const gap = height > 0 && freeRows > 1 ? '\n' : '';
+    // Each block below the first screen waits for a key. The last one shares its key with the prompt, if both fit.
+    const sharesKey = height >= rows && lastBlock.split('\n').length + freeRows <= rows;
+    for (const text of [...blocks, ...(sharesKey ? [lastBlock + gap] : [lastBlock, gap])]) pager.add(text);
     if (!(await pager.finish())) throw new PromptDismissed();
   }
 
@@ -76,9 +89,10 @@ export class Screen {
     choices: readonly (Choice<T> & { isCode?: boolean })[],
     preselected?: T,
   ): Promise<T> {
-    await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu);
+    const reservedRows = this.#expectsNotice ? noticeRows : this.#notice.split('\n').length - 1;
+    await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu + reservedRows);
     if (this.#notice !== '') this.output.write(this.#notice);
-    this.withdrawNotice();
+    this.#notice = '';
     const displayedChoices = choices.map(({ value, name, short = name, isCode }) => {
       const text = truncateToWidth(escapeControlChars(name), this.format.columns - menuMargin);
       return {

@@ -1,6 +1,7 @@
 import { LANGUAGES } from '../../../common/model/text.js';
 import { openProgressFile } from '../../progress.js';
 import { isInCi } from '../../terminal/terminal.js';
+import { isMenuChild } from './menu-child.js';
 
 /** Saves `--lang` for later commands in interactive use, just like a language chosen in the menu. */
 export function rememberLanguage(flags: { readonly lang?: string | undefined; readonly progress?: boolean }): void {
@@ -9,7 +10,7 @@ export function rememberLanguage(flags: { readonly lang?: string | undefined; re
   const isInteractive = stdout.isTTY && !isInCi(env);
   if (!lang || flags.progress === false || !isInteractive) return;
   // The menu passes --lang to every command, even if the language only came from the locale.
-  if (env.INBOX_SIM_MENU) return;
+  if (isMenuChild()) return;
   const store = openProgressFile(env);
   const progress = store.read();
   if (progress.lang !== lang) store.write({ ...progress, lang });

@@ -3,12 +3,26 @@
 import { type Language, type LocalText, toOneLine } from '../../../common/model/text.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { pathWordings } from '../../../output/wording/path-wordings.js';
-import { type CatalogEntry, type Chapter, type Course, chapterChallenges } from '../../../simulator/course/course.js';
+import {
+  type CatalogEntry,
+  type Chapter,
+  type Course,
+  chapterChallenges,
+  isChallenge,
+} from '../../../simulator/course/course.js';
 import type { CourseProgress } from '../../../simulator/course/progress.js';
 import type { Choice } from '../../terminal/prompter.js';
 
 export function localizedLine(text: LocalText, lang: Language): string {
   return escapeControlChars(toOneLine(text[lang]));
+}
+
+/** Names the choice that continues the course. */
+export function nextLabel(next: CatalogEntry | 'recap', lang: Language): string {
+  const { menu } = pathWordings[lang];
+  if (next === 'recap') return menu.recap;
+  const title = localizedLine(next.title, lang);
+  return isChallenge(next) ? menu.nextChallenge(title) : menu.nextLesson(title);
 }
 
 /** Builds the menu entry of a lesson or of a chapter's challenge. It omits the id, because some ids reveal the answer. */

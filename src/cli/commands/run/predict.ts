@@ -48,8 +48,8 @@ interface PredictOptions {
   readonly prompt: string | null;
 }
 
-/** Rows reserved below the text for the options and the key hints. */
-const promptRows = 8;
+/** Rows reserved below the text for the options and the key hints, or for the score and the menu's question. */
+const promptRows = 9;
 
 /**
  * Shows finished runs step by step, with a question before each decisive step. Returns an exit code if the user quits

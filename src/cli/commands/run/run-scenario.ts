@@ -14,6 +14,8 @@ import type { ReportOptions } from '../../../output/report/report.js';
 import { RunReport } from '../../../output/report/run-report/run-report.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { findPathSuccessor } from '../../../simulator/course/course.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
 import { findListings } from '../../../simulator/engine/listings/find-listings.js';
 import { overallVerdict, type Run } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
@@ -31,6 +33,7 @@ import { Pager, pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import { openLessonProgress } from '../course/lesson-record.js';
+import { isMenuChild, rowsForNextStep } from '../course/menu-child.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
@@ -97,7 +100,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     if (refusal) throw refusal;
     if (wasReadToEnd) openLessonProgress(file.target, flags)?.markRead();
     // The menu counts a lesson as done by its exit code.
-    return !wasReadToEnd && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : exitCodeFor(runs);
+    return !wasReadToEnd && isMenuChild() ? exitCodes.inconclusive : exitCodeFor(runs);
   });
 }
 
@@ -110,6 +113,7 @@ function toTextOptions(scenario: Scenario, flags: RunFlags, lang: Language): Tex
     sql,
     payloads,
     branch,
+    omitsSuggestions: isMenuChild() && findPathSuccessor(currentCourse(), scenario.id) !== undefined,
     isReplay: flags.replay !== undefined,
     toCommand: (args) => suggestCommand(args, repeatedFlags(args, flags)),
   };
@@ -233,7 +237,7 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
     progress.clear();
     output.write(text);
   };
-  const pager = new Pager(write, pagerPrompt(flags, lang));
+  const pager = new Pager(write, pagerPrompt(flags, lang), isMenuChild() ? rowsForNextStep : 1);
   const stepBuffer = new StepBuffer(report, (text, { isQuestion }) => pager.add(text, isQuestion));
   // An interrupted run still prints its completed steps. A file is written completely or not at all.
   onInterrupt(() => {

@@ -28,7 +28,7 @@ function roleOf(part: ChallengePart, { processes }: Scenario): CodeRole {
   return findDeclared(part.of, processes)?.program as CodeRole;
 }
 
-function partTitle(part: ChallengePart, scenario: Scenario, { language }: Formatter): string {
+export function partTitle(part: ChallengePart, scenario: Scenario, { language }: Formatter): string {
   const { parts } = challengeWordings[language];
   const title = parts[part.kind === 'schema' ? 'schema' : roleOf(part, scenario)](part.of);
   const isFixChallenge = scenario.challenge?.kind === 'mend';

@@ -39,6 +39,7 @@ export function suggestionsFor(
     return [...(failedRun ? [{ command: `compare ${target} ${defaultVariant}`, why }] : []), ...stepModeSuggestions];
   }
   if (failedRun) return shownRuns.includes(failedRun) ? stepModeSuggestions : [suggestBranch(failedRun)];
+  if (format.options.omitsSuggestions) return [];
   const nextHiddenRun = runs[runs.findLastIndex((run) => shownRuns.includes(run)) + 1];
   const isNamedById = options.target === scenario.id;
   const candidates = [

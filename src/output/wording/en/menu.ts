@@ -1,7 +1,8 @@
 /** Messages for the main menu. */
 export const menu = {
   mainPrompt: 'What would you like to do?',
-  next: (lesson: string) => `next lesson: ${lesson}`,
+  whatNext: 'What next?',
+  toMainMenu: 'main menu',
   course: 'the course ...',
   search: 'find a lesson ...',
   sandbox: 'the sandbox: type your own steps',

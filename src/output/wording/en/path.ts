@@ -43,6 +43,7 @@ export const path = {
     path: (size: string) => `learning path: ${size} ...`,
     deeper: 'advanced: the other chapters ...',
     recap: 'recap: rules to take to a code review',
+    nextLesson: (title: string) => `next lesson: ${title}`,
     nextChallenge: (title: string) => `next challenge: ${title}`,
     whichLessonOrChallenge: 'Which lesson or challenge?',
     whichChapter: 'Which chapter?',

@@ -145,7 +145,7 @@ export const runReport = {
     step: 'step through it one operation at a time',
   },
   pager: {
-    keys: 'Space next · b back · a all · q quit',
+    keys: 'Enter next · b back · a all · q quit',
     running: (step: number) => `running step ${step} …`,
   },
   unknownBranch: (requested: string, knownNames: string) =>

@@ -20,6 +20,7 @@ export const challenge: ChallengeWording = {
     takeSolution: 'Заменить мой код решением',
     overview: 'Показать цель и весь код',
     restart: 'Начать заново',
+    more: 'Ещё: файлы, начать заново, выход',
     quit: 'Выйти',
     back: 'Назад',
   },
@@ -109,6 +110,9 @@ export const challenge: ChallengeWording = {
   editor: {
     change: { schema: (name) => `Изменить таблицы ${name}`, code: (name) => `Изменить код ${name}` },
     openExternally: (editor) => `Открыть в ${editor}`,
+    keys: ['Esc готово', 'Ctrl-X вырезать строку', 'Ctrl-U вставить её', 'Ctrl-Z отменить'],
+    notesPage: (page, total) => `Tab: листать справку (${page} из ${total})`,
+    tooLong: (kibibytes) => `Текст не вставлен: получилось бы больше ${kibibytes} КиБ.`,
     whichLine: 'Какая строка?',
     append: 'Добавить строки в конец',
     done: 'Готово',

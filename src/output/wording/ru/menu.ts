@@ -2,7 +2,8 @@ import type * as en from '../en/menu.js';
 
 export const menu = {
   mainPrompt: 'Что будем делать?',
-  next: (lesson) => `следующий урок: ${lesson}`,
+  whatNext: 'Что дальше?',
+  toMainMenu: 'главное меню',
   course: 'весь курс ...',
   search: 'найти урок ...',
   sandbox: 'песочница: вводить шаги самому',

@@ -43,6 +43,7 @@ export const path = {
     path: (size) => `маршрут: ${size} ...`,
     deeper: 'дополнительно: остальные главы ...',
     recap: 'памятка: что проверять на код-ревью',
+    nextLesson: (title) => `следующий урок: ${title}`,
     nextChallenge: (title) => `следующая задача: ${title}`,
     whichLessonOrChallenge: 'Какой урок или задача?',
     whichChapter: 'Какая глава?',

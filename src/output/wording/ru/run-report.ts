@@ -141,7 +141,7 @@ export const runReport = {
     step: 'пройти по одной операции',
   },
   pager: {
-    keys: 'Пробел дальше · b назад · a всё · q выйти',
+    keys: 'Enter дальше · b назад · a всё · q выйти',
     running: (step) => `идёт шаг ${step} …`,
   },
   unknownBranch: (requested, knownNames) =>

@@ -7,7 +7,7 @@ import { loadFile } from '../../../../src/app/load.js';
 import { readScenario } from '../../../../src/app/scenario-files.js';
 import { culpritTexts } from '../../../../src/output/wording/challenge-culprit.js';
 import { challengeWordings } from '../../../../src/output/wording/challenge-wordings.js';
-import { Student, textPrompt } from '../../../cli/commands/challenge/student.js';
+import { keys, Student } from '../../../cli/commands/challenge/student.js';
 import { root } from '../../../project/docs/pages.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { openServer } from '../../../support/server.js';
@@ -75,16 +75,14 @@ test('a terminal adds the culprit below the verdict, and marks its line in the e
     const { editor, attack: attackTexts } = challengeWordings.en;
     const student = new Student([ledger, '--no-progress'], folder);
     await student.read();
-    await student.pick(editor.change.code('billing'));
-    await student.pick(editor.append, textPrompt);
-    await student.type(insert, textPrompt);
-    await student.type('');
-    await student.pick(editor.done);
+    await student.openEditor(editor.change.code('billing'));
+    await student.closeEditor(keys.toEnd + insert);
     const screen = await student.pick(attackTexts.start, /enough to win[\s\S]*↑ ↓[^\n✔]*$/);
     expect(screen.split(culpritTexts.searching.en)[1]).toContain(
       'Moving line 1 in the code of billing is enough to win:\n▶ 1  commit offset\n',
     );
-    expect((await student.pick(editor.change.code('billing'))).match(/▶.*/g)).toEqual(['▶ 1  commit offset']);
+    await student.openEditor(editor.change.code('billing'));
+    await student.expectScreen(/^.*\n▶ 1 {2}commit offset\n[^▶]*enough to win/);
     student.terminal.press('\u0003');
     expect(await student.terminal.ended).toBe(130);
   }));

@@ -39,7 +39,7 @@ test('a win can be saved and graded, and no file is replaced without consent', (
     await student.pick(files.otherName, textPrompt);
     expect(yamlFilesIn(cwd)).toEqual(before);
     await student.type('"anna.yaml"');
-    await student.pick(files.replace, /Saved to/);
+    expect(await student.win(files.replace)).toMatch(/Saved to[\s\S]*❯ Next lesson/);
     expect(await student.terminal.ended).toBe(0);
     expect(yamlFilesIn(cwd)).toEqual({ ...before, 'anna.yaml': savedMoves(crash(4, 'before')) });
     expect((await cli(['run', breakId, '--solution', 'anna.yaml'], { cwd })).code).toBe(0);

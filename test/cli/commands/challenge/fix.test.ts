@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { challengeWordings } from '../../../../src/output/wording/challenge-wordings.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { withSlowRows } from '../../../support/slow.js';
-import { oneLine, Student, textPrompt, winsIn } from './student.js';
+import { keys, oneLine, Student, winsIn } from './student.js';
 
 const id = 'move-the-commit';
-const next = /run commit-lost-in-network|list homework/;
+const next = /❯ (?:Next lesson: The reply to|Следующий урок: Ответ на) COMMIT/;
 
 withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
   'a fix challenge on a terminal, in %s',
@@ -29,11 +29,8 @@ withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
         );
         expect(await student.pick('(1 ')).toContain(hint(1, ''));
 
-        expect(await student.pick(editor.change.code('billing'))).toContain('▶ 3  COMMIT');
-        await student.pick(editor.append, textPrompt);
-        await student.type('SELECT :nothing', textPrompt);
-        await student.type('');
-        await student.pick(editor.done);
+        expect(await student.openEditor(editor.change.code('billing'))).toContain('▶ 3  COMMIT');
+        await student.closeEditor(`${keys.toEnd}SELECT :nothing`);
         const mistake = await student.pick(attack.start);
         expect(mistake).toContain('▶ 8  SELECT :nothing');
         expect(mistake).toContain(attack.cannotRun);
@@ -42,13 +39,9 @@ withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
 
         student = new Student([id, '--lang', lang], folder);
         expect(oneLine(await student.read())).toContain(`8 SELECT :nothing ${editor.codeRestored}`);
-        await student.pick(editor.change.code('billing'));
-        await student.pick('SELECT :nothing');
-        await student.pick(editor.actions.delete);
-        await student.pick('3  COMMIT');
-        await student.pick(editor.actions.move);
-        await student.pick(editor.above('commit offset'));
-        await student.pick(editor.done);
+        await student.openEditor(editor.change.code('billing'));
+        const { down, cut, paste } = keys;
+        await student.closeEditor([down, down, cut, down, down, down, paste, down, cut].join(''));
         const win = await student.win(attack.start);
         expect(win).toContain(`✓ ${attack.won}`);
         expect(win).toMatch(next);

@@ -2,9 +2,10 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { Student, textPrompt } from './student.js';
+import { keys, Student, textPrompt } from './student.js';
 
 const lines = ["SELECT 'ё ↵ 😀'", '', 'q', 'SELECT 3'];
+const starter = ['INSERT INTO payments VALUES (:event_id, :customer, :amount)', 'commit offset'];
 const marked = (text: string) => `\u001b[200~${text}\u001b[201~`;
 const codeOf = (screen: string) => [...screen.matchAll(/^[❯▶ ]+\d+(?: +(.*))?$/gm)].map(([, line = '']) => line);
 
@@ -17,7 +18,8 @@ function start(...flags: string[]) {
 async function openEditor() {
   const { student } = start();
   await student.read();
-  return { student, starter: codeOf(await student.pick('billing code')) };
+  await student.openEditor('billing code');
+  return student;
 }
 
 describe.each([
@@ -25,33 +27,28 @@ describe.each([
   ['with CRLF', `${lines.join('\r\n')}\r\n`],
   ['in brackets', marked(`${lines.join('\n')}\n`)],
 ])('lines pasted %s', (_, paste) => {
-  test('replace a line', async () => {
-    const { student, starter } = await openEditor();
-    await student.pick('INSERT');
-    await student.pick('Change it', textPrompt);
-    expect(codeOf(await student.type(paste))).toEqual([...lines, ...starter.slice(1)]);
+  test('appear at the cursor', async () => {
+    const student = await openEditor();
+    expect(codeOf(await student.closeEditor(keys.toEnd + paste))).toEqual([...starter, ...lines]);
   });
 
-  test('into a menu choose nothing, and wait for the text prompt', async () => {
-    const { student, starter } = await openEditor();
+  test('into a menu choose nothing, and wait for the editor', async () => {
+    const { student } = start();
+    await student.read();
     student.terminal.press(paste);
     await student.read(/next text prompt[\s\S]*↑ ↓/);
-    await student.pick('Add lines', /SELECT 3/);
-    student.terminal.press('\r');
-    await student.read(new RegExp(`New line ${starter.length + lines.length + 1}`));
-    expect(codeOf(await student.type(''))).toEqual([...starter, ...lines]);
+    await student.openEditor('billing code');
+    expect(codeOf(await student.closeEditor())).toEqual([...lines, ...starter]);
   });
 });
 
 test('a paste may arrive one character at a time', async () => {
-  const { student, starter } = await openEditor();
-  await student.pick('INSERT');
-  await student.pick('Change it', textPrompt);
-  for (const character of `\u0015${lines.join('\r')}\r`) {
+  const student = await openEditor();
+  for (const character of `${keys.cut}${lines.join('\r')}\r`) {
     student.terminal.press(character);
     await Promise.resolve();
   }
-  expect(codeOf(await student.read())).toEqual([...lines, ...starter.slice(1)]);
+  expect(codeOf(await student.closeEditor())).toEqual([...lines, ...starter.slice(1)]);
 });
 
 test('a plain prompt keeps pasted lines', async () => {
@@ -73,12 +70,11 @@ test('a prompt for one line joins them', async () => {
 });
 
 test('after a syntax error, the editor opens on its line, with the marker', async () => {
-  const { student } = await openEditor();
-  await student.pick('INSERT');
-  await student.pick('Change it', textPrompt);
-  await student.type('BEGIN\rSELECT 1\rSELECT FROM FROM');
-  await student.pick('Done');
+  const student = await openEditor();
+  await student.closeEditor(`${keys.cut}BEGIN\rSELECT 1\rSELECT FROM FROM\r`);
   student.terminal.choose(0);
   await student.read();
-  expect(await student.pick('billing code')).toMatch(/^❯ +▶ +3 +SELECT FROM FROM$/m);
+  await student.openEditor('billing code');
+  await student.expectScreen(/^▶ 3 {2}SELECT FROM FROM$[\s\S]*The code cannot run/m);
+  expect(student.emulator.cursor).toEqual({ row: 3, column: 5 });
 });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { formatScheduleSolution } from '../../../../src/app/challenge/solution-format.js';
 import { challengeWordings } from '../../../../src/output/wording/challenge-wordings.js';
+import { bundledScenario } from '../../../support/bundled.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { bothCommit, bothUpdate, oneAfterTheOther, turns } from '../../../support/schedule.js';
 import { Student, winsIn } from './student.js';
@@ -19,7 +20,7 @@ it.each(['en', 'ru'] as const)('shows a lock wait, undoes a turn and saves the w
     );
     await student.pick('billing-2:');
     await student.pick('billing-1:');
-    expect(await student.win('billing-2:')).toContain('run two-billings');
+    expect(await student.win('billing-2:')).toContain(bundledScenario('challenges/two-billings').title[lang]);
     expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, [id]]);
   }),
 );

@@ -4,10 +4,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { normalizeTypography, type PartTexts } from '../../../app/challenge/edited-challenge.js';
-import { decodeText } from '../../../common/base/encoding.js';
-import { removeRecursively } from '../../../common/platform/node/remove.js';
-import { quoteForPosix } from '../../../common/text/visible.js';
+import { normalizeTypography, type PartTexts } from '../../../../app/challenge/edited-challenge.js';
+import { decodeText } from '../../../../common/base/encoding.js';
+import { removeRecursively } from '../../../../common/platform/node/remove.js';
+import { quoteForPosix } from '../../../../common/text/visible.js';
 
 const notePrefix = '--|';
 const partHeading = (id: string) => `-- == ${id} ==`;

@@ -1,4 +1,4 @@
-import { splitInstructions } from '../../../simulator/programs/inline/split.js';
+import { splitInstructions } from '../../../../simulator/programs/inline/split.js';
 
 const handlerStartPattern = /^on /;
 const blockStartPattern = /^(?:if|for|on|else)\b/;
