@@ -40,8 +40,8 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: Boris's support ticket is resolved. The history service must store that once.
-      ru: Тикет Бориса в поддержке решён. Сервис history должен записать это один раз.
+      en: "From shop orders to support tickets: history must store each change once."
+      ru: "Теперь не заказы, а тикеты: history должен записать смену статуса один раз."
   - crash: publisher
     say:
       en: The sender had not marked the event as sent, so it will send it again.
@@ -49,13 +49,13 @@ steps:
   - restart: publisher
   - publisher: { produce: event-ticket-900 }
     say:
-      en: To detect duplicates, history stores processed event ids in its inbox table.
-      ru: Чтобы отсеять дубль, history хранит id обработанных событий в таблице inbox.
+      en: To detect duplicates, history stores each event id in its inbox, as a marker.
+      ru: Чтобы отсеять дубль, history хранит id каждого события (маркер) в inbox.
   - run: history
     expect: { outcome: applied }
     say:
-      en: history commits the inbox row (marker) with the data, and then the offset.
-      ru: history коммитит строку inbox (маркер) вместе с данными, а затем offset.
+      en: tryInbox (the marker's INSERT) and saveHistory (the data's) commit together.
+      ru: tryInbox (INSERT маркера) и saveHistory (INSERT данных) коммитятся вместе.
   - run: history
     expect: { outcome: already-applied }
     ask:
