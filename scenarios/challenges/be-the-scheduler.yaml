@@ -13,10 +13,10 @@ teaches:
 challenge:
   goal:
     en: >-
-      Two instances of billing each hold a copy of Boris's order. Choose whose line runs next, and make Boris pay twice.
+      Choose whose line runs next, and make Boris pay twice. Two instances of billing each hold a copy of his order.
     ru: >-
-      Заказ Бориса попал сразу к двум инстансам billing. Выбирайте, чью строку выполнить, и заставьте Бориса заплатить
-      дважды.
+      Выбирайте, чью строку выполнить, и заставьте Бориса заплатить дважды. Его заказ попал сразу к двум инстансам
+      billing.
   break: boris-pays-once
   interleave: billing
   hints:

@@ -14,12 +14,12 @@ survives: all
 challenge:
   goal:
     en: >-
-      Boris was charged twice. Give every order exactly one charge and one row in payments. shop may resend an order
+      Give every order exactly one charge and one row in payments. Boris was charged twice. shop may resend an order
       with a new event_id. With "effect charge key :name", the provider charges only once for each value of :name.
     ru: >-
-      С Бориса списали деньги дважды. На каждый заказ нужно ровно одно списание и одна строка в payments. shop может
-      повторить заказ с новым event_id. С «effect charge key :name» сервис списывает деньги только один раз на каждое
-      значение :name.
+      Сделайте так, чтобы на каждый заказ было ровно одно списание и одна строка в payments. С Бориса списали деньги
+      дважды. shop может повторить заказ с новым event_id. С «effect charge key :name» сервис списывает деньги только
+      один раз на каждое значение :name.
   backlog: { event_id: "event-${n}", order_id: "order-${n}" }
   searches:
     resend: { instances: { billing: 2 }, partitions: 2 }

@@ -14,15 +14,13 @@ survives: [pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
-      Boris's order has no amount. billing retries it forever, which blocks all later orders. Save the full record of
-      such an order in bad_orders, and make sure that every valid order is paid exactly once. Ids can arrive out of
-      order. Lines after "on bad data", at the end of the code, run if PostgreSQL rejects a value. :value is the full
-      record.
+      Save the full record (:value) of each invalid order in bad_orders, and make sure that every valid order is paid
+      exactly once. Boris's order has no amount, so billing retries it forever. Ids can arrive out of order. Lines after
+      "on bad data", at the end of the code, run if PostgreSQL rejects a value.
     ru: >-
-      В заказе Бориса нет суммы. billing будет ретраить его бесконечно, а все следующие заказы — ждать. Сохраняйте такие
-      заказы целиком в bad_orders, а каждый корректный заказ должен быть оплачен ровно один раз. Id могут идти не по
-      порядку. Строки после «on bad data» в конце кода выполняются, если PostgreSQL отклонил значение, а :value — это
-      вся запись целиком.
+      Сохраняйте некорректные заказы целиком (:value) в bad_orders, а остальные оплачивайте ровно один раз. В заказе
+      Бориса нет суммы, и billing ретраит его бесконечно. Id могут идти не по порядку. Строки после «on bad data» в
+      конце кода выполняются, если PostgreSQL отклонил значение.
   outage: billing.payments
   backlog: { event_id: "order-${n}" }
   scripted: [late-duplicate]

@@ -13,11 +13,11 @@ teaches:
 challenge:
   goal:
     en: >-
-      Anna has just placed order-42 and opens "My orders". If the projection has not reached the version of her write,
-      page adds the order itself. Choose whose line runs next, and make page show her a list without order-42.
+      Choose whose line runs next, and make page show Anna a list without order-42. She has just placed it and opens "My
+      orders". If the projection has not reached the version of her write, page adds the order itself.
     ru: >-
-      Анна только что оформила order-42 и открывает «Мои заказы». Если проекция ещё не дошла до версии её записи, page
-      сам добавит заказ в список. Выбирайте, чью строку выполнить, и добейтесь, чтобы Анна увидела список без order-42.
+      Выбирайте, чью строку выполнить, и добейтесь, чтобы Анна увидела список без order-42. Она только что оформила его
+      и открывает «Мои заказы». Если проекция ещё не дошла до версии её заказа, page сам добавит его в список.
   break: anna-sees-her-order
   interleave: [projection, page]
   hints:

@@ -14,13 +14,13 @@ survives: [pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
-      Retries reorder the price events. Each item must end with the price of its highest :version. A NULL :price deletes
+      Make each item end with the price of its highest :version. Retries reorder the price events. A NULL :price deletes
       the item until a higher version brings it back: prices must then have no row for it, or a NULL price. Events of
       one item can be in different partitions.
     ru: >-
-      Из-за ретраев события о ценах приходят не по порядку. У каждого товара должна остаться цена из события с
-      наибольшей :version. NULL в :price удаляет товар, пока его не вернёт более новая версия: тогда в prices либо нет
-      его строки, либо цена равна NULL. События одного товара могут попасть в разные партиции.
+      Оставьте у каждого товара цену из события с наибольшей :version. Из-за ретраев события о ценах приходят не по
+      порядку. NULL в :price удаляет товар, пока его не вернёт более новая версия: тогда в prices либо нет его строки,
+      либо цена равна NULL. События одного товара могут попасть в разные партиции.
   backlog: { event_id: "event-${n}", item: "item-${n}" }
   replay: { event_id: event-99, item: spoon }
   searches:

@@ -13,11 +13,11 @@ teaches:
 challenge:
   goal:
     en: >-
-      billing is now correct. But shop writes to its database and then to Kafka. Make the shop accept an order that
-      billing never receives.
+      Make the shop accept an order that billing never receives. billing is now correct, but shop writes to its database
+      and then to Kafka.
     ru: >-
-      Теперь billing написан верно. Но shop пишет сначала в свою базу, а потом в Kafka. Сделайте так, чтобы магазин
-      принял заказ, о котором billing никогда не узнает.
+      Сделайте так, чтобы магазин принял заказ, о котором billing никогда не узнает. Теперь billing написан верно, но
+      shop пишет сначала в свою базу, а потом в Kafka.
   break: every-order-is-paid
   hints:
     - en: "Faults in billing will not help: Kafka redelivers the record. Look at shop's two writes."

@@ -13,11 +13,11 @@ teaches:
 challenge:
   goal:
     en: >-
-      billing charges for each order and then commits the offset. Crash it at the right moment, so that Boris pays
-      twice.
+      Crash billing at the right moment, so that Boris pays twice. It charges for each order and then commits the
+      offset.
     ru: >-
-      billing списывает деньги за каждый заказ, а потом коммитит offset. Уроните его в нужный момент, чтобы Борис
-      заплатил дважды.
+      Уроните billing в нужный момент, чтобы Борис заплатил дважды. billing списывает деньги за каждый заказ, а потом
+      коммитит offset.
   break: boris-pays-once
   faults: [crash-before, crash-after]
   hints:

@@ -14,11 +14,11 @@ survives: [pauses, outages, backlog]
 challenge:
   goal:
     en: >-
-      shop writes its outbox correctly, but an order can still go unpaid. Change relay so that every order is paid
-      exactly once. Order ids can arrive out of order.
+      Change relay so that every order is paid exactly once. shop writes its outbox correctly, but an order can still go
+      unpaid. Order ids can arrive out of order.
     ru: >-
-      shop правильно пишет в outbox, но заказ всё равно может остаться неоплаченным. Измените relay так, чтобы каждый
-      заказ был оплачен ровно один раз. Id заказов могут идти не по порядку.
+      Измените relay так, чтобы каждый заказ был оплачен ровно один раз. shop правильно пишет в outbox, но заказ всё
+      равно может остаться неоплаченным. Id заказов могут идти не по порядку.
   outage: orders
   backlog: { event_id: "order-${n}" }
   searches:

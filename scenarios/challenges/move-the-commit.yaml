@@ -14,11 +14,11 @@ survives: [duplicates, pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
-      Nobody pays twice here, but after a crash somebody may not pay at all. Make sure that every order is paid exactly
-      once. Ids can arrive out of order.
+      Make sure that every order is paid exactly once. Nobody pays twice here, but after a crash somebody may not pay at
+      all. Ids can arrive out of order.
     ru: >-
-      Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый заказ
-      был оплачен ровно один раз. Id могут идти не по порядку.
+      Сделайте так, чтобы каждый заказ был оплачен ровно один раз. Здесь никто не платит дважды, зато после падения
+      кто-то может не заплатить вовсе. Id могут идти не по порядку.
   backlog: { event_id: "order-${n}" }
   scripted: [late-duplicate]
   losses:

@@ -14,15 +14,15 @@ survives: [pauses, outages, backlog]
 challenge:
   goal:
     en: >-
-      Two workers ship orders, and either can stall at any line for longer than its lease. Give every order exactly one
-      label and one row in shipments. Keep the lease: "effect label" may be repeated only after a fault or 30 seconds
+      Give every order exactly one label and one row in shipments. Two workers ship orders, and either can stall at any
+      line for longer than its lease. Keep the lease: "effect label" may be repeated only after a fault or 30 seconds
       later. If a worker is stuck in that call, the other must then ship the order within two minutes. jobs has an
       unused integer column, token.
     ru: >-
-      Заказы отгружают два воркера, и любой может зависнуть на любой строке дольше, чем длится его lease. На каждый
-      заказ нужна ровно одна этикетка (label) и одна строка в shipments. Сохраните lease: повторять «effect label» можно
-      только после сбоя или через 30 секунд. Если воркер так и висит на этом вызове, у другого есть ещё две минуты,
-      чтобы отгрузить заказ. В jobs есть свободный целочисленный столбец token.
+      Создайте на каждый заказ ровно одну этикетку (label) и одну строку в shipments. Заказы отгружают два воркера, и
+      любой может зависнуть на любой строке дольше, чем длится его lease. Сохраните lease: повторять «effect label»
+      можно только после сбоя или через 30 секунд. Если воркер так и висит на этом вызове, у другого есть ещё две
+      минуты, чтобы отгрузить заказ. В jobs есть свободный целочисленный столбец token.
   backlog: { event_id: "order-${n}" }
   searches:
     main: { instances: { worker: 2 }, max-faults: 0 }

@@ -14,11 +14,11 @@ survives: [pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
-      shop sent Boris's order twice. billing has an inbox, but Boris still pays twice. Make sure that every order is
-      paid exactly once. Ids can arrive out of order, and a duplicate can have an extra field.
+      Make sure that every order is paid exactly once. shop sent Boris's order twice. billing has an inbox, but Boris
+      still pays twice. Ids can arrive out of order, and a duplicate can have an extra field.
     ru: >-
-      shop отправил заказ Бориса дважды. У billing есть inbox, но Борис всё равно платит два раза. Сделайте так, чтобы
-      каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти с лишним полем.
+      Сделайте так, чтобы каждый заказ был оплачен ровно один раз. shop отправил заказ Бориса дважды. У billing есть
+      inbox, но Борис всё равно платит два раза. Id могут идти не по порядку, а дубль может прийти с лишним полем.
   backlog: { event_id: "order-${n}" }
   scripted: [late-duplicate, busy-day]
   losses:

@@ -13,11 +13,11 @@ teaches:
 challenge:
   goal:
     en: >-
-      This version of billing has no inbox, and retries a record after any error. Make Boris pay twice. This time you
-      cannot crash anything: use only network faults and errors.
+      Make Boris pay twice without a crash: use only network faults and errors. This version of billing has no inbox,
+      and retries a record after any error.
     ru: >-
-      У этого billing нет inbox, а после любой ошибки он обрабатывает запись заново. Заставьте Бориса заплатить
-      дважды. Ронять ничего нельзя: в вашем распоряжении только сеть и ошибки.
+      Заставьте Бориса заплатить дважды, ничего не роняя: в вашем распоряжении только сеть и ошибки. У этого billing нет
+      inbox, а после любой ошибки он обрабатывает запись заново.
   break: boris-pays-once
   faults: [lost-request, lost-reply, error]
   hints:

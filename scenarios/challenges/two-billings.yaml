@@ -14,11 +14,11 @@ survives: all
 challenge:
   goal:
     en: >-
-      This code survives any crash. But now two instances of billing get the same record at once. Make sure that every
-      order is paid exactly once. Ids can arrive out of order.
+      Make sure that every order is paid exactly once. This code survives any crash, but now two instances of billing
+      get the same record at once. Ids can arrive out of order.
     ru: >-
-      Этот код переживает любое падение. Но теперь одну и ту же запись одновременно получают два инстанса billing.
-      Сделайте так, чтобы каждый заказ был оплачен ровно один раз. Id могут идти не по порядку.
+      Сделайте так, чтобы каждый заказ был оплачен ровно один раз. Этот код переживает любое падение, но теперь одну и
+      ту же запись одновременно получают два инстанса billing. Id могут идти не по порядку.
   backlog: { event_id: "order-${n}" }
   instances: 2
   searches:

@@ -16,12 +16,12 @@ survives: [outages, backlog]
 challenge:
   goal:
     en: >-
-      shop runs NOTIFY with every order, but relay sleeps through some of them. Change relay so that every order is paid
-      exactly once. When it has no work, it must sleep in "wait for notification", without a timeout. Order ids can
+      Change relay so that every order is paid exactly once. shop runs NOTIFY with every order, but relay sleeps through
+      some of them. When it has no work, it must sleep in "wait for notification", without a timeout. Order ids can
       arrive out of order.
     ru: >-
-      shop делает NOTIFY с каждым заказом, но relay иногда спит, хотя заказ ждёт. Измените relay так, чтобы каждый заказ
-      был оплачен ровно один раз. Когда работы нет, он должен спать в «wait for notification» без таймаута. Id заказов
+      Измените relay так, чтобы каждый заказ был оплачен ровно один раз. shop делает NOTIFY с каждым заказом, но relay
+      иногда спит, хотя заказ ждёт. Когда работы нет, он должен спать в «wait for notification» без таймаута. Id заказов
       могут идти не по порядку.
   sleeps: relay
   outage: orders

@@ -14,11 +14,11 @@ survives: [duplicates, pauses, outages, replay, backlog]
 challenge:
   goal:
     en: >-
-      billing has an inbox and uses one transaction, but can still lose a payment. Make sure that every order is paid
-      exactly once. Ids can arrive out of order.
+      Make sure that every order is paid exactly once. billing has an inbox and uses one transaction, but can still lose
+      a payment. Ids can arrive out of order.
     ru: >-
-      У billing есть и inbox, и общая транзакция, но платёж всё равно может потеряться. Сделайте так, чтобы каждый заказ
-      был оплачен ровно один раз. Id могут идти не по порядку.
+      Сделайте так, чтобы каждый заказ был оплачен ровно один раз. У billing есть и inbox, и общая транзакция, но платёж
+      всё равно может потеряться. Id могут идти не по порядку.
   backlog: { event_id: "order-${n}" }
   scripted: [late-duplicate]
   losses:

@@ -14,6 +14,14 @@ export const conditionNames: Readonly<Record<Condition, LocalText>> = {
 
 export const conditionTexts = {
   heading: { en: 'The code must survive:', ru: 'Код должен выдержать:' },
+  faults: {
+    en: (names: string, max: number) => `faults: ${names} at any line${max > 1 ? `, up to ${max} in a run` : ''}`,
+    ru: (names: string, max: number) => `сбои: ${names} на любой строке${max > 1 ? `, до ${max} за прогон` : ''}`,
+  },
+  folded: (count: number) => ({
+    en: `Other conditions that the attack tests (${count})`,
+    ru: `Что ещё проверит атака (${count})`,
+  }),
   repeatedRecord: { en: 'the producer sends an event again', ru: 'продюсер отправляет событие ещё раз' },
   repeatedRequest: { en: 'a client repeats its request', ru: 'клиент повторяет запрос' },
   repeatedInput: { en: 'a request or an event is sent again', ru: 'запрос или событие приходят ещё раз' },
@@ -27,11 +35,11 @@ export const conditionTexts = {
   },
   outages: {
     en: 'any write or call fails for an hour, up to 20 attempts',
-    ru: 'любая запись или вызов не проходит целый час, до 20 попыток',
+    ru: 'целый час не удаётся сохранить или отправить данные, до 20 попыток',
   },
   outagesOf: (targets: string) => ({
     en: `writes to ${targets} fail for an hour, up to 20 attempts`,
-    ru: `запись в ${targets} не проходит целый час, до 20 попыток`,
+    ru: `целый час не удаётся писать в ${targets}, до 20 попыток`,
   }),
   replay: {
     en: 'Kafka delivers all records again, for up to 25 hours',

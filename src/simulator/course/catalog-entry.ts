@@ -6,12 +6,14 @@ import { isScalable } from '../scenario/generate/instances.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { CatalogEntry, TestedProgram } from './course.js';
 import { type AuthoredQuestion, courseQuestions } from './questions.js';
+import { listShownConditions } from './taught-conditions.js';
 
 export function toCatalogEntry({ id, title, teaches, processes, actors, branches, challenge }: Scenario): CatalogEntry {
   const defaults = processes.map(({ variant }) => variant);
   const programVariants = processes.flatMap(
     ({ program }) => programs.find(({ name }) => name === program)?.variants ?? [],
   );
+  const shownConditions = challenge ? [] : listShownConditions({ processes, actors, branches });
   return {
     id,
     title,
@@ -21,6 +23,7 @@ export function toCatalogEntry({ id, title, teaches, processes, actors, branches
     ...(challenge && { challenge: challenge.kind === 'mend' ? 'mend' : 'break' }),
     // Scenario files call a fix challenge `mend`.
     ...(challenge?.kind === 'mend' && { testedPrograms: listTestedPrograms({ processes, challenge }) }),
+    ...(shownConditions.length > 0 && { shownConditions }),
   };
 }
 

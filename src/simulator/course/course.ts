@@ -1,3 +1,4 @@
+import type { Condition } from '../../common/model/survives.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { CourseQuestion } from './questions.js';
 
@@ -14,6 +15,8 @@ export interface CatalogEntry {
   readonly challenge?: 'break' | 'mend';
   /** Present for a fix challenge. */
   readonly testedPrograms?: readonly TestedProgram[];
+  /** The conditions that a lesson's steps show. Never empty. */
+  readonly shownConditions?: readonly Condition[];
 }
 
 /** A program whose code or schema a student edits, and how many instances of it run at once. */

@@ -10,7 +10,7 @@ import { TrialPlan } from '../../../src/app/challenge/trial-plan.js';
 import { type LoadedScenario, loadFile, parseFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { withKeys } from '../../../src/common/yaml/rewrite.js';
-import { describeGoal } from '../../../src/output/report/challenge/conditions.js';
+import { describeFoldedGoal, describeGoal } from '../../../src/output/report/challenge/conditions.js';
 import type { FixChallenge } from '../../../src/simulator/scenario/challenge.js';
 import { openServer } from '../../support/server.js';
 
@@ -73,12 +73,32 @@ test('the goal lists the conditions', () => {
     - дубли: продюсер отправляет событие ещё раз
     - гонки: инстансы office работают одновременно
     - паузы: на любой строке или перед ретраем проходит до 25 часов
-    - отказы: любая запись или вызов не проходит целый час, до 20 попыток
+    - отказы: целый час не удаётся сохранить или отправить данные, до 20 попыток
     - повторная доставка: в течение 25 часов Kafka выдаёт все записи заново
     - очередь: копится до тысячи событий",
     }
   `);
   expect(describeGoal(seats(null, { keys: 'outage: cinema.shows' }).scenario).en).toBe('Count the seats.');
+});
+
+test.each([
+  ['', 'a crash, a lost request, a lost reply, or an error at any line'],
+  ['faults: [crash-after], ', 'a crash after a request at any line'],
+  ['faults: [lost-reply], max-faults: 2, ', 'a lost reply at any line, up to 2 in a run'],
+])('with "%s", the goal names the faults that the search injects', (keys, faults) => {
+  const { scenario } = load(seats(null).file.text.replace('max-faults: 0, ', keys));
+  expect(describeGoal(scenario).en).toBe(`Count the seats.\nThe code must survive:\n- faults: ${faults}`);
+});
+
+test.each([
+  ['save-boris', 'faults', 'duplicates pauses outages replay backlog'],
+  ['move-the-commit', 'faults duplicates', 'pauses outages replay backlog'],
+  ['two-billings', 'faults duplicates races', 'pauses outages replay backlog'],
+  ['charge-the-card-once', 'faults duplicates races pauses outages replay backlog', undefined],
+])('%s lists %s, and folds what the path has not taught', (id, listed, untaught) => {
+  const { goal, folded } = describeFoldedGoal(loadFile(readScenario(id), 'en').scenario, id);
+  expect(goal.en.match(/(?<=^- )\w+/gm)?.join(' ')).toBe(listed);
+  expect(folded?.items.map(({ en }) => en.split(':')[0]).join(' ')).toBe(untaught);
 });
 
 test("a scripted branch and an author's race get no trials, and a race is not searched twice", () => {

@@ -1,7 +1,10 @@
 import { present } from '../../../common/base/assert.js';
+import { isCrash, isDelay } from '../../../common/model/fault.js';
 import { CONDITIONS, type Condition } from '../../../common/model/survives.js';
-import type { Language, LocalText } from '../../../common/model/text.js';
+import type { LocalText } from '../../../common/model/text.js';
 import { listTestedProcesses } from '../../../simulator/course/catalog-entry.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
+import { listUntaughtConditions } from '../../../simulator/course/taught-conditions.js';
 import { listTrialBases, planChallengeBranch } from '../../../simulator/explore/conditions/challenge-plan.js';
 import { identify } from '../../../simulator/explore/conditions/identity.js';
 import { readWorkload } from '../../../simulator/explore/conditions/inputs.js';
@@ -9,19 +12,55 @@ import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { conditionNames, conditionTexts as texts } from '../../wording/challenge-conditions.js';
+import { feedbackWordings } from '../../wording/challenge-wordings.js';
+import { localText } from '../picture/local-text.js';
 
-/** The author's goal and, with `survives`, the list of the conditions that apply. */
+export interface FoldedGoal {
+  readonly goal: LocalText;
+  /** The conditions that `goal` leaves out, and the line that stands for them. Null if there are none. */
+  readonly folded: { readonly line: LocalText; readonly items: readonly LocalText[] } | null;
+}
+
+/** The author's goal and, for a fix challenge, the list of its faults and of all conditions that apply. */
 export function describeGoal(scenario: Scenario): LocalText {
+  return foldConditions(scenario, []).goal;
+}
+
+/** Folds the conditions that the current course's path has not taught yet. `target` is the id that was opened. */
+export function describeFoldedGoal(scenario: Scenario, target: string): FoldedGoal {
+  return foldConditions(scenario, listUntaughtConditions(currentCourse(), target));
+}
+
+function foldConditions(scenario: Scenario, untaught: readonly Condition[]): FoldedGoal {
   const challenge = present(scenario.challenge, 'challenge');
-  const items = challenge.kind === 'mend' && scenario.survives ? describeConditions(scenario, challenge) : [];
-  if (items.length === 0) return challenge.goal;
-  const toText = (language: Language) =>
-    [
-      challenge.goal[language].trimEnd(),
-      texts.heading[language],
-      ...items.map(([condition, text]) => `- ${conditionNames[condition][language]}: ${text[language]}`),
-    ].join('\n');
-  return { en: toText('en'), ru: toText('ru') };
+  if (challenge.kind !== 'mend') return { goal: challenge.goal, folded: null };
+  const listed = challenge.maxFaults > 0 && challenge.faults.length > 0 ? [describeFaults(challenge)] : [];
+  const folded: LocalText[] = [];
+  for (const [condition, text] of scenario.survives ? describeConditions(scenario, challenge) : []) {
+    const items = untaught.includes(condition) ? folded : listed;
+    items.push(localText(({ language }) => `${conditionNames[condition][language]}: ${text[language]}`));
+  }
+  const goalWithList = localText(({ language }) => {
+    const list = listed.map((item) => `- ${item[language]}`);
+    return [challenge.goal[language].trimEnd(), texts.heading[language], ...list].join('\n');
+  });
+  return {
+    goal: listed.length > 0 ? goalWithList : challenge.goal,
+    folded: folded.length > 0 ? { line: texts.folded(folded.length), items: folded } : null,
+  };
+}
+
+function describeFaults({ faults, maxFaults }: FixChallenge): LocalText {
+  const hasBothCrashes = faults.filter(isCrash).length > 1;
+  return localText(({ language }) => {
+    const { faultNames } = feedbackWordings[language].win;
+    const names = faults.flatMap((kind) => {
+      if (isDelay(kind)) return [];
+      return faultNames[hasBothCrashes && isCrash(kind) ? 'crash' : kind];
+    });
+    const list = new Intl.ListFormat(language, { type: 'disjunction' }).format(new Set(names));
+    return texts.faults[language](list, maxFaults);
+  });
 }
 
 function describeConditions(scenario: Scenario, challenge: FixChallenge): [Condition, LocalText][] {
