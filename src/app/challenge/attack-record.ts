@@ -9,7 +9,6 @@ import type { Run } from '../../simulator/engine/run.js';
 import type { Exploration } from '../../simulator/explore/exploration.js';
 import type { FixChallenge } from '../../simulator/scenario/challenge.js';
 import type { BranchSpec } from '../../simulator/scenario/scenario.js';
-import type { FirstLoss } from './attack-result.js';
 import type { EditedChallenge } from './edited-challenge.js';
 import { type PlannedTrial, TrialPlan, type UntestedCondition } from './trial-plan.js';
 
@@ -21,8 +20,8 @@ export interface AttackOptions {
   readonly concurrencyLesson?: number | null;
   /** Called with the number of schedules run so far. */
   onProgress?(executed: number): void;
-  /** Called as soon as PostgreSQL has confirmed a loss. The result may show a shorter or an earlier attack. */
-  onFirstLoss?(loss: FirstLoss): void;
+  /** Called once PostgreSQL has confirmed a loss. Only the result describes it, because a shorter one may follow. */
+  onLoss?(): void;
   /**
    * Starts another PostgreSQL, so that searches run in parallel; null if there is no room beside `serverCount` servers.
    * The attack closes it. The result does not depend on the number of servers.
@@ -89,8 +88,8 @@ export class AttackRecord {
     this.skipsInnerRaces ||= skipsInnerRaces;
   }
 
-  reportLoss({ what, why, faults, condition }: FirstLoss): void {
-    if (!this.hasLoss) this.options.onFirstLoss?.({ what, why, faults, ...(condition && { condition }) });
+  reportLoss(): void {
+    if (!this.hasLoss) this.options.onLoss?.();
     this.hasLoss = true;
   }
 

@@ -38,6 +38,3 @@ export type AttackResult =
       readonly blamesSchema?: boolean;
     }
   | Undecided;
-
-/** What a student can be told about a loss before its shortest attack is known. */
-export type FirstLoss = Pick<AttackResult & { readonly kind: 'lost' }, 'what' | 'why' | 'faults' | 'condition'>;

@@ -130,7 +130,7 @@ async function attackWithBlockingLocks(
   const blockingTexts = Object.fromEntries(originals.map(({ id, text }) => [id, withBlockingLocks(text)]));
   if (originals.every(({ id, text }) => blockingTexts[id] === text)) return null;
   // Unfinished work alone may be caused by the added waits, so not every loss counts.
-  const { onFirstLoss: _, ...quietOptions } = options;
+  const { onLoss: _, ...quietOptions } = options;
   const result = await attack(loaded, blockingTexts, server, quietOptions);
   if (result.kind === 'lost' && result.violations.some(({ invariant }) => invariant !== 'drained'))
     return { ...result, why: challengeTexts.lateLock(result.why) };

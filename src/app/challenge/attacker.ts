@@ -119,8 +119,8 @@ export class Attacker {
     const { source, scenario } = withNeededTime(record.edited, faultFreeRun);
     const base = { source, scenario, branch: branch.name, variant: null, ...instanceLimits };
     this.#noteBusiestLine(faultFreeRun);
-    const onFirstLoss = record.options.onFirstLoss && ((soFar: Exploration) => this.#reportFirstLoss(soFar));
-    const search = await this.#searcher.search(base, { maxFaults, runsLast }, onFirstLoss);
+    const onCounterexample = record.options.onLoss && ((soFar: Exploration) => this.#reportLoss(soFar));
+    const search = await this.#searcher.search(base, { maxFaults, runsLast }, onCounterexample);
     record.addSearch(search);
     const failure = search.counterexample ?? search.stall;
     if (failure) return this.#toLoss(branch, { source: failure.text, branch: null }, this.#check(failure));
@@ -196,12 +196,11 @@ export class Attacker {
     return this.#toUndecided(null);
   }
 
-  #reportFirstLoss({ counterexample }: Exploration): void {
+  #reportLoss({ counterexample }: Exploration): void {
     const { run, serverMessages } = present(counterexample, 'counterexample');
     const scenario = this.#scenario;
     if (findCodeError(run, serverMessages, scenario) || findRunStop(run, scenario)) return;
-    const whyStuck = explainStuckRun(run, serverMessages, scenario);
-    this.record.reportLoss(explainLoss(run, whyStuck, scenario, this.record.challenge));
+    this.record.reportLoss();
   }
 
   #noteBusiestLine({ trace }: Run): void {
@@ -234,8 +233,9 @@ export class Attacker {
     const feedback = explainLoss(run, whyStuck, scenario, this.record.challenge);
     // A title in both languages would make the author's other texts look untranslated.
     const title = scenario.title.en === scenario.title.ru ? scenario.title.en : scenario.title;
-    const loss = {
-      kind: 'lost' as const,
+    this.record.reportLoss();
+    return {
+      kind: 'lost',
       // An ordinary scenario with the challenge's title. `teaches` describes the starting code.
       source: withKeys(replay.source, { challenge: null, teaches: null, title }),
       branch: replay.branch,
@@ -247,8 +247,6 @@ export class Attacker {
         why: joinSentences(conditionTexts.failed(trial.condition), ...trial.situation, feedback.why),
       }),
     };
-    this.record.reportLoss(loss);
-    return loss;
   }
 
   /** @throws StudentCodeError */

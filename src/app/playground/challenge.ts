@@ -8,7 +8,6 @@ import { buildPicture } from '../../output/report/picture/picture.js';
 import type { Culprit } from '../../output/wording/challenge-culprit.js';
 import { runBranch } from '../../simulator/engine/run.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
-import type { FirstLoss } from '../challenge/attack-result.js';
 import type { Loss } from '../challenge/culprit/screening.js';
 import { canFindCulprit, findCulprit } from '../challenge/culprit/search.js';
 import { applyPartTexts, type PartTexts } from '../challenge/edited-challenge.js';
@@ -71,7 +70,7 @@ export interface FixAttemptResult {
 
 export interface AttackProgress {
   readonly scheduleCount: number;
-  readonly firstLoss: FirstLoss | null;
+  readonly hasLoss: boolean;
 }
 
 /**
@@ -83,17 +82,17 @@ export async function attackCode(
   context: PlaygroundContext<AttackProgress>,
 ): Promise<FixAttemptResult> {
   const { lang, signal } = context;
-  let progress: AttackProgress = { scheduleCount: 0, firstLoss: null };
+  let progress: AttackProgress = { scheduleCount: 0, hasLoss: false };
   const report = (change: Partial<AttackProgress>) => {
     progress = { ...progress, ...change };
     context.onProgress(progress);
   };
   const onProgress = (scheduleCount: number) => report({ scheduleCount });
-  const onFirstLoss = (firstLoss: FirstLoss) => report({ firstLoss });
+  const onLoss = () => report({ hasLoss: true });
   const loaded = loadSource(source, lang);
   const engine = await context.engine({ withoutScenarioTimeout: true });
   const end = await withExplainedErrors(
-    attackAndDiagnose(loaded, texts, engine.server, { signal, onProgress, onFirstLoss, concurrencyLesson }),
+    attackAndDiagnose(loaded, texts, engine.server, { signal, onProgress, onLoss, concurrencyLesson }),
     loaded,
   );
   if (end.kind === 'won')

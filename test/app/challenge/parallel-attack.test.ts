@@ -1,6 +1,5 @@
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { attack } from '../../../src/app/challenge/attack.js';
-import type { FirstLoss } from '../../../src/app/challenge/attack-result.js';
 import { solutionTexts } from '../../../src/app/challenge/soundness.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
@@ -26,19 +25,15 @@ commit offset`,
 
 test('neither more servers nor an early report change the result', { tags: 'slow', timeout: 120_000 }, async () => {
   const alone = await attack(loaded, lostUpdate, server);
-  const firstLosses: FirstLoss[] = [];
+  const onLoss = vi.fn();
   const serverCounts: number[] = [];
   const inParallel = await attack(loaded, lostUpdate, server, {
-    onFirstLoss: (loss) => firstLosses.push(loss),
+    onLoss,
     openServer: (serverCount) => {
       serverCounts.push(serverCount);
       return serverCount < 3 ? openServer() : null;
     },
   });
   expect(inParallel).toEqual(alone);
-  expect([alone, firstLosses, serverCounts[0]]).toMatchObject([
-    { kind: 'lost', faults: 0 },
-    [{ faults: 0, what: 'what' in alone && alone.what }],
-    1,
-  ]);
+  expect([alone, onLoss.mock.calls, serverCounts[0]]).toMatchObject([{ kind: 'lost', faults: 0 }, [[]], 1]);
 });

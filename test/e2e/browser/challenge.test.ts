@@ -123,13 +123,13 @@ it("shows the final challenge's whole pipeline before any code is written", asyn
   expect(await page.locator('[data-line]:visible').allTextContents()).toEqual(['1commit offset']);
 });
 
-it('shows a loss as soon as it is confirmed, and then replaces it with the shortest attack', async () => {
+it('says only that an attack succeeded, until its shortest run is known', async () => {
   const student = await studentAt('save-boris', 'laptop');
-  const firstLoss = student.page.locator('[data-first-loss]');
+  const firstLoss = student.page.locator('[data-part=shortening]');
   await student.waitForPostgres();
   const firstText = firstLoss.textContent({ timeout: 120_000 });
   expect(await student.attack()).toBe('lost');
-  expect(await firstText).toMatch(/^Anna paid twice.*shortest run/);
+  expect(await firstText).toBe('The attack succeeded. Looking for the shortest run…');
   expect(await firstLoss.count()).toBe(0);
 });
 

@@ -1,10 +1,7 @@
-import type { FirstLoss } from '../../../app/challenge/attack-result.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { attackAndDiagnose, type DiagnosedResult } from '../../../app/diagnosis/verdict.js';
-import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
 import { hasStatusLine, StatusLine } from '../../terminal/status-line.js';
 import type { GameContext } from './game.js';
-import type { Screen } from './screen.js';
 
 /** Attacks the code, and shows progress on stderr: a redrawn line on a terminal, otherwise one every two seconds. */
 export async function attackWithProgress(
@@ -15,7 +12,7 @@ export async function attackWithProgress(
   // A screen reader would announce every redraw.
   if (screen.isPlain && isTerminal && hasStatusLine())
     return attackAndDiagnose(loaded, texts, await server(), { openServer });
-  const { searching, progress } = screen.texts.attack;
+  const { searching, progress, shortening } = screen.texts.attack;
   let text = searching;
   const status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 2000, logsOnlyChanges: true });
   status.autoRefresh(() => text);
@@ -23,25 +20,15 @@ export async function attackWithProgress(
     text = progress(executed);
     status.update(() => text);
   };
-  const onFirstLoss = (loss: FirstLoss) => status.pin(firstLossLines(loss, screen));
+  const onLoss = () => status.pin(screen.format.prose(shortening, 0));
   try {
     status.update(() => text);
     return await attackAndDiagnose(loaded, texts, await server(), {
       onProgress,
       openServer,
-      ...(hasStatusLine() && { onFirstLoss }),
+      ...(hasStatusLine() && { onLoss }),
     });
   } finally {
     status.end();
   }
-}
-
-function firstLossLines({ what, why, faults, condition }: FirstLoss, { format, texts }: Screen): string[] {
-  const { paint, language } = format;
-  return [
-    paint.heading(condition ? conditionTexts.lost[language] : texts.attack.lost(faults)),
-    ...format.item(`✗ ${what[language]}`, 0).map(paint.bad),
-    ...format.prose(why[language], 2),
-    paint.quiet(texts.attack.shortening),
-  ];
 }

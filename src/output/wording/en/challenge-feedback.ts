@@ -44,7 +44,7 @@ export const challengeFeedback = {
     failure: {
       crashBefore: (actor: string, line: number) => `${actor} crashed just before line ${line}`,
       crashAfter: (actor: string, line: number) => `${actor} crashed right after line ${line}`,
-      lostRequest: (line: number) => `the request from line ${line} was lost`,
+      lostRequest: (line: number) => `line ${line} never reached the server`,
       lostReply: (line: number) => `the reply to line ${line} was lost`,
       lostSuccess: (line: number) => `line ${line} succeeded, but its reply was lost`,
       transient: (line: number) => `line ${line} failed with a transient error`,

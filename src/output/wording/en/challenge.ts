@@ -100,8 +100,8 @@ export const challenge = {
     progress: (executedCount: number) => `schedules tried: ${executedCount}`,
     lost: (faults: number): string =>
       faults === 0 ? 'The code fails even without a fault:' : `The code fails after ${pluralize(faults, 'fault')}:`,
-    shortening: 'Looking for the shortest run that shows it…',
-    otherInput: 'This run uses other test data: the code must work for any input.',
+    shortening: 'The attack succeeded. Looking for the shortest run…',
+    otherInput: 'The attack also tries other input than the example, as it did here.',
     cannotRun: 'The code cannot run.',
     undecided: 'The result is inconclusive.',
     won: 'You win!',

@@ -43,7 +43,7 @@ export const challengeFeedback: FeedbackWording = {
     failure: {
       crashBefore: (actor, line) => `${actor} упал перед строкой ${line}`,
       crashAfter: (actor, line) => `${actor} упал сразу после строки ${line}`,
-      lostRequest: (line) => `запрос из строки ${line} потерялся в сети`,
+      lostRequest: (line) => `команда из строки ${line} не дошла до сервера`,
       lostReply: (line) => `ответ на запрос из строки ${line} потерялся`,
       lostSuccess: (line) => `строка ${line} выполнилась, но ответ потерялся`,
       transient: (line) => `строка ${line} упала с временной ошибкой`,

@@ -1,4 +1,3 @@
-import type { FirstLoss } from '../../../app/challenge/attack-result.js';
 import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
@@ -66,7 +65,7 @@ export function FixTask({ game }: { game: Game }) {
       <AttackButton game={game} attack={attack} isWon={result?.end.kind === 'won' && !isOutdated} />
       <EngineStatus client={client} lang={lang} />
       <div role="status" data-shows-run={Boolean(result?.picture) && !isOutdated}>
-        {attack.progress?.firstLoss && <EarlyLoss game={game} loss={attack.progress.firstLoss} />}
+        {attack.progress?.hasLoss && <p data-part="shortening">{words.shortening}</p>}
         {result && !isErrorInEditor && <Result game={game} result={result} isOutdated={isOutdated} />}
       </div>
       <div aria-live="polite">{search && <CulpritNotice game={game} search={search} />}</div>
@@ -118,17 +117,6 @@ function AttackButton({ game: { words, client }, attack: { progress, start, stop
         {isIdle ? words.attack : words.stop}
       </button>
       {!isIdle && !isLoading && <span class="playground-hint">{words.attacking(progress.scheduleCount)}</span>}
-    </div>
-  );
-}
-
-function EarlyLoss({ game: { words, lang }, loss }: { game: Game; loss: FirstLoss }) {
-  return (
-    <div class="playground-notice" data-kind="error" data-first-loss>
-      <p>
-        <b>{loss.what[lang]}</b> {loss.why[lang]}
-      </p>
-      <p class="playground-hint">{words.shortening}</p>
     </div>
   );
 }

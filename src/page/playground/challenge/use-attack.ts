@@ -29,7 +29,7 @@ export function useAttack({ challenge, client, source, lang, start: startPicture
     cancel();
     running.current = new AbortController();
     const { signal } = running.current;
-    setProgress({ scheduleCount: 0, firstLoss: null });
+    setProgress({ scheduleCount: 0, hasLoss: false });
     const onProgress = (latest: AttackProgress) => {
       if (!signal.aborted) setProgress(latest);
     };
