@@ -85,9 +85,18 @@ export class Pager {
     if (this.#shownLineCount === 0) this.#move('next');
     const { stdin } = process;
     setKeyMode(true);
-    this.write(this.prompt ?? '');
     return new Promise((resolve, reject) => {
+      // Keys that were pressed before the text appeared must not scroll it away. Two turns include one read.
+      let isPromptShown = false;
+      const showPrompt = () => {
+        isPromptShown = true;
+        this.write(this.prompt ?? '');
+      };
+      let turn = setImmediate(() => {
+        turn = setImmediate(showPrompt);
+      });
       const stop = () => {
+        clearImmediate(turn);
         reader.stop();
         setKeyMode(false);
         stdin.off('end', stop).pause();
@@ -95,6 +104,7 @@ export class Pager {
       };
       const onKey = (text: string | undefined, key: Key) => {
         const action = actionForKey(text, key);
+        if (!isPromptShown && action !== 'quit') return;
         this.write(clearLine);
         if (key.ctrl && key.name === 'c') reject(new PromptCancelled(exitCodes.interrupted));
         if (action) this.#move(action);
@@ -103,7 +113,7 @@ export class Pager {
       };
       const onPaste = (text: string) => {
         holdPaste(text);
-        this.write(`${clearLine}${cliMessages().prompts.pasteHeld}\n${this.prompt}`);
+        this.write(`${clearLine}${cliMessages().prompts.pasteHeld}\n${isPromptShown ? this.prompt : ''}`);
       };
       const reader = new KeyReader({ takesText: false, onKey, onPaste });
       stdin.on('end', stop).resume();

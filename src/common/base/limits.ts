@@ -218,6 +218,8 @@ export const limits = {
   },
   /** A solution file that is loaded into the page or the menu, which display and store all of it. */
   loadedSolutionBytes: 64 * 1024,
+  /** The terminal's editor indents all lines again after each key. */
+  editorLines: 300,
   /** How many errors of such a file are shown. */
   loadedSolutionErrors: 3,
   /** Sessions with their own backend in the embedded PostgreSQL. Beyond that, idle sessions take turns. */

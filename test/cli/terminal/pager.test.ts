@@ -34,6 +34,15 @@ describe('a report that is longer than the screen', () => {
     expect((first + second + (await terminal.shown(/Try next/))).replaceAll('\r', '').replaceAll(keys, '')).toBe(out);
   });
 
+  test('ignores Enter that was pressed before the text appeared', async () => {
+    const terminal = start();
+    terminal.press('\r\r\r');
+    await terminal.shown(paused);
+    terminal.press('q');
+    await terminal.ended;
+    expect(terminal.raw).not.toContain('Code of history');
+  });
+
   test('goes back, also with a Russian keyboard', async () => {
     const terminal = start();
     const first = await terminal.shown(paused);

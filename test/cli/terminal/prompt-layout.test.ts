@@ -24,6 +24,8 @@ test('a menu breaks neither a choice nor its echo inside a word', () =>
     });
     const terminal = new SimulatedTerminal(['menu', '--course', 'course.yaml'], { cwd });
     await terminal.shown(/Esc/);
+    terminal.choose(1);
+    await terminal.shown(/Which lesson[\s\S]*Esc/);
     terminal.choose(0);
     const shown = await terminal.shown(/✔[\s\S]*Esc/);
     expect(new Set(shown.match(/\bunb\w*|\w*ble\b/g))).toEqual(new Set(['unbreakable']));

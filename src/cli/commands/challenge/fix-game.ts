@@ -5,7 +5,7 @@ import { describeVocabulary } from '../../../app/challenge/fields.js';
 import { formatFixSolution, solutionFileName } from '../../../app/challenge/solution-format.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
 import { listDeclared } from '../../../common/model/instance-name.js';
-import { describeGoal } from '../../../output/report/challenge/conditions.js';
+import { describeFoldedGoal, describeGoal } from '../../../output/report/challenge/conditions.js';
 import { meaningLines, reminderLines } from '../../../output/report/challenge/keywords.js';
 import { goalLines, partLines, wrapGoal } from '../../../output/report/challenge/parts.js';
 import { type Culprit, listCulpritLines } from '../../../output/wording/challenge-culprit.js';
@@ -78,9 +78,19 @@ export class FixGame implements Game {
     return this.challenge.parts.filter((part) => part.solution !== null || isUsedSchema(part));
   }
 
+  /** A student can open the folded conditions from the menu. Other readers get all of them. */
+  #renderGoal(): string[] {
+    const { screen, loaded, isInteractive } = this.context;
+    const { format, texts } = screen;
+    if (!isInteractive) return goalLines(loaded.scenario, this.challenge, format);
+    const { goal, folded } = describeFoldedGoal(loaded.scenario, loaded.file.target);
+    const foldedLines = folded ? format.prose(texts.folded(folded.line[format.language], texts.menu.overview), 0) : [];
+    return [...goalLines(loaded.scenario, this.challenge, format, goal), ...foldedLines.map(format.paint.quiet)];
+  }
+
   showStart(): void {
-    const { screen, loaded } = this.context;
-    screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
+    const { screen } = this.context;
+    screen.show(this.#renderGoal());
     screen.show(this.#listMainParts().flatMap((part) => this.#renderPart(part)));
     if (this.#draft.isChanged) screen.say(screen.texts.editor.codeRestored, screen.format.paint.quiet);
   }
@@ -243,7 +253,7 @@ export class FixGame implements Game {
       ...this.#listMainParts()
         .filter((other) => other !== part)
         .map((other) => this.#renderPart(other)),
-      goalLines(scenario, this.challenge, format),
+      this.#renderGoal(),
       vocabulary ? meaningLines(vocabulary, format) : [],
     ];
   }

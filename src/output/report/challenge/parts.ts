@@ -12,10 +12,15 @@ import { describeGoal } from './conditions.js';
 import { splitGoal } from './goal.js';
 import { highlight, type SyntaxSpan } from './highlight.js';
 
-export function goalLines(scenario: Scenario, { kind }: Challenge, format: Formatter): string[] {
+export function goalLines(
+  scenario: Scenario,
+  { kind }: Challenge,
+  format: Formatter,
+  goal = describeGoal(scenario),
+): string[] {
   const { language, paint } = format;
   const heading = `${scenario.title[language]} · ${challengeWordings[language].kinds[kind === 'mend' ? kind : 'break']}`;
-  return [...format.prose(heading, 0).map(paint.heading), ...wrapGoal(describeGoal(scenario)[language], format)];
+  return [...format.prose(heading, 0).map(paint.heading), ...wrapGoal(goal[language], format)];
 }
 
 export function wrapGoal(goal: string, format: Formatter): string[] {

@@ -12,6 +12,7 @@ export const challenge = {
     poller: (name: string) => `${name} code, run in a loop`,
     fixed: 'you cannot change this',
   },
+  folded: (line: string, choice: string) => `${line}: see "${choice}"`,
   howToPlay: 'To play, run this command in a terminal, or pipe in one answer per line:',
   howToWatch: 'To watch it as an ordinary scenario:',
   menu: {
@@ -116,7 +117,8 @@ export const challenge = {
     openExternally: (editor: string) => `Open it in ${editor}`,
     keys: ['Esc done', 'Ctrl-X cut line', 'Ctrl-U paste it', 'Ctrl-Z undo'],
     notesPage: (page: number, total: number) => `Tab: more help (${page} of ${total})`,
-    tooLong: (kibibytes: number) => `Nothing was inserted, because the text would exceed ${kibibytes} KiB.`,
+    tooLong: (lines: number, kibibytes: number) =>
+      `Nothing was inserted, because the text would exceed ${lines} lines or ${kibibytes} KiB.`,
     whichLine: 'Which line?',
     append: 'Add lines at the end',
     done: 'Done',

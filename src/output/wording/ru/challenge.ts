@@ -11,6 +11,7 @@ export const challenge: ChallengeWording = {
     poller: (name) => `Код ${name}, выполняется в цикле`,
     fixed: 'менять нельзя',
   },
+  folded: (line, choice) => `${line}: см. «${choice}»`,
   howToPlay: 'Чтобы сыграть, запустите в терминале или передайте ответы по одному на строку:',
   howToWatch: 'Чтобы посмотреть как обычный сценарий:',
   menu: {
@@ -112,7 +113,7 @@ export const challenge: ChallengeWording = {
     openExternally: (editor) => `Открыть в ${editor}`,
     keys: ['Esc готово', 'Ctrl-X вырезать строку', 'Ctrl-U вставить её', 'Ctrl-Z отменить'],
     notesPage: (page, total) => `Tab: листать справку (${page} из ${total})`,
-    tooLong: (kibibytes) => `Текст не вставлен: получилось бы больше ${kibibytes} КиБ.`,
+    tooLong: (lines, kibibytes) => `Текст не вставлен: получилось бы больше ${lines} строк или ${kibibytes} КиБ.`,
     whichLine: 'Какая строка?',
     append: 'Добавить строки в конец',
     done: 'Готово',

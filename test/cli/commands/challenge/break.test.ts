@@ -22,7 +22,7 @@ describe.each(['en', 'ru'] as const)('a break challenge on a terminal, in %s', (
       await student.pick(moves.undo);
       const [chosen] = /✔.*\n/.exec(await student.pick('offset 2')) ?? [];
       const end = await student.win(crashBefore);
-      expect(end).toContain('run inbox-saves-boris');
+      expect(end).toMatch(/❯ (?:Next lesson: An inbox saves Boris|Следующий урок: Inbox спасает Бориса)/);
       expect(await student.terminal.ended).toBe(0);
       expect(winsIn(folder)).toEqual([id]);
       const win = `${chosen}${/✔.*?\n✓.*?\n/s.exec(end)?.[0]}`;

@@ -60,7 +60,7 @@ test('one choice opens the editor, which follows the cursor, and Ctrl-C keeps th
     await student.expectScreen(/\n 31 {2}SELECT\n {5}'界{36}\n {5}界{4}'INSERT.*\n──/);
     expect(student.emulator.cursor).toEqual({ row: 17, column: 14 });
     student.terminal.press('abc'.repeat(22_000));
-    await student.expectScreen(editor.tooLong(64));
+    await student.expectScreen(editor.tooLong(300, 64));
     student.terminal.press(`${keys.undo}BEGIN\r`);
     await student.expectScreen(/1 {2}BEGIN\n {2}2 {2}INSERT/);
     student.terminal.press('\u0003');

@@ -53,6 +53,24 @@ withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
 
 const { menu, editor, attack, solution } = challengeWordings.en;
 
+it('folds the conditions that the path has not taught, and opens them from the menu', () =>
+  inFolder(async (folder) => {
+    const listed = (screen: string) => screen.match(/(?<=^- )\w+|^Other conditions.*/gm);
+    const student = new Student(['save-boris'], folder);
+    expect(listed(await student.read())).toEqual([
+      'faults',
+      `Other conditions that the attack tests (5): see "${menu.overview}"`,
+    ]);
+    expect(listed(await student.pick(menu.overview))).toEqual([
+      'faults',
+      'duplicates',
+      'pauses',
+      'outages',
+      'replay',
+      'backlog',
+    ]);
+  }));
+
 it(
   'after the solution is revealed, no win is stored until the student starts over, even after quitting',
   { tags: 'slow' },

@@ -39,20 +39,29 @@ class Reader {
     return this.screen.match(/^❯.*/gm)?.at(-1) ?? '';
   }
 
+  read(): void {
+    this.unread.push(...this.#emulator.markRead().filter((row) => !echo.test(row)));
+    const { PATH_SCREENS } = process.env;
+    if (PATH_SCREENS) appendFileSync(PATH_SCREENS, `${this.screen}\n${'='.repeat(80)}\n`);
+  }
+
   /** Answers the prompt, and presses Enter at each pause before the next one. */
   async press(keys: string): Promise<void> {
     const { terminal } = this;
     const { length } = terminal.raw;
+    this.read();
     terminal.press(keys);
     await this.#waitFor(() => {
       const output = terminal.raw.slice(length);
       if (pauseEnd.test(this.screen)) return output.includes(' · q ');
       return output.includes(promptStart) && [menuEnd, editorEnd, textPromptEnd].some((end) => end.test(this.screen));
     });
-    this.unread.push(...this.#emulator.markRead().filter((row) => !echo.test(row)));
-    const { PATH_SCREENS } = process.env;
-    if (PATH_SCREENS) appendFileSync(PATH_SCREENS, `${this.screen}\n${'='.repeat(80)}\n`);
     if (pauseEnd.test(this.screen)) await this.press('\r');
+  }
+
+  /** The text since the last key counts as unread until the notice has appeared. */
+  awaitNotice(notice: RegExp): Promise<void> {
+    return this.#waitFor(() => notice.test(this.screen) && menuEnd.test(this.screen));
   }
 
   async pick(label: string): Promise<void> {
@@ -100,6 +109,7 @@ export async function walkPath(cwd: string, lang: Language, count = Infinity): P
     expect(reader.selected.toLowerCase()).toBe(`❯ ${nextLabel(entries[index + 1] ?? 'recap', lang).toLowerCase()}`);
   }
   await reader.press(count < entries.length ? 'q' : '\r');
+  reader.read();
   terminal.press('q');
   expect(await terminal.ended).toBe(0);
   return reader.unread;
@@ -131,7 +141,19 @@ async function playChallenge(
     await reader.pick(files.load);
     await reader.press('\r');
   } else {
+    if (id === 'save-boris') await loseWithCulprit(reader, lang);
     await reader.pick(menu.takeSolution);
     await reader.pick(attack.start);
   }
+}
+
+/** Moves COMMIT above the payment. The faulty line appears above the open menu, some time after the verdict. */
+async function loseWithCulprit(reader: Reader, lang: Language): Promise<void> {
+  const { menu, attack, editor } = challengeWordings[lang];
+  await reader.pick(menu.takeSolution);
+  await reader.pick(editor.change.code('billing'));
+  const moveLineUp = '\u001b[1;3A';
+  await reader.press(`${'\u001b[B'.repeat(5)}${moveLineUp.repeat(3)}\u001b`);
+  await reader.pick(attack.start);
+  await reader.awaitNotice(/▶ 3 {2}COMMIT\n\n\? /);
 }

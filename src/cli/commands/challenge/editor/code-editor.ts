@@ -97,8 +97,9 @@ export class CodeEditor {
   }
 
   #type(text: string): void {
-    const bytes = Buffer.byteLength(this.#buffer.state.lines.join('\n') + text);
-    if (bytes > limits.loadedSolutionBytes) this.#wasRefused = true;
+    const all = this.#buffer.state.lines.join('\n') + text;
+    if (Buffer.byteLength(all) > limits.loadedSolutionBytes || splitLines(all).length > limits.editorLines)
+      this.#wasRefused = true;
     else this.#apply((buffer) => buffer.insert(normalizeTypography(text)));
   }
 
@@ -125,7 +126,9 @@ export class CodeEditor {
       Math.min(this.#scrolledRows, cursor.row, rows.length - codeHeight),
     );
     this.#scrolledRows = top;
-    const refusal = format.prose(texts.editor.tooLong(limits.loadedSolutionBytes / 1024), 0).map(paint.warning);
+    const refusal = format
+      .prose(texts.editor.tooLong(limits.editorLines, limits.loadedSolutionBytes / 1024), 0)
+      .map(paint.warning);
     const pages = splitIntoPages(this.#wasRefused ? [refusal] : this.task.listNotes(), noteHeight);
     const page = this.#tabCount % pages.length;
     const pageLabel = pages.length > 1 ? ` ${texts.editor.notesPage(page + 1, pages.length)} ` : '';
