@@ -8,16 +8,10 @@ import { realClock } from './model/clock.js';
 import type { BaselineSummary, PipelineOptions, ScheduleResult, Verification } from './model/result.js';
 import type { Schedule } from './model/schedule.js';
 import type { RejectedRequest } from './model/setup-error.js';
-import { findEssentialKills } from './plan/essential-kills.js';
 import { planSchedules } from './plan/plan.js';
+import { selectQuickSchedules } from './plan/quick.js';
 import { planRecoveries } from './plan/recoveries.js';
-import {
-  isRequested,
-  prioritizeSchedules,
-  selectQuickSchedules,
-  selectRecoveries,
-  selectSchedules,
-} from './plan/selection.js';
+import { isRequested, prioritizeSchedules, selectRecoveries, selectSchedules } from './plan/selection.js';
 import { collapseBackgroundCommits } from './run/background-commits.js';
 import { adaptToLoad, computeConcurrencyLimits } from './run/concurrency.js';
 import { InstancePool, mayReuse } from './run/instance-pool.js';
@@ -131,7 +125,7 @@ async function runPlan(
   const prioritized = prioritizeSchedules(plan.schedules, plan.baselineSummary, service);
   const stressSchedules = selectStressSchedules(options);
   const selection = { ...options, replay: options.replay?.filter((name) => !isStressName(name)) ?? null };
-  const quickSchedules = selectQuickSchedules(prioritized, findEssentialKills(plan.planning));
+  const quickSchedules = selectQuickSchedules(prioritized, plan.planning);
   const selected = selectSchedules(plan.schedules, quickSchedules, selection);
   const requested = [...selected.filter((schedule) => isRequested(schedule, options)), ...stressSchedules];
   run.baselineSummary = plan.baselineSummary;
@@ -195,6 +189,7 @@ async function runPlan(
   const finished = runner.run(
     prioritized.filter((schedule) => selected.includes(schedule)),
     recoveries,
+    options.replay ? [] : quickSchedules,
   );
   const otherSchedules = {
     finished,

@@ -7,7 +7,7 @@ import { sideEffectKey } from '../../src/verify/model/side-effect.js';
 import { findEssentialKills } from '../../src/verify/plan/essential-kills.js';
 import { findFaultPoints } from '../../src/verify/plan/fault-points.js';
 import type { PlanningContext } from '../../src/verify/plan/planning.js';
-import { selectQuickSchedules } from '../../src/verify/plan/selection.js';
+import { selectQuickSchedules } from '../../src/verify/plan/quick.js';
 import { request, shop } from './shop.js';
 
 function toEffect(step: string): SideEffect {
@@ -79,7 +79,7 @@ test.each([
 test('a quick run adds only the kills that the first schedule of each kind lacks', () => {
   const planning = createPlanning(pipeline, 2);
   const plan = [killKind, holdKind].flatMap((definition) => definition.plan(planning));
-  const selected = selectQuickSchedules(plan, findEssentialKills(planning));
+  const selected = selectQuickSchedules(plan, planning);
   expect(selected.map((schedule) => [schedule.kind, sideEffectKey(firstFaultPoint(schedule)!.change)])).toEqual(
     toKills('kill write a, hold write b, kill write c, hold write c').map(({ kind, change }) => [
       kind,

@@ -167,7 +167,7 @@ export interface PipelineOptions {
   readonly replay: readonly string[] | null;
   /** Whether to stop after the baseline and the plan. */
   readonly isListOnly?: boolean;
-  /** Whether to run only one schedule of each kind, and the essential kills. */
+  /** Whether to run only one schedule of each kind, and the essential kills and SQL errors. */
   readonly isQuick?: boolean;
   /** Selects the schedules to run. By default, all of them run. */
   readonly scheduleFilter?: (schedule: Schedule) => boolean;

@@ -7,7 +7,6 @@ import { firstFaultPoint, type Schedule } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
 import { createStressSchedule } from '../stress/selection.js';
-import { type EssentialKill, isKillAt } from './essential-kills.js';
 import { isBusinessEffect } from './fault-points.js';
 import { mayRecover, parentScheduleId } from './recoveries.js';
 
@@ -59,19 +58,6 @@ export function prioritizeSchedules(
  */
 export function isRequested({ id, kind }: Schedule, { replay }: ScheduleSelection): boolean {
   return replay === null || replay.includes(id) || replay.includes(kind);
-}
-
-/** Returns the first schedule of each kind, and a schedule for each essential kill that they lack. */
-export function selectQuickSchedules(prioritized: readonly Schedule[], kills: readonly EssentialKill[]): Schedule[] {
-  const selected = prioritized.filter(
-    (schedule) => prioritized.find(({ kind }) => kind === schedule.kind) === schedule,
-  );
-  const inIdOrder = prioritized.toSorted((one, other) => one.id.localeCompare(other.id, 'en', { numeric: true }));
-  for (const kill of kills) {
-    const schedule = [...selected, ...inIdOrder].find((candidate) => isKillAt(candidate, kill));
-    if (schedule && !selected.includes(schedule)) selected.push(schedule);
-  }
-  return selected;
 }
 
 /**

@@ -106,17 +106,23 @@ export class ScheduleRunner {
     );
   }
 
-  /** Resolves when every schedule and recovery schedule has an outcome, or after a failure. */
-  async run(schedules: readonly Schedule[], recoveryPlan?: RecoveryPlan): Promise<void> {
+  /** Resolves when every schedule and recovery schedule has an outcome, or after a failure. `leading` ones start first. */
+  async run(
+    schedules: readonly Schedule[],
+    recoveryPlan?: RecoveryPlan,
+    leading: readonly Schedule[] = [],
+  ): Promise<void> {
     const { baseline, queue } = this.executor;
     const isSerial = (schedule: Schedule) => needsSerialRun(schedule, baseline);
-    const parallelSchedules = orderByWait(
-      schedules.filter((schedule) => !isSerial(schedule)),
-      baseline,
-      queue.limits.live,
-    );
+    const stages = [
+      schedules.filter((schedule) => leading.includes(schedule)),
+      schedules.filter((schedule) => !leading.includes(schedule)),
+    ];
+    const parallelSchedules = stages
+      .map((stage) => stage.filter((schedule) => !isSerial(schedule)))
+      .flatMap((stage) => orderByWait(stage, baseline, queue.limits.live));
     const completions = new Map(parallelSchedules.map((schedule) => [schedule, this.#runToOutcome(schedule)]));
-    const serialSchedules = schedules.filter(isSerial);
+    const serialSchedules = stages.flat().filter(isSerial);
     const prerequisites = parallelSchedules.filter((schedule) => serialSchedules.length > 0 || mayRecover(schedule));
     const startLikelyRecoveries = () => {
       if (queue.hasRoom && !baseline.runs[0].readsSnapshots)

@@ -249,3 +249,20 @@ test('a stress seed that runs out of time is untested only if the user replays i
   const severity = (replay: string[] | null) => scheduleSeverity(outOfTimeResult(createStressSchedule(1), replay));
   expect([['stress-1'], ['stress'], null].map(severity)).toEqual(['inconclusive', 'inconclusive', 'inapplicable']);
 });
+
+test.each([2, 12])('with %d schedules at a time, the leading ones start before all others', async (live) => {
+  const kinds = ['kill', 'error', 'twice', 'deploy', 'hold', 'poison', 'statement'] as const;
+  const schedules = kinds.map((kind) => ({ ...scheduleWithId(kind), kind }));
+  const started: string[] = [];
+  const executor = {
+    baseline: { resources: { service: shop('right') }, runs: [{}] },
+    queue: { limits: { live } },
+    async run({ id }: Schedule) {
+      started.push(id);
+      return same;
+    },
+  } as unknown as RunExecutor;
+  const runner = new ScheduleRunner(executor, { onResult() {}, onSuspected() {}, fail: () => expect.unreachable() });
+  await runner.run(schedules, undefined, schedules.slice(-2));
+  expect([started.slice(0, 2).sort(), started.length]).toEqual([['poison', 'statement'], kinds.length]);
+});

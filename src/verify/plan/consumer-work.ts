@@ -1,0 +1,78 @@
+// Attributes the side effects of the baseline to consumer groups.
+
+import type { RecordedSideEffect } from '../harness/journal.js';
+import type { GroupSubscription } from '../harness/kafka-view.js';
+import type { SideEffect } from '../model/schedule.js';
+import { externalTarget } from '../model/side-effect.js';
+import { isBackground, isBusinessEffect } from './fault-points.js';
+import type { PlanningContext } from './planning.js';
+
+interface Consumer {
+  readonly group: string;
+  readonly topics: readonly string[];
+  readonly process: string | undefined;
+}
+
+/** A side effect in the baseline, with the topics from which the service had received a record of the same input. */
+export interface Step extends RecordedSideEffect {
+  /** How many side effects the input caused before this one. */
+  readonly position: number;
+  readonly receivedTopics: readonly string[];
+}
+
+/** Includes the groups that commit offsets without having members. */
+export function listConsumers({ baseline, faultPoints }: PlanningContext): Consumer[] {
+  const committers = faultPoints.byInput
+    .flat()
+    .flatMap(({ site: { change, process } }) => (change.kind === 'offset-commit' ? { ...change, process } : []));
+  const readers: GroupSubscription[] = [...baseline.subscriptions.readers, ...committers];
+  return [...new Set(readers.map(({ group }) => group))].map((group) => ({
+    group,
+    topics: [...new Set(readers.flatMap((reader) => (reader.group === group ? reader.topic : [])))],
+    process: committers.find((committer) => committer.group === group)?.process,
+  }));
+}
+
+/** Leaves out the work of a relay, which may also follow a fetch. */
+export function listSteps({ baseline }: PlanningContext): Step[][] {
+  const { roles } = baseline.checker;
+  const outboxes = roles.tablesWithRole('outbox');
+  const isRelayWork = (effect: SideEffect) =>
+    effect.kind === 'commit'
+      ? effect.writes.every(({ table, kind }) => kind !== 'insert' && outboxes.includes(table))
+      : roles.outboxTargets().some(({ to }) => to === externalTarget(effect));
+  const { checkpoints } = baseline.runs[0];
+  return checkpoints.slice(1).map(({ sideEffects }, input) => {
+    const earlierEffects = checkpoints.slice(0, input + 1).flatMap((checkpoint) => checkpoint.sideEffects);
+    const earlierOffsets = earlierEffects.at(-1)?.fetchedOffsets;
+    return sideEffects
+      .map((recorded, position) => ({ ...recorded, position }))
+      .filter(({ effect }) => !isBackground(effect, baseline) && !isRelayWork(effect))
+      .map((recorded) => ({
+        ...recorded,
+        receivedTopics: [...recorded.fetchedOffsets].flatMap(([partition, offset]) =>
+          recorded.followsFetch && earlierOffsets?.get(partition) !== offset ? partition.split(' ', 1) : [],
+        ),
+      }));
+  });
+}
+
+/** Returns the group's first side effect. While another group may be the cause, it also returns the next one. */
+export function findFirstWork(consumer: Consumer, consumers: readonly Consumer[], steps: readonly Step[]): Step[] {
+  const mayCause = ({ topics, process }: Consumer, step: Step) =>
+    topics.some((topic) => step.receivedTopics.includes(topic)) &&
+    (!process || !step.process || process === step.process);
+  const rivals = new Set(consumers.filter((other) => other !== consumer));
+  const work: Step[] = [];
+  for (const step of steps) {
+    const { effect } = step;
+    if (effect.kind === 'offset-commit') {
+      if (effect.group === consumer.group && work.length > 0) break;
+      for (const rival of rivals) if (rival.group === effect.group) rivals.delete(rival);
+    }
+    if (!isBusinessEffect(effect) || !mayCause(consumer, step)) continue;
+    work.push(step);
+    if (![...rivals].some((rival) => mayCause(rival, step))) break;
+  }
+  return work;
+}
