@@ -34,3 +34,8 @@ test("ignores startup logs after a kill, and all logs after verify's own restart
   lines.push('ERROR context canceled');
   expect(newLogLines.linesNotIn(usual)).toEqual([]);
 });
+
+test("other processes do not crowd out a process's own lines", () => {
+  const lines = ['api: ERROR a', 'api: ERROR b', 'api: ERROR c', 'worker1: skipped e1', 'worker2: skipped e1'];
+  expect(following(lines).processLinesNotIn(usual, 'worker2')).toEqual(['worker2: skipped e1']);
+});

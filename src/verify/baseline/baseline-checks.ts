@@ -13,6 +13,8 @@ import type { State } from '../model/state.js';
 import type { Service } from '../service-file/service.js';
 import { countEffects, findInputChanges } from './input-changes.js';
 
+const commitErrorPattern = /^(?=.*commit).*(?:error|exception|fail|cancel|deadline)/i;
+
 const isSamePartition = (one: Lag, other: Lag): boolean =>
   one.group === other.group && one.topic === other.topic && one.partition === other.partition;
 
@@ -71,7 +73,7 @@ export function requireExpectations(
 
 export function findBaselineWarnings(
   service: Service,
-  { checkpoints, lags, end }: BaselineRun,
+  { checkpoints, lags, end, fullLog }: BaselineRun,
   checker: StateChecker,
 ): BaselineWarning[] {
   const unpublished = service.elsewhere.relay ? [] : checker.roles.evidence.messageTables.findUnpublished();
@@ -82,12 +84,15 @@ export function findBaselineWarnings(
     ? []
     : lags.filter((lag) => laggingInputs(lag, checkpoints, service).length > allowedInputs(lag));
   const lagBySubscription = new Map(uncommittedLags.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
+  const commitError = fullLog.findLast((line) => commitErrorPattern.test(line));
   return [
     ...outboxes.map((table) => ({ kind: 'unsent-outbox', table }) as const),
     ...findRepublishedEvents(service, checkpoints[0]?.state ?? end, end),
     ...[...lagBySubscription.values()].map(
       ({ group, topic, hasCommitted, isSlot }): BaselineWarning =>
-        isSlot ? { kind: 'slot-lag', source: topic } : { kind: 'uncommitted', group, topic, hasCommitted },
+        isSlot
+          ? { kind: 'slot-lag', source: topic }
+          : { kind: 'uncommitted', group, topic, hasCommitted, ...(commitError && { log: [commitError] }) },
     ),
   ];
 }

@@ -1,6 +1,7 @@
 // Finds the log lines that the service prints because of a fault.
 
 import type { ServiceInstance } from '../launch/service-instance.js';
+import { selectProcessLines } from '../model/process-log.js';
 
 const maxLines = 3;
 const errorPattern = /err|exception|fail|warn|panic|fatal|ошиб/i;
@@ -33,15 +34,25 @@ export class FaultLog {
 
   /** Returns the first few collected lines that match no baseline line, preferring errors. */
   linesNotIn(baselineLines: readonly string[], limit = maxLines): string[] {
+    return this.#selectNewLines(this.#readCollectedLines(), baselineLines).slice(0, limit);
+  }
+
+  /** Like {@link linesNotIn}, for one of several processes. */
+  processLinesNotIn(baselineLines: readonly string[], process: string): string[] {
+    const ownLines = selectProcessLines(this.#readCollectedLines(), process);
+    return this.#selectNewLines(ownLines, baselineLines).slice(0, maxLines);
+  }
+
+  #selectNewLines(lines: readonly string[], baselineLines: readonly string[]): string[] {
     const seenLines = new Set(baselineLines.map(normalizeLogLine));
     const newLines: string[] = [];
-    for (const line of this.#readCollectedLines()) {
+    for (const line of lines) {
       const normalized = normalizeLogLine(line);
       if (continuationLinePattern.test(line) || seenLines.has(normalized)) continue;
       seenLines.add(normalized);
       newLines.push(line);
     }
     const errorLines = newLines.filter((line) => errorPattern.test(line));
-    return (errorLines.length > 0 || this.#hasRestarted ? errorLines : newLines).slice(0, limit);
+    return errorLines.length > 0 || this.#hasRestarted ? errorLines : newLines;
   }
 }

@@ -55,6 +55,8 @@ export interface Finding {
   readonly log: readonly string[];
   /** The first log lines after the fault that never appear in the baseline. */
   readonly newLogLines: readonly string[];
+  /** The first such lines of each process, if there are several. */
+  readonly newProcessLines?: readonly string[];
 }
 
 /**
@@ -138,8 +140,14 @@ export type BaselineWarning =
   | { readonly kind: 'sent-again'; readonly topic: string; readonly copies: number }
   /** The relay leaves more than the last input unconfirmed in its replication slot. */
   | { readonly kind: 'slot-lag'; readonly source: string }
-  /** The group handled records from the topic, but did not commit their offsets. */
-  | { readonly kind: 'uncommitted'; readonly group: string; readonly topic: string; readonly hasCommitted: boolean };
+  /** The group handled records from the topic, but did not commit their offsets. `log` has a commit error. */
+  | {
+      readonly kind: 'uncommitted';
+      readonly group: string;
+      readonly topic: string;
+      readonly hasCommitted: boolean;
+      readonly log?: readonly string[];
+    };
 
 export type Progress =
   | { readonly phase: 'setup' | 'starting' }

@@ -212,7 +212,9 @@ export function buildFinding(goal: Goal, before: State, found: State, { isDown =
   const isPhantom = hasReadAborted && (baseDiagnosis.name === 'doubled' || baseDiagnosis.name === 'different');
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : baseDiagnosis;
   const mayIgnore = stuckDiagnosis ? [] : baseline.checker.suggestIgnoreEntries(expected, found);
-  const newLogLines = harness.journal.faultLog.linesNotIn(baseline.runs.flatMap(({ fullLog }) => fullLog));
+  const { faultLog } = harness.journal;
+  const { processes } = harness.service;
+  const baselineLog = baseline.runs.flatMap(({ fullLog }) => fullLog);
   const pending = workQueues(baseline.checker.roles).filter((table) =>
     differences.some(({ place, kind }) => place.kind === 'table' && place.name === table && kind !== 'missing'),
   );
@@ -227,7 +229,10 @@ export function buildFinding(goal: Goal, before: State, found: State, { isDown =
     mayIgnore,
     ...(baseline.checker.lacksInputData(differences, [expected, found]) && { lacksInputData: true as const }),
     log: harness.log(),
-    newLogLines,
+    newLogLines: faultLog.linesNotIn(baselineLog),
+    ...(processes.length > 1 && {
+      newProcessLines: processes.flatMap(({ name }) => faultLog.processLinesNotIn(baselineLog, name)),
+    }),
   };
   const { attempts = 0, retryMilliseconds = 0 } = harness.journal.observations.outage ?? {};
   if (diagnosis.name === 'parked' && attempts > 1) return { ...finding, outageMilliseconds: retryMilliseconds };

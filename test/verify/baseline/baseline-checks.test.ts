@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { neverIdleError } from '../../../src/verify/baseline/baseline-checks.js';
+import { findBaselineWarnings, neverIdleError } from '../../../src/verify/baseline/baseline-checks.js';
+import type { StateChecker } from '../../../src/verify/compare/state-checker.js';
+import type { BaselineRun } from '../../../src/verify/model/checkpoint.js';
 import { differs } from '../../output/report/verify/result-fixtures.js';
 import { record, shop } from '../shop.js';
 
@@ -20,4 +22,14 @@ test('repeated work is attributed to the first input that it belongs to, whichev
     second: { kind: 'work-repeats', input: 1 },
     unrelated: { kind: 'never-quiet', input: 1 },
   });
+});
+
+test('the warning about uncommitted offsets quotes a commit error from the log', () => {
+  const service = shop('right', { input: [record('e1', 100)], elsewhere: { relay: true, offsets: false } });
+  const lags = [{ group: 'stock', topic: 'orders', partition: 0, records: 1, hasCommitted: false }];
+  const fullLog = ['commit: context canceled', 'ERROR no cache', 'committed order e1'];
+  const run = { checkpoints: [{ lagging: [] }, { lagging: lags }], lags, end: { records: [] }, fullLog };
+  expect(findBaselineWarnings(service, run as unknown as BaselineRun, {} as StateChecker)).toMatchObject([
+    { kind: 'uncommitted', log: ['commit: context canceled'] },
+  ]);
 });

@@ -1,6 +1,7 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
 import type { Difference } from '../../../verify/compare/difference.js';
+import { groupBy } from '../../../verify/compare/groups.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
 import { databaseCount } from '../../../verify/model/database-names.js';
 import type { UntestedOutcome } from '../../../verify/model/evidence.js';
@@ -8,9 +9,10 @@ import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { faultedInput, isOverlapFeed, replayId, type SideEffect } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
-import { isUntested, type OutcomeName } from '../../../verify/verdict/severity.js';
+import { isUntested, type OutcomeName, type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { impactName, scheduleFinding } from '../../../verify/verdict/symptoms.js';
 import { type BugOrigin, findBugOrigin } from './bug-origin.js';
+import { type BuggyProcess, findBuggyProcesses, selectLogLines } from './bug-processes.js';
 import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
 import { lessonByFix } from './fix-lessons.js';
@@ -63,7 +65,7 @@ const isPlaceSpecific: Readonly<Record<BugOutcome, boolean>> = {
   'not-confirmed': false,
 };
 
-const displayLimits = { places: 4, ids: 14, statement: 200, body: 80, log: 200, lastLines: 3 };
+const displayLimits = { places: 4, ids: 14, statement: 200, body: 80, log: 200 };
 
 export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, view: ReportView): BugEntry {
   const { representative, fix } = bug;
@@ -82,7 +84,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     return texts.length > 0 ? [{ key, form, lines: texts }] : [];
   };
   const warning = outcome.kind === 'policy' ? outcome.warning : null;
-  const ids = bug.reproductions.map((result) => result.schedule.id);
+  const processes = findBuggyProcesses(representative, bug.reproductions, baselineSummary, view.service);
   const impactLabel = words.names[impact];
   const hasConcurrentInputs = isOverlapFeed(schedule.feed) || schedule.feed.way === 'stress';
   const sentences = [
@@ -100,12 +102,12 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     sentence: sentences.filter(Boolean).join(' '),
     facts: [
       ...optionalFact('difference', 'data', differenceTexts(differences, view)),
-      ...optionalFact('origin', 'prose', [origin && originText(origin, view)]),
+      ...optionalFact('origin', 'prose', describeOrigins(origin, processes, view)),
       ...optionalFact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
-      ...collectEvidence(representative, baselineSummary, view),
+      ...collectEvidence(representative, baselineSummary, view, processes),
       ...optionalFact('fix', 'prose', [fixText]),
       ...optionalFact('lesson', 'code', [fix && subject.lessonCommand(lessonByFix[fix])]),
-      ...optionalFact('shownBy', 'prose', [view.truncateList(ids, displayLimits.ids).join(', ')]),
+      ...optionalFact('shownBy', 'prose', [listSchedules(bug, displayLimits.ids, view)]),
       ...optionalFact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
       ...optionalFact('ifHarmless', 'code', [ignoreLine]),
       ...optionalFact('ifIntended', 'code', [suggestDeclaration(representative)]),
@@ -114,11 +116,29 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   };
 }
 
+/** Lists the bug's schedules. Those with a lower severity than the bug come last, with a label. */
+export function listSchedules({ reproductions, severity }: FoundBug, limit: number, view: ReportView): string {
+  const labels: Partial<Record<Severity, string>> = view.words.bug.countedAs;
+  const byLabel = groupBy(reproductions, (result) =>
+    severity === 'known' || scheduleSeverity(result) === severity ? undefined : labels[scheduleSeverity(result)],
+  );
+  const lists = [undefined, ...Object.values(labels)].flatMap((label) => {
+    const ids = byLabel.get(label)?.map(({ schedule }) => schedule.id);
+    const prefix = label ? `${label}: ` : '';
+    return ids ? prefix + view.truncateList(ids, limit).join(', ') : [];
+  });
+  return lists.join('; ');
+}
+
 /** Says where the difference starts, if the service has several processes or databases. */
-function originText({ site }: BugOrigin, view: ReportView): string | null {
-  const { processes } = view.service;
-  if (processes.length === 1 && databaseCount(view.service) === 1) return null;
-  return view.words.bug.startsAt(sideEffectText(site.change, view), site.process ?? null);
+function describeOrigins(origin: BugOrigin | null, processes: readonly BuggyProcess[], view: ReportView): string[] {
+  const words = view.words.bug;
+  const processTexts = processes.map(({ name, effect }) =>
+    effect ? words.startsAt(sideEffectText(effect, view), name) : words.process(name),
+  );
+  if (!origin || processes[0]?.effect) return processTexts;
+  if (view.service.processes.length === 1 && databaseCount(view.service) === 1) return [];
+  return [words.startsAt(sideEffectText(origin.site.change, view), origin.site.process ?? null), ...processTexts];
 }
 
 /** Returns the service file line that would declare the behavior as intended. */
@@ -128,15 +148,16 @@ function suggestDeclaration({ outcome }: ScheduleResult): string | null {
 }
 
 /** Returns the statement or request that the fault hit, with the service's response and log lines. */
-export function collectEvidence(result: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): BugFact[] {
+export function collectEvidence(
+  result: ScheduleResult,
+  baselineSummary: BaselineSummary,
+  view: ReportView,
+  processes = findBuggyProcesses(result, [], baselineSummary, view.service),
+): BugFact[] {
   const finding = scheduleFinding(result);
-  const { outcome } = result;
-  if (outcome.kind === 'policy' && 'log' in outcome.warning && outcome.warning.log?.length)
-    return [logFact(outcome.warning.log.slice(-displayLimits.lastLines))];
-  if (!finding) return [];
+  const log = processes.length > 0 ? processes.flatMap((process) => process.log) : selectLogLines(result);
+  if (!finding) return log.length > 0 ? [logFact(log)] : [];
   const statement = findRelevantStatement(result, finding, baselineSummary, view);
-  const isSilentlyStuck = finding.diagnosis.name === 'stuck' && finding.newLogLines.length === 0;
-  const log = isSilentlyStuck ? finding.log.slice(-displayLimits.lastLines) : finding.newLogLines;
   const facts: BugFact[] = [
     { key: 'sql', form: 'data', lines: statement === undefined ? [] : [ellipsize(statement, displayLimits.statement)] },
     { key: 'request', form: 'data', lines: requestTexts(result, finding, baselineSummary, view) },

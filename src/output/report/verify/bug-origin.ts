@@ -15,6 +15,8 @@ import { isSameSideEffect } from './phrases.js';
 export interface BugOrigin {
   readonly site: FaultPoint;
   readonly operation: Operation;
+  /** Where differences start in the other consumers of the same record. */
+  readonly parallelSites: readonly FaultPoint[];
   /** The differing tables, or the topic or stub, that the side effect writes. */
   readonly places: readonly string[];
   /** The differences in what the operation writes. The others follow from them. */
@@ -51,9 +53,13 @@ export function findBugOrigin(result: ScheduleResult, summary: BaselineSummary, 
     if (!operation) continue;
     const places = writtenPlaces(site.change);
     const differingPlaces = places.filter((name) => differences.some(({ place }) => place.name === name));
+    const parallelSites = operations
+      .filter((other) => other !== operation && other.role === 'consumer' && other.source === operation.source)
+      .flatMap((other) => other.sites.find((otherSite) => writers.includes(otherSite)) ?? []);
     return {
       site,
       operation,
+      parallelSites,
       places: differingPlaces.length > 0 ? differingPlaces : places,
       differences: differences.filter((_, index) => (operationOf(writers[index]) ?? operation) === operation),
       reachesConsumer: writers.map(operationOf).some((other) => other !== operation && other?.isDownstream),

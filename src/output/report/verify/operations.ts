@@ -11,6 +11,8 @@ import type { Service } from '../../../verify/service-file/service.js';
 export interface Operation {
   /** Equal for the same handler on different inputs. */
   readonly key: string;
+  /** Equal for operations that handle the same input or event. */
+  readonly source: string;
   readonly role: 'request' | 'consumer' | 'worker' | 'relay';
   /** Whether it handles an event or a job that the service created, rather than the input. */
   readonly isDownstream: boolean;
@@ -32,13 +34,13 @@ export function findOperations(input: number, baselineSummary: BaselineSummary, 
   const isWorker = ({ process }: FaultPoint) => areDifferent(process, sites[0]?.process) && !commitsOffset(process);
   const identify = (site: FaultPoint): Omit<Operation, 'sites'> => {
     const outbox = findRelayedOutbox(site, sites, baselineSummary);
-    if (outbox !== null) return { key: `relay ${outbox}`, role: 'relay', isDownstream: false };
+    if (outbox !== null) return { key: `relay ${outbox}`, source: outbox, role: 'relay', isDownstream: false };
     const topic = findConsumedTopic(site, sites, baselineSummary);
     const source = topic === null ? inputKindKey(service.input[input]) : JSON.stringify(topic);
     const key = `${source} ${site.process ?? ''}`;
-    if (topic !== null) return { key, role: 'consumer', isDownstream: true };
-    if (isWorker(site)) return { key, role: 'worker', isDownstream: true };
-    return { key, role: isRequest(service.input[input]) ? 'request' : 'consumer', isDownstream: false };
+    if (topic !== null) return { key, source, role: 'consumer', isDownstream: true };
+    if (isWorker(site)) return { key, source, role: 'worker', isDownstream: true };
+    return { key, source, role: isRequest(service.input[input]) ? 'request' : 'consumer', isDownstream: false };
   };
   return [...groupBy(sites, (site) => identify(site).key).values()].flatMap((ownSites) =>
     ownSites.slice(0, 1).map((first) => ({ ...identify(first), sites: ownSites })),

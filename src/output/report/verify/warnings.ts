@@ -46,7 +46,9 @@ export function formatBaselineWarning(warning: BaselineWarning, view: ReportView
     return withSuggestion(advice.unconfirmed(warning.source), advice.confirmMoreOften, 'offsets: elsewhere');
   }
   const uncommittedText = advice.uncommitted(warning.group, warning.topic, warning.hasCommitted);
-  return withSuggestion(uncommittedText, advice.offsetsElsewhere, 'offsets: elsewhere');
+  const formatted = withSuggestion(uncommittedText, advice.offsetsElsewhere, 'offsets: elsewhere');
+  const logLines = warning.log ? view.log(warning.log) : [];
+  return { ...formatted, details: [...logLines, ...view.prose(advice.checkCommit), ...formatted.details] };
 }
 
 function formatKeyWarning({ kind, topic, keys, entity }: KeyWarning, view: ReportView): Warning {

@@ -121,6 +121,8 @@ export const advice = {
     'Confirm the position more often (offset.flush.interval.ms in Kafka Connect). If the relay stores its position elsewhere, add this setting.',
   singleSlotReader:
     'A replication slot allows only one reader, so no schedule starts a second instance. To test two instances of a consumer, verify it without the relay.',
+  checkCommit:
+    'Check that the consumer commits each record, and log the error of that call. In Go, a commit can fail because its context is already canceled or expired.',
   offsetsElsewhere: 'If the consumer stores its offsets outside Kafka, for example in a table, add this setting.',
 
   topicsCreated: (topics: readonly string[]) =>

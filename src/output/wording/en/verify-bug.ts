@@ -32,6 +32,9 @@ export const bug = {
     `${impact}${isOverlap ? ':' : ' when'} ${faultDescription}.`,
   startsAt: (sideEffect: string, process: string | null) =>
     process === null ? sideEffect : `${sideEffect}, in the process ${process}`,
+  process: (name: string) => `the process ${name}`,
+  /** Introduces the schedules that the totals count apart from the bug's other schedules. */
+  countedAs: { warning: 'with a warning', inconclusive: 'suspected' },
   /** The label of each fact in an entry. */
   labels: {
     difference: 'Difference',

@@ -29,6 +29,8 @@ export const bug: typeof en = {
   inputsReordered: 'Входы применяются не по порядку',
   sentence: (impact, faultDescription, isOverlap) => `${impact}${isOverlap ? ':' : ', когда'} ${faultDescription}.`,
   startsAt: (sideEffect, process) => (process === null ? sideEffect : `${sideEffect}, в процессе ${process}`),
+  process: (name) => `процесс ${name}`,
+  countedAs: { warning: 'с предупреждением', inconclusive: 'под подозрением' },
   labels: {
     difference: 'Отличие',
     origin: 'Начало',

@@ -1,8 +1,8 @@
 // Renders the bugs in the HTML report.
 
-import type { BaselineSummary, ScheduleResult } from '../../../../verify/model/result.js';
+import type { BaselineSummary } from '../../../../verify/model/result.js';
 import { type Content, html, type Markup } from '../../html/template.js';
-import { type BugFact, buildBugEntry } from '../bug-entry.js';
+import { type BugFact, buildBugEntry, listSchedules } from '../bug-entry.js';
 import { effectiveSeverity, type FoundBug } from '../bugs.js';
 import { outcomeSentence } from '../outcome.js';
 import type { PageView } from './page-view.js';
@@ -47,7 +47,7 @@ function bugCard(bug: FoundBug, baselineSummary: BaselineSummary, view: PageView
   const number = bugNumber(bug, view);
   const rows = facts.map(
     (fact) => html`<dt>${view.words.bug.labels[fact.key]}</dt>
-      <dd>${fact.key === 'shownBy' ? schedulesMarkup(bug.reproductions, view) : factMarkup(fact)}</dd>`,
+      <dd>${fact.key === 'shownBy' ? schedulesMarkup(bug, view) : factMarkup(fact)}</dd>`,
   );
   return html`<article class="report-bug" id="bug-${number}" data-weight="${bug.severity}" tabindex="-1">
     <header>
@@ -64,15 +64,12 @@ function factMarkup({ form, lines }: BugFact): Content {
   return lines.map((line) => (form === 'code' ? html`<p><code>${line}</code></p>` : html`<p>${line}</p>`));
 }
 
-function schedulesMarkup(reproductions: readonly ScheduleResult[], view: PageView): Markup {
+function schedulesMarkup(bug: FoundBug, view: PageView): Markup {
+  const { reproductions } = bug;
   const items = reproductions.map((result) => {
     const { id } = result.schedule;
     const sign = signMarkup(effectiveSeverity(view.results.bugs, result), view);
     return html`<li data-shown="${id}">${sign} <span>${outcomeSentence(result, view)}. ${timelineLink(id, view, 'link')}</span></li>`;
   });
-  const ids = view.truncateList(
-    reproductions.map(({ schedule }) => schedule.id),
-    maxListedIds,
-  );
-  return html`<details><summary>${view.page.scheduleCount(reproductions.length)}: ${ids.join(', ')}</summary><ul>${items}</ul></details>`;
+  return html`<details><summary>${view.page.scheduleCount(reproductions.length)}: ${listSchedules(bug, maxListedIds, view)}</summary><ul>${items}</ul></details>`;
 }
