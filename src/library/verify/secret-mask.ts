@@ -3,6 +3,7 @@
 
 import type { TextReport } from '../../output/report/verify/text-report.js';
 import { groupBy } from '../../verify/compare/groups.js';
+import { CannotVerify } from '../../verify/model/setup-error.js';
 import { listSavedTokens } from '../../verify/service-file/saved-tokens.js';
 import type { Service } from '../../verify/service-file/service.js';
 
@@ -72,6 +73,8 @@ export function createSecretMask(service: Service, userEnv = process.env): Secre
       if (Array.isArray(data)) return maskedItems;
       return data instanceof Set ? new Set(maskedItems) : new Map(maskedItems as [unknown, unknown][]);
     }
+    // This list holds enum values too.
+    if (data instanceof CannotVerify) maskedByOriginal.set(data.connectedTo, data.connectedTo);
     const entries = Object.entries(data);
     const maskedEntries = entries.map(([key, value]) => [key, mask(value, key)] as const);
     const values = entries.map(([, value]) => value);

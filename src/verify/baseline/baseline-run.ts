@@ -110,6 +110,9 @@ async function runInputs(
 ): Promise<BaselineRun> {
   const { coldQuietTime, tailTime, isSecondRun, onInput } = options;
   const { journal, resources } = harness;
+  // A process that fails at startup is restarted, so a healthy service need not pay for the lookups.
+  journal.connections.findProcess = (port) =>
+    journal.exits.length > 0 ? harness.first.instance.processAt(port) : undefined;
   const startMilliseconds = await startWithRelay(harness);
   await harness.watchTables();
   if (resources.service.processes.length > 1) identifyProcesses(harness);

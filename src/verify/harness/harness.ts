@@ -72,12 +72,13 @@ export class Harness {
     await setUp(first, this.servers);
   }
 
-  /** Runs `work`, and attaches the last lines of the service log to any setup error that it throws. */
+  /** Runs `work`, and attaches the last lines of the service log and its connections to any setup error that it throws. */
   run<Result>(work: () => Promise<Result>): Promise<Result> {
     return work().catch((error: unknown) => {
-      const lacksLog =
-        error instanceof CannotVerify && error.log.length === 0 && error.setupError.kind !== 'helper-failed';
-      throw lacksLog ? new CannotVerify(error.setupError, this.log()) : error;
+      if (!(error instanceof CannotVerify) || error.setupError.kind === 'helper-failed') throw error;
+      const { setupError, log } = error;
+      const connectedTo = this.journal.connections.listServers(setupError, this.service);
+      throw new CannotVerify(setupError, log.length > 0 ? log : this.log(), connectedTo);
     });
   }
 

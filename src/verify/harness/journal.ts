@@ -10,6 +10,7 @@ import type { Call, State } from '../model/state.js';
 import { normalizeStatement, referencedTables } from '../model/statement.js';
 import type { TimelineEvent } from '../model/timeline.js';
 import { timing } from '../model/timing.js';
+import { ConnectionLog } from './connection-log.js';
 import { FaultLog } from './fault-log.js';
 import { KafkaView, type Lag } from './kafka-view.js';
 import { NewRequests } from './new-requests.js';
@@ -52,6 +53,7 @@ export interface JournalStatement extends Statement {
 export class Journal {
   readonly kafka = new KafkaView();
   readonly slots = new SlotView();
+  readonly connections = new ConnectionLog();
   readonly faultLog = new FaultLog();
   readonly newRequests = new NewRequests(() => this.observedTime);
   readonly calls: Call[] = [];
@@ -269,6 +271,7 @@ export class Journal {
     this.kafka.onServiceStart();
     this.slots.onServiceStart();
     this.logins = 0;
+    this.connections.clear();
     this.connectedDatabases.clear();
     this.sqlErrors = 0;
     this.markActive();

@@ -46,6 +46,7 @@ export class ServerEvents {
     const { journal } = this;
     if (event.kind === 'login') {
       journal.recordLogin(event.database);
+      journal.connections.record('postgres', event.clientPort);
       this.owner.onLogin();
     }
     const rows = event.kind === 'committed' && journal.periodicRows.filterCommit(event.rows);

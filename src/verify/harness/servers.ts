@@ -239,7 +239,8 @@ export class Servers {
         this.#loginGate.pass().then(() => (api === 'Fetch' ? this.fetchGate.pass() : undefined)),
       beforeFetch: (topic) => this.beforeFetch.get(topic)?.(),
       maxFetchBytes: () => this.maxFetchBytes,
-      onRequest(api) {
+      onRequest(api, clientPort) {
+        journal.connections.record('kafka', clientPort);
         journal.kafkaRequests++;
         journal.newRequests.record(api);
       },

@@ -10,6 +10,7 @@ export async function setUp({ instance }: Supervisor, servers: Servers): Promise
   const { journal, resources } = servers;
   const { postgres } = resources.service;
   for (const step of perRunSetupSteps(resources.service)) {
+    journal.connections.clear();
     if (step.kind === 'run') await instance.runSetup(step, resources.signal);
     else await servers.database?.runFiles(step);
   }

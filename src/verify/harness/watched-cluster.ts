@@ -19,7 +19,7 @@ export interface ClusterWatcher {
   /** The broker gets a fetch of the topic only after this resolves. */
   beforeFetch(topic: string): Promise<void> | undefined;
   maxFetchBytes(): number | null;
-  onRequest(api: string): void;
+  onRequest(api: string, clientPort?: number): void;
   /** Called before a consumer joins its group. Some clients never retry a topic that is missing at that point. */
   onSubscribe(topics: readonly string[]): Promise<void>;
   onFetched(partitions: RequestSummary['partitions']): void;
@@ -76,7 +76,7 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
 
   async function send(connection: ClusterConnection, request: WireRequest, clientPort?: number): Promise<AnyReply> {
     if (request.clientId === internalClientId) return connection.send(request);
-    watcher.onRequest(request.api);
+    watcher.onRequest(request.api, clientPort);
     if (request.api === 'Fetch') return fetch(connection, request);
     if (request.api === 'Metadata')
       for (const { name } of request.body.topics ?? []) watcher.view.topicRequests.onMetadata(name ?? '');

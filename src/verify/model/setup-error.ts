@@ -68,11 +68,15 @@ export type SetupError =
   | ({ readonly kind: 'refused' } & RejectedRequest)
   | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };
 
+export type ServerName = 'postgres' | 'kafka';
+
 export class CannotVerify extends Error {
   constructor(
     readonly setupError: SetupError,
     /** The last lines of the service's output. */
     readonly log: readonly string[] = [],
+    /** The servers that the failed process or setup command is known to have reached. */
+    readonly connectedTo: readonly ServerName[] = [],
   ) {
     super(setupError.kind);
   }

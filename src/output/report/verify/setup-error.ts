@@ -4,9 +4,10 @@ import { durationText } from '../../../common/text/duration.js';
 import type { Difference } from '../../../verify/compare/difference.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
 import { inputValues } from '../../../verify/model/inputs.js';
+import { selectProcessLines } from '../../../verify/model/process-log.js';
 import type { CannotVerify, SetupError } from '../../../verify/model/setup-error.js';
 import { isServiceFailure } from '../../../verify/verdict/verdict.js';
-import { type Advice, adviseOnSocketError, guessVariables } from './address-advice.js';
+import { type Advice, adviseAfterConnection, adviseOnSocketError, guessVariables } from './address-advice.js';
 import { type ClientSetupError, explainClientError, isClientSetupError } from './client-setup-error.js';
 import {
   type ConfigSuggestion,
@@ -39,16 +40,16 @@ const kafkaMention = /kafka|broker|:9092/i;
 const sentenceBoundary = /\. (?=\p{Lu})/u;
 const displayLimits = { text: 300, ignores: 6, lines: 6, topics: 6 };
 
-export function setupErrorSentence({ setupError, log }: CannotVerify, view: ReportView): string {
-  const { summary } = explain(setupError, log, view);
-  return isServiceFailure(setupError) ? summary : view.words.advice.cannotVerify(summary);
+export function setupErrorSentence(error: CannotVerify, view: ReportView): string {
+  const { summary } = explain(error, view);
+  return isServiceFailure(error.setupError) ? summary : view.words.advice.cannotVerify(summary);
 }
 
-export function setupErrorDetails({ setupError, log }: CannotVerify, view: ReportView): string[] {
-  const { evidence = [], advice, hasNoLog } = explain(setupError, log, view);
+export function setupErrorDetails(error: CannotVerify, view: ReportView): string[] {
+  const { evidence = [], advice, hasNoLog } = explain(error, view);
   return [
     ...evidence,
-    ...(hasNoLog ? [] : view.log(log)),
+    ...(hasNoLog ? [] : view.log(error.log)),
     ...advice.flatMap(({ text, suggestion }) => [
       '',
       ...view.prose(text),
@@ -57,7 +58,8 @@ export function setupErrorDetails({ setupError, log }: CannotVerify, view: Repor
   ];
 }
 
-function explain(setupError: SetupError, log: readonly string[], view: ReportView): Explanation {
+function explain(error: CannotVerify, view: ReportView): Explanation {
+  const { setupError, log } = error;
   if (setupError.kind === 'unmet-expectations')
     return { ...explainUnmetExpectations(setupError.unmet, view), hasNoLog: true };
   const lacksTables = log.some((line) => missingTablePattern.test(line));
@@ -66,7 +68,7 @@ function explain(setupError: SetupError, log: readonly string[], view: ReportVie
     : [];
   if (isClientSetupError(setupError)) return { ...explainClientError(setupError, view), hasNoLog: log.length === 0 };
   return isStartupError(setupError)
-    ? explainStartupError(setupError, log, migrationAdvice, view)
+    ? explainStartupError(setupError, error, migrationAdvice, view)
     : explainRunError(setupError, log, migrationAdvice, view);
 }
 
@@ -92,13 +94,13 @@ function isStartupError(setupError: SetupError): setupError is StartupError {
  */
 function explainStartupError(
   setupError: StartupError,
-  log: readonly string[],
+  error: CannotVerify,
   migrationAdvice: Advice[],
   view: ReportView,
 ): Explanation {
   const { service, lang } = view;
   const words = view.words.advice;
-  const { postgresVariable, kafkaVariable } = guessVariables(log);
+  const { postgresVariable, kafkaVariable } = guessVariables(error.log);
   const tripledSeconds = Math.ceil((3 * service.startTimeout) / 1000);
   const longerTimeout = { lines: [`start-timeout: ${tripledSeconds}s`] };
   const slowStartAdvice = {
@@ -110,36 +112,22 @@ function explainStartupError(
       const { step, detail } = setupError;
       const isCommand = service.setup.some((setupStep) => setupStep.kind === 'run' && setupStep.run === step);
       const stepName = isCommand ? step : step.replace(`${service.folder}/`, '');
-      const commandAdvice = isNotFound(detail)
-        ? { text: words.notFound }
-        : { text: words.setupCommand, suggestion: postgresVariable };
       return {
         summary: words.setupFailed(ellipsize(stepName, displayLimits.text)),
         evidence: detail
           .split('\n', displayLimits.lines)
           .flatMap((line) => view.data(ellipsize(line, displayLimits.text))),
-        advice: [isCommand ? commandAdvice : { text: words.setupSql }],
+        advice: [isCommand ? adviseOnSetupCommand(detail, error, view) : { text: words.setupSql }],
         hasNoLog: !isCommand,
       };
     }
     case 'port-taken':
       return { summary: words.portTaken(setupError.port), advice: [{ text: words.freePort }], hasNoLog: true };
-    case 'exits': {
-      const summary = words.keepsExiting(setupError.process, setupError.status);
-      if (isNotFound(setupError.status)) return { summary, advice: [{ text: words.notFound }] };
-      if (log.some((line) => missingCodePattern.test(line))) return { summary, advice: [{ text: words.missingCode }] };
-      const advice = migrationAdvice.length > 0 ? migrationAdvice : adviseOnSocketError(setupError.process, log, view);
-      if (advice) return { summary, advice };
-      const variable = log.some((line) => kafkaMention.test(line)) ? kafkaVariable : postgresVariable;
+    case 'exits':
       return {
-        summary,
-        advice: [
-          setupError.status === 'exit 0'
-            ? { text: words.mustStayInForeground }
-            : { text: words.providedVariables, suggestion: variable },
-        ],
+        summary: words.keepsExiting(setupError.process, setupError.status),
+        advice: adviseOnExit(setupError, error, migrationAdvice, view),
       };
-    }
     case 'no-postgres':
       return {
         summary: setupError.database === undefined ? words.noPostgres : words.noDatabase(setupError.database),
@@ -193,6 +181,33 @@ function explainStartupError(
       };
     }
   }
+}
+
+function adviseOnSetupCommand(status: string, { log, connectedTo }: CannotVerify, view: ReportView): Advice {
+  const words = view.words.advice;
+  if (isNotFound(status)) return { text: words.notFound };
+  if (connectedTo.length > 0) return adviseAfterConnection(log, connectedTo, view);
+  return { text: words.setupCommand, suggestion: guessVariables(log).postgresVariable };
+}
+
+function adviseOnExit(
+  { process, status }: Extract<SetupError, { kind: 'exits' }>,
+  { log: serviceLog, connectedTo }: CannotVerify,
+  migrationAdvice: Advice[],
+  view: ReportView,
+): Advice[] {
+  const words = view.words.advice;
+  const log = view.service.processes.length > 1 ? selectProcessLines(serviceLog, process) : serviceLog;
+  if (isNotFound(status)) return [{ text: words.notFound }];
+  if (log.some((line) => missingCodePattern.test(line))) return [{ text: words.missingCode }];
+  if (migrationAdvice.length > 0) return migrationAdvice;
+  const socketAdvice = adviseOnSocketError(process, log, connectedTo, view);
+  if (socketAdvice) return socketAdvice;
+  if (status === 'exit 0') return [{ text: words.mustStayInForeground }];
+  if (connectedTo.length > 0) return [adviseAfterConnection(log, connectedTo, view)];
+  const { postgresVariable, kafkaVariable } = guessVariables(log);
+  const suggestion = log.some((line) => kafkaMention.test(line)) ? kafkaVariable : postgresVariable;
+  return [{ text: words.providedVariables, suggestion }];
 }
 
 function explainRunError(

@@ -14,6 +14,10 @@ export const advice = {
   keepsExiting: (process: string, status: string) => `the process ${process} keeps exiting (${status})`,
   notFound: 'The shell cannot find or execute the command. Build the service first, and check the path.',
   missingCode: 'The service is missing a file or a library. Build it, install its dependencies, and check the path.',
+  failedAfterConnecting: (servers: readonly string[]) =>
+    `It connected to ${servers.join(' and ')} before it failed. Look for the cause in its output.`,
+  missingFile:
+    'The output mentions a missing file. The command runs on this machine, so it needs the local path of anything that a Dockerfile copies into the image.',
   mustStayInForeground: 'The command must run in the foreground until it is stopped. Put migrations in "setup".',
   needsTables: 'The database starts empty. If the service does not create its tables, add its migrations to the setup.',
   providedVariables:

@@ -42,7 +42,7 @@ export type ProxyEvent =
   | SlotEvent
   | { readonly kind: 'confirm-fault'; readonly rule: ConfirmRule; readonly code?: string }
   /** `database` is the `name` of the upstream, if it has one. */
-  | { readonly kind: 'login'; readonly database?: string }
+  | { readonly kind: 'login'; readonly database?: string; readonly clientPort?: number | undefined }
   /** A prepared statement is reported on every execution. Long text is truncated. */
   | { readonly kind: 'statement'; readonly text: string; readonly database?: string }
   /** A real server error, not an injected one. */

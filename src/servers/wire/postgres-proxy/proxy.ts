@@ -111,7 +111,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     const session = new Session(client, reader, server, { ...host, report: reportWithPort }, startup);
     sessions.add(session);
     const ended = session.run().finally(() => sessions.delete(session));
-    host.report({ kind: 'login' });
+    host.report({ kind: 'login', clientPort });
     await ended;
   }
 

@@ -31,7 +31,7 @@ test.each([
 
 test('masks secrets at any depth, and preserves built-in strings and unaffected objects', () => {
   const untouched = { rows: [['tea']] };
-  const stoppedBy = new CannotVerify({ kind: 'no-postgres' }, ['as postgres']);
+  const stoppedBy = new CannotVerify({ kind: 'no-postgres' }, ['as postgres'], ['postgres']);
   const masked = maskOf('postgres')({
     untouched,
     stoppedBy,
@@ -40,6 +40,7 @@ test('masks secrets at any depth, and preserves built-in strings and unaffected 
   });
   expect(masked.untouched).toBe(untouched);
   expect(masked.stoppedBy).toBeInstanceOf(CannotVerify);
+  expect(masked.stoppedBy.connectedTo).toEqual(['postgres']);
   expect([masked.stoppedBy.setupError, masked.stoppedBy.log, `${masked.bytes}`, masked.map.get('a')]).toEqual([
     { kind: 'no-postgres' },
     [`as ${label}`],

@@ -27,7 +27,10 @@ describe('the login', () => {
     });
     const sql = "SELECT current_database(), current_setting('application_name'), current_setting('search_path')";
     expect((await client.query({ text: sql, rowMode: 'array' })).rows).toEqual([[bench.database.name, 'shop', 'a,b']]);
-    expect(bench.events).toEqual([{ kind: 'login' }, { kind: 'statement', text: sql }]);
+    expect(bench.events).toEqual([
+      { kind: 'login', clientPort: expect.any(Number) },
+      { kind: 'statement', text: sql },
+    ]);
     expect(bench.proxy.sessions()).toBe(1);
   });
 
