@@ -86,6 +86,7 @@ export const clients = {
   'spring-kafka': () => javaProgram('spring', 'SpringKafka', 'java/Lines.java'),
   'franz-go': () => goProgram('franz-go'),
   'kafka-go': () => goProgram('kafka-go'),
+  'kafka-go-conn': () => [join(built('go-conn', filesOf('go-conn'), ['go', 'build', '-o', 'conn', '.']), 'conn')],
   sarama: () => goProgram('sarama'),
   'confluent-kafka': () => pythonProgram('with_confluent_kafka.py'),
   aiokafka: () => pythonProgram('with_aiokafka.py'),

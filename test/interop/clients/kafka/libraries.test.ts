@@ -42,6 +42,7 @@ function testLibrary(broker: Broker, subject: Subject): void {
 
 for (const broker of brokers) {
   for (const [name, command] of Object.entries(commands)) {
+    if (tools[name]?.needsKafka3 && broker.kind !== 'simulated') continue;
     describe(`${name}, ${broker.kind}`, { timeout: 180_000 }, () => {
       const library = (libraries as Record<string, Library>)[name];
       if (library) testLibrary(broker, { ...library, command });

@@ -1,4 +1,4 @@
-// Kafka's command-line tools, and kcat.
+// Kafka's command-line tools, kcat, and a program for an old kafka-go.
 import { spawn } from 'node:child_process';
 import { expect, onTestFinished } from 'vitest';
 import { ended } from '../../../support/cli.js';
@@ -95,7 +95,28 @@ const consumerGroups: Check = async (stage, command) => {
   expect(await stage.committed()).toEqual([1, 2, 3]);
 };
 
-export const tools: Record<string, { readonly does: string; readonly check: Check }> = {
+const goConn: Check = async ({ brokers, topic, group }, command) => {
+  expect(await linesOf([...command, brokers, `${topic}-new`, group])).toEqual([
+    'brokers 1',
+    'partitions 2',
+    'offsets 0 2',
+    'by time 0',
+    'read gzip',
+    'consumed plain',
+    'consumed gzip',
+    'deleted true',
+  ]);
+};
+
+interface Tool {
+  readonly does: string;
+  readonly check: Check;
+  /** Set if Kafka 4 rejects the tool's requests, so that only the simulated broker is tested. */
+  readonly needsKafka3?: true;
+}
+
+export const tools: Record<string, Tool> = {
+  'kafka-go-conn': { does: 'creates, writes, seeks, reads, commits and deletes', check: goConn, needsKafka3: true },
   kcat: { does: 'lists, produces, consumes alone and in a group, and finds an offset by time', check: kcat },
   'kafka-topics': { does: 'creates, alters, describes, lists and deletes', check: topics },
   'kafka-consumer-groups': { does: 'lists, describes members and lag, and resets offsets', check: consumerGroups },

@@ -6,7 +6,7 @@ import { errorNumber } from './error-codes.js';
 import { keyNames } from './generated/keys.js';
 import { tables } from './generated/tables.js';
 import { buildLayout, type Layout, type Struct } from './layout.js';
-import { type ApiName, apiNames, type Draft, type ReplyBody, type RequestBody } from './messages.js';
+import { type ApiName, apiNames, apis, type Draft, type ReplyBody, type RequestBody } from './messages.js';
 import { StructReader } from './struct-reader.js';
 import { StructWriter } from './struct-writer.js';
 
@@ -56,7 +56,7 @@ export function decodeRequest(frame: Uint8Array): WireRequest {
   // A null client id has the length -1, and is read as an empty string.
   const clientId = reader.text(Math.max(0, reader.int16()));
   const api = apiByKey.get(key);
-  if (api === undefined || version < tables[api].minVersion || version > tables[api].maxVersion)
+  if (api === undefined || version < apis[api].acceptedMinVersion || version > apis[api].maxVersion)
     throw new UnsupportedRequest(keyNames[key] ?? `key ${key}`, key, version, correlationId, clientId);
   const layout = layoutFor(api, 'request', version);
   if (layout.isFlexible) reader.taggedFields();

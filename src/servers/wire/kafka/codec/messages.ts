@@ -37,13 +37,20 @@ export interface Api {
    * versions below 3, because librdkafka compresses only if it sees version 0 (KAFKA-18659).
    */
   readonly offeredMinVersion: number;
+  /** The minimum version that we decode. It is below `minVersion` for clients that do not negotiate. */
+  readonly acceptedMinVersion: number;
 }
+
+/** Kafka 4 removed version 0 of these, but kafka-go 0.4.47 always sends it, and Kafka 3 accepts it. */
+const acceptedFromVersion0: readonly ApiName[] = ['CreateTopics', 'DeleteTopics'];
 
 export const apiNames = Object.keys(tables) as readonly ApiName[];
 
 export const apis = Object.fromEntries(
   apiNames.map((name): [ApiName, Api] => {
     const { key, minVersion, maxVersion } = tables[name];
-    return [name, { key, minVersion, maxVersion, offeredMinVersion: name === 'Produce' ? 0 : minVersion }];
+    const offeredMinVersion = name === 'Produce' ? 0 : minVersion;
+    const acceptedMinVersion = acceptedFromVersion0.includes(name) ? 0 : minVersion;
+    return [name, { key, minVersion, maxVersion, offeredMinVersion, acceptedMinVersion }];
   }),
 ) as Readonly<Record<ApiName, Api>>;

@@ -82,7 +82,7 @@ async function negotiateVersions(brokers: Brokers, address: Address): Promise<vo
 
 function codecVersions(): Cluster['versions'] {
   const names = apiNames.filter((api) => !neverForwardedApis.includes(api));
-  return new Map(names.map((api) => [api, { min: apis[api].minVersion, max: apis[api].maxVersion }]));
+  return new Map(names.map((api) => [api, { min: apis[api].acceptedMinVersion, max: apis[api].maxVersion }]));
 }
 
 /**

@@ -65,7 +65,7 @@ class SimulatedCluster implements Cluster {
   readonly versions = new Map(
     apiNames
       .filter((api) => api in converters)
-      .map((api) => [api, { min: apis[api].minVersion, max: apis[api].maxVersion }]),
+      .map((api) => [api, { min: apis[api].acceptedMinVersion, max: apis[api].maxVersion }]),
   );
   readonly transactionVersion = 2;
   readonly nodes: Nodes = {
