@@ -44,6 +44,8 @@ const addressName =
 const partName =
   /^(.*?)_*(HOST(?:NAME)?|SERVER|ADDR(?:ESS)?|PORT|USER(?:_?NAME)?|PASS(?:WORD)?|PWD|(?:DB_?|DATABASE_)?NAME|DB|DATABASE)$/;
 const ownHost = /^(?:|0\.0\.0\.0|\[::1?\]|[+*]|localhost|127\.0\.0\.1|host\.docker\.internal)$/;
+/** A setting that says where to listen, or whose name mentions no other server. */
+const ownHostName = /^(?:(?:APP|HTTP|SERVER|SERVICE|API|WEB)_)*HOST$|(?:^|_)(?:LISTEN|BIND)(?:_|$)/;
 const urlPattern = /^([\w+:]+):\/\/(?:.*@)?([^/?#;\s]*)([^?#;\s]*)(?:[?;]([^#\s]*))?/;
 const hostAndPort = /^(\[.*\]|[^:]*)(?::(\d*))?$/;
 const hostList = /^(?:(?:[A-Za-z][\w.-]*|\d+(?:\.\d+){3}|\[[\da-f:]+\]|):\d{2,5}(?:[,; ]+|$))+$/;
@@ -175,7 +177,8 @@ export class AddressMapper {
     const containers = [...roles.keys()];
     const isLocal = ownHost.test(host);
     const isListenAddress = /^(?:|0\.0\.0\.0|\[::\]|[+*])$/.test(host) && address !== '';
-    const isOwn = isListenAddress || this.#container.ports.has(port) || /^(?:APP_|HTTP_|SERVER_|API_)?HOST$/.test(name);
+    const [, portSetting = ''] = this.#settings.find(([other]) => other === name.replace(/[A-Z]+$/, 'PORT')) ?? [];
+    const isOwn = isListenAddress || this.#container.ports.has(port || portSetting) || ownHostName.test(name);
     if (isLocal && isOwn && (hint === undefined || port !== '')) return { role: 'self' };
     const container = containers.find(({ hosts, publishedPorts }) =>
       isLocal ? publishedPorts.has(port) : hosts.includes(host),

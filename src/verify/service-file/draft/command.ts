@@ -4,7 +4,7 @@ import { join, posix, relative, sep } from 'node:path';
 import { quoteForPosix } from '../../../common/text/visible.js';
 import { AddressMapper, findPossibleHosts, type Network, removedAddress, toName } from './addresses.js';
 import type { Container } from './compose.js';
-import { toHostPath } from './dockerfile.js';
+import { binaryFolder, systemFolders, toHostPath } from './dockerfile.js';
 import { type DraftHost, readText } from './host.js';
 import { findPrivateRoot, isPrivate, replaceTokens } from './private-values.js';
 import { draftTexts } from './texts.js';
@@ -50,7 +50,8 @@ export function draftCommand(container: Container, network: Network, host: Draft
   const name = toName(container.name);
   const mapper = new AddressMapper(container, network);
   const workFolder = toHostPath(workdir, mounts);
-  const cwd = workFolder !== undefined && host.readFile.list?.(workFolder) ? workFolder : build?.context;
+  const isProjectFolder = workFolder !== undefined && host.readFile.list?.(workFolder);
+  const cwd = isProjectFolder && !(build && workFolder === binaryFolder(build)) ? workFolder : build?.context;
   const env = draftEnv(container, mapper, host);
   const fileNames = new Set<string>();
   const mapPath = (word: string) => {
@@ -64,24 +65,27 @@ export function draftCommand(container: Container, network: Network, host: Draft
   };
   let previous = '';
   let position = 0;
-  const run = toScript(container.words).replace(/(?:"[^"]*"|'[^']*'|[^\s;&|])+/g, (word) => {
-    const [, prefix = '', quote = '', value = ''] = /^(-*[\w.-]+=)?(["']?)(.*?)\2$/s.exec(word) ?? [];
-    const option = (prefix || (previous.startsWith('-') ? previous : '')).replace(/^-+|=$/g, '');
-    const isFirstOperand = position++ === 1;
-    previous = prefix ? '' : word;
-    if (systemProgram.test(word)) return word.replace(systemProgram, '');
-    const isPath = /^(?:\.{0,2}\/[\w./*-]+|[\w./*-]+\.(?:jar|[cm]?js|ts|py|sh|dll|ya?ml|json|toml))$/.test(
-      replaceTokens(value, 'x'),
-    );
-    const isFile = cwd !== undefined && readText(join(cwd, value), host) !== undefined;
-    if (isFile || (isPath && isFirstOperand)) fileNames.add(value);
-    if (isPath && value !== '/dev/null') return prefix + quote + mapPath(value) + quote;
-    if (ports.has(host.values.reveal(value))) return prefix + mapper.map('PORT', value);
-    // A shell variable has been mapped in the environment, and another option is not a value.
-    if (/^\$\w+$|^-[\w-]+$/.test(value)) return word;
-    if (/^[\w.]*:?\$\{?\w+(?::-\d+)?\}?$/.test(value)) return word.replace('${', () => '$${');
-    return prefix + quote + mapper.map(option, value) + quote;
-  });
+  const run = resolvePrograms(toScript(container.words), container).replace(
+    /(?:"[^"]*"|'[^']*'|[^\s;&|])+/g,
+    (word) => {
+      const [, prefix = '', quote = '', value = ''] = /^(-*[\w.-]+=)?(["']?)(.*?)\2$/s.exec(word) ?? [];
+      const option = (prefix || (previous.startsWith('-') ? previous : '')).replace(/^-+|=$/g, '');
+      const isFirstOperand = position++ === 1;
+      previous = prefix ? '' : word;
+      if (systemProgram.test(word)) return word.replace(systemProgram, '');
+      const isPath = /^(?:\.{0,2}\/[\w./*-]+|[\w./*-]+\.(?:jar|[cm]?js|ts|py|sh|dll|ya?ml|json|toml))$/.test(
+        replaceTokens(value, 'x'),
+      );
+      const isFile = cwd !== undefined && readText(join(cwd, value), host) !== undefined;
+      if (isFile || (isPath && isFirstOperand)) fileNames.add(value);
+      if (isPath && value !== '/dev/null') return prefix + quote + mapPath(value) + quote;
+      if (ports.has(host.values.reveal(value))) return prefix + mapper.map('PORT', value);
+      // A shell variable has been mapped in the environment, and another option is not a value.
+      if (/^\$\w+$|^-[\w-]+$/.test(value)) return word;
+      if (/^[\w.]*:?\$\{?\w+(?::-\d+)?\}?$/.test(value)) return word.replace('${', () => '$${');
+      return prefix + quote + mapper.map(option, value) + quote;
+    },
+  );
   const hosts = [...network.roles].flatMap(([other, role]) =>
     role === 'process' || role === 'job' ? [] : other.hosts,
   );
@@ -92,14 +96,11 @@ export function draftCommand(container: Container, network: Network, host: Draft
     if (!words || words.some((word) => hosts.includes(word)))
       host.mark(draftTexts.config(name, host.relativePath(source)));
   }
-  // The image may find its programs in the project, as with a Python virtual environment.
-  const programFolders = (container.env.get('PATH') ?? '')
-    .split(':')
-    .flatMap((folder) => toHostPath(folder, mounts) ?? []);
-  const searchPath = programFolders
+  const searchPath = listProgramFolders(container)
     .map((folder) => `$PWD/${relative(cwd ?? folder, folder).replaceAll(sep, '/')}:`)
     .join('');
   if (run === '') host.mark(draftTexts.noCommand(name));
+  if (cwd !== undefined) markCopiedData(container, cwd, [run, ...Object.values(env)], host);
   markSettings(name, { ...env, run }, fileNames, host);
   if (mapper.shortened.size > 0) host.mark(draftTexts.shortened(name, [...mapper.shortened].join(', ')));
   for (const file of container.secretFiles) host.mark(draftTexts.secretFile(name, host.relativePath(file)));
@@ -115,6 +116,42 @@ export function draftCommand(container: Container, network: Network, host: Draft
     ...(fixedPort !== undefined && { port: Number(fixedPort) }),
     ...(Object.keys(env).length > 0 && { env }),
   };
+}
+
+const readSearchPath = ({ env }: Container) => (env.get('PATH') ?? '').split(':');
+
+/** Replaces the name of each program that the image copies into its search path with the program's container path. */
+function resolvePrograms(script: string, container: Container): string {
+  const folders = [...readSearchPath(container), ...systemFolders];
+  return script.replace(/(?<=^|(?:&&|;) *(?:exec )?)[\w.-]+(?=[\s;]|$)/g, (program) => {
+    const paths = folders.map((folder) => posix.join(folder, program));
+    return paths.find((path) => container.mounts.some(({ target }) => target === path)) ?? program;
+  });
+}
+
+/** The image may find its programs in the project, as with a Python virtual environment or a folder of Go binaries. */
+function listProgramFolders(container: Container): string[] {
+  const { mounts, build } = container;
+  const folders = readSearchPath(container).flatMap((folder) => toHostPath(folder, mounts) ?? []);
+  if (build && mounts.some(({ source, target }) => source === binaryFolder(build) && systemFolders.includes(target)))
+    folders.push(binaryFolder(build));
+  return [...new Set(folders)];
+}
+
+/** Marks the copied folders and SQL files whose container path the service's code may contain. */
+function markCopiedData(container: Container, cwd: string, mappedSettings: readonly string[], host: DraftHost): void {
+  const { build, workdir, words, env } = container;
+  if (!build) return;
+  for (const { source, target, isAbsolute } of build.copies) {
+    const isData = source.endsWith('.sql') || host.readFile.list?.(source);
+    if (!isData || [cwd, build.context, binaryFolder(build)].includes(source)) continue;
+    const keepsRelativePath = !isAbsolute && join(cwd, posix.relative(workdir, target)) === source;
+    const isMapped = [...words, ...env.values()].some(
+      (text) => text.startsWith(target) && !mappedSettings.includes(text),
+    );
+    if (!keepsRelativePath && !isMapped)
+      host.mark(draftTexts.copiedData(toName(container.name), host.relativePath(source), target));
+  }
 }
 
 function draftEnv(container: Container, mapper: AddressMapper, host: DraftHost): Record<string, string> {

@@ -23,6 +23,10 @@ export interface Image {
   readonly env: Map<string, string>;
   readonly ports: string[];
   readonly mounts: Mount[];
+  /** The operands of COPY and ADD. `isAbsolute` is set if the destination is written as an absolute path. */
+  readonly copies: (Mount & { readonly isAbsolute: boolean })[];
+  /** The folders that are known to exist. */
+  readonly folders: string[];
   /** The commands that install packages or compile the service. */
   readonly buildSteps: string[];
 }
@@ -34,8 +38,15 @@ interface BuildOptions {
   readonly target: string;
 }
 
+export const systemFolders = ['/usr/local/bin', '/usr/bin', '/bin'];
+
 const buildTool =
   /^(?:\S*\/)?(?:npm|npx|yarn|pnpm|bun|pip3?|poetry|uv|mvnw?|gradlew?|cargo|dotnet|make|bundle|mix|sbt|go (?:build|install|generate))(?: |$)/;
+
+const goBuildOutput = /\bgo build\b.*?\s-o[ =]"?([^\s"]+)/g;
+
+/** Returns the host folder into which a draft builds Go programs. */
+export const binaryFolder = ({ context }: Image): string => join(context, 'bin');
 
 /** Returns the host path for a container path. The latest mount wins, and one of the exact path comes first. */
 export function toHostPath(path: string, mounts: readonly Mount[]): string | undefined {
@@ -56,6 +67,8 @@ export function readDockerfile(text: string, options: BuildOptions, { readFile, 
     env: new Map(),
     ports: [],
     mounts: [],
+    copies: [],
+    folders: [...systemFolders],
     buildSteps: [],
   };
   const stages: { readonly name: string; readonly image: Image }[] = [];
@@ -63,6 +76,7 @@ export function readDockerfile(text: string, options: BuildOptions, { readFile, 
     stages.find(({ name }, index) => [name, String(index)].includes(values.reveal(id).toLowerCase()))?.image;
   const args = new Map<string, string>();
   const lines = text.replace(/^\s*#.*\n/gm, '').replace(/\\[ \t]*\n/g, ' ');
+  const goOutputs = new Set([...lines.matchAll(goBuildOutput)].map(([, output]) => output));
   let image = structuredClone(empty);
   let hasOwnCommand = false;
   for (const [, keyword = '', source = ''] of lines.matchAll(/^[ \t]*([A-Za-z]+)[ \t]+(.*)/gm)) {
@@ -89,7 +103,7 @@ export function readDockerfile(text: string, options: BuildOptions, { readFile, 
     } else if (instruction === 'ENTRYPOINT') {
       image.entrypoint = parseExecForm(source) ?? ['sh', '-c', source];
       if (!hasOwnCommand) image.command = [];
-    } else if (instruction === 'RUN') addBuildSteps(image, expanded, options.name);
+    } else if (instruction === 'RUN') addBuildSteps(image, expanded, options.name, goOutputs.size > 1);
     else if (instruction === 'COPY' || instruction === 'ADD') {
       const from = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
       const stage = from === undefined ? undefined : findStage(from);
@@ -104,18 +118,28 @@ function parseExecForm(source: string): string[] | undefined {
   return Array.isArray(parsed) ? parsed.map(String) : undefined;
 }
 
-function addBuildSteps(image: Image, script: string, name: string): void {
+function addBuildSteps(image: Image, script: string, name: string, hasSeveralOutputs: boolean): void {
   for (const part of script.split(/&&|;/)) {
     const step = part.replace(/^(?:\s*(?:--\S+|\w+=\S*))*/, '').trim();
-    const goBuild = /^go build\b.*?\s-o[ =](\S+)/.exec(step);
-    if (goBuild?.[1]) {
-      // The binary often lies outside the copied sources, and several services may give it the same name.
-      const binary = join(image.context, 'bin', name);
-      image.mounts.push({ source: binary, target: posix.resolve(image.workdir, goBuild[1].replaceAll('"', '')) });
+    if (step.startsWith('mkdir '))
+      image.folders.push(
+        ...splitWords(step)
+          .slice(1)
+          .map((word) => posix.resolve(image.workdir, word)),
+      );
+    const output = step.startsWith('go build') && [...step.matchAll(goBuildOutput)][0]?.[1];
+    if (output) {
       const packages = splitWords(step.replace(/\s-o[ =]\S+/, '')).filter((word) =>
         /^[\w./*]*[./][\w./*-]*$/.test(replaceTokens(word, './')),
       );
-      image.buildSteps.push(['go build -o', `bin/${name}`, ...packages].join(' '));
+      // The binary often lies outside the copied sources, and several services may give it the same name.
+      const program = posix.basename(output);
+      const fileName = hasSeveralOutputs && program !== name ? `${name}-${program}` : name;
+      const target = posix.resolve(image.workdir, output);
+      const isFolder = /(?:^|\/)\.?$/.test(output) || image.folders.includes(target);
+      const hostName = isFolder ? '' : fileName;
+      image.mounts.push({ source: join(binaryFolder(image), hostName), target });
+      image.buildSteps.push(['go build -o', `bin/${hostName}`, ...packages].join(' '));
     } else if (buildTool.test(step) && !/:\/\/|\bconfig\b/.test(step)) image.buildSteps.push(step.replace(/\s+/g, ' '));
   }
 }
@@ -127,20 +151,28 @@ function addCopy(image: Image, operands: readonly string[], stage: Image | undef
   for (const operand of operands.slice(0, -1)) {
     const path = posix.resolve('/', operand);
     const source = stage ? toHostPath(path, stage.mounts) : resolve(image.context, `.${path}`);
-    if (source === undefined) continue;
+    // A copied folder also brings what was built or copied into it.
+    const folder = path.replace(/\/\*$/, '');
+    const nested = (stage?.mounts ?? [])
+      .filter((mount) => mount.target.startsWith(`${folder}/`))
+      .map((mount) => ({ source: mount.source, target: posix.join(target, mount.target.slice(folder.length)) }));
+    if (source === undefined) {
+      image.mounts.push(...nested);
+      continue;
+    }
     // A build result does not exist yet, so only its name can tell whether it is a file.
-    const isGoBinary = stage?.mounts.some(
-      (mount) => mount.target === path && mount.source.includes(join(image.context, 'bin')),
-    );
+    const isGoBinary =
+      stage !== undefined &&
+      dirname(source) === binaryFolder(image) &&
+      !path.includes('*') &&
+      stage.buildSteps.some((step) => step.startsWith('go '));
     const isFile =
       !readFile.list?.(source) && (isGoBinary || /.\.\w+$|\*/.test(posix.basename(path)) || 'text' in readFile(source));
-    const isIntoFolder = /(?:^|\/)\.?$/.test(destination) || target === image.workdir;
-    image.mounts.push({ source, target: isFile && isIntoFolder ? posix.join(target, posix.basename(path)) : target });
+    const isIntoFolder = /(?:^|\/)\.?$/.test(destination) || [image.workdir, ...image.folders].includes(target);
+    const copy = { source, target: isFile && isIntoFolder ? posix.join(target, posix.basename(path)) : target };
+    image.mounts.push(copy, ...nested);
+    image.copies.push({ ...copy, isAbsolute: destination.startsWith('/') });
     // Files such as package.json show which folder the destination stands for, unless a whole folder is copied there.
     if (isFile && isIntoFolder && !isGoBinary) image.mounts.unshift({ source: dirname(source), target });
-    // A copied folder also brings what was built or copied into it.
-    const nested = stage?.mounts.filter((mount) => mount.target.startsWith(`${path}/`)) ?? [];
-    for (const mount of nested)
-      image.mounts.push({ source: mount.source, target: posix.join(target, mount.target.slice(path.length)) });
   }
 }
