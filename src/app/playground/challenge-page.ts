@@ -3,7 +3,7 @@ import { findDeclared } from '../../common/model/instance-name.js';
 import { isJsonObject, jsonText, parseJson } from '../../common/model/json.js';
 import type { PageChallenge, PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../output/picture/picture.js';
-import { describeGoal } from '../../output/report/challenge/conditions.js';
+import { describeFoldedGoal } from '../../output/report/challenge/conditions.js';
 import type { Report } from '../../output/report/report.js';
 import { findConcurrencyLesson } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
@@ -37,7 +37,8 @@ export function toPageChallenge(
     ...(part.kind === 'code' ? describeVocabulary(part.of, scenario) : { fields: [], commands: [] }),
   }));
   const { hints, isWithheld } = challenge;
-  const commonFields = { goal: describeGoal(scenario), hints, teaches, parts, ...(isWithheld && { isWithheld }) };
+  const { goal, folded } = describeFoldedGoal(scenario, file.target);
+  const commonFields = { goal, folded, hints, teaches, parts, ...(isWithheld && { isWithheld }) };
   // `mend` is the stored name of a fix challenge.
   if (challenge.kind === 'mend')
     return { ...commonFields, kind: 'mend', concurrencyLesson: findConcurrencyLesson(currentCourse(), file.target) };

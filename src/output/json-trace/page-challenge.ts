@@ -60,8 +60,15 @@ export interface PageMove {
   readonly fault: FaultKind;
 }
 
+export interface FoldedGoal {
+  readonly goal: LocalText;
+  /** The conditions that `goal` leaves out, and the line that stands for them. Null if there are none. */
+  readonly folded: { readonly line: LocalText; readonly items: readonly LocalText[] } | null;
+}
+
 export type PageChallenge = {
   readonly goal: LocalText;
+  readonly folded: FoldedGoal['folded'];
   readonly teaches: LocalText | null;
   readonly hints: readonly LocalText[];
   /** Whether the solution was left out, so that the page must not offer it. */

@@ -24,6 +24,7 @@ export function isGap({ edit }: Culprit): boolean {
   return edit === 'add-before' || edit === 'add-after';
 }
 
+/** Returns a sentence without its final punctuation. */
 export function describeCulprit({ part, edit, line, lastLine }: Culprit): LocalText {
   const owner = part.slice(part.indexOf(':') + 1);
   const where = part.startsWith('schema:')
@@ -41,8 +42,8 @@ export function describeCulprit({ part, edit, line, lastLine }: Culprit): LocalT
     'add-after': { en: `Adding a line after line ${line}`, ru: `добавить строку после строки ${line}` },
   }[edit];
   return {
-    en: `${action.en} ${where.en} is enough to win:`,
-    ru: `Для победы достаточно ${action.ru} ${where.ru}:`,
+    en: `${action.en} ${where.en} is enough to win`,
+    ru: `Для победы достаточно ${action.ru} ${where.ru}`,
   };
 }
 

@@ -10,6 +10,13 @@ async function studentAt(target: string, device: keyof typeof readers): Promise<
   return new Student(await open(await servePlayground(target), readers[device]), device);
 }
 
+const isOnTop = (part: Element) => {
+  const { left, top, bottom } = part.getBoundingClientRect();
+  return [top + 2, bottom - 2].every((y) =>
+    part.contains((part.getRootNode() as Document).elementFromPoint(left + 20, y)),
+  );
+};
+
 it('a standalone file without the simulator shows the goal and the code, and no lesson UI', async () => {
   const student = await studentAt('scenarios/challenges/save-boris.yaml', 'laptop');
   const { page } = student;
@@ -42,13 +49,15 @@ it('moves a line on a phone without a keyboard, keeps the text, and highlights t
     ]),
   ).toEqual([expect.stringMatching(/off|none/), 'off', 'false', '16px', 0]);
 
+  const button = await student.action('attack').boundingBox();
   await student.write(code, 'BEGIN\n<b>INSRT</b>\nCOMMIT');
   await page.keyboard.press('Alt+ArrowUp');
   await page.keyboard.type(';');
   expect(await student.textOf(code)).toBe('BEGIN\nCOMMIT;\n<b>INSRT</b>');
-  // The hint appears after a pause and moves the button, so a tap at that moment could miss it.
   await page.locator('[data-code-hint]').first().waitFor();
+  expect(await student.action('attack').boundingBox()).toEqual(button);
   expect(await student.attack()).toBe('mistake');
+  expect(await student.action('attack').boundingBox()).toEqual(button);
   expect(await student.wrongLines()).toEqual(['3']);
   expect(await axeFindings(page)).toEqual([]);
   page.once('dialog', (dialog) => dialog.accept());
@@ -72,7 +81,11 @@ it.each(['make-boris-pay-twice', 'save-boris'])(
     expect(await (id === 'save-boris' ? student.attack() : student.end())).toBe('won');
     await page.getByText('this win is not saved').waitFor();
     await student.action('onward').waitFor();
+    expect(await student.primaryActions()).toEqual(['onward']);
     expect([await student.storedWins(), await axeFindings(page)]).toEqual([[], []]);
+    if (id !== 'save-boris') return;
+    await student.write(code, 'commit offset');
+    expect(await student.primaryActions()).toEqual(['attack']);
   },
 );
 
@@ -85,10 +98,7 @@ it('states a loss once, marks its lines until the code changes, and folds the in
   expect(text).toContain('Both instances ran line 2 before either reached line 7');
   expect(await student.wrongLines()).toEqual(['2', '7']);
   expect(await page.locator('[data-wrong] [data-syntax=parameter]').allTextContents()).toEqual([':event_id']);
-  expect(await page.locator('.challenge-quote').allTextContents()).toEqual([
-    '2 SELECT 1 FROM inbox WHERE event_id = :event_id',
-    '7 COMMIT',
-  ]);
+  expect(await student.result.textContent()).not.toContain('SELECT');
   const shownCode = await page.locator('[data-program=billing] [data-line] .code-line > span').allTextContents();
   expect(shownCode.join('\n')).toBe(await student.textOf(code));
   await student.press(page.locator('[data-part=violations] summary'));
@@ -123,14 +133,31 @@ it("shows the final challenge's whole pipeline before any code is written", asyn
   expect(await page.locator('[data-line]:visible').allTextContents()).toEqual(['1commit offset']);
 });
 
-it('says only that an attack succeeded, until its shortest run is known', async () => {
+it('says only that an attack succeeded, then shows the harm in an unchanged layout, and leads to the fault', async () => {
   const student = await studentAt('save-boris', 'laptop');
-  const firstLoss = student.page.locator('[data-part=shortening]');
+  const { page } = student;
+  const firstLoss = page.locator('[data-part=shortening]');
   await student.waitForPostgres();
+  await student.editor(code).waitFor();
+  const layout = await student.layout();
+  expect(await student.primaryActions()).toEqual(['attack']);
   const firstText = firstLoss.textContent({ timeout: 120_000 });
   expect(await student.attack()).toBe('lost');
   expect(await firstText).toBe('The attack succeeded. Looking for the shortest run…');
   expect(await firstLoss.count()).toBe(0);
+  expect(await student.result.textContent()).toContain('Boris paid twice for order-2.Line 2 never reached the server');
+  expect(await student.layout()).toEqual(layout);
+  const rows = page.locator('.place tr', { hasText: 'Boris' });
+  expect(await Promise.all((await rows.all()).map((row) => row.evaluate(isOnTop)))).toEqual([true, true]);
+  expect(await page.getByText('INSERT INTO payments').filter({ visible: true }).count()).toBe(2);
+  await student.press(page.locator('[data-watch=fault]'));
+  expect(await page.locator('.narration h2').textContent()).toMatch(/commit-offset.*lost/);
+  expect(await rows.count()).toBe(1);
+
+  await page.setViewportSize(readers.phone.viewport);
+  await expect
+    .poll(() => student.result.locator('[data-breach]:visible').allInnerTexts())
+    .toEqual(Array(2).fill('order-2, Boris, 300'));
 });
 
 it.each(['en', 'ru'])("lists the final challenge's goal, and shows its button on a laptop, in %s", async (lang) => {
@@ -138,15 +165,12 @@ it.each(['en', 'ru'])("lists the final challenge's goal, and shows its button on
     await open(`${await servePlayground('build-it-all')}#lang=${lang}`, readers.laptop),
     'laptop',
   );
-  const isOnTop = (part: Element) => {
-    const { left, top, bottom } = part.getBoundingClientRect();
-    return [top + 2, bottom - 2].every((y) =>
-      part.contains((part.getRootNode() as Document).elementFromPoint(left + 20, y)),
-    );
-  };
   expect(await student.action('attack').evaluate(isOnTop)).toBe(true);
+  expect(await student.page.locator('.challenge-goal li:visible').count()).toBe(6);
+  await student.press(student.page.locator('.challenge-goal summary'));
+  await student.action('attack').focus();
   const items = await student.page.locator('.challenge-goal li').all();
-  expect(await Promise.all(items.map((item) => item.evaluate(isOnTop)))).toEqual(Array(9).fill(true));
+  expect(await Promise.all(items.map((item) => item.evaluate(isOnTop)))).toEqual(Array(10).fill(true));
   // The button does not hide the editor that has the focus.
   await student.editor(code).focus();
   expect(await student.editor(code).evaluate(isOnTop)).toBe(true);
@@ -207,7 +231,7 @@ it('adds the faulty line below an unchanged verdict, and marks its clause or its
     clause: await page.locator('[data-underlined]').allTextContents(),
     findings: await axeFindings(page),
   }).toEqual({
-    culprit: `Changing line 1 in the code of billing is enough to win:1 ${insert('0')}`,
+    culprit: 'Changing line 1 in the code of billing is enough to win.',
     verdict,
     lines: ['1'],
     clause: ['0'],

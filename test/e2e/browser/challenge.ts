@@ -37,6 +37,26 @@ export class Student {
     return this.page.locator('[data-wrong]').evaluateAll((lines) => lines.map(({ dataset }) => dataset.wrong));
   }
 
+  /** The actions of the visible buttons that are filled with the accent color, which the task's heading also has. */
+  async primaryActions(): Promise<(string | undefined)[]> {
+    const accent = await this.page.evaluate('getComputedStyle(document.querySelector(".challenge-goal h2")).color');
+    return this.page
+      .locator(':is(button, a):visible')
+      .evaluateAll(
+        (buttons, color) =>
+          buttons
+            .filter((button) => button.ownerDocument.defaultView?.getComputedStyle(button).backgroundColor === color)
+            .map(({ dataset }) => dataset.action),
+        accent,
+      );
+  }
+
+  /** The boxes that a result must not move on a laptop. */
+  async layout() {
+    const parts = await this.page.locator('.challenge-task, .challenge-goal, .editor-text, [data-action=attack]').all();
+    return Promise.all(parts.map((part) => part.boundingBox()));
+  }
+
   press(target: Locator): Promise<void> {
     return this.device === 'phone' ? target.tap() : target.click();
   }

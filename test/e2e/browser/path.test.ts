@@ -4,7 +4,7 @@ import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
 import type { Language } from '../../../src/common/model/text.js';
-import { describeGoal } from '../../../src/output/report/challenge/conditions.js';
+import { describeFoldedGoal } from '../../../src/output/report/challenge/conditions.js';
 import { splitGoal } from '../../../src/output/report/challenge/goal.js';
 import { pathWordings } from '../../../src/output/wording/path-wordings.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
@@ -84,7 +84,8 @@ async function play(student: Student, id: string, lang: Language): Promise<void>
   const challenge = present(scenario.challenge, 'challenge');
   const teaches = present(scenario.teaches, 'conclusion')[lang];
   const goalBlocks = await page.locator('.challenge-goal :is(p, li)').allTextContents();
-  expect(goalBlocks).toEqual(splitGoal(describeGoal(scenario)[lang]).flat());
+  const { goal, folded } = describeFoldedGoal(scenario, id);
+  expect(goalBlocks).toEqual([...splitGoal(goal[lang]).flat(), ...(folded?.items ?? []).map((item) => item[lang])]);
   if (challenge.kind === 'schedule') {
     await student.waitForPostgres();
     await student.runLines(challenge.solution);
@@ -97,8 +98,12 @@ async function play(student: Student, id: string, lang: Language): Promise<void>
   expect.soft((code?.y ?? Number.NaN) + (code?.height ?? 0), id).toBeLessThan(page.viewportSize()?.height ?? 0);
   await student.waitForPostgres();
 
+  const layout = await student.layout();
+  if (challenge.kind === 'mend') expect(await student.primaryActions(), id).toEqual(['attack']);
   const loss = await timed(student, id, () => lose(student, challenge));
   expect(loss, id).toBe(challenge.kind === 'break' ? 'missed' : 'lost');
+  expect(await student.primaryActions(), id).toEqual([challenge.kind === 'break' ? 'undo' : 'attack']);
+  if (student.device === 'laptop') expect.soft(await student.layout(), id).toEqual(layout);
   await student.press(page.locator('[data-watch=end]'));
   await page.locator('[data-end]').waitFor();
   expect(await page.locator('#app').textContent()).not.toContain(teaches);
@@ -107,6 +112,7 @@ async function play(student: Student, id: string, lang: Language): Promise<void>
   expect(await student.storedWins()).not.toContain(id);
 
   expect(await win(student, challenge, id), id).toBe('won');
+  expect(await student.primaryActions(), id).toEqual(['onward']);
   expect(await student.result.textContent()).toContain(teaches);
   expect.soft(await sidewaysScroll(page), id).toBe(0);
 }

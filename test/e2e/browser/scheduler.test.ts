@@ -40,8 +40,11 @@ it('shows a lock wait, undoes a turn, continues from a file and stores the win',
   await page.locator('[type=file]').setInputFiles(await (await download).path());
   await student.waitForTurns(8);
   expect([await readBoard(), await student.storedWins()]).toEqual([blocked, []]);
+  const layout = await student.layout();
   await student.runLines(turns('billing-1, billing-2'));
+  expect(await student.layout()).toEqual(layout);
   expect([await student.end(), await student.storedWins()]).toEqual(['won', [id]]);
+  expect(await student.primaryActions()).toEqual(['onward']);
   expect(await student.action('onward').getAttribute('href')).toMatch(/^two-billings\.html/);
 });
 
@@ -50,6 +53,7 @@ it('stores neither a loss nor the opened solution, on a phone in ru', async () =
   const student = new Student(page, 'phone');
   await student.runLines(turns(oneAfterTheOther));
   expect(await student.end()).toBe('missed');
+  expect(await student.primaryActions()).toEqual(['restart']);
   for (const action of ['hint', 'hint', 'solution', 'use-solution']) await student.action(action).click();
   await page.locator('[data-result=won]').waitFor();
   expect([await student.storedWins(), await sidewaysScroll(page)]).toEqual([[], 0]);

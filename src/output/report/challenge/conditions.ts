@@ -11,15 +11,10 @@ import { readWorkload } from '../../../simulator/explore/conditions/inputs.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { FoldedGoal } from '../../json-trace/page-challenge.js';
 import { conditionNames, conditionTexts as texts } from '../../wording/challenge-conditions.js';
 import { feedbackWordings } from '../../wording/challenge-wordings.js';
 import { localText } from '../picture/local-text.js';
-
-export interface FoldedGoal {
-  readonly goal: LocalText;
-  /** The conditions that `goal` leaves out, and the line that stands for them. Null if there are none. */
-  readonly folded: { readonly line: LocalText; readonly items: readonly LocalText[] } | null;
-}
 
 /** The author's goal and, for a fix challenge, the list of its faults and of all conditions that apply. */
 export function describeGoal(scenario: Scenario): LocalText {

@@ -14,7 +14,7 @@ export function culpritLines(culprit: Culprit | null, textOf: (part: string) => 
   const { language, paint } = format;
   if (!culprit) return format.prose(culpritTexts.notFound[language], 0).map(paint.quiet);
   return [
-    ...format.prose(describeCulprit(culprit)[language], 0).map(paint.heading),
+    ...format.prose(`${describeCulprit(culprit)[language]}:`, 0).map(paint.heading),
     ...quoteCulprit(culprit, textOf(culprit.part), format),
   ];
 }

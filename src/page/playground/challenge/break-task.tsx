@@ -13,6 +13,7 @@ import { FileButtons } from './file-buttons.js';
 import { FoldedPart, Hints } from './help.js';
 import type { ChallengeLabels } from './labels.js';
 import { describeFirstViolation, faultMoments } from './shown-run.js';
+import { TaskLayout, useNarrowWindow } from './task-layout.js';
 import type { Game } from './use-challenge.js';
 import type { Moves, Turn } from './use-moves.js';
 import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
@@ -52,20 +53,15 @@ export function BreakTask({ game, challenge, moves }: Props & { readonly moves: 
   const codeParts = challenge.parts.filter(({ kind }) => kind === 'code');
   const schemas = challenge.parts.filter(({ kind }) => kind === 'schema');
   const operations = turn?.attempt.operations ?? challenge.operations;
-  return (
+  const result = (
+    <div role="status">
+      {error && <Verdict end="undecided" title={error} result={error} />}
+      {turn && <Result game={game} challenge={challenge} turn={turn} undo={undo} />}
+    </div>
+  );
+  const help = (
     <>
-      <div class="challenge-code">
-        {codeParts.map((part) => (
-          <FoldedPart key={part.id} game={game} part={part} isOpen />
-        ))}
-      </div>
-      <Operations key={turn?.moves.length} game={game} operations={operations} isPlaying={isPlaying} add={add} />
-      <EngineStatus client={client} lang={lang} />
-      <div role="status">
-        {isPlaying && <p class="playground-hint">{words.playing}</p>}
-        {error && <Verdict end="undecided" title={error} result={error} />}
-        {turn && <Result game={game} challenge={challenge} turn={turn} undo={undo} />}
-      </div>
+      {' '}
       {!turn && <WatchRun game={game} />}
       <FileButtons
         game={game}
@@ -88,6 +84,20 @@ export function BreakTask({ game, challenge, moves }: Props & { readonly moves: 
         })}
       </Hints>
     </>
+  );
+  return (
+    <TaskLayout game={game} result={result} help={help}>
+      <div class="challenge-code">
+        {codeParts.map((part) => (
+          <FoldedPart key={part.id} game={game} part={part} isOpen />
+        ))}
+      </div>
+      <Operations key={turn?.moves.length} game={game} operations={operations} isPlaying={isPlaying} add={add} />
+      <p class="playground-hint" role="status">
+        {isPlaying && words.playing}
+      </p>
+      <EngineStatus client={client} lang={lang} />
+    </TaskLayout>
   );
 }
 
@@ -151,6 +161,7 @@ const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'ne
 function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; undo(): void }) {
   const { words, lang } = game;
   const { isWon, moves, picture, notices } = turn.attempt;
+  const isNarrow = useNarrowWindow();
   const violationText = describeFirstViolation(picture);
   const undoButton = (
     <button
@@ -175,10 +186,12 @@ function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; 
           </p>
         ))}
       {!isWon && violationText && <p>{`${words.otherHarm} ${violationText[lang]}`}</p>}
-      <FinalRows game={game} picture={picture} />
+      {isNarrow && <FinalRows game={game} picture={picture} />}
       {isWon && <AfterWin game={game} />}
-      <JumpButtons game={game} />
-      {undoButton}
+      <div class="playground-row">
+        {undoButton}
+        <JumpButtons game={game} />
+      </div>
     </Verdict>
   );
 }

@@ -1,11 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import {
-  type Culprit,
-  culpritTexts,
-  describeCulprit,
-  listCulpritLines,
-} from '../../../output/wording/challenge-culprit.js';
-import { locateHint } from '../../../simulator/programs/inline/diagnosis/hint.js';
+import { type Culprit, culpritTexts, describeCulprit } from '../../../output/wording/challenge-culprit.js';
 import { Correction } from './code-hints.js';
 import type { AttackResult } from './use-attack.js';
 import type { Game } from './use-challenge.js';
@@ -39,43 +33,18 @@ export function useCulprit({ client, source, lang }: Game, result: AttackResult 
   return ended?.state === 'finished' ? ended : null;
 }
 
-export function CulpritNotice({ game: { challenge, lang }, search }: { game: Game; search: CulpritSearch }) {
-  const { result, state, culprit } = search;
+export function CulpritNotice({ game: { lang }, search }: { game: Game; search: CulpritSearch }) {
+  const { state, culprit } = search;
   if (!culprit)
     return (
       <p class="playground-hint challenge-culprit" data-culprit={state === 'searching' ? state : 'none'}>
         {culpritTexts[state === 'searching' ? state : 'notFound'][lang]}
       </p>
     );
-  const text = result.texts[culprit.part] ?? challenge.parts.find(({ id }) => id === culprit.part)?.start ?? '';
-  const gap = (
-    <code class="challenge-quote">
-      <mark>…</mark>
-    </code>
-  );
   return (
-    <div class="playground-notice challenge-culprit" data-kind="warning" data-culprit={culprit.edit}>
-      <b>{describeCulprit(culprit)[lang]}</b>
-      {culprit.edit === 'add-before' && gap}
-      {listCulpritLines(culprit).map(({ line }) => (
-        <code class="challenge-quote">
-          <b>{line}</b> <MarkedLine text={text.split('\n')[line - 1] ?? ''} clause={culprit.clause} />
-        </code>
-      ))}
-      {culprit.edit === 'add-after' && gap}
+    <p class="challenge-culprit" data-culprit={culprit.edit}>
+      <b>{describeCulprit(culprit)[lang]}.</b>
       <Correction line={culprit.correctedLine} lang={lang} />
-    </div>
-  );
-}
-
-function MarkedLine({ text, clause }: { text: string; clause: Culprit['clause'] }) {
-  if (!clause) return <span>{text}</span>;
-  const { start, end } = locateHint(clause, text);
-  return (
-    <span>
-      {text.slice(0, start)}
-      <mark>{text.slice(start, end)}</mark>
-      {text.slice(end)}
-    </span>
+    </p>
   );
 }

@@ -1,8 +1,7 @@
 import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
-import { highlight } from '../../../output/report/challenge/highlight.js';
-import { CodeLine } from '../../diagram/code-line.js';
+import { pathLinks } from '../../course/lesson-page.js';
 import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
 import { HintNotice, useLiveHints } from './code-hints.js';
 import { CulpritNotice, useCulprit } from './culprit.js';
@@ -10,12 +9,13 @@ import { Editor } from './editor.js';
 import { FileButtons } from './file-buttons.js';
 import { FoldedPart, Hints, Listing, SyntaxReference } from './help.js';
 import type { ChallengeWork } from './stored-work.js';
+import { TaskLayout, useNarrowWindow } from './task-layout.js';
 import { type AttackResult, useAttack } from './use-attack.js';
 import type { Game } from './use-challenge.js';
 import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
 
 export function FixTask({ game }: { game: Game }) {
-  const { challenge, client, words, lang, work, isStored, changeWork } = game;
+  const { challenge, words, lang, work, isStored, changeWork } = game;
   const attack = useAttack(game);
   const { result } = attack;
   const hints = useLiveHints(game);
@@ -40,35 +40,18 @@ export function FixTask({ game }: { game: Game }) {
   const restart = () => {
     if (confirm(words.confirmRestart)) replaceTexts({});
   };
-  return (
+  const verdict = (
     <>
-      {editableParts.map((part) => (
-        <Editor
-          key={part.id}
-          part={part}
-          words={words}
-          lang={lang}
-          hints={hints}
-          explainsHints={!result?.end.hints || isOutdated || isErrorInEditor}
-          text={textOf(part)}
-          codeError={codeErrorIn(part)}
-          markedLines={faultyLines.flatMap((faulty) => (faulty.part === part.id ? faulty.line : []))}
-          culprit={culprit?.part === part.id ? culprit : null}
-          onChange={(text) => changeWork({ texts: { ...work.texts, [part.id]: text } })}
-        />
-      ))}
-      {!isStored && (
-        <p class="playground-notice" data-kind="warning" role="alert">
-          {words.notStored}
-        </p>
-      )}
-      <AttackButton game={game} attack={attack} isWon={result?.end.kind === 'won' && !isOutdated} />
-      <EngineStatus client={client} lang={lang} />
-      <div role="status" data-shows-run={Boolean(result?.picture) && !isOutdated}>
-        {attack.progress?.hasLoss && <p data-part="shortening">{words.shortening}</p>}
+      {' '}
+      <div role="status">
         {result && !isErrorInEditor && <Result game={game} result={result} isOutdated={isOutdated} />}
       </div>
       <div aria-live="polite">{search && <CulpritNotice game={game} search={search} />}</div>
+    </>
+  );
+  const help = (
+    <>
+      {' '}
       <div class="playground-row challenge-links">
         {!result?.picture && <WatchRun game={game} />}
         {editableParts.some((part) => textOf(part) !== part.start) && (
@@ -90,6 +73,31 @@ export function FixTask({ game }: { game: Game }) {
       </Hints>
     </>
   );
+  return (
+    <TaskLayout game={game} result={verdict} help={help}>
+      {editableParts.map((part) => (
+        <Editor
+          key={part.id}
+          part={part}
+          words={words}
+          lang={lang}
+          hints={hints}
+          explainsHints={!result?.end.hints || isOutdated || isErrorInEditor}
+          text={textOf(part)}
+          codeError={codeErrorIn(part)}
+          markedLines={faultyLines.flatMap((faulty) => (faulty.part === part.id ? faulty.line : []))}
+          culprit={culprit?.part === part.id ? culprit : null}
+          onChange={(text) => changeWork({ texts: { ...work.texts, [part.id]: text } })}
+        />
+      ))}
+      {!isStored && (
+        <p class="playground-notice" data-kind="warning" role="alert">
+          {words.notStored}
+        </p>
+      )}
+      <AttackButton game={game} attack={attack} isWon={result?.end.kind === 'won' && !isOutdated} />
+    </TaskLayout>
+  );
 }
 
 interface ButtonProps {
@@ -98,9 +106,14 @@ interface ButtonProps {
   readonly isWon: boolean;
 }
 
-function AttackButton({ game: { words, client }, attack: { progress, start, stop }, isWon }: ButtonProps) {
+function AttackButton({
+  game: { words, client, course, lang },
+  attack: { progress, start, stop },
+  isWon,
+}: ButtonProps) {
   const isLoading = usePlaygroundStatus(client).kind === 'loading';
   const isIdle = progress === null;
+  const leadsOnward = isWon && pathLinks(course, lang).length > 0;
   const onClick = ({ detail: clickCount }: MouseEvent) => {
     if (isIdle) void start();
     // A double click must not stop the attack that it started.
@@ -110,13 +123,17 @@ function AttackButton({ game: { words, client }, attack: { progress, start, stop
     <div class="playground-row challenge-attack">
       <button
         type="button"
-        class={isIdle && !isWon ? 'playground-button playground-primary' : 'playground-button'}
+        class={leadsOnward ? 'playground-button' : 'playground-button playground-primary'}
         data-action={isIdle ? 'attack' : 'stop'}
         onClick={onClick}
       >
         {isIdle ? words.attack : words.stop}
       </button>
-      {!isIdle && !isLoading && <span class="playground-hint">{words.attacking(progress.scheduleCount)}</span>}
+      {!isIdle && !isLoading && !progress.hasLoss && (
+        <span class="playground-hint">{words.attacking(progress.scheduleCount)}</span>
+      )}
+      <span role="status">{progress?.hasLoss && <span data-part="shortening">{words.shortening}</span>}</span>
+      <EngineStatus client={client} lang={lang} />
     </div>
   );
 }
@@ -124,12 +141,14 @@ function AttackButton({ game: { words, client }, attack: { progress, start, stop
 function Result({ game, result, isOutdated }: { game: Game; result: AttackResult; isOutdated: boolean }) {
   const { words, lang } = game;
   const { end, picture } = result;
+  // Without the diagram beside it, the verdict shows the harm itself.
+  const isNarrow = useNarrowWindow();
   const title = end.kind === 'lost' ? end.what[lang] : words[end.kind];
   return (
     <Verdict end={end.kind} title={title} result={result}>
       {isOutdated && <p class="playground-hint">{words.outdated}</p>}
+      {end.kind === 'lost' && isNarrow && <FinalRows game={game} picture={game.playback.run.picture} />}
       {'why' in end && <p>{end.why[lang]}</p>}
-      <QuotedLines game={game} result={result} />
       {!isOutdated &&
         end.hints?.map((hint) => (
           <HintNotice
@@ -144,40 +163,24 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
           {end.remark[lang]}
         </p>
       )}
-      {end.kind === 'won' && <AfterWin game={game} />}
-      {end.kind === 'lost' && picture && (
-        <>
-          {end.faults === 0 && <p class="playground-hint">{words.noFault}</p>}
-          {end.isOtherInput && <p class="playground-hint">{words.otherInput}</p>}
+      {end.kind === 'won' && <AfterWin game={game} isOutdated={isOutdated} />}
+      {end.kind === 'lost' && end.faults === 0 && <p class="playground-hint">{words.noFault}</p>}
+      {end.kind === 'lost' && end.isOtherInput && <p class="playground-hint">{words.otherInput}</p>}
+      <div class="playground-row">
+        {picture && <JumpButtons game={game} />}
+        {end.kind === 'lost' && (
           <details class="challenge-details" data-part="violations">
             <summary>{words.details}</summary>
-            <FinalRows game={game} picture={picture} />
+            {picture && <FinalRows game={game} picture={picture} />}
             {end.violations.map(({ invariant, details }) => (
               <p>
                 ✗ <code>{invariant}</code>: {details.map((text) => text[lang]).join(' ')}
               </p>
             ))}
           </details>
-        </>
-      )}
-      {picture && <JumpButtons game={game} />}
+        )}
+      </div>
     </Verdict>
-  );
-}
-
-/** Quotes the lines that the explanation names, as they were at the time of the attack. */
-function QuotedLines({ game: { challenge }, result: { end, texts } }: { game: Game; result: AttackResult }) {
-  if (!('lines' in end)) return null;
-  const hasSeveralPrograms = challenge.parts.filter(({ kind }) => kind === 'code').length > 1;
-  return challenge.parts.flatMap(({ id, start, of: owner }) =>
-    highlight(texts[id] ?? start).map(
-      (spans, index) =>
-        end.lines.some(({ part, line }) => part === id && line === index + 1) && (
-          <code class="challenge-quote">
-            <b>{hasSeveralPrograms ? `${owner}:${index + 1}` : index + 1}</b> <CodeLine spans={spans} />
-          </code>
-        ),
-    ),
   );
 }
 

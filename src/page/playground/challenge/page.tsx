@@ -8,32 +8,24 @@ import { labels as playgroundLabels } from '../labels.js';
 import type { PlaygroundData } from '../state/run-set.js';
 import { BreakTask, createMoveInjector } from './break-task.js';
 import { FixTask } from './fix-task.js';
-import { Goal } from './goal.js';
 import { type Game, useChallenge } from './use-challenge.js';
 import { useMoves } from './use-moves.js';
 
 /** Shows the task next to the player. A narrow window shows one at a time. */
 export function ChallengePage({ data, challenge }: { data: PlaygroundData; challenge: PageChallenge }) {
   const game = useChallenge(data, challenge);
-  const { words, lang, playback, view, setView, winStatus } = game;
+  const { words, lang, playback, view, setView } = game;
   const moves = useMoves(game);
   useViewChange(view);
   return (
     <div class="challenge" data-view={view} data-kind={challenge.kind}>
       <FaultInjection.Provider value={createMoveInjector(game, moves)}>
         <PlayerView playback={playback} home={<Home game={game} />}>
-          <section class="challenge-task playground-stack" aria-label={words.task}>
-            <Goal
-              heading={words.kinds[challenge.kind]}
-              wonLabel={winStatus.isWon && words.isWon}
-              text={challenge.goal[lang]}
-            />
-            {challenge.kind === 'break' ? (
-              <BreakTask game={game} challenge={challenge} moves={moves} />
-            ) : (
-              <FixTask game={game} />
-            )}
-          </section>
+          {challenge.kind === 'break' ? (
+            <BreakTask game={game} challenge={challenge} moves={moves} />
+          ) : (
+            <FixTask game={game} />
+          )}
           <p class="challenge-caption">{playback.run.picture.end.summary[lang]}</p>
           <button
             type="button"
@@ -61,7 +53,8 @@ function useViewChange(view: Game['view']): void {
     const { top, focused } = taskViewState.current;
     const target = view === 'task' ? focused : document.querySelector('[data-action=next]');
     if (target instanceof HTMLElement) target.focus({ preventScroll: true });
-    scrollTo(0, view === 'task' ? top : 0);
+    if (view === 'task') scrollTo(0, top);
+    else scrollBy(0, document.querySelector('.sides')?.getBoundingClientRect().top ?? 0);
     if (view === 'task') taskViewState.current = null;
   }, [view]);
 }

@@ -49,7 +49,7 @@ export function SchedulePage({ data, challenge }: { data: PlaygroundData; challe
 }
 
 function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChallenge }) {
-  const { lang, words, client, winStatus } = game;
+  const { lang, words, client } = game;
   const { attempt, error, runLine, undo, replace } = useTurns(game, challenge.board);
   const { kind, schedule, board } = attempt;
   const texts = scheduleWordings[lang];
@@ -57,7 +57,7 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
   const otherParts = challenge.parts.filter(({ start }) => board.processes.every(({ code }) => code.trim() !== start));
   return (
     <main data-turns={schedule.length}>
-      <Goal heading={words.kinds.schedule} wonLabel={winStatus.isWon && words.isWon} text={challenge.goal[lang]} />
+      <Goal game={game} />
       <BoardPrograms attempt={attempt} lang={lang} />
       <fieldset class="schedule-turns" aria-label={texts.question}>
         {board.processes.map((process) => (
@@ -78,7 +78,7 @@ function ScheduleTask({ game, challenge }: { game: Game; challenge: ScheduleChal
           </button>
           <button
             type="button"
-            class="playground-button"
+            class={kind === 'lost' ? 'playground-button playground-primary' : 'playground-button'}
             data-action="restart"
             aria-disabled={isAtStart}
             onClick={() => replace([])}

@@ -30,8 +30,14 @@ export function shownRun(picture: Picture, caption: Caption, start = picture): R
 
 /** Keeps only the violation that the verdict describes, so that the diagram marks its rows without restating it. */
 export function withOneViolation(picture: Picture, { what, violations }: LossFeedback): Picture {
+  const ofInvariant = picture.moments
+    .flatMap(({ breaches = [] }) => breaches)
+    .filter(({ invariant }) => invariant === violations[0]?.invariant);
+  // The rows of other events would push those of the first one out of a long table.
+  const firstSubject = JSON.stringify(ofInvariant[0]?.subjects[0]);
+  const described = ofInvariant.filter(({ subjects }) => JSON.stringify(subjects[0]) === firstSubject);
   const moments = picture.moments.map(({ breaches, ...moment }) => {
-    const violation = breaches?.find(({ invariant }) => invariant === violations[0]?.invariant);
+    const violation = breaches?.find((candidate) => described.includes(candidate));
     return violation ? { ...moment, breaches: [{ ...violation, text: what, evidence: [] }] } : moment;
   });
   return { ...picture, moments, end: { ...picture.end, invariants: [] } };
@@ -42,10 +48,10 @@ export function faultMoments({ moments }: Picture): number[] {
   return moments.flatMap(({ message }, index) => (message?.fault && !message.late ? index + 1 : []));
 }
 
-/** The first fault, or else the first line of code that violates an invariant. */
-export function findDecisiveMoment(picture: Picture): number | 'end' {
-  const index = picture.moments.findIndex(({ breaches, code }) => breaches && code?.line);
-  return faultMoments(picture)[0] ?? (index < 0 ? 'end' : index + 1);
+/** The first moment at which a line of code violates an invariant. */
+export function findViolatingMoment({ moments }: Picture): number | null {
+  const index = moments.findIndex(({ breaches, code }) => breaches && code?.line);
+  return index < 0 ? null : index + 1;
 }
 
 /** The first violation as one sentence; null if all invariants hold. */

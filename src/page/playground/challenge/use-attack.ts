@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import type { AttackProgress, FixAttemptResult } from '../../../app/playground/challenge.js';
 import { labels } from './labels.js';
-import { findDecisiveMoment, withOneViolation } from './shown-run.js';
+import { withOneViolation } from './shown-run.js';
 import type { ChallengeWork } from './stored-work.js';
 import type { Game } from './use-challenge.js';
 
@@ -42,7 +42,7 @@ export function useAttack({ challenge, client, source, lang, start: startPicture
     setResult({ ...attackResult, texts });
     const { end, picture } = attackResult;
     if (end.kind === 'won') win();
-    if (picture && end.kind === 'lost') show(withOneViolation(picture, end), 'attack', findDecisiveMoment(picture));
+    if (picture && end.kind === 'lost') show(withOneViolation(picture, end), 'attack', 'end');
     else if (picture) show(picture, 'survived', 'end');
     else show(startPicture, 'startCode', 0);
   };

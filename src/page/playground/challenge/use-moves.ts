@@ -1,7 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import type { BreakAttemptResult } from '../../../app/playground/challenge.js';
 import type { PageMove } from '../../../output/json-trace/page-challenge.js';
-import { faultMoments } from './shown-run.js';
 import type { Game } from './use-challenge.js';
 
 export interface Turn {
@@ -23,7 +22,7 @@ export function useMoves({ client, source, lang, start, show, win }: Game) {
     setTurns(newTurns);
     setError(null);
     if (!attempt) show(start, 'start', 0);
-    else show(attempt.picture, 'moves', attempt.isWon ? 'end' : (faultMoments(attempt.picture).at(-1) ?? 'end'));
+    else show(attempt.picture, 'moves', 'end');
   };
   /** Supersedes a call that is still running. */
   const play = async (earlierTurns: readonly Turn[], addedMoves: readonly PageMove[]) => {

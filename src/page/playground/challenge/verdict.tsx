@@ -6,7 +6,8 @@ import type { Picture } from '../../../output/picture/picture.js';
 import { sceneAt } from '../../../output/picture/scene.js';
 import { type PathLink, pathLinks } from '../../course/lesson-page.js';
 import { Prose } from '../../popup/terms.js';
-import { faultMoments } from './shown-run.js';
+import { faultMoments, findViolatingMoment } from './shown-run.js';
+import { useNarrowWindow } from './task-layout.js';
 import type { Game } from './use-challenge.js';
 
 const verdictStyles = {
@@ -44,7 +45,8 @@ export function Verdict({ end, title, result, children }: VerdictProps) {
 }
 
 /** Shows what the challenge teaches, and links to the next steps. */
-export function AfterWin({ game: { challenge, course, winStatus, words, lang } }: { game: Game }) {
+export function AfterWin({ game, isOutdated = false }: { game: Game; isOutdated?: boolean }) {
+  const { challenge, course, winStatus, words, lang } = game;
   const [main, ...others] = pathLinks(course, lang);
   return (
     <>
@@ -55,7 +57,11 @@ export function AfterWin({ game: { challenge, course, winStatus, words, lang } }
       )}
       {winStatus.hasSeenSolution && !winStatus.isWon && <p data-part="not-counted">{words.notCounted}</p>}
       {main && (
-        <a class="playground-button playground-primary" data-action="onward" href={main.href}>
+        <a
+          class={isOutdated ? 'playground-button' : 'playground-button playground-primary'}
+          data-action="onward"
+          href={main.href}
+        >
           {nameOf(main)} <span aria-hidden="true">→</span>
         </a>
       )}
@@ -68,20 +74,23 @@ export function AfterWin({ game: { challenge, course, winStatus, words, lang } }
   );
 }
 
-/** Shows the rows in the run's final state. */
+/** Shows the rows in the run's final state, starting with those that violate an invariant. */
 export function FinalRows({ game: { words }, picture }: { game: Game; picture: Picture }) {
   const { tables } = sceneAt(picture, picture.moments.length);
   return (
     <div class="challenge-rows">
       <p>{words.atEnd}</p>
       <dl>
-        {tables.flatMap(({ name, rows }) => [
+        {tables.flatMap(({ name, rows, breaches }) => [
           <dt>{name}</dt>,
           <dd>
             {rows.length === 0 && <i>{words.noRows}</i>}
-            {rows.slice(0, maxShownRows).map(({ values }) => (
-              <div>{values.map((value) => value ?? 'NULL').join(', ')}</div>
-            ))}
+            {[...rows]
+              .sort((one, other) => Number(breaches.has(other.id)) - Number(breaches.has(one.id)))
+              .slice(0, maxShownRows)
+              .map(({ id, values }) => (
+                <div data-breach={breaches.get(id)?.invariant}>{values.map((value) => value ?? 'NULL').join(', ')}</div>
+              ))}
             {rows.length > maxShownRows && <i>{words.moreRows(rows.length - maxShownRows)}</i>}
           </dd>,
         ])}
@@ -90,19 +99,20 @@ export function FinalRows({ game: { words }, picture }: { game: Game; picture: P
   );
 }
 
-/** Buttons that jump to the run's start, first fault and end in the diagram. */
+/** Buttons that jump to the run's first fault (or else its violating line), start and end in the diagram. */
 export function JumpButtons({ game: { words, playback, goTo, setView } }: { game: Game }) {
+  const isNarrow = useNarrowWindow();
   const [fault] = faultMoments(playback.run.picture);
-  const jumps: { place: keyof typeof words.places; screen: string }[] = [{ place: 'start', screen: '0' }];
-  if (fault) jumps.push({ place: 'fault', screen: String(fault) });
-  jumps.push({ place: 'end', screen: 'end' });
+  const cause = fault ?? findViolatingMoment(playback.run.picture);
+  const jumps: { place: keyof typeof words.places; screen: string }[] = [];
+  if (cause) jumps.push({ place: fault ? 'fault' : 'cause', screen: String(cause) });
+  jumps.push({ place: 'start', screen: '0' }, { place: 'end', screen: 'end' });
   const watch = (screen: string) => {
     goTo(screen);
-    if (matchMedia('(width < 1000px)').matches) setView('picture');
+    if (isNarrow) setView('picture');
   };
   return (
     <p class="playground-row">
-      {words.watch}
       {jumps.map(({ place, screen }) => (
         <button key={place} type="button" class="link" data-watch={place} onClick={() => watch(screen)}>
           {words.places[place]}
