@@ -2,6 +2,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import type { PictureNode } from '../../output/picture/picture.js';
 import { Card } from './card.js';
 import { Exchange } from './exchange.js';
+import { FlowLine } from './flow-line.js';
 import { IdleDatabases } from './idle.js';
 import { arrangeStage } from './layout.js';
 import { scrollableProps } from './parts.js';
@@ -55,6 +56,7 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
       data-moving={lastMove.current.isForward}
       data-narrow={layout.isNarrow}
     >
+      {layout.isNarrow && <FlowLine view={view} hiddenIds={hiddenIds} />}
       <div
         class="place-stage"
         ref={stage}

@@ -1,7 +1,8 @@
 import { effectOnRequest } from '../../common/model/fault.js';
-import { clientId, isLocalCall } from '../../output/picture/nodes.js';
+import { clientId, findReplication, isLocalCall } from '../../output/picture/nodes.js';
 import type { Message } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
+import type { View } from './view.js';
 
 /** The delivery state of a request or reply. */
 export type DeliveryState = 'arrived' | 'lost' | 'hanging' | 'none';
@@ -16,6 +17,22 @@ export function messageLegs(message: Message): { request: DeliveryState; reply: 
   if (client === 'ok' || client === 'error') return { request: 'arrived', reply: 'arrived' };
   if (server === 'nothing') return { request: 'lost', reply: 'none' };
   return { request: 'arrived', reply: client !== 'waiting' ? 'lost' : 'hanging' };
+}
+
+/** The state of one arrow of the data flow at the current moment. */
+export function describeHop(
+  { picture, moment }: View,
+  from: string,
+  to: string,
+): { leg: DeliveryState; isReversed: boolean } {
+  const message = moment?.message;
+  const activeIds = [moment?.actor, message?.to ?? findReplication(picture, moment)?.from];
+  if (!activeIds.includes(from) || !activeIds.includes(to)) return { leg: 'none', isReversed: false };
+  return {
+    leg: message ? messageLegs(message).request : 'arrived',
+    // A program may both read and write Kafka, so the current arrow follows the record.
+    isReversed: message?.operation === (moment?.actor === from ? 'fetch' : 'produce'),
+  };
 }
 
 /** The only arrow of an endpoint's response is a reply to its client. */

@@ -28,16 +28,25 @@ export function computeRoute(from: Box, to: Box, cards: readonly Box[]): Point[]
         [nearX, laneY],
         [nearX, endY],
       ]);
-  } else if (right - left > inset) {
-    routes.push([
-      [(left + right) / 2, startY],
-      [(left + right) / 2, endY],
-    ]);
   } else {
+    if (right - left > inset)
+      routes.push([
+        [(left + right) / 2, startY],
+        [(left + right) / 2, endY],
+      ]);
     const startX = isRightward ? from.right - inset : from.left + inset;
     routes.push([
       [startX, startY],
       [startX, laneY],
+      [nearX, laneY],
+      [nearX, endY],
+    ]);
+    // If something stands below the upper card, the arrow passes it in the gap between two columns.
+    const gapX = isRightward ? from.right + halfGap + clearance : from.left - halfGap - clearance;
+    routes.push([
+      [sideX, from.bottom - inset],
+      [gapX, from.bottom - inset],
+      [gapX, laneY],
       [nearX, laneY],
       [nearX, endY],
     ]);
