@@ -44,6 +44,19 @@ const otherSenses: Readonly<Record<Language, readonly string[]>> = {
   ],
 };
 
+/**
+ * Words that their context marks as something other than a Kafka record: the English verb, and the Russian noun for a
+ * write or a table row. Unlike `otherSenses`, these patterns leave the terms in the context to be found.
+ */
+const homonyms: Readonly<Record<Language, readonly RegExp[]>> = {
+  en: [/\brecords(?= (?:each|every|an?|its)\b)/gi],
+  ru: [
+    /(?<!двойн\p{L}+\s)запис\p{L}+(?=\s(?:в\s(?:баз|БД|таблиц|PostgreSQL|inbox|outbox)|или\sвызов))/giu,
+    /запис\p{L}+(?=(?:\sв\sKafka)?\sне\sпро(?:ход|шл)|,\sкотор\p{L}+\sделает)/giu,
+    /(?<=(?:при|между\sдвумя)\s)запис(?:и|ями)/giu,
+  ],
+};
+
 /** Code in backticks, and an SQL statement up to the end of its sentence or the next Russian word. */
 const codePattern =
   /`[^`]*`|\b(?:SELECT\b[^.;]{0,200}?\bFROM|INSERT INTO|UPDATE \S+ SET|DELETE FROM|(?:CREATE|ALTER|DROP|LOCK) [A-Z]+)\b(?:[^.;\p{sc=Cyrillic}]|\.(?=\S))*/gu;
@@ -74,7 +87,10 @@ export function createTermFinder<Term extends string>(
   const wordEnd = String.raw`(?![\p{L}\d_(]|[-./@=:][\p{L}\d_])`;
   const pattern = new RegExp(`${wordStart}(?:${groups.join('|')})${wordEnd}`, 'giu');
   return (sentence) => {
-    const prose = sentence.replace(codePattern, (text) => '_'.repeat(text.length));
+    const prose = [codePattern, ...homonyms[language]].reduce(
+      (text, ignored) => text.replace(ignored, ({ length }) => '_'.repeat(length)),
+      sentence,
+    );
     return [...prose.matchAll(pattern)].flatMap((match) => {
       const [text, ...captures] = match;
       // Each form has its own capture group, and only the one that matched is set.

@@ -26,6 +26,10 @@ test.each<[Language, string, string[]]>([
     'При двойной записи нет маркера транзакции',
     ['двойной записи: dual write', 'маркера транзакции: transaction marker'],
   ],
+  ['ru', 'Запись в inbox и запись в логе', ['inbox: inbox', 'запись: record', 'логе: log']],
+  ['ru', 'запись в Kafka не проходит целый час', ['Kafka: kafka']],
+  ['ru', 'Что станет с этой записью в Kafka?', ['записью: record', 'Kafka: kafka']],
+  ['ru', 'Двойная запись в базу и брокер', ['Двойная запись: dual write', 'брокер: broker']],
   ['ru', 'DELETE FROM inbox удаляет маркеры', ['маркеры: marker']],
 ])('%s: finds the terms in %j', (language, sentence, terms) => {
   expect(found(sentence, language)).toEqual(terms);
@@ -35,6 +39,9 @@ test.each<[Language, string]>([
   ['en', 'event_id, tryInbox, history.inbox, no-inbox, event-ticket-900, auto.offset.reset, commit() and --topic'],
   ['en', 'SELECT event FROM outbox WHERE topic = 1; GROUP BY 1 OFFSET 2'],
   ['en', 'eventual `inbox` logic at a WAL position, or at the confirmed position'],
+  ['en', 'The history service records each ticket change'],
+  ['ru', 'любая запись или вызов, до записи в базу, при записи'],
+  ['ru', 'Сбой между двумя записями. Посмотрите на две записи, которые делает shop.'],
   ['ru', 'Записать логику на стороне записи и сгруппировать'],
 ])('%s: finds none in %j', (language, sentence) => {
   expect(found(sentence, language)).toEqual([]);
