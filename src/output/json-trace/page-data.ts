@@ -46,6 +46,8 @@ export interface PageCourse {
   readonly position: LocalText;
   /** Whether the first entry of `next` continues the learning path. */
   readonly isOnPath?: boolean;
+  /** Whether the learning path starts with this lesson. */
+  readonly startsPath?: boolean;
   /** The quiz questions in this page's lesson. */
   readonly questions: readonly { readonly key: string; readonly signature: string }[];
   /** Suggestions after this lesson: its challenge, its companion lesson, the next lesson or the homework. */

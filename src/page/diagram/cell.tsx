@@ -102,6 +102,7 @@ export function Cell({ view, log, offset, lastOffset, order, summarizeValue }: C
       data-lost={log.lost.get(offset)?.offset}
       data-compacted={compacted && offset}
       data-new={scene.at > 0 && (record ?? marker ?? compacted)?.at === scene.at}
+      data-log-end={offset === log.end}
       data-deleted={offset < log.start}
       data-breach={violation?.invariant}
     >

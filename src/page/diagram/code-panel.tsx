@@ -120,6 +120,7 @@ function Line(props: Props & { line: ProgramLine; index: number; spans: readonly
       data-tone={result?.tone}
       data-latest={action && action === latest}
       data-dim={isCutOff || isSkipped}
+      data-later={(executions[0]?.at ?? 0) > (view.revealedUntil ?? Infinity)}
       data-earlier={isEarlier}
       aria-current={isCurrent ? 'step' : undefined}
     >

@@ -4,6 +4,7 @@ import { Card } from './card.js';
 import { Exchange } from './exchange.js';
 import { FlowLine } from './flow-line.js';
 import { IdleDatabases } from './idle.js';
+import { useLaterLabels } from './later-labels.js';
 import { arrangeStage } from './layout.js';
 import { scrollableProps } from './parts.js';
 import { Programs } from './programs.js';
@@ -27,6 +28,7 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
   const layout = useMemo(() => arrangeStage(flow, reservedSpace, width), [flow, reservedSpace, width]);
   const stage = useFit(layout.maxZoom, [picture, lang, width]);
   useTravel(stage, view, lastMove.current.isForward);
+  const laterLabels = useLaterLabels(view);
   const cardOf = (member: PictureNode) => (
     <Card
       key={member.id}
@@ -53,6 +55,7 @@ export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly s
       ref={ref}
       data-at={at}
       data-differs={view.moment?.message?.differs ?? false}
+      data-later-labels={laterLabels?.join(' ')}
       data-moving={lastMove.current.isForward}
       data-narrow={layout.isNarrow}
     >

@@ -35,6 +35,7 @@ export function Programs({ view, members, hiddenIds, sharesPanel, nextLines }: P
         const state = stateOf(view, member);
         const program = deriveProgramState(view, member);
         const isOpen = !sharesPanel || id === shownId;
+        const hasLaterCode = actors.indexOf(id) >= (view.revealedUntil ?? Infinity);
         return (
           <div
             key={id}
@@ -42,7 +43,9 @@ export function Programs({ view, members, hiddenIds, sharesPanel, nextLines }: P
             data-program={id}
             data-state={state}
             data-open={isOpen}
-            data-fitted={!member.listing || (members.length > 1 && !nextLines && !hasLongListing(member))}
+            data-fitted={
+              hasLaterCode || !member.listing || (members.length > 1 && !nextLines && !hasLongListing(member))
+            }
             data-active={moment?.actor === id}
             data-later={hiddenIds.includes(id)}
           >

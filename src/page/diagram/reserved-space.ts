@@ -59,7 +59,7 @@ export function emptyTableSpace(): TableSpace {
   return { height: 1, rows: new Set(), updatedColumns: new Set(), holderLength: 0 };
 }
 
-export function measureReservedSpace(picture: Picture): ReservedSpace {
+export function measureReservedSpace(picture: Picture, showsAllTables = false): ReservedSpace {
   const scene = sceneAt(picture, 0);
   const reservedSpace: ReservedSpace = {
     tables: [],
@@ -81,6 +81,7 @@ export function measureReservedSpace(picture: Picture): ReservedSpace {
       reservedSpace.logs[index] = growLog(log, listOwners(picture, scene, log), reservedSpace.logs[index]);
     for (const topic of findDividedTopics(picture, scene)) reservedSpace.dividedTopics.add(topic);
   }
+  if (showsAllTables) return reservedSpace;
   for (const index of findUnusedTables(picture, reservedSpace)) reservedSpace.unusedTables.add(index);
   return reservedSpace;
 }

@@ -22,6 +22,8 @@ export interface View {
   readonly reservedSpace: ReservedSpace;
   /** The current moment; undefined at the start of the run. */
   readonly moment: Moment | undefined;
+  /** If set, hides the labels and the lines of code that the story first needs after this moment. */
+  readonly revealedUntil?: number | undefined;
   readonly lang: Language;
   readonly words: Labels;
 }
@@ -30,17 +32,20 @@ interface ViewOptions extends Pick<View, 'picture' | 'lang'> {
   readonly at: number;
   /** The first moment whose changes are highlighted. Defaults to `at`. */
   readonly first?: number | undefined;
+  /** Whether to draw the tables that the run does not use. A challenge's solution may need them. */
+  readonly showsAllTables?: boolean;
+  readonly revealedUntil?: number | undefined;
 }
 
-export function useView({ picture, at, first, lang }: ViewOptions): View {
-  const reservedSpace = useMemo(() => measureReservedSpace(picture), [picture]);
+export function useView({ picture, at, first, lang, showsAllTables, revealedUntil }: ViewOptions): View {
+  const reservedSpace = useMemo(() => measureReservedSpace(picture, showsAllTables), [picture, showsAllTables]);
   const flow = useMemo(() => traceFlow(picture), [picture]);
   const events = useMemo(() => new EventIndex(picture), [picture]);
   const units = useMemo(() => splitIntoUnits(picture, events), [picture, events]);
   const cast = [...flow.sources, ...flow.programs, ...flow.sinks];
   const scene = useMemo(() => sceneAt(picture, at, first), [picture, at, first]);
   const moment = picture.moments[scene.at - 1];
-  return { picture, cast, flow, events, units, scene, reservedSpace, moment, lang, words: labels[lang] };
+  return { picture, cast, flow, events, units, scene, reservedSpace, moment, revealedUntil, lang, words: labels[lang] };
 }
 
 export function nameOf(view: View, id: string | null | undefined): string | undefined {

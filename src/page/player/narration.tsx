@@ -29,7 +29,7 @@ export function Narration(props: Props) {
 }
 
 function Content({ playback, run, side, moment }: Props) {
-  const { lang, words, screen, question } = playback;
+  const { lang, words, screen, question, story } = playback;
   const { moments, steps } = run.picture;
   const at = screen.at[side] ?? 0;
   if (screen.kind === 'start') return <Start playback={playback} run={run} side={side} />;
@@ -59,7 +59,7 @@ function Content({ playback, run, side, moment }: Props) {
             <Prose text={note} />
           </p>
         ))}
-        {moment.say && moment.say[lang] !== moment.text[lang] && (
+        {moment.say && moment.say !== story && moment.say[lang] !== moment.text[lang] && (
           <p class="narration-remark">
             <Prose text={moment.say} />
           </p>
@@ -114,27 +114,28 @@ function Violation({ playback: { lang, words }, violation }: { playback: Playbac
   );
 }
 
-function Start({ playback: { words, other, startPrompt }, run: { picture } }: Props) {
+function Start({ playback: { words, other, startPrompt, story, isFirstReading }, run: { picture } }: Props) {
   const canInject = useContext(FaultInjection) !== null;
-  // An open panel leaves little room, so its instruction replaces the intro.
-  const intro = startPrompt === words.startPrompt && picture.intro;
+  const hints = !other && !isFirstReading && (
+    <p class="narration-note">
+      <span class="narration-keys">{words.keys}</span> {picture.terms && words.touchTerms}{' '}
+      {canInject && words.clickLine}
+    </p>
+  );
   return (
     <>
       <div>
         <p class="narration-caption">{words.start}</p>
-        {!other && <h2>{intro ? <Prose text={intro} /> : startPrompt}</h2>}
-        {!other && intro && <p>{startPrompt}</p>}
-        {!other && (
-          <p class="narration-note">
-            <span class="narration-keys">{words.keys}</span> {picture.terms && words.touchTerms}{' '}
-            {canInject && words.clickLine}
-          </p>
-        )}
+        {!other && <h2>{story ? <Prose text={story} /> : startPrompt}</h2>}
+        {!picture.variantSummary && hints}
       </div>
       {picture.variantSummary && (
-        <p class="narration-remark">
-          <Prose text={picture.variantSummary} />
-        </p>
+        <div class="narration-aside">
+          <p class="narration-remark">
+            <Prose text={picture.variantSummary} />
+          </p>
+          {hints}
+        </div>
       )}
     </>
   );

@@ -61,7 +61,13 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
   return (
     <PopupHost closeLabel={words.close}>
       <TermsProvider terms={terms} lang={lang}>
-        <div class="player" data-sides={sides.length} data-screen={screen.id} data-pinned={isPinned}>
+        <div
+          class="player"
+          data-sides={sides.length}
+          data-screen={screen.id}
+          data-pinned={isPinned}
+          data-first-reading={playback.isFirstReading}
+        >
           <Header playback={playback} home={home}>
             <button
               type="button"
@@ -109,7 +115,7 @@ function Side({
   side: number;
   hasTimeline: boolean;
 }) {
-  const { lang, words, runs, other, screen, screens, reached, jump, expand } = playback;
+  const { lang, words, runs, other, screen, screens, reached, jump, expand, isFirstReading } = playback;
   const at = screen.at[side] ?? 0;
   const furthestSeen = reached[side] ?? 0;
   const revealedPicture = useMemo(() => revealDeferredViolations(run.picture), [run]);
@@ -121,11 +127,16 @@ function Side({
     at,
     first: screen.routine?.first,
     lang,
+    // Only a challenge's run belongs to no lesson.
+    showsAllTables: run.lesson === '',
+    revealedUntil: isFirstReading ? furthestSeen : undefined,
   });
   const firstAppearances = useMemo(() => findFirstAppearances(run.picture), [run]);
   const laterIds = [...firstAppearances].flatMap(([id, from]) => (from > furthestSeen && !run.original ? id : []));
   // Visible code names its tables and topics, so their servers appear with it.
-  const shownCode = view.flow.programs.filter(({ id, listing }) => listing && !laterIds.includes(id));
+  const shownCode = view.flow.programs.filter(
+    ({ id, listing }) => listing && !isFirstReading && !laterIds.includes(id),
+  );
   const shownLinks = view.flow.links.filter(({ from, to }) => shownCode.some(({ id }) => id === from || id === to));
   const hiddenIds = laterIds.filter((id) => !shownLinks.some(({ from, to }) => id === from || id === to));
   const name = words.side('AB'.charAt(side));

@@ -24,8 +24,8 @@ const MARGIN = 6;
  * Scrolls each screen's new content into view. Returns whether a phone should fit the stage and the narration into one
  * screen. Avoids `scrollIntoView`, which would also scroll an iframe's parent page.
  */
-export function useFollow({ run, other, screen, lang }: Playback, hasTimeline: boolean): boolean {
-  const isPinned = screen.kind !== 'start' && screen.kind !== 'end' && !other;
+export function useFollow({ run, other, screen, index, lang }: Playback, hasTimeline: boolean): boolean {
+  const isPinned = index > 0 && screen.kind !== 'end' && !other;
   useLayoutEffect(() => {
     const sides = document.querySelector('.sides');
     if (!sides) return undefined;

@@ -5,6 +5,7 @@ import { rememberLanguage } from '../course/language.js';
 import { markLessonRead, saveAnswer } from '../course/lesson-page.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
+import { findOpening } from './opening.js';
 import { branchAfter, type Run } from './runs.js';
 import {
   buildScreens,
@@ -16,6 +17,7 @@ import {
   type Screen,
 } from './screens.js';
 import type { UrlState } from './use-address.js';
+import { useFirstReading } from './use-first-reading.js';
 
 export type Playback = ReturnType<typeof usePlayback>;
 
@@ -26,6 +28,8 @@ interface RunSource {
   update(change: UrlState): void;
   /** Replaces the heading before the first step. */
   readonly startPrompt?: string | undefined;
+  /** An embedded page is read outside its course, so it has its tools from the start. */
+  readonly isEmbedded?: boolean;
   /** Actions offered at the end of a run instead of terminal commands. */
   readonly offers?: readonly { readonly label: string; readonly text: string; open(): void }[];
   /** The course of a challenge that the user has won. Next continues in it from the end of a run. */
@@ -58,9 +62,13 @@ export function usePlayback(page: PageData, source: RunSource) {
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
   const other = runs.find(({ id }) => id === address.vs && id !== run.id);
   const sides = useMemo(() => (other ? [run, other] : [run]), [run, other]);
-  const screens = useScreens(sides, address);
+  // An open panel leaves little room, so its instruction replaces the story.
+  const opening = other || startPrompt ? {} : findOpening(run.picture, Boolean(page.course?.isOnPath && !run.original));
+  const screens = useScreens(sides, address, opening.skipsStart);
   const index = findScreen(screens, address.at);
   const screen = screens[index] as Screen;
+  const needsTools = screen.kind === 'end' || Boolean(address.panel || address.own || other || source.isEmbedded);
+  const isFirstReading = useFirstReading(page.course, needsTools);
   const firstDifference = useMemo(
     () => firstDifferenceScreen(run.picture.moments, other?.picture.moments),
     [run, other],
@@ -90,6 +98,8 @@ export function usePlayback(page: PageData, source: RunSource) {
     lang,
     words: labels[lang],
     course: page.course,
+    isFirstReading,
+    story: opening.story,
     wonCourse,
     runs,
     variants,
@@ -135,14 +145,14 @@ export function usePlayback(page: PageData, source: RunSource) {
 }
 
 /** Routines are not collapsed while the user compares or edits runs, because each operation matters there. */
-function useScreens(sides: readonly Run[], { at, panel }: UrlState): readonly Screen[] {
+function useScreens(sides: readonly Run[], { at, panel }: UrlState, skipsStart = false): readonly Screen[] {
   const allScreens = useMemo(() => buildScreens(sides.map(({ picture }) => picture.moments)), [sides]);
   const [run, other] = sides;
   const isEditing = run?.original || panel === 'break' || panel === 'write';
   const routines = other || isEditing ? undefined : run?.picture.routines;
   return useMemo(
-    () => (routines ? collapseRoutines(allScreens, routines, at) : allScreens),
-    [allScreens, routines, at],
+    () => (routines ? collapseRoutines(allScreens, routines, at) : allScreens).slice(skipsStart ? 1 : 0),
+    [allScreens, routines, at, skipsStart],
   );
 }
 

@@ -15,6 +15,7 @@ import './playground-page.css';
 export function PlaygroundPage(data: PlaygroundData) {
   const playground = usePlayground(data);
   const { opening, isOutdated } = playground.store.state;
+  const { other, isFirstReading } = playground.playback;
   if (opening) return <OpeningScreen playground={playground} />;
   return (
     <div
@@ -24,7 +25,7 @@ export function PlaygroundPage(data: PlaygroundData) {
       data-outdated={isOutdated}
       data-playing={playground.isPlaying}
     >
-      <FaultInjection.Provider value={playground.playback.other ? null : createLineInjector(playground)}>
+      <FaultInjection.Provider value={other || isFirstReading ? null : createLineInjector(playground)}>
         <PlayerView
           playback={playground.playback}
           home={playground.isEmbedded ? <FullPageLink playground={playground} /> : undefined}

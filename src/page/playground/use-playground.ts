@@ -27,6 +27,7 @@ export function usePlayground(data: PlaygroundData) {
       text: `${words.purposes[name]}.`,
       open: () => openPanel(name),
     })),
+    isEmbedded,
     address,
     runs: set.runs,
     update: (change) => store.update(change),

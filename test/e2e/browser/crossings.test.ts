@@ -7,35 +7,34 @@ import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { bundledScenario } from '../../support/bundled.js';
 import { useBrowser } from './browser.js';
 import { readers, Student } from './challenge.js';
-import { findCrossings } from './crossings.js';
+import { inspectRun } from './crossings.js';
 import { servePlayground } from './files.js';
 import { Player } from './player.js';
 
 const open = useBrowser();
 const course = bundledCourse();
-const sample = ['commit-lost-in-network ru', 'save-boris ru'];
+const sample = ['relay-sends-again ru', 'save-boris ru'];
 /** The narrowest and the widest stage next to a task, and a width between them. */
 const stageWidths = [630, 740, 850];
 
-async function checkLesson(page: Page, branch: number): Promise<void> {
-  for (const [device, { viewport }] of Object.entries(readers)) {
-    await page.setViewportSize(viewport);
-    expect.soft(await findCrossings(page), `branch ${branch + 1} on a ${device}`).toEqual([]);
-  }
-}
-
-async function checkLoss(page: Page, widths: readonly number[]): Promise<void> {
-  expect.soft(await findCrossings(page), 'laptop').toEqual([]);
+/** Checks the displayed run on a laptop, with the stage at its own width and at each of `widths`, and on a phone. */
+async function checkRun(page: Page, name: string, widths: readonly number[] = []): Promise<void> {
+  await page.setViewportSize(readers.laptop.viewport);
+  const { crossings, links } = await inspectRun(page);
+  expect.soft(crossings, `${name} on a laptop`).toEqual([]);
+  expect(links).not.toEqual([]);
+  // A layout must not avoid a crossing by leaving an arrow out.
+  const expected = { crossings: [], links };
   const setWidth = (width: string) =>
     page.locator('.sides').evaluate((sides, value) => sides.style.setProperty('width', value), width);
   for (const width of widths) {
     await setWidth(`${width}px`);
-    expect.soft(await findCrossings(page), `a stage of ${width}px`).toEqual([]);
+    expect.soft(await inspectRun(page), `${name} at ${width}px`).toEqual(expected);
   }
   await setWidth('');
   await page.setViewportSize(readers.phone.viewport);
-  await page.locator('[data-watch]:visible, [data-action=picture]:visible').first().click();
-  expect.soft(await findCrossings(page), 'phone').toEqual([]);
+  if (await page.locator('.challenge-task').isVisible()) await page.locator('[data-watch]:visible').first().click();
+  expect.soft(await inspectRun(page), `${name} on a phone`).toEqual(expected);
 }
 
 for (const lang of ['ru', 'en']) {
@@ -48,7 +47,7 @@ for (const lang of ['ru', 'en']) {
       const page = await openPage(lesson.id);
       for (const branch of bundledScenario(lesson.id).branches.keys()) {
         if (branch > 0) await new Player(page).chooseBranch(branch);
-        await checkLesson(page, branch);
+        await checkRun(page, `branch ${branch + 1}`);
       }
     });
   }
@@ -57,7 +56,8 @@ for (const lang of ['ru', 'en']) {
     it(`${lang}: the starter's loss in ${id}`, options(id), async () => {
       const page = await openPage(id);
       expect(await new Student(page, 'laptop').attack()).toBe('lost');
-      await checkLoss(page, isSample(id) ? stageWidths.slice(-1) : stageWidths);
+      expect(await page.locator('[data-unused]').count(), 'tables left out').toBe(0);
+      await checkRun(page, 'the loss', isSample(id) ? stageWidths.slice(-1) : stageWidths);
     });
   }
 }

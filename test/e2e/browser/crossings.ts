@@ -64,7 +64,11 @@ function measureStage(stage: HTMLElement | SVGElement) {
     const head = (arrow.querySelector('path') ?? arrow).getBoundingClientRect();
     return [...pieces, head].map((box) => toShape(arrow, name, box));
   });
-  return { texts, marks: [...labels, ...pins, ...arrows], hasArrows: arrows.length > 0 };
+  return {
+    texts,
+    marks: [...labels, ...pins, ...arrows],
+    links: select('[data-link]').map((arrow) => arrow.getAttribute('data-link')),
+  };
 }
 
 function overlaps(one: Shape, other: Shape): boolean {
@@ -73,8 +77,8 @@ function overlaps(one: Shape, other: Shape): boolean {
   return one.owner !== other.owner && width > 1 && height > 1;
 }
 
-/** Steps through the displayed run from its start, and returns each problem with the first screen that has it. */
-export async function findCrossings(page: Page): Promise<string[]> {
+/** Steps through the displayed run and returns each crossing with its first screen, and the arrows at the end. */
+export async function inspectRun(page: Page): Promise<{ crossings: string[]; links: unknown[] }> {
   const problems = new Map<string, string>();
   await page.locator('.controls input').fill('0');
   for (let isFirst = true; ; isFirst = false) {
@@ -85,14 +89,13 @@ export async function findCrossings(page: Page): Promise<string[]> {
       for (let frame = 0; frame < (isFirst ? 8 : 2); frame++) await new Promise(requestAnimationFrame);
       return find('.player')?.dataset.screen ?? '';
     }, isFirst);
-    const { texts, marks, hasArrows } = await page.locator('.side-place').evaluate(measureStage);
+    const { texts, marks, links } = await page.locator('.side-place').evaluate(measureStage);
     const found = texts.flatMap((text, index) =>
       [...marks, ...texts.slice(0, index)]
         .filter((shape) => overlaps(shape, text))
         .map(({ name }) => `${name} crosses ${text.name}`),
     );
-    if (screen === 'end' && !hasArrows) found.push('no arrow shows the flow');
     for (const problem of found) problems.set(problem, problems.get(problem) ?? `at ${screen}: ${problem}`);
-    if (screen === 'end') return [...problems.values()];
+    if (screen === 'end') return { crossings: [...problems.values()], links: links.sort() };
   }
 }

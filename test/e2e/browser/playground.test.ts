@@ -19,7 +19,7 @@ it('positions the diagram as the plain player does, and runs a variant that is n
 });
 
 it.each([
-  ['kafka-from-zero', 'main', true],
+  ['inbox-saves-boris', 'main', true],
   ['dual-write-four-outcomes', 'dual-db-first.phantom', false],
 ])("shows PostgreSQL's status in %s only if it covers no control", async (lesson, run, isShown) => {
   const page = await open(`${await servePlayground(lesson)}#run=${run}&lang=ru`, { viewport: laptop });

@@ -5,6 +5,15 @@ import { axeFindings, phone, sidewaysScroll, wide } from '../browser/browser.js'
 import { traceOf } from '../browser/files.js';
 import { Player } from '../browser/player.js';
 
+/** The first step of these lessons only tells the story, and replaces the start screen. */
+const opensWithRemark = [
+  'kafka-from-zero',
+  'inbox-saves-boris',
+  'marker-without-payment',
+  'bookmark-before-payment',
+  'outbox-keeps-the-order',
+];
+
 /** Starts at the index of the bundled course's site, reads one lesson, and opens all the others. */
 export async function expectCompleteSite(page: Page): Promise<void> {
   for (const [colorScheme, viewport] of [
@@ -27,6 +36,6 @@ export async function expectCompleteSite(page: Page): Promise<void> {
   await page.getByRole('navigation', { name: 'Advanced' }).waitFor();
   for (const link of links) {
     await page.goto(link);
-    expect(await player.at(), link).toBe(0);
+    expect(await player.at(), link).toBe(opensWithRemark.some((id) => link.includes(`/${id}.html`)) ? 1 : 0);
   }
 }

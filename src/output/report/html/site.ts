@@ -71,6 +71,7 @@ export function courseSite(
       position: localText(({ language }) => describePosition(contents, id, language)),
       next: suggestNext(contents, id),
       ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),
+      ...(contents.path?.[0]?.lesson.id === id && { startsPath: true }),
     });
     site.set(lessonUrl(id), async () =>
       playground.render(await runLesson(id), { lang, detectsLanguage, course: buildPageCourse() }),
