@@ -52,7 +52,7 @@ const homonyms: Readonly<Record<Language, readonly RegExp[]>> = {
   en: [/\brecords(?= (?:each|every|an?|its)\b)/gi],
   ru: [
     /(?<!двойн\p{L}+\s)запис\p{L}+(?=\s(?:в\s(?:баз|БД|таблиц|PostgreSQL|inbox|outbox)|или\sвызов))/giu,
-    /запис\p{L}+(?=(?:\sв\sKafka)?\sне\sпро(?:ход|шл)|,\sкотор\p{L}+\sделает)/giu,
+    /запис\p{L}+(?=(?:\sв\s[\w, ]{1,80})?\sне\sпро(?:ход|шл)|,\sкотор\p{L}+\sделает)/giu,
     /(?<=(?:при|между\sдвумя)\s)запис(?:и|ями)/giu,
   ],
 };

@@ -27,7 +27,7 @@ test.each<[Language, string, string[]]>([
     ['двойной записи: dual write', 'маркера транзакции: transaction marker'],
   ],
   ['ru', 'Запись в inbox и запись в логе', ['inbox: inbox', 'запись: record', 'логе: log']],
-  ['ru', 'запись в Kafka не проходит целый час', ['Kafka: kafka']],
+  ['ru', 'запись в Kafka, accounts не проходит целый час', ['Kafka: kafka']],
   ['ru', 'Что станет с этой записью в Kafka?', ['записью: record', 'Kafka: kafka']],
   ['ru', 'Двойная запись в базу и брокер', ['Двойная запись: dual write', 'брокер: broker']],
   ['ru', 'DELETE FROM inbox удаляет маркеры', ['маркеры: marker']],
