@@ -27,6 +27,7 @@ export function Programs({ view, members, hiddenIds, sharesPanel, nextLines }: P
     actors.slice(0, scene.at).findLast(Boolean) ??
     members.find(({ id, listing }) => listing && !hiddenIds.includes(id))?.id ??
     actors.find(Boolean);
+  const isGradual = view.revealedUntil !== undefined;
   const shownId = choice.at === scene.at ? choice.id : activeId;
   return (
     <div class="programs" data-shared={sharesPanel} style={{ '--count': String(members.length) }}>
@@ -35,7 +36,6 @@ export function Programs({ view, members, hiddenIds, sharesPanel, nextLines }: P
         const state = stateOf(view, member);
         const program = deriveProgramState(view, member);
         const isOpen = !sharesPanel || id === shownId;
-        const hasLaterCode = actors.indexOf(id) >= (view.revealedUntil ?? Infinity);
         return (
           <div
             key={id}
@@ -44,7 +44,7 @@ export function Programs({ view, members, hiddenIds, sharesPanel, nextLines }: P
             data-state={state}
             data-open={isOpen}
             data-fitted={
-              hasLaterCode || !member.listing || (members.length > 1 && !nextLines && !hasLongListing(member))
+              isGradual || !member.listing || (members.length > 1 && !nextLines && !hasLongListing(member))
             }
             data-active={moment?.actor === id}
             data-later={hiddenIds.includes(id)}
