@@ -43,9 +43,7 @@ export function Programs({ view, members, hiddenIds, sharesPanel, nextLines }: P
             data-program={id}
             data-state={state}
             data-open={isOpen}
-            data-fitted={
-              isGradual || !member.listing || (members.length > 1 && !nextLines && !hasLongListing(member))
-            }
+            data-fitted={isGradual || !member.listing || (members.length > 1 && !nextLines && !hasLongListing(member))}
             data-active={moment?.actor === id}
             data-later={hiddenIds.includes(id)}
           >
