@@ -40,8 +40,8 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: "From shop orders to support tickets: history must store each change once."
-      ru: "Теперь не заказы, а тикеты: history должен записать смену статуса один раз."
+      en: "Now from orders to support: history must store Boris's ticket event once."
+      ru: "Теперь не заказы, а поддержка: history должен записать тикет Бориса один раз."
   - crash: publisher
     say:
       en: The sender had not marked the event as sent, so it will send it again.
@@ -54,8 +54,8 @@ steps:
   - run: history
     expect: { outcome: applied }
     say:
-      en: tryInbox (the marker's INSERT) and saveHistory (the data's) commit together.
-      ru: tryInbox (INSERT маркера) и saveHistory (INSERT данных) коммитятся вместе.
+      en: In short form, tryInbox is the marker's INSERT, and saveHistory the data's.
+      ru: В краткой форме tryInbox — это INSERT маркера, а saveHistory — INSERT данных.
   - run: history
     expect: { outcome: already-applied }
     ask:

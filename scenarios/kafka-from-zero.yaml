@@ -40,34 +40,32 @@ define:
 steps:
   - say:
       en: >-
-        shop takes orders, and billing charges the customers. They talk through Kafka, a broker: a server that stores
-        messages. shop sends them, so it is a producer; billing reads them, so it is a consumer.
+        shop takes orders, and Anna and Boris are about to buy something. Each should pay once. shop announces every order
+        in a message, called an event. A service that sends events is a producer.
       ru: >-
-        shop принимает заказы, billing списывает за них деньги. Между ними стоит Kafka — брокер, то есть сервер, который
-        хранит сообщения. shop их отправляет (он продюсер), а billing читает (он консьюмер).
+        shop принимает заказы. Сейчас в него придут Анна и Борис, и каждый должен заплатить один раз. О заказе shop
+        отправляет сообщение — событие. Такой сервис называют продюсером.
   - shop: { produce: order-1 }
     say:
       en: >-
-        Anna places an order, and shop reports it. Such a message is called an event. Its id is order-1. Kafka stores it
+        Anna orders. The event, with the id order-1, goes to Kafka, a broker: a server that stores messages. Kafka stores it
         as a record, and gives it a number, its offset, counting from 0.
       ru: >-
-        Анна оформила заказ, и shop об этом сообщает. Такое сообщение называется событием. Его id — order-1. Kafka
-        сохраняет его как запись и даёт ей порядковый номер — offset. Счёт идёт с нуля.
+        Анна оформила заказ. Событие с id order-1 уходит в Kafka. Это брокер — сервер, который хранит сообщения. Kafka
+        сохраняет событие как запись и даёт ей номер — offset. Счёт идёт с нуля.
   - shop: { produce: order-2 }
     say:
       en: >-
         Boris orders too. Records about orders go to the topic "orders", where Kafka adds each to the end of a list,
-        the log.
+        the log. A topic can have several logs, called partitions. This one has one.
       ru: >-
         Борис тоже сделал заказ. Записи о заказах идут в топик orders. Там Kafka дописывает их в конец списка,
-        который называют логом.
+        который называют логом. Логов (партиций) в топике бывает несколько, но здесь он один.
   - say:
       en: >-
-        Anna's record is at offset 0, and Boris's at offset 1. A topic can have several logs, called partitions. This
-        topic has one.
+        Another service, billing, charges the customers. It reads the records from Kafka, so it is a consumer.
       ru: >-
-        У записи Анны offset 0, у записи Бориса — 1. Логов в топике может быть несколько, их называют партициями. Здесь
-        партиция одна.
+        Деньги списывает другой сервис, billing. Он читает записи из Kafka, поэтому его называют консьюмером.
   - billing: { fetch: 1 }
     as: order
     expect: { records: [order-1], log: { orders: { 0: [order-1, order-2] } } }

@@ -1,6 +1,7 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { present } from '../../src/common/base/assert.js';
 import { findFirstAppearances } from '../../src/output/picture/first-appearances.js';
+import { brokerId } from '../../src/output/picture/nodes.js';
 import { buildPicture } from '../../src/output/report/picture/picture.js';
 import { renderText } from '../../src/output/report/run-report/render.js';
 import { buildScreens } from '../../src/page/player/screens.js';
@@ -88,7 +89,7 @@ test.each(['outbox-keeps-the-order', 'relay-sends-again'])('in %s, the relay sen
 
 test('a participant appears when it first acts or is mentioned', async () => {
   const entrances = async (id: string) => Object.fromEntries(findFirstAppearances((await firstBranch(id)).picture));
-  expect(await entrances('kafka-from-zero')).toEqual({ 'db:billing': 6 });
+  expect(await entrances('kafka-from-zero')).toEqual({ [brokerId]: 2, billing: 4, 'db:billing': 6 });
   expect(await entrances('outbox-keeps-the-order')).toEqual({ relay: 6, ':kafka': 6, billing: 10, 'db:billing': 11 });
 });
 
