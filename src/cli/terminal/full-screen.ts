@@ -21,7 +21,7 @@ export class FullScreen {
 
   constructor(private readonly render: (columns: number, rows: number) => Frame) {}
 
-  /** Redraws after each key, until Esc or Ctrl-D. @throws PromptCancelled on Ctrl-C, and at the end of the input. */
+  /** Redraws after each key, until Esc, Ctrl-S or Ctrl-D. @throws PromptCancelled on Ctrl-C, and at the end of the input. */
   async run({ takesText, onKey, onPaste }: KeyHandlers): Promise<void> {
     const { stdin, stdout } = process;
     const leave = () => stdout.write(leaveAlternateScreen);
@@ -38,7 +38,7 @@ export class FullScreen {
       takesText,
       onKey: (text, key) => {
         if (key.ctrl && key.name === 'c') close(new PromptCancelled(exitCodes.interrupted));
-        else if (key.name === 'escape' || (key.ctrl && key.name === 'd')) close();
+        else if (key.name === 'escape' || (key.ctrl && (key.name === 'd' || key.name === 's'))) close();
         else onKey(text, key);
         this.draw();
       },

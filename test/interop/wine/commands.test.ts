@@ -54,8 +54,6 @@ const jobs: Record<string, () => Promise<unknown>> = {
     const menu = wine.startOnConsole(`${sim} menu --no-progress`);
     await waitForOutput(menu, /next\s*lesson/);
     menu.type('\r');
-    await waitForOutput(menu, /take\s*the\s*quiz/);
-    menu.type('\r');
     await waitForOutput(menu, /run\s*kafka-from-zero.*Anna/s);
   },
   run: async () => {

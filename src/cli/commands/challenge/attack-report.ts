@@ -47,7 +47,7 @@ export async function showAttack(
       ...(result.cause && part ? hintFrameLines(result.cause, draft.textOf(part), format) : []),
     ]);
   }
-  showHints(result, challenge, draft, context);
+  for (const lines of describeHints(result, challenge, screen, draft)) screen.show(lines);
 }
 
 /** Says why the code has not won, without quoting it. */
@@ -65,24 +65,24 @@ export function summarizeSetback(result: DiagnosedResult, { format, texts }: Scr
   return failure(texts.attack.cannotRun, linePrefix + (result.cause?.cause ?? result.why)[language]);
 }
 
-function showHints(
+/** Returns a block for each hint. With `draft`, it also quotes the line. */
+export function describeHints(
   { hints = [] }: DiagnosedResult,
   { parts }: FixChallenge,
-  draft: Draft,
-  { screen }: GameContext,
-): void {
-  const { format } = screen;
-  for (const hint of hints) {
+  { format, texts }: Screen,
+  draft?: Draft,
+): string[][] {
+  return hints.map((hint) => {
     const part = present(
       parts.find(({ id }) => id === hint.part),
       'part',
     );
-    const sentence = `! ${screen.texts.editor.line(hint.line)} (${part.of}): ${hint.cause[format.language]}`;
-    screen.show([
+    const sentence = `! ${texts.editor.line(hint.line)} (${part.of}): ${hint.cause[format.language]}`;
+    return [
       ...format.item(sentence, 0).map(format.paint.warning),
-      ...hintFrameLines(hint, draft.textOf(part), format),
-    ]);
-  }
+      ...(draft ? hintFrameLines(hint, draft.textOf(part), format) : []),
+    ];
+  });
 }
 
 async function showLoss(

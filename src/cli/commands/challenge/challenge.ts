@@ -65,6 +65,12 @@ export async function playChallenge(command: Command, loaded: LoadedScenario): P
       await screen.flush().catch(rethrowUnlessQuit);
       await output.finish();
       return hasInput && !game.isWon ? exitCodes.inconclusive : exitCodes.success;
+    } catch (error) {
+      if (error instanceof PromptCancelled && !game.isWon) {
+        game.showFarewell?.();
+        await screen.flush();
+      }
+      throw error;
     } finally {
       pipedInput?.close();
       await game.stop?.();

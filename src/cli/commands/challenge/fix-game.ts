@@ -12,7 +12,14 @@ import { type Culprit, listCulpritLines } from '../../../output/wording/challeng
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import { attackWithProgress } from './attack-progress.js';
-import { blamedLines, type Loss, showAttack, showViolations, summarizeSetback } from './attack-report.js';
+import {
+  blamedLines,
+  describeHints,
+  type Loss,
+  showAttack,
+  showViolations,
+  summarizeSetback,
+} from './attack-report.js';
 import { CulpritSearch } from './culprit-search.js';
 import { Draft } from './draft.js';
 import { CodeEditor, type EditTask } from './editor/code-editor.js';
@@ -40,6 +47,7 @@ export class FixGame implements Game {
   #editor: CodeEditor | null = null;
   /** What the last attack found. The editor repeats it, because it covers the report. */
   #findings: string[][] = [];
+  #hintRowsAtAttack = 0;
 
   constructor(
     private readonly context: GameContext,
@@ -173,10 +181,11 @@ export class FixGame implements Game {
     await this.stop();
     const result = await attackWithProgress(this.#draft.texts, this.context);
     this.#isAttacked = true;
+    this.#hintRowsAtAttack = this.#hints.lines().length;
     this.#loss = result.kind === 'lost' ? result : null;
     this.#blame = findBlame(result);
     this.isWon = result.kind === 'won';
-    this.#findings = [summarizeSetback(result, screen)];
+    this.#findings = [summarizeSetback(result, screen), ...describeHints(result, this.challenge, screen)];
     await showAttack(result, this.challenge, this.#draft, this.context);
     if (result.kind === 'lost') await this.#findCulprit(result);
   }
@@ -189,7 +198,7 @@ export class FixGame implements Game {
     const conclude = (culprit: Culprit | null) => {
       if (culprit) {
         this.#blame = { lines: listCulpritLines(culprit) };
-        this.#findings.push(search.render(culprit));
+        this.#findings.unshift(search.render(culprit));
         this.#editor?.redraw();
       }
       const commands = culprit ? [] : search.renderCommands('saveAndWatchRun', solutionFileName(loaded.scenario.id));
@@ -236,12 +245,18 @@ export class FixGame implements Game {
       part,
       text: this.#draft.textOf(part),
       listMarkedLines: () => blamedLines(this.#blame, part.id),
-      listNotes: () => (isPlain ? [this.#hints.lines(1)] : [...this.#findings, this.#hints.lines(), ...help]),
+      listNotes: () => (isPlain ? [this.#hints.lines(1)] : [...this.#orderAdvice(), ...help]),
       onChange: (text) => this.#save({ [part.id]: text }),
     };
     this.#editor = isPlain ? null : new CodeEditor(this.context, task);
     await (this.#editor ?? new LineEditor(this.context, task)).run();
     this.#showChanged([part]);
+  }
+
+  /** Whatever the student saw last comes first. */
+  #orderAdvice(): string[][] {
+    const hints = this.#hints.lines();
+    return hints.length > this.#hintRowsAtAttack ? [hints, ...this.#findings] : [...this.#findings, hints];
   }
 
   #listHelp(part: ChallengePart): string[][] {

@@ -65,8 +65,20 @@ test('one choice opens the editor, which follows the cursor, and Ctrl-C keeps th
     await student.expectScreen(/1 {2}BEGIN\n {2}2 {2}INSERT/);
     student.terminal.press('\u0003');
     expect(await student.terminal.ended).toBe(130);
-    await student.expectScreen(/✔ What next\? Edit the billing code$/);
+    await student.expectScreen(/✔ What next\? Edit the billing code\n\nYour code is saved for next time\.$/);
     expect(await new Student(['save-boris'], cwd).read()).toMatch(/1 {2}BEGIN\n {2}2 {2}INSERT/);
+  }));
+
+test('the editor repeats every error of the last attack, below a later hint', () =>
+  inFolder(async (cwd) => {
+    const student = new Student(['save-boris'], cwd);
+    await student.read();
+    await student.openEditor('billing code');
+    await student.closeEditor('BEGN\rINSERT INTO inbx VALUES (:event_id)\r');
+    await student.pick('Attack');
+    await student.pick('hint');
+    await student.openEditor('billing code');
+    await student.expectScreen(/─\nHint 1: [\s\S]*BEGN[\s\S]*inbx/);
   }));
 
 test('after a win outside the menu, Enter opens the next lesson', { tags: 'slow' }, () =>

@@ -54,6 +54,7 @@ const commands: Readonly<Record<string, (buffer: TextBuffer) => void>> = {
   '^k': (buffer) => buffer.cutLine(),
   '^x': (buffer) => buffer.cutLine(),
   '^u': (buffer) => buffer.pasteLines(),
+  '^v': (buffer) => buffer.pasteLines(),
   '^z': (buffer) => buffer.undo(),
 };
 
