@@ -4,6 +4,8 @@ import { present } from '../../common/base/assert.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../output/picture/picture.js';
+import { describeMissedGoal } from '../../output/report/challenge/ending.js';
+import { localText } from '../../output/report/picture/local-text.js';
 import { buildPicture } from '../../output/report/picture/picture.js';
 import type { Culprit } from '../../output/wording/challenge-culprit.js';
 import { runBranch } from '../../simulator/engine/run.js';
@@ -32,6 +34,8 @@ export interface BreakAttemptResult {
   readonly operations: readonly PageOperation[];
   /** A message for each move that does not apply to this run. */
   readonly notices: readonly LocalText[];
+  /** What happened instead of the goal; null after a win. */
+  readonly outcome: LocalText | null;
 }
 
 /**
@@ -50,7 +54,10 @@ export async function playMoves(
   const picture = toDisplayPicture(executed);
   const operations = listFaultableOperations(edited, challenge, picture);
   const appliedMoves = moves.filter((_, index) => edited.edits[index]?.skipReason === null);
-  return { ...scoreMoves(edited, challenge), appliedMoves, picture, operations, notices: skippedEditNotices(edited) };
+  const score = scoreMoves(edited, challenge);
+  const baseline = score.isWon ? null : await executeSpec({ source, variant: null, branch: null, edits: [] }, context);
+  const outcome = baseline && localText((format) => describeMissedGoal(edited.run, baseline.edited.run, format));
+  return { ...score, outcome, appliedMoves, picture, operations, notices: skippedEditNotices(edited) };
 }
 
 interface FixAttempt {

@@ -42,7 +42,7 @@ function claimingRelay(delay: string, condition = 'true', release = deleteRow): 
 }
 
 const gaveUp = (attempts: number) =>
-  `lost: Failed condition: outages. Kafka rejected every send to orders for an hour (attempts: ${attempts}). Line 1 committed a change to outbox, and then line 3 failed with error NOT_ENOUGH_REPLICAS. No later poll picked up order-2. These lines are in the relay code.`;
+  `lost: Failed condition: outages. Kafka rejected every send to orders for an hour (attempts: ${attempts}). Line 1 committed a change to outbox at once (no transaction was open), and then line 3 failed with error NOT_ENOUGH_REPLICAS. No later poll picked up order-2. These lines are in the relay code.`;
 
 withSlowRows(test, { except: ['20 attempts'] }).each([
   ['20 attempts', claimingRelay('0', 'attempts < 20'), gaveUp(20)],
@@ -91,7 +91,7 @@ test('a handler that gives up on a record loses in an outage of its table', asyn
     ),
   };
   expect(await grade('save-boris', texts, ['main'], noFaults)).toMatchInlineSnapshot(
-    `"lost: Failed condition: outages. Every write to payments failed for a while (attempts: 5). Line 1 committed a change to failures, and then line 4 failed with error 53100. On the next attempt, line 2 found no row, so line 4 was skipped."`,
+    `"lost: Failed condition: outages. Every write to payments failed for a while (attempts: 5). Line 1 committed a change to failures at once (no transaction was open), and then line 4 failed with error 53100. On the next attempt, line 2 found no row, so line 4 was skipped."`,
   );
 });
 

@@ -16,7 +16,11 @@ function crashAt(step: number) {
 }
 
 test('a move returns its score and the remaining operations', async () => {
-  expect(await crashAt(3)).toMatchObject({ isWon: false, moves: 1 });
+  expect(await crashAt(3)).toMatchObject({
+    isWon: false,
+    moves: 1,
+    outcome: { en: 'The row (order-1, Anna, 500) is duplicated in payments, but that is not the goal.' },
+  });
   const { isWon, operations } = await crashAt(4);
   const faults = ['crash-before', 'crash-after'];
   expect(isWon).toBe(true);

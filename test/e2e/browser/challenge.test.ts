@@ -74,6 +74,11 @@ it.each(['make-boris-pay-twice', 'save-boris'])(
     for (let count = 1; (await student.action('hint').count()) > 0; count++) {
       await student.press(student.action('hint'));
       expect(await page.locator('[data-hint]').count()).toBe(count);
+      const isUncovered = (button: Element) => {
+        const { x, bottom, width } = button.getBoundingClientRect();
+        return document.elementFromPoint(x + width / 2, bottom - 2) === button;
+      };
+      expect(await page.locator('.challenge-hints .playground-row > button').evaluate(isUncovered)).toBe(true);
     }
     await page.getByText('a win here will not be saved').waitFor();
     await student.press(student.action('solution'));

@@ -151,7 +151,8 @@ function describeEffect(narrator: Narrator, pass: Pass, line: ExecutedLine): str
     (write) => write.commit === line && (pass.record || narrator.isAffected(write)),
   );
   const tables = [...new Set(writes.map(({ change }) => change.table))];
-  return tables.length > 0 ? effect.commit(narrator.mention(line), tables.join(', ')) : null;
+  const describe = writes.some((write) => write.line === line) && kind === 'sql' ? effect.autocommit : effect.commit;
+  return tables.length > 0 ? describe(narrator.mention(line), tables.join(', ')) : null;
 }
 
 /** Explains why a pass did not do the work, although no fault interrupted it. */

@@ -74,7 +74,7 @@ export function describeImpact({ invariants, trace }: Run, format: Formatter): s
 
 /** Describes what happened in a run that missed the goal. `baseline` is the run without faults. */
 export function describeMissedGoal(run: Run, baseline: Run, format: Formatter): string {
-  const { otherViolation, otherTableDiffers, sameTables } = challengeWordings[format.language].moves;
+  const { otherViolation, otherTableDiffers, repeatedRow, sameTables } = challengeWordings[format.language].moves;
   const impact = describeImpact({ ...run, trace: [] }, format);
   if (impact) return otherViolation(impact);
   const contentOf = ({ table }: NamedTable) =>
@@ -82,8 +82,21 @@ export function describeMissedGoal(run: Run, baseline: Run, format: Formatter): 
   const baselineTables = namedTables(baseline.world, null);
   for (const table of namedTables(run.world, null)) {
     const faultFreeTable = baselineTables.find(({ name }) => name === table.name);
-    if (faultFreeTable && contentOf(faultFreeTable) !== contentOf(table))
-      return otherTableDiffers(table.name, table.table.size, faultFreeTable.table.size);
+    if (!faultFreeTable || contentOf(faultFreeTable) === contentOf(table)) continue;
+    const duplicate = findDuplicateRow(table);
+    if (duplicate && !findDuplicateRow(faultFreeTable))
+      return repeatedRow(table.name, duplicate.map((value) => format.value(value)).join(', '));
+    return otherTableDiffers(table.name, table.table.size, faultFreeTable.table.size);
   }
   return sameTables;
+}
+
+function findDuplicateRow({ table }: NamedTable) {
+  const seen = new Set<string>();
+  for (const { values } of table.rows()) {
+    const key = JSON.stringify(values);
+    if (seen.has(key)) return values;
+    seen.add(key);
+  }
+  return null;
 }

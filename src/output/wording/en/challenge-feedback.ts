@@ -69,6 +69,8 @@ export const challengeFeedback = {
       send: (line: number, event: string) => `line ${line} sent ${event}`,
       response: (line: number, status: number) => `line ${line} responded with ${status}`,
       commit: (line: number, tables: string) => `line ${line} committed a change to ${tables}`,
+      autocommit: (line: number, tables: string) =>
+        `line ${line} committed a change to ${tables} at once (no transaction was open)`,
     },
     race: {
       beforeLine: (checkLine: number, commitLine: number) =>

@@ -81,6 +81,8 @@ export const challenge = {
       rows === expectedRows
         ? `Only the values in ${table} differ from the run without faults.`
         : `${table} ends up with ${pluralize(rows, 'row')} instead of ${expectedRows}, but that is not the goal.`,
+    repeatedRow: (table: string, row: string) =>
+      `The row (${row}) is duplicated in ${table}, but that is not the goal.`,
     otherViolation: (violation: string) => `Something else went wrong: ${violation}`,
   },
 

@@ -68,6 +68,8 @@ export const challengeFeedback: FeedbackWording = {
       send: (line, event) => `строка ${line} отправила событие ${event}`,
       response: (line, status) => `строка ${line} ответила клиенту ${status}`,
       commit: (line, tables) => `строка ${line} закоммитила изменения в ${tables}`,
+      autocommit: (line, tables) =>
+        `строка ${line} сразу закоммитила изменения в ${tables} (транзакция не была открыта)`,
     },
     race: {
       beforeLine: (checkLine, commitLine) =>

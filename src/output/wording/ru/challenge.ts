@@ -78,6 +78,7 @@ export const challenge: ChallengeWording = {
       rows === expectedRows
         ? `От запуска без сбоя отличаются только значения в ${table}.`
         : `В ${table} в итоге ${pluralize(rows, 'строка', 'строки', 'строк')} вместо ${expectedRows}, но цель не в этом.`,
+    repeatedRow: (table, row) => `В ${table} задвоилась строка (${row}), но цель не в этом.`,
     otherViolation: (violation) => `Сломалось другое: ${violation}`,
   },
 

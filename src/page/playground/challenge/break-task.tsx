@@ -12,7 +12,7 @@ import { EngineStatus } from '../client/status.js';
 import { FileButtons } from './file-buttons.js';
 import { FoldedPart, Hints } from './help.js';
 import type { ChallengeLabels } from './labels.js';
-import { describeFirstViolation, faultMoments } from './shown-run.js';
+import { faultMoments } from './shown-run.js';
 import { TaskLayout, useNarrowWindow } from './task-layout.js';
 import type { Game } from './use-challenge.js';
 import type { Moves, Turn } from './use-moves.js';
@@ -61,7 +61,6 @@ export function BreakTask({ game, challenge, moves }: Props & { readonly moves: 
   );
   const help = (
     <>
-      {' '}
       {!turn && <WatchRun game={game} />}
       <FileButtons
         game={game}
@@ -93,6 +92,7 @@ export function BreakTask({ game, challenge, moves }: Props & { readonly moves: 
         ))}
       </div>
       <Operations key={turn?.moves.length} game={game} operations={operations} isPlaying={isPlaying} add={add} />
+      {turn && !turn.attempt.isWon && operations.length < challenge.operations.length && <p>{words.undoForMore}</p>}
       <p class="playground-hint" role="status">
         {isPlaying && words.playing}
       </p>
@@ -160,9 +160,8 @@ const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'ne
 
 function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; undo(): void }) {
   const { words, lang } = game;
-  const { isWon, moves, picture, notices } = turn.attempt;
+  const { isWon, moves, picture, notices, outcome } = turn.attempt;
   const isNarrow = useNarrowWindow();
-  const violationText = describeFirstViolation(picture);
   const undoButton = (
     <button
       type="button"
@@ -185,7 +184,7 @@ function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; 
             <Prose text={picture.moments[at - 1]?.text ?? ''} />
           </p>
         ))}
-      {!isWon && violationText && <p>{`${words.otherHarm} ${violationText[lang]}`}</p>}
+      {outcome && <p>{outcome[lang]}</p>}
       {isNarrow && <FinalRows game={game} picture={picture} />}
       {isWon && <AfterWin game={game} />}
       <div class="playground-row">

@@ -157,13 +157,13 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
             lang={lang}
           />
         ))}
-      {end.kind === 'won' && <p>{end.tried[lang]}</p>}
       {end.kind === 'won' && end.remark && (
         <p class="playground-notice" data-kind="warning">
           {end.remark[lang]}
         </p>
       )}
       {end.kind === 'won' && <AfterWin game={game} isOutdated={isOutdated} />}
+      {end.kind === 'won' && <p class="playground-hint">{end.tried[lang]}</p>}
       {end.kind === 'lost' && end.faults === 0 && <p class="playground-hint">{words.noFault}</p>}
       {end.kind === 'lost' && end.isOtherInput && <p class="playground-hint">{words.otherInput}</p>}
       <div class="playground-row">

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { highlight } from '../../../output/report/challenge/highlight.js';
 import { describeCommands } from '../../../simulator/programs/inline/commands.js';
@@ -23,6 +23,11 @@ export function Hints({ game, children, onPlay }: HintsProps) {
   const hasMoreHints = work.hints < hints.length;
   const canReveal = hasMoreHints || !challenge.isWithheld;
   const [nextLink] = pathLinks(course, lang);
+  const buttons = useRef<HTMLDivElement>(null);
+  const restoredHintCount = useRef(work.hints).current;
+  useLayoutEffect(() => {
+    if (work.hints > restoredHintCount) buttons.current?.scrollIntoView({ block: 'nearest' });
+  }, [work.hints]);
   const revealNext = () => {
     if (hasMoreHints) return changeWork({ hints: work.hints + 1 });
     openSolution();
@@ -49,7 +54,7 @@ export function Hints({ game, children, onPlay }: HintsProps) {
         )}
       </div>
       {canReveal && !hasMoreHints && winStatus.canRecordWin && <p class="playground-hint">{words.costOfSolution}</p>}
-      <div class="playground-row">
+      <div class="playground-row" ref={buttons}>
         {canReveal && !isSolutionOpen && (
           // A second click on the last hint must not open the solution.
           <button

@@ -1,5 +1,4 @@
 import type { LossFeedback } from '../../../app/challenge/feedback/loss.js';
-import type { LocalText } from '../../../common/model/text.js';
 import type { Picture } from '../../../output/picture/picture.js';
 import type { Run } from '../../player/runs.js';
 import { type ChallengeLabels, labels } from './labels.js';
@@ -52,11 +51,4 @@ export function faultMoments({ moments }: Picture): number[] {
 export function findViolatingMoment({ moments }: Picture): number | null {
   const index = moments.findIndex(({ breaches, code }) => breaches && code?.line);
   return index < 0 ? null : index + 1;
-}
-
-/** The first violation as one sentence; null if all invariants hold. */
-export function describeFirstViolation({ moments, end }: Picture): LocalText | null {
-  const violated = end.invariants.find(({ verdict }) => verdict === 'violated');
-  const first = moments.flatMap(({ breaches = [] }) => breaches)[0] ?? violated;
-  return first ? (first.evidence[0] ?? first.text) : null;
 }

@@ -16,7 +16,7 @@ describe.each(['en', 'ru'] as const)('a break challenge on a terminal, in %s', (
       expect(await student.read()).toContain('1  INSERT INTO payments VALUES (:event_id, :customer, :amount)');
       expect(await student.pick("('order-1', 'Anna', '500')")).not.toContain(moves.faults.error('billing'));
       expect(oneLine(await student.pick(crashAfter))).toContain(
-        moves.goalNotReached(moves.otherTableDiffers('payments', 3, 2)),
+        moves.goalNotReached(moves.repeatedRow('payments', 'order-1, Anna, 500')),
       );
       expect(await student.pick(menu.hint(1, 2))).toContain(menu.hint(2, 2));
       await student.pick(moves.undo);
