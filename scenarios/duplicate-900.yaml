@@ -50,7 +50,7 @@ steps:
   - publisher: { produce: event-ticket-900 }
     say:
       en: To detect duplicates, history stores each event id in its inbox, as a marker.
-      ru: Чтобы отсеять дубль, history хранит id каждого события (маркер) в inbox.
+      ru: Чтобы отсеять дубль, history хранит в таблице inbox маркер — id события.
   - run: history
     expect: { outcome: applied }
     say:
