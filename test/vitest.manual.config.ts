@@ -38,6 +38,7 @@ const projects: TestUserConfig[] = [
     maxConcurrency: 3,
     testTimeout: 35 * minute,
   },
+  { name: 'exposure', include: ['test/corpus/record-exposure.ts'], maxConcurrency: 3, testTimeout: 35 * minute },
   // This generator needs vitest to load the TypeScript test helpers.
   { name: 'races', include: ['scripts/record-races.ts'] },
 ];
