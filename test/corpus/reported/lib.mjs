@@ -2,8 +2,7 @@
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import kafkajs from 'kafkajs';
-import pg from 'pg';
+import { kafkajs, pg } from '../../support/services/drivers.cjs';
 
 export { sleep };
 export const FIXED = process.env.FIXED === '1';

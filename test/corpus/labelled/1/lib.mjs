@@ -1,7 +1,6 @@
 // Shared plumbing: PostgreSQL, Kafka, HTTP and a poll loop.
 import http from 'node:http';
-import kafkajs from 'kafkajs';
-import pg from 'pg';
+import { kafkajs, pg } from '../../../support/services/drivers.cjs';
 
 export const sleep = (ms) => new Promise((r) => setTimeout(r, ms));
 export const log = (where, e) => console.error(`${where}: ${e?.message ?? e}`);

@@ -1,6 +1,5 @@
 import http from 'node:http';
-import kafkajs from 'kafkajs';
-import pg from 'pg';
+import { kafkajs, pg } from '../../../support/services/drivers.cjs';
 
 const { Kafka, logLevel, Partitioners } = kafkajs;
 

@@ -2,8 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import http from 'node:http';
-import kafkajs from 'kafkajs';
-import pg from 'pg';
+import { kafkajs, pg } from '../../../support/services/drivers.cjs';
 
 export { randomUUID as uuid } from 'node:crypto';
 export const sleep = (ms) => new Promise((r) => setTimeout(r, ms));

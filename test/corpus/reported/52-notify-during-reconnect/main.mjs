@@ -1,7 +1,7 @@
 // https://github.com/commanded/eventstore/issues/309
 // The listener reconnects by itself, and the subscription is not told. An event that is appended while the listener is
 // disconnected waits until another event arrives.
-import pg from 'pg';
+import { pg } from '../../../support/services/drivers.cjs';
 import { FIXED, log, poll, retry, serve, sleep, transaction } from '../lib.mjs';
 
 async function project(db) {

@@ -1,7 +1,7 @@
 // https://github.com/akka/alpakka-kafka/issues/31
 // After an error, the sender closes its producer and restarts with the same one. Every later send fails, because the
 // producer is closed.
-import kafkajs from 'kafkajs';
+import { kafkajs } from '../../../support/services/drivers.cjs';
 import { enqueue, FIXED, log, relay, serve, transaction } from '../lib.mjs';
 
 const kafka = new kafkajs.Kafka({
