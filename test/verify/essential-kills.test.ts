@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import type { Baseline } from '../../src/verify/baseline/baseline.js';
 import { holdKind } from '../../src/verify/kinds/hold.js';
 import { killKind } from '../../src/verify/kinds/kill.js';
+import { lostReplyKind } from '../../src/verify/kinds/lost-reply.js';
+import { outageKind } from '../../src/verify/kinds/outage.js';
 import { firstFaultPoint, type SideEffect } from '../../src/verify/model/schedule.js';
 import { sideEffectKey } from '../../src/verify/model/side-effect.js';
 import { findEssentialKills } from '../../src/verify/plan/essential-kills.js';
@@ -13,6 +15,7 @@ import { request, shop } from './shop.js';
 function toEffect(step: string): SideEffect {
   const [verb, name = '', topic = ''] = step.split(' ');
   if (verb === 'produce') return { kind: 'produce', topic: name };
+  if (verb === 'call') return { kind: 'call', stub: name, method: 'POST' };
   if (verb === 'ack') return { kind: 'offset-commit', group: name, topic };
   return { kind: 'commit', writes: [{ table: name, kind: verb === 'mark' ? 'update' : 'insert' }] };
 }
@@ -76,14 +79,25 @@ test.each([
   expect(findEssentialKills(createPlanning(steps, processCount))).toEqual(toKills(kills));
 });
 
-test('a quick run adds only the kills that the first schedule of each kind lacks', () => {
+test('a quick run adds the essential kills, and holds each commit of a handler', () => {
   const planning = createPlanning(pipeline, 2);
   const plan = [killKind, holdKind].flatMap((definition) => definition.plan(planning));
   const selected = selectQuickSchedules(plan, planning);
   expect(selected.map((schedule) => [schedule.kind, sideEffectKey(firstFaultPoint(schedule)!.change)])).toEqual(
-    toKills('kill write a, hold write b, kill write c, hold write c').map(({ kind, change }) => [
+    toKills('kill write a, hold write b, kill write c, hold write c, hold write d').map(({ kind, change }) => [
       kind,
       sideEffectKey(change),
     ]),
+  );
+});
+
+test.each([
+  ['an outage', outageKind],
+  ['a lost reply', lostReplyKind],
+])('a quick run has %s at each distinct call', (_, definition) => {
+  const planning = createPlanning('write a, call bank, call bank, produce t, call mail, write b', 1);
+  const selected = selectQuickSchedules(definition.plan(planning), planning);
+  expect(selected.map((schedule) => firstFaultPoint(schedule)!.change)).toEqual(
+    ['write a', 'call bank', 'call mail'].map(toEffect),
   );
 });

@@ -4,7 +4,7 @@ export interface VerifyOptions {
   readonly postgres?: string | undefined;
   /** The `host:port` of a real Kafka cluster. Default: the simulated broker. */
   readonly kafka?: string | undefined;
-  /** Runs one schedule of each kind, a kill per process, and a kill and an SQL error per consumer group. */
+  /** Runs one schedule of each kind, and those that expose the most common bugs. */
   readonly quick?: boolean | undefined;
   /** Runs only the schedules with these ids or kinds, such as `['1a', 'race']`. Excludes `quick` and `shard`. */
   readonly replay?: readonly string[] | undefined;

@@ -1,11 +1,27 @@
 // The schedules of `--quick`, with which a full run also starts.
 
-import type { Schedule } from '../model/schedule.js';
+import { firstFaultPoint, type Schedule, type SideEffect } from '../model/schedule.js';
+import { sideEffectKey } from '../model/side-effect.js';
 import { findEssentialErrors } from './essential-errors.js';
 import { findEssentialKills, isKillAt } from './essential-kills.js';
 import type { PlanningContext } from './planning.js';
 
-/** Returns the first schedule of each kind, and the essential kills and SQL errors that they lack. */
+/**
+ * These kinds run at each distinct side effect of one type. They cover the bugs in test/corpus/labelled that the other
+ * quick schedules miss; docs/development/testing.md has the method.
+ */
+const coveredEffects: Partial<Record<Schedule['kind'], SideEffect['kind']>> = {
+  hold: 'commit',
+  outage: 'call',
+  'lost-reply': 'call',
+};
+
+function coverageKey(schedule: Schedule): string | null {
+  const effect = firstFaultPoint(schedule)?.change;
+  return effect && effect.kind === coveredEffects[schedule.kind] ? `${schedule.kind} ${sideEffectKey(effect)}` : null;
+}
+
+/** Returns the first schedule of each kind, and the essential kills, covered effects and SQL errors that they lack. */
 export function selectQuickSchedules(prioritized: readonly Schedule[], planning: PlanningContext): Schedule[] {
   const selected = prioritized.filter(
     (schedule) => prioritized.find(({ kind }) => kind === schedule.kind) === schedule,
@@ -14,6 +30,10 @@ export function selectQuickSchedules(prioritized: readonly Schedule[], planning:
   for (const kill of findEssentialKills(planning)) {
     const schedule = [...selected, ...inIdOrder].find((candidate) => isKillAt(candidate, kill));
     if (schedule && !selected.includes(schedule)) selected.push(schedule);
+  }
+  for (const schedule of inIdOrder) {
+    const key = coverageKey(schedule);
+    if (key !== null && !selected.some((other) => coverageKey(other) === key)) selected.push(schedule);
   }
   return [...new Set([...selected, ...findEssentialErrors(inIdOrder, planning)])];
 }

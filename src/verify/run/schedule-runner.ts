@@ -114,15 +114,18 @@ export class ScheduleRunner {
   ): Promise<void> {
     const { baseline, queue } = this.executor;
     const isSerial = (schedule: Schedule) => needsSerialRun(schedule, baseline);
-    const stages = [
-      schedules.filter((schedule) => leading.includes(schedule)),
-      schedules.filter((schedule) => !leading.includes(schedule)),
-    ];
-    const parallelSchedules = stages
+    const firstStage = schedules.filter((schedule) => leading.includes(schedule));
+    const secondStage = schedules.filter((schedule) => !leading.includes(schedule));
+    // A serial schedule waits for all parallel ones, so the stages cannot overlap.
+    if (firstStage.some(isSerial)) {
+      await this.run(firstStage);
+      return this.run(secondStage, recoveryPlan);
+    }
+    const parallelSchedules = [firstStage, secondStage]
       .map((stage) => stage.filter((schedule) => !isSerial(schedule)))
       .flatMap((stage) => orderByWait(stage, baseline, queue.limits.live));
     const completions = new Map(parallelSchedules.map((schedule) => [schedule, this.#runToOutcome(schedule)]));
-    const serialSchedules = stages.flat().filter(isSerial);
+    const serialSchedules = secondStage.filter(isSerial);
     const prerequisites = parallelSchedules.filter((schedule) => serialSchedules.length > 0 || mayRecover(schedule));
     const startLikelyRecoveries = () => {
       if (queue.hasRoom && !baseline.runs[0].readsSnapshots)

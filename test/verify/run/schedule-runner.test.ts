@@ -250,12 +250,22 @@ test('a stress seed that runs out of time is untested only if the user replays i
   expect([['stress-1'], ['stress'], null].map(severity)).toEqual(['inconclusive', 'inconclusive', 'inapplicable']);
 });
 
-test.each([2, 12])('with %d schedules at a time, the leading ones start before all others', async (live) => {
+test.each([
+  { live: 2, readsSnapshots: false },
+  { live: 12, readsSnapshots: false },
+  { live: 12, readsSnapshots: true },
+])('the leading schedules start before all others: %o', async ({ live, readsSnapshots }) => {
   const kinds = ['kill', 'error', 'twice', 'deploy', 'hold', 'poison', 'statement'] as const;
-  const schedules = kinds.map((kind) => ({ ...scheduleWithId(kind), kind }));
+  // If the service reads snapshots, a held side effect must run alone.
+  const site = { change: { kind: 'produce', topic: 't' }, input: 0, occurrence: 1, next: null } as const;
+  const schedules = kinds.map((kind) => ({
+    ...scheduleWithId(kind),
+    kind,
+    faults: kind === 'hold' ? [{ kind, site }] : [],
+  }));
   const started: string[] = [];
   const executor = {
-    baseline: { resources: { service: shop('right') }, runs: [{}] },
+    baseline: { resources: { service: shop('right') }, runs: [{ readsSnapshots }] },
     queue: { limits: { live } },
     async run({ id }: Schedule) {
       started.push(id);
@@ -263,6 +273,6 @@ test.each([2, 12])('with %d schedules at a time, the leading ones start before a
     },
   } as unknown as RunExecutor;
   const runner = new ScheduleRunner(executor, { onResult() {}, onSuspected() {}, fail: () => expect.unreachable() });
-  await runner.run(schedules, undefined, schedules.slice(-2));
-  expect([started.slice(0, 2).sort(), started.length]).toEqual([['poison', 'statement'], kinds.length]);
+  await runner.run(schedules, undefined, schedules.slice(-3));
+  expect([started.slice(0, 3).sort(), started.length]).toEqual([['hold', 'poison', 'statement'], kinds.length]);
 });

@@ -111,7 +111,7 @@ export const help = {
     workers: 'maximum number of schedules to run in parallel (default: based on CPU cores and memory)',
     shard: 'run only one shard of the schedules, such as 1/4',
     list: 'run only the baseline, then list its side effects and the planned schedules',
-    quick: 'run one schedule of each kind, a kill per process, and a kill and an SQL error per consumer group',
+    quick: 'run one schedule of each kind, and those that expose the most common bugs',
     failed: 'rerun the schedules that failed last time',
     replay: 'run these schedules or kinds of schedule, such as 1a,3c or race, and print their full timelines',
     verbose: 'also print each schedule that did not pass, and what was compared',
