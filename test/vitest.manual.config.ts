@@ -24,7 +24,8 @@ const projects: TestUserConfig[] = [
   {
     name: 'corpus',
     dir: 'test/corpus',
-    maxConcurrency: 3,
+    fileParallelism: false,
+    maxConcurrency: 4,
     // A verification starts the JVM about a hundred times.
     testTimeout: 60 * minute,
   },

@@ -4,15 +4,10 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { inboxSim, runInShell } from '../interop/clients/project.js';
+import { selection } from './selection.js';
 import { services, sourcesOf } from './services.js';
 
-const { folder, names, repeat, isBuildOnly, flags } = JSON.parse(process.env.INBOX_SIM_SERVICES!) as {
-  folder: string;
-  names: string[];
-  repeat: number;
-  isBuildOnly: boolean;
-  flags: string[];
-};
+const { folder, names, repeat, isBuildOnly, flags } = selection;
 
 /** Returns the service's folder. Keeps a build of the same sources. */
 async function build(name: string): Promise<string> {
@@ -47,7 +42,7 @@ async function expectVerdict(name: string, round: number): Promise<void> {
 }
 
 for (const name of names.length > 0
-  ? names.filter((candidate) => !/^(?:labelled|reported)/.test(candidate))
+  ? names.filter((candidate) => !/^(?:labelled|reported|quick)/.test(candidate))
   : Object.keys(services)) {
   if (isBuildOnly) test(`${name} builds`, () => build(name));
   const verdict = services[name]?.findings.join(', ') || 'passes';

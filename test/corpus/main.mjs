@@ -13,7 +13,8 @@ const usage = `Usage: npm run test:corpus -- [name...] [option...] [flag of veri
               gue, gue-swallows, chancy, pq, pg-transactional-outbox,
               db-scheduler
               (default: all these); labelled or reported, or a part such
-              as labelled/2/right or reported/07
+              as labelled/2/right or reported/07; quick compares --quick with
+              a full run on both sets, and quick/reported/07 on a part
   --repeat N  verify each service N times
   --build     only build
   --dir DIR   keep the builds and the reports here
@@ -53,7 +54,7 @@ const { status } = spawnSync(
   {
     cwd: fileURLToPath(new URL('../../', import.meta.url)),
     stdio: 'inherit',
-    env: { ...process.env, INBOX_SIM_SERVICES: JSON.stringify(selection) },
+    env: { ...process.env, INBOX_SIM_SERVICES: JSON.stringify(selection), REPORTED_BUILD: resolve(folder, 'reported') },
   },
 );
 process.exitCode = status ?? 1;

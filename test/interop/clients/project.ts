@@ -18,8 +18,8 @@ export interface Project {
 
 /** Toolchains need the user's environment, but not what `npm run` adds about this package. */
 const env = { ...process.env, INIT_CWD: undefined, npm_config_local_prefix: undefined };
-/** Keeps the results of `check` out of the user's own progress. */
-const ownEnv = { ...env, XDG_STATE_HOME: '/dev/null' };
+/** Keeps the results of `check` out of the user's own progress. Extra certificates slow down each start of Node. */
+const ownEnv = { ...env, XDG_STATE_HOME: '/dev/null', NODE_EXTRA_CA_CERTS: '' };
 
 export function inboxSim(cwd: string, ...args: string[]): Promise<CliResult> {
   return program([...args, '--lang', 'en'], { cwd, env: ownEnv });
