@@ -9,7 +9,7 @@ import { instancesSharePort } from '../service-file/fixed-ports.js';
 import type { Service } from '../service-file/service.js';
 import { findDeferredWork } from './deferred-work.js';
 import { findFaultPoints } from './fault-points.js';
-import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.js';
+import { inputHints, opaqueTopicHints, rejectedInputHints, unfaultedCommitHints } from './hints.js';
 import type { PlanningContext } from './planning.js';
 import { unracedOutboxes } from './races.js';
 import { numberPlan, type Plan, withHeartbeatsAsWork } from './reserved-ids.js';
@@ -66,6 +66,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
   const sites = byInput.flat().map(({ site }) => site);
   const { roles } = baseline.checker;
   const changes = findInputChanges(baseline.runs[0].checkpoints, roles);
+  const effects = changes.map((inputChanges) => countEffects(inputChanges, roles));
   const createdTopics = baseline.resources.service.topics.filter(
     ({ name }) => !service.topics.some((declared) => declared.name === name),
   );
@@ -77,7 +78,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
       status,
       writes: statements.flatMap(({ kind, shape }) => (kind === 'write' ? shape : [])),
     })),
-    effects: changes.map((inputChanges) => countEffects(inputChanges, roles)),
+    effects,
     inboxes: roles.tablesWithRole('inbox'),
     outboxes: roles.tablesWithRole('outbox', 'unsent-outbox'),
     bookkeeping: roles.bookkeepingTables(),
@@ -85,6 +86,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     senders: roles.outboxTargets(),
     ...(service.helpers.length > 0 && { hasHelpers: true }),
     hints: [
+      ...rejectedInputHints(effects),
       ...baseline.runs[0].topicsWithoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
       ...opaqueTopicHints(baseline),
       ...inputHints(service, baseline),

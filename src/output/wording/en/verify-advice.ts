@@ -138,6 +138,8 @@ export const advice = {
     `The service consumes ${topic}, but that topic receives no records, so its consumer is not tested.`,
   changedNothing: (input: string, status: number | null) =>
     `No database writes, events or stub calls resulted from ${input}${status === null ? '' : `, which returned status ${status}`}. This is expected for a duplicate or a read; otherwise check the input.`,
+  onlyDeadLetters: (places: string) =>
+    `The inputs wrote only to ${places}. If these are dead letters, the service rejects your input, and the verdict does not apply to its normal work. Fix the input first.`,
   noSecondRecord: (topic: string) =>
     `No partition of ${topic} has more than one record, so verify cannot detect a consumer that skips a failed record.`,
   commitWithoutFault: (table: string) =>
