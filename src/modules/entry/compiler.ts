@@ -13,13 +13,19 @@ export interface Transformed {
   readonly maps: readonly string[];
 }
 
+const minVersion = '0.18';
+
 function loadCompiler(file: string, mainFile: string): typeof esbuild {
+  let oldVersion: string | undefined;
   for (const parent of [mainFile, import.meta.url]) {
     const path = resolveAsNode('esbuild', parent);
     if (path === null) continue;
     try {
       const compiler: typeof esbuild = createRequire(parent)(path);
-      if (compiler.version.localeCompare('0.18', 'en', { numeric: true }) < 0) continue;
+      if (compiler.version.localeCompare(minVersion, 'en', { numeric: true }) < 0) {
+        oldVersion ??= compiler.version;
+        continue;
+      }
       // esbuild looks for its binary only at the first call.
       compiler.transformSync('');
       return compiler;
@@ -28,7 +34,7 @@ function loadCompiler(file: string, mainFile: string): typeof esbuild {
       throw loadErrors.brokenCompiler(file, reason);
     }
   }
-  throw loadErrors.noCompiler(file);
+  throw oldVersion ? loadErrors.oldCompiler(file, oldVersion, minVersion) : loadErrors.noCompiler(file);
 }
 
 /** Without `esModuleInterop`, TypeScript lets a file call the `express` of `import * as express`. */

@@ -44,8 +44,13 @@ export const loadErrors = {
     }),
   noCompiler: (file: string) =>
     createError(file, {
-      en: 'TypeScript and ES modules need esbuild 0.18 or later. Install it in your project:\n  npm install --save-dev esbuild',
-      ru: 'для TypeScript и ES-модулей нужен esbuild 0.18 или новее. Установите его в свой проект:\n  npm install --save-dev esbuild',
+      en: 'TypeScript and ES modules need esbuild. Install it in your project:\n  npm install --save-dev esbuild',
+      ru: 'для TypeScript и ES-модулей нужен esbuild. Установите его в свой проект:\n  npm install --save-dev esbuild',
+    }),
+  oldCompiler: (file: string, version: string, minVersion: string) =>
+    createError(file, {
+      en: `needs esbuild ${minVersion} or later, but ${version} is installed. Upgrade it:\n  npm install --save-dev esbuild@latest`,
+      ru: `нужен esbuild ${minVersion} или новее, а установлен ${version}. Обновите его:\n  npm install --save-dev esbuild@latest`,
     }),
   brokenCompiler: (file: string, details: string) =>
     createError(file, {

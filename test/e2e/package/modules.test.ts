@@ -64,6 +64,20 @@ describe.each(Object.keys(installCommands))("with %s, the pool comes from the pr
   });
 });
 
+test('an esbuild that is too old gets its version and the command that upgrades it', async () => {
+  const user = new User(inject('emptyProject')).inFolder('old esbuild');
+  cpSync(new URL('modules/payments.yaml', import.meta.url), user.path('payments.yaml'));
+  user.write('package.json', '{}');
+  user.write('main.ts', '');
+  await user.run(`npm install ${installFlags} esbuild@0.17.19`);
+  expect(await user.attempt('inbox-sim run payments.yaml --entry billing=main.ts')).toMatchObject({
+    code: 2,
+    err: `inbox-sim: main.ts: needs esbuild 0.18 or later, but 0.17.19 is installed. Upgrade it:
+  npm install --save-dev esbuild@latest
+`,
+  });
+});
+
 describe('in an npm project', () => {
   const user = projectOf('npm');
 
