@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -37,13 +38,54 @@ jobs:
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run ${{ matrix.part }}
 
-  newest-node:
+  node:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        node: ["22", "24", "lts/*", latest]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: latest
+          node-version: ${{ matrix.node }}
           cache: npm
       - run: .ci/run quick integration
+
+  tarball:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      # This tarball may be published, so it is built without a shared cache.
+      - uses: actions/setup-node@v5
+        with:
+          node-version: "20.19"
+      - run: npm ci && npm pack
+      - uses: actions/upload-artifact@v4
+        with:
+          name: tarball
+          path: inbox-sim-*.tgz
+          if-no-files-found: error
+
+  smoke:
+    needs: tarball
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 15
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        node: ["20.19", "22", "24", "lts/*"]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          sparse-checkout: .ci
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+      - uses: actions/download-artifact@v5
+        with:
+          name: tarball
+      - run: node .ci/smoke.mjs

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -105,4 +106,47 @@ test('CI lists the ten slowest files of all parts', async () => {
 test('the GitHub workflow runs every part of .ci/run', () => {
   const [, parts] = /^all_parts=\((.*)\)$/m.exec(readText('.ci/run'))!;
   expect(parse(readText('.github/workflows/ci.yml')).jobs.part.strategy.matrix.part).toEqual(parts!.split(' '));
+});
+
+test('the weekly workflow runs every suite of .ci/weekly, and each is an npm script', () => {
+  const suites = readText('.ci/weekly').match(/(?<=^ {2})[a-z]+(?= {2})/gm)!;
+  const jobs: string[] = parse(readText('.github/workflows/weekly.yml')).jobs.suite.strategy.matrix.suite;
+  expect([...new Set(jobs.map((job) => job.split(' ')[0]))]).toEqual(suites);
+  const { scripts } = JSON.parse(readText('package.json'));
+  expect(suites.filter((suite) => !scripts[`test:${suite}`])).toEqual([]);
+});
+
+/** The only `npm` in `PATH` prints its arguments. */
+function publish(files: Record<string, string>, ...args: string[]) {
+  return inFolder((cwd) => {
+    writeFiles(cwd, files);
+    writeFileSync(join(cwd, 'npm'), '#!/bin/sh\necho "$@"\n', { mode: 0o755 });
+    return ended(spawn(process.execPath, [join(root, '.ci/publish.mjs'), ...args], { cwd, env: { PATH: cwd } }));
+  });
+}
+
+test('a complete release is published with provenance', { tags: 'posix' }, async () => {
+  const files = {
+    'package.json': '{ "version": "1.2.0", "repository": "https://example.com/a.git" }',
+    'CHANGELOG.md': '# Changelog\n\n## 1.2.0 (2027-03-04)\n',
+    'inbox-sim-1.2.0.tgz': '',
+  };
+  const out = 'publish ./inbox-sim-1.2.0.tgz --provenance --access public --dry-run\n';
+  expect(await publish(files, 'v1.2.0', '--dry-run')).toMatchObject({ code: 0, out, err: '' });
+  expect(await publish(files, 'v1.2.0', '--dryrun')).toMatchObject({ code: 2, out: '' });
+});
+
+test('an incomplete release gets all its problems, and is not published', async () => {
+  const files = { 'package.json': '{ "version": "1.2.0" }', 'CHANGELOG.md': '## Unreleased\n## 1.2.0 (2027-03-04)\n' };
+  const { code, out, err } = await publish(files, 'v1.3.0');
+  expect({ code, out, problems: err.trimEnd().split('\n') }).toEqual({
+    code: 1,
+    out: '',
+    problems: [
+      'The tag is v1.3.0, but package.json has the version 1.2.0.',
+      'CHANGELOG.md must start with the release "## 1.2.0 (YYYY-MM-DD)".',
+      'package.json has no "repository", which provenance needs.',
+      'There is no ./inbox-sim-1.2.0.tgz. Run "npm pack" first.',
+    ],
+  });
 });
