@@ -11,6 +11,7 @@ import { springFiles } from '../../corpus/services.js';
 import { importsOf } from '../../project/conventions/imports.js';
 import { isPackage, packageOf } from '../../project/conventions/rules.js';
 import { readSources } from '../../project/conventions/source.js';
+import { readRelativeLinks } from '../../project/docs/pages.js';
 import { type CliResult, ended } from '../../support/cli.js';
 import { userEnv } from '../../support/npm.js';
 import { toForwardSlashes } from '../../support/paths.js';
@@ -69,6 +70,19 @@ describe('the packed package', () => {
       .map((name) => `docs/${toForwardSlashes(name)}`);
     expect(pages).not.toEqual([]);
     expect(files).toEqual(expect.arrayContaining(pages));
+  });
+
+  test('includes every file that its pages link to', () => {
+    const isShipped = (target: string) => files.some((path) => `${path}/`.startsWith(target.replace(/\/?$/, '/')));
+    const pages = files.filter((path) => path.endsWith('.md'));
+    const links = pages.flatMap((page) => readRelativeLinks(page).map(({ file }) => ({ page, file })));
+    expect(links).not.toEqual([]);
+    expect(links.filter(({ file }) => !isShipped(file))).toEqual([]);
+  });
+
+  test('passes the smoke test of the Windows and macOS jobs', async () => {
+    const { code, out, err } = await run(process.execPath, ['.ci/smoke.mjs', dirname(tarball)], root);
+    expect({ code, totals: out.split('\n').at(-2) }, out + err).toEqual({ code: 0, totals: '11 passed, 0 failed' });
   });
 
   test('includes the files of the examples and no build output', () => {
