@@ -6,7 +6,7 @@ import { changedTables } from '../baseline/baseline-run.js';
 import { isBinary } from '../compare/binary.js';
 import type { IgnoredItem } from '../compare/difference.js';
 import { recordEntry } from '../compare/entries.js';
-import { isDeadLetterName } from '../compare/roles/names.js';
+import type { Roles } from '../compare/roles/roles.js';
 import type { Hint } from '../model/hint.js';
 import type { InputEffects } from '../model/input-effects.js';
 import type { FaultPoint } from '../model/schedule.js';
@@ -61,11 +61,14 @@ export function inputHints(
 }
 
 /** Only the names suggest that the service rejects every input, so this does not stop the verification. */
-export function rejectedInputHints(effects: readonly InputEffects[]): Hint[] {
+export function rejectedInputHints(effects: readonly InputEffects[], roles: Roles): Hint[] {
   const tables = effects.flatMap(({ rows }) => rows.map(({ table }) => table));
   const topics = effects.flatMap(({ events }) => events.map(({ topic }) => topic));
   const places = [...new Set([...tables, ...topics])];
-  return places.length > 0 && places.every(isDeadLetterName) ? [{ kind: 'only-dead-letters', places }] : [];
+  const areDeadLetters =
+    tables.every((name) => roles.mayHoldDeadLetters({ kind: 'table', name })) &&
+    topics.every((name) => roles.mayHoldDeadLetters({ kind: 'topic', name }));
+  return places.length > 0 && areDeadLetters ? [{ kind: 'only-dead-letters', places }] : [];
 }
 
 /** Returns a hint for each topic whose values the checker cannot decode. */

@@ -86,7 +86,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     senders: roles.outboxTargets(),
     ...(service.helpers.length > 0 && { hasHelpers: true }),
     hints: [
-      ...rejectedInputHints(effects),
+      ...rejectedInputHints(effects, roles),
       ...baseline.runs[0].topicsWithoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
       ...opaqueTopicHints(baseline),
       ...inputHints(service, baseline),

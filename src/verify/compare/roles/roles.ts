@@ -11,7 +11,7 @@ import { isSentence, valueWithoutFault } from './fault-marks.js';
 import { inferFieldRole } from './field-roles.js';
 import { isInputData } from './input-data.js';
 import { mayBeIdempotencyKey } from './libraries.js';
-import { isEventIdName, isIdName } from './names.js';
+import { isDeadLetterName, isEventIdName, isIdName } from './names.js';
 import { inferPlaceRole } from './place-roles.js';
 import {
   type DuplicatesRole,
@@ -278,6 +278,11 @@ export class Roles {
       entryKind: () => this.entryRole(entry)?.kind,
       fieldKind: (leaf) => this.fieldRole(entry, leaf).kind,
     });
+  }
+
+  /** Unlike the role `dead-letters`, this also applies to a place that the baseline writes. */
+  mayHoldDeadLetters(place: Place): boolean {
+    return isDeadLetterName(this.observed.unqualifiedName(place));
   }
 
   /** Whether the baseline has this value as an intermediate state. */
