@@ -7,7 +7,8 @@ import type { EntryStart } from '../entry/loaded-entry.js';
 import type { PendingCall, ProgramInstance } from '../instance/instance.js';
 import { clearRequestTimeouts } from '../kafka/client-timers.js';
 import { ServiceBroker } from '../kafka/service-broker.js';
-import { WorkLoop } from './work-loop.js';
+import type { VirtualTimer } from '../sandbox/timers.js';
+import { type RunUntil, WorkLoop } from './work-loop.js';
 
 /** Follows a service, which runs its own loop. A unit of work lasts from a fetch until its consumer polls again. */
 export class EntryLoop extends WorkLoop {
@@ -50,6 +51,10 @@ export class EntryLoop extends WorkLoop {
 
   get hasShutdownHook(): boolean {
     return this.instance.processEvents.listenerCount('SIGTERM') > 0;
+  }
+
+  get nextShutdownTimer(): VirtualTimer | undefined {
+    return this.instance.timers.pending.find(({ origin }) => origin !== null);
   }
 
   override get isInHandler(): boolean {
@@ -116,6 +121,12 @@ export class EntryLoop extends WorkLoop {
     clearRequestTimeouts(instance.timers);
     if (instance.exitedAt) this.#concludeOldest();
     else if (!instance.isStopping) this.#followConsumer();
+  }
+
+  /** A service gets SIGTERM at once, even during a unit of work. */
+  shutDown(runUntil: RunUntil): Promise<void> {
+    this.instance.post('SIGTERM', () => this.instance.processEvents.emit('SIGTERM', 'SIGTERM'));
+    return runUntil(() => false);
   }
 
   beginNext(_request: unknown, isPartial: boolean): PendingCall {

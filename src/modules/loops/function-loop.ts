@@ -12,9 +12,10 @@ import type { PendingCall, ProgramInstance } from '../instance/instance.js';
 import { problems } from '../problems/problems.js';
 import type { EndpointResponse, ProgramContext } from '../program-types.js';
 import type { AnyFunction } from '../sandbox/patches.js';
+import type { VirtualTimer } from '../sandbox/timers.js';
 import { InstanceContext, perform, rejectArgument } from './context.js';
 import { UnreadReplies } from './unread-replies.js';
-import { WorkLoop } from './work-loop.js';
+import { type RunUntil, WorkLoop } from './work-loop.js';
 
 const serverErrorStatus = 500;
 
@@ -50,6 +51,10 @@ export class FunctionLoop extends WorkLoop {
     return Boolean(this.context?.shutdownHooks.length);
   }
 
+  get nextShutdownTimer(): VirtualTimer | undefined {
+    return this.instance.timers.pending[0];
+  }
+
   override get fingerprint(): unknown {
     return [super.fingerprint, this.#previousWork];
   }
@@ -74,12 +79,21 @@ export class FunctionLoop extends WorkLoop {
     return { signal: { kind: 'call', call, settle }, state: 'fetch' };
   }
 
-  /** Calls the shutdown hooks. One that fails after an error only ends the shutdown. */
-  callHooks(call: () => Promise<void>, onEnd: () => void): void {
-    this.call('shutdown', call, onEnd, (error) => {
+  /** A handler or an endpoint first finishes its unit of work. A hook that fails after an error only ends the shutdown. */
+  async shutDown(runUntil: RunUntil): Promise<void> {
+    if (this.role !== 'poller') await runUntil(() => !this.isBusy);
+    let hasFinished = false;
+    const callHooks = async () => {
+      for (const hook of this.context?.shutdownHooks ?? []) await hook();
+    };
+    const finish = () => {
+      hasFinished = true;
+    };
+    this.call('shutdown', callHooks, finish, (error) => {
       if (!this.hasSeenError) this.instance.fail(problems.threw(this.instance.process.name, error));
-      onEnd();
+      finish();
     });
+    await runUntil(() => hasFinished);
   }
 
   #beginPoll(): void {

@@ -8,6 +8,7 @@ import type { OperationDone } from '../../simulator/trace/event.js';
 import { digest } from '../instance/input-history.js';
 import type { PendingCall, ProgramInstance } from '../instance/instance.js';
 import { problems } from '../problems/problems.js';
+import type { VirtualTimer } from '../sandbox/timers.js';
 import { BusyLoopDetector } from './busy-loop.js';
 import type { InstanceContext } from './context.js';
 import { type HeldRecord, HeldRecords } from './records.js';
@@ -29,6 +30,9 @@ const newFacts = (): UnitFacts => ({
   mayHaveWritten: false,
   work: '',
 });
+
+/** Runs a stopping program until `isDone` returns true, or it can go no further. */
+export type RunUntil = (isDone: () => boolean) => Promise<void>;
 
 /** Starts a program, and keeps track of its units of work. */
 export abstract class WorkLoop {
@@ -63,6 +67,11 @@ export abstract class WorkLoop {
   abstract get unitChoices(): ModuleChoice[];
 
   abstract get hasShutdownHook(): boolean;
+
+  /** The earliest timer that a shutdown waits for. */
+  abstract get nextShutdownTimer(): VirtualTimer | undefined;
+
+  abstract shutDown(runUntil: RunUntil): Promise<void>;
 
   /** Begins a unit of work. For a handler, it returns the fetch; see `ModuleChoice.isPartial`. */
   abstract beginNext(request: Request | null, isPartial: boolean): PendingCall | null;
