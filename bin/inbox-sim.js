@@ -8,7 +8,11 @@ if (major < 20 || (major === 20 && minor < 19)) {
   process.exit(2);
 }
 if (!existsSync(main)) {
-  process.stderr.write('inbox-sim: it has not been built yet; run "npm install" or "yarn build" in its folder.\n');
+  const problem = import.meta.url.includes('/node_modules/')
+    ? 'it was installed without a build, as Yarn 1 does for a git URL.\n' +
+      'Run "npm install && npm pack" in a clone, and install that tarball.'
+    : 'it has not been built yet; run "npm install" or "yarn build" in its folder.';
+  process.stderr.write(`inbox-sim: ${problem}\n`);
   process.exit(2);
 }
 await import(main.href);
