@@ -44,12 +44,12 @@ test('reports mask the values, except for short settings and public names', () =
 
 test('verify passes only the referenced values, and masks them in the log', { tags: ['slow', 'posix'] }, () =>
   inFolder(async (cwd) => {
-    // Both baseline runs start the command, and the first failure stops the other at any point.
+    // Both baseline runs keep restarting the command, and the first failure stops the other at any point.
     const run = 'printf "%s|%s\\n" ${env-files.app.TOKEN} "$OTHER" | tee -a seen.txt; exit 1';
     writeFiles(cwd, { 'service.yaml': service('app.env', run), 'app.env': "\ufeffTOKEN='canary $a;b'\r\nOTHER=x\r\n" });
     const { out, err } = await program(['verify', 'service.yaml', '--yes'], { cwd });
-    const line = 'canary $a;b|\n';
-    expect(readFileSync(join(cwd, 'seen.txt'), 'utf8')).toBeOneOf([line, line + line]);
+    const lines = readFileSync(join(cwd, 'seen.txt'), 'utf8').trimEnd().split('\n');
+    expect([...new Set(lines)]).toEqual(['canary $a;b|']);
     expect(out + err).toContain('${env-files.app.TOKEN}|');
     expect(out + err).not.toContain('canary');
   }),
