@@ -14,6 +14,12 @@ export interface Transformed {
 }
 
 const minVersion = '0.18';
+/** An older version may reject valid syntax, such as import attributes. */
+const testedVersion = '0.28';
+
+function isOlder(version: string, other: string): boolean {
+  return version.localeCompare(other, 'en', { numeric: true }) < 0;
+}
 
 function loadCompiler(file: string, mainFile: string): typeof esbuild {
   let oldVersion: string | undefined;
@@ -22,7 +28,7 @@ function loadCompiler(file: string, mainFile: string): typeof esbuild {
     if (path === null) continue;
     try {
       const compiler: typeof esbuild = createRequire(parent)(path);
-      if (compiler.version.localeCompare(minVersion, 'en', { numeric: true }) < 0) {
+      if (isOlder(compiler.version, minVersion)) {
         oldVersion ??= compiler.version;
         continue;
       }
@@ -66,7 +72,11 @@ export class Compiler {
       return { code: keepNamespacesCallable(code, warnings), maps: map ? [map] : [] };
     } catch (error) {
       const [message] = (error as Partial<esbuild.TransformFailure>).errors ?? [];
-      throw message ? loadErrors.syntax(file, message.location?.line, message.text) : error;
+      if (!message) throw error;
+      const { version } = this.#esbuild;
+      const line = message.location?.line;
+      if (isOlder(version, testedVersion)) throw loadErrors.syntaxInOldCompiler(file, line, message.text, version);
+      throw loadErrors.syntax(file, line, message.text);
     }
   }
 }

@@ -29,6 +29,11 @@ function describe(place: string, { en, ru }: LocalText): LocalText {
 
 const createError = (place: string, text: LocalText) => new EntryLoadError(describe(place, text));
 
+const upgradeAdvice: LocalText = {
+  en: 'Upgrade it:\n  npm install --save-dev esbuild@latest',
+  ru: 'Обновите его:\n  npm install --save-dev esbuild@latest',
+};
+
 export const loadErrors = {
   missing: ({ specifier, parent }: MissingModule) =>
     createError(parent, {
@@ -42,6 +47,11 @@ export const loadErrors = {
       en: `syntax error:\n  ${details}`,
       ru: `синтаксическая ошибка:\n  ${details}`,
     }),
+  syntaxInOldCompiler: (file: string, line: number | undefined, details: string, version: string) =>
+    createError(line ? `${file}:${line}` : file, {
+      en: `syntax error:\n  ${details}\nIf the code is valid, esbuild ${version} is too old for it. ${upgradeAdvice.en}`,
+      ru: `синтаксическая ошибка:\n  ${details}\nЕсли код верный, esbuild ${version} для него слишком старый. ${upgradeAdvice.ru}`,
+    }),
   noCompiler: (file: string) =>
     createError(file, {
       en: 'TypeScript and ES modules need esbuild. Install it in your project:\n  npm install --save-dev esbuild',
@@ -49,8 +59,8 @@ export const loadErrors = {
     }),
   oldCompiler: (file: string, version: string, minVersion: string) =>
     createError(file, {
-      en: `needs esbuild ${minVersion} or later, but ${version} is installed. Upgrade it:\n  npm install --save-dev esbuild@latest`,
-      ru: `нужен esbuild ${minVersion} или новее, а установлен ${version}. Обновите его:\n  npm install --save-dev esbuild@latest`,
+      en: `needs esbuild ${minVersion} or later, but ${version} is installed. ${upgradeAdvice.en}`,
+      ru: `нужен esbuild ${minVersion} или новее, а установлен ${version}. ${upgradeAdvice.ru}`,
     }),
   brokenCompiler: (file: string, details: string) =>
     createError(file, {

@@ -76,6 +76,17 @@ test('an esbuild that is too old gets its version and the command that upgrades 
   npm install --save-dev esbuild@latest
 `,
   });
+
+  user.write('main.ts', "import './package.json' with { type: 'json' };");
+  await user.run(`npm install ${installFlags} esbuild@0.18.0`);
+  expect(await user.attempt('inbox-sim run payments.yaml --entry billing=main.ts')).toMatchObject({
+    code: 2,
+    err: `inbox-sim: main.ts:1: syntax error:
+  Expected ";" but found "with"
+If the code is valid, esbuild 0.18.0 is too old for it. Upgrade it:
+  npm install --save-dev esbuild@latest
+`,
+  });
 });
 
 describe('in an npm project', () => {
