@@ -75,9 +75,10 @@ export class StateComparator {
       const role = failedRows.get(normalizeFact(fact))?.pop();
       return role !== undefined && this.isTrustedRole(role);
     };
-    const mismatches = findMismatches({ ...matching, extra }, expected).filter(({ kind, fact }) => {
+    const mismatches = findMismatches({ ...matching, extra }, expected).filter((mismatch) => {
+      const { kind, fact } = mismatch;
       if (kind === 'missing') return !markedRowKeys.has(rowKey(fact.entry));
-      if (kind === 'extra') return !isFailedAttempt(fact);
+      if (kind === 'extra') return !this.isRepeatedRejection(mismatch) && !isFailedAttempt(fact);
       return true;
     });
     return { expected, found, matching, mismatches };
@@ -135,6 +136,11 @@ export class StateComparator {
       if (role) addTo(rows, normalizeFact(fact), role);
     }
     return rows;
+  }
+
+  private isRepeatedRejection({ fact, isCopy }: Extract<Mismatch, { kind: 'extra' }>): boolean {
+    const role = isCopy ? this.roles.repeatedRejectionRole(fact.entry.place) : null;
+    return role !== null && this.isTrustedRole(role);
   }
 
   private toCell(entry: Entry, leaf: Leaf): Cell | null {

@@ -191,7 +191,8 @@ function findDeadLetterPlace({ mismatches, entries, roles }: DiagnosisInput, lac
   const waitingItems = new Set(
     mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : JSON.stringify(fact.entry.item))),
   );
-  const isInDeadLetterPlace = ({ place }: Entry) => roles.kindOf(place) === 'dead-letters';
+  const isInDeadLetterPlace = ({ place }: Entry) =>
+    roles.kindOf(place) === 'dead-letters' || roles.evidence.rejectedInputs.hasPlace(place);
   // If the service published a failure event, the outbox row that says "failed" is that event, not a dead letter.
   const hasFailureEvent = mismatches.some(({ kind, fact }) => kind === 'changed' && fact.entry.place.kind === 'topic');
   const isParked = (entry: Entry) => {

@@ -1,6 +1,6 @@
 // Checks what the service does with a poison record (one that it cannot handle) and with the rest of the backlog.
 
-import type { Diagnosis, Difference } from '../compare/difference.js';
+import type { Diagnosis, Difference, Place } from '../compare/difference.js';
 import type { StateChecker } from '../compare/state-checker.js';
 import { uniqueInputValues } from '../model/inputs.js';
 import type { PoisonHandling } from '../model/result.js';
@@ -65,17 +65,26 @@ export async function awaitPoisonHandling(
   }
 }
 
-/** Removes dead letters from the state. Otherwise any missing work would be diagnosed as `parked`. */
+/** Whether the baseline writes something other than dead letters to this place. */
+function holdsWork(checker: StateChecker, place: Place): boolean {
+  return checker.isTouched(place) && !checker.roles.evidence.rejectedInputs.hasPlace(place);
+}
+
+/** Removes unexpected dead letters from the state. Otherwise any missing work would be diagnosed as `parked`. */
 export function withoutDeadLetters(checker: StateChecker, state: State, expected: State): State {
+  const { rejectedInputs } = checker.roles.evidence;
   const topics = [...new Set(state.records.map(({ topic }) => topic))];
-  const baselineTopics = topics.filter((name) => checker.isTouched({ kind: 'topic', name }));
-  const isUntouched = ({ name }: Table) => !checker.isTouched({ kind: 'table', name });
+  const baselineTopics = topics.filter((name) => holdsWork(checker, { kind: 'topic', name }));
+  const isUntouched = ({ name }: Table) => !holdsWork(checker, { kind: 'table', name });
   return {
     ...state,
     tables: state.tables.map((table) =>
       isUntouched(table) ? (expected.tables.find(({ name }) => name === table.name) ?? table) : table,
     ),
-    records: state.records.filter(({ topic }) => baselineTopics.includes(topic)),
+    records: [
+      ...state.records.filter(({ topic }) => baselineTopics.includes(topic)),
+      ...expected.records.filter(({ topic }) => rejectedInputs.hasPlace({ kind: 'topic', name: topic })),
+    ],
   };
 }
 
@@ -125,7 +134,7 @@ function classifyHandling(
   if (!lacksWork) {
     const containsMalformedRecord = ({ item }: Difference) =>
       item.some(([, text]) => text?.includes(malformedRecord.value));
-    const isInUntouchedPlace = (difference: Difference) => !checker.isTouched(difference.place);
+    const isInUntouchedPlace = (difference: Difference) => !holdsWork(checker, difference.place);
     const deadLetter =
       storedItems.find(isInUntouchedPlace) ?? storedItems.find(isInInbox) ?? storedItems.find(containsMalformedRecord);
     return deadLetter ? { name: 'parks', place: deadLetter.place } : { name: 'drops' };

@@ -2,9 +2,9 @@
 
 // Buggy consumers that only a busy schedule catches, and their fixed versions.
 
-import { describe } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { timeout, useOwnServer } from './own-server.js';
-import { records, testServicePairs } from './service-pairs.js';
+import { pairedService, patient, records, testServicePairs } from './service-pairs.js';
 
 describe('a busy consumer', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
@@ -20,5 +20,15 @@ describe('a busy consumer', { tags: 'slow' }, () => {
       ['blocks', records, 'poison-2', 'blocks', 'parks'],
       ['dead-letter-write', records, 'outage-1+1d', 'lost', 'parked'],
     ]);
+
+    test('a dead letter in the baseline causes no false bug', async () => {
+      const input = [...records, { ...records[0]!, value: 'not a payment' }];
+      const service = pairedService('dead-letter-envelope', input, patient);
+      expect(await verdicts(service, 'twice outage-1 poison-2')).toEqual({
+        'question copies of in.DLT': 'twice',
+        parked: 'outage-1',
+        parks: 'poison-2',
+      });
+    });
   });
 });

@@ -17,9 +17,11 @@ interface EntryRoles {
 
 /** Whether the entry holds a message that the service gave up on. `isWaiting` means that it is not marked as done. */
 export function holdsDeadLetter(entry: Entry, isWaiting: boolean, evidence: RoleEvidence, roles: EntryRoles): boolean {
-  const { observed, messages } = evidence;
+  const { observed, messages, rejectedInputs } = evidence;
   const { placeKind } = roles;
   if (placeKind === 'dead-letters') return true;
+  // A dead letter that the baseline has too does not explain missing work.
+  if (rejectedInputs.hasPlace(entry.place)) return !rejectedInputs.hasEntry(entry);
 
   const payload = entry.table ? entry.leaves.filter((leaf) => !isWholeColumn(leaf)) : payloadLeaves(entry);
   const holdsWholeMessage = messages.containsWholeMessage(payload, { includeSent: true });

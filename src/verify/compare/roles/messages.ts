@@ -137,6 +137,12 @@ export class MessageIndex {
    * Whether the leaves hold a whole received message, or with `includeSent` any message. Generated values may differ.
    */
   containsWholeMessage(leaves: readonly Leaf[], { includeSent = false } = {}): boolean {
+    const sent = includeSent ? this.sent.slice(0, MAX_CANDIDATES).map(payloadLeaves) : [];
+    return this.containsOneOf(leaves, [...this.received, ...sent]);
+  }
+
+  /** Whether the leaves hold the whole content of one of these messages. */
+  containsOneOf(leaves: readonly Leaf[], contents: readonly (readonly Leaf[])[]): boolean {
     const { knownValues } = this.observed;
     const names = new Set(leaves.map(({ name }) => name));
     const texts = new Set(leaves.map(({ text }) => text));
@@ -144,10 +150,7 @@ export class MessageIndex {
       leaf.name === '' || leaf.field === 'value'
         ? texts.has(leaf.text)
         : names.has(leaf.name) && (!knownValues.isFromInput(leaf) || texts.has(leaf.text));
-    const sent = includeSent ? this.sent.slice(0, MAX_CANDIDATES).map(payloadLeaves) : [];
-    return [...this.received, ...sent].some(
-      (content) => content.some(({ text }) => text !== null) && content.every(isContained),
-    );
+    return contents.some((content) => content.some(({ text }) => text !== null) && content.every(isContained));
   }
 
   /**

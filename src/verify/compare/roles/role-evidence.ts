@@ -7,6 +7,7 @@ import type { BaselineAnalysis } from './baseline-analysis.js';
 import { GeneratedValues } from './generated.js';
 import { MessageTables } from './message-tables.js';
 import { isInputLink, MessageIndex } from './messages.js';
+import { RejectedInputs } from './rejected-inputs.js';
 
 /**
  * Everything that role inference knows about the baseline. A link is a value that relates entries to each other: a
@@ -18,6 +19,7 @@ export class RoleEvidence {
   readonly messageTables: MessageTables;
   readonly background: BackgroundWrites;
   readonly attemptLogs: AttemptLogs;
+  readonly rejectedInputs: RejectedInputs;
   /** For each link, the entries of the first run that contain it, including deleted rows. */
   private readonly entriesByLink = new Map<string, Entry[]>();
   private readonly rowKeys = new Set<string>();
@@ -38,6 +40,7 @@ export class RoleEvidence {
       for (const link of this.messages.entryLinks(row, keys)) this.rowKeys.add(link);
     }
     this.attemptLogs = new AttemptLogs(this);
+    this.rejectedInputs = new RejectedInputs(this);
   }
 
   placesWith(link: string): Place[] {

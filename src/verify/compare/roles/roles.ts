@@ -174,6 +174,18 @@ export class Roles {
     return { kind: 'note', source: 'likeness', entry: valueEntry(entry.place, { ...error, text: anyValue }) };
   }
 
+  /**
+   * The role of another copy of a dead letter that the baseline has. Each delivery of an invalid input leaves one,
+   * possibly with a new id or offset.
+   */
+  repeatedRejectionRole(place: Place): DuplicatesRole | null {
+    const { name } = place;
+    if (!this.evidence.rejectedInputs.hasPlace(place)) return null;
+    if (this.compare.hasPlace(place) || this.compare.matchesDuplicates(name, name)) return null;
+    const source = this.ignore.matchesDuplicates(name, name) ? 'user' : 'likeness';
+    return { kind: 'once', source, entry: duplicatesEntry(name) };
+  }
+
   /** The role of a Protobuf field with key-value pairs. Null if the user declared that their order matters. */
   mapRole(place: Place, field: string): Role<'map'> | null {
     const entry = `${orderPrefix}${place.name}.${field}`;
@@ -197,6 +209,7 @@ export class Roles {
     if (this.ignore.matchesValue(entry)) return { kind: 'ignored', source: 'user', entry: place.name };
     if (observed.entries.length === 0 || entry.call || this.placeRole(place, table).kind === 'dead-letters')
       return null;
+    if (evidence.rejectedInputs.hasPlace(place)) return null;
     return inferEntryRole(entry, evidence);
   }
 

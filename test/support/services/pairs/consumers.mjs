@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pool, transaction } from '../database.mjs';
 import { sendRecord } from '../kafka.mjs';
@@ -115,6 +116,14 @@ export const consumers = {
         sendRecord('in.DLT', { value: message.value }).catch((error) =>
           isFixed ? Promise.reject(error) : logError(error),
         ),
+      ),
+    ),
+  }),
+  // It is right: a record that fails three times goes to a topic, in an envelope with a new id.
+  'dead-letter-envelope': () => ({
+    batch: inTurn((message) =>
+      retrying(() => book(message), 3).catch(() =>
+        sendRecord('in.DLT', { value: JSON.stringify({ id: randomUUID(), original: String(message.value) }) }),
       ),
     ),
   }),

@@ -1,0 +1,93 @@
+import type { State } from '../../model/state.js';
+import type { Place } from '../difference.js';
+import { type Entry, isWholeColumn, type Leaf, placeKey } from '../entries.js';
+import { addTo, groupBy } from '../groups.js';
+import { diffRows } from '../seed.js';
+import type { BackgroundWrites } from './background.js';
+import type { BaselineAnalysis } from './baseline-analysis.js';
+import type { MessageTables } from './message-tables.js';
+import { type MessageIndex, payloadLeaves } from './messages.js';
+import { isDeadLetterName } from './names.js';
+
+interface Evidence {
+  readonly observed: BaselineAnalysis;
+  readonly background: BackgroundWrites;
+  readonly messages: MessageIndex;
+  readonly messageTables: MessageTables;
+}
+
+/**
+ * The inputs that the service dead-letters even without faults. A name such as `parked_cars` is no proof, so the place
+ * must hold only whole inputs that have no other effect, while another input does have one.
+ */
+export class RejectedInputs {
+  /** For each dead-letter table or topic, the contents of the inputs in it. */
+  private readonly contentsByPlace = new Map<string, (readonly Leaf[])[]>();
+
+  constructor(private readonly evidence: Evidence) {
+    const { observed } = evidence;
+    const namedEntries = (observed.entries[0] ?? []).filter(
+      ({ call, place }) => !call && isDeadLetterName(observed.unqualifiedName(place)),
+    );
+    if (namedEntries.length === 0) return;
+
+    const candidates = groupBy(namedEntries, ({ place }) => placeKey(place));
+    const isWork = (place: Place) => !candidates.has(placeKey(place)) && !this.isBookkeeping(place);
+    const placesByInput = listChangedPlaces(observed.observations.runs[0] ?? []);
+    if (!placesByInput.flat().some(isWork)) return;
+
+    for (const [input, places] of placesByInput.entries()) {
+      const content = observed.knownValues.messages[input]?.content;
+      if (content === undefined || places.some(isWork)) continue;
+      for (const key of new Set(places.map(placeKey))) {
+        if (candidates.has(key)) addTo(this.contentsByPlace, key, content);
+      }
+    }
+    for (const [key, entries] of candidates) {
+      if (!entries.every((entry) => this.hasEntry(entry))) this.contentsByPlace.delete(key);
+    }
+  }
+
+  hasPlace(place: Place): boolean {
+    return this.contentsByPlace.has(placeKey(place));
+  }
+
+  /** Whether the entry is a dead letter of one of these inputs. */
+  hasEntry(entry: Entry): boolean {
+    const contents = this.contentsByPlace.get(placeKey(entry.place));
+    if (contents === undefined) return false;
+    // A row with a column for each field is business data. Without its name, a column matches only an unparsed input.
+    const payload = entry.table
+      ? entry.leaves.map((leaf) => (isWholeColumn(leaf) ? { ...leaf, name: '' } : leaf))
+      : payloadLeaves(entry);
+    return this.evidence.messages.containsOneOf(payload, contents);
+  }
+
+  private isBookkeeping({ kind, name }: Place): boolean {
+    const { observed, background, messageTables } = this.evidence;
+    const table = observed.tables.find((candidate) => kind === 'table' && candidate.name === name);
+    if (table === undefined) return false;
+    return background.hasTable(table) || messageTables.tables.get(name)?.holdsOnlyMessages === true;
+  }
+}
+
+/** For each input, the places that it changes. */
+function listChangedPlaces(run: readonly State[]): Place[][] {
+  return run.slice(1).map((after, input) => {
+    const before = run[input] ?? after;
+    const tables = after.tables.filter((table) => {
+      const oldRows = before.tables.find(({ name }) => name === table.name)?.rows ?? [];
+      const { added, removed } = diffRows(oldRows, table.rows);
+      return added.length > 0 || removed.size > 0;
+    });
+    const oldRecords = groupBy(before.records, ({ topic }) => topic);
+    const topics = [...groupBy(after.records, ({ topic }) => topic)].filter(
+      ([topic, records]) => records.length !== oldRecords.get(topic)?.length,
+    );
+    return [
+      ...tables.map(({ name }): Place => ({ kind: 'table', name })),
+      ...topics.map(([name]): Place => ({ kind: 'topic', name })),
+      ...after.calls.slice(before.calls.length).map(({ stub }): Place => ({ kind: 'stub', name: stub })),
+    ];
+  });
+}
