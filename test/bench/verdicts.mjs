@@ -95,7 +95,7 @@ export function firstFindings({ repeat }) {
   const { solution } = parse(readFileSync(pathOf('../../scenarios/challenges/build-it-all.yaml'), 'utf8')).challenge;
   const gradeWith = (billing) => {
     const file = writeInput(stringify({ ...solution, code: { ...solution.code, billing } }));
-    return ['run', 'build-it-all', '--solution', file];
+    return ['run', 'build-it-all', '--solution', file, '--lang', 'en'];
   };
   const commands = {
     'first-explore': ['explore', writeInput(withLostUpdate(inboxScenario)), '--processes', '2'],
