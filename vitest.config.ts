@@ -44,29 +44,18 @@ const cores = availableParallelism();
 /** For projects that download nothing. With extra certificates, each Node process takes several times as long to start. */
 const offline = { NODE_EXTRA_CA_CERTS: '' };
 
-/** Most tests in these folders need a database or a socket, or run whole scenarios. `npm test` leaves them out. */
-const integrationFolders = [
-  '{app,modules,library,cli}',
-  'servers/{postgres,wire}',
-  'simulator/{engine,explore,grade,stepping}',
-  'output/report',
-  '{lessons,compat,conformance,agreement,project/docs}',
-];
-const integrationTests = integrationFolders.map((folder) => `${folder}/**/*.test.ts`);
-
 /** They run one after the other, so each has the machine to itself. */
 const projects: TestUserConfig[] = [
   {
     name: 'unit',
     dir: 'test',
-    // The example is a user's project, whose tests the project `package` runs.
-    exclude: [...configDefaults.exclude, ...integrationTests, '{e2e,interop,corpus}/**', 'project/example/**'],
+    include: ['{unit,project}/**/*.test.ts'],
     env: offline,
   },
   {
     name: 'integration',
     dir: 'test',
-    include: integrationTests,
+    include: ['{integration,suites,compat}/**/*.test.ts'],
     env: offline,
   },
   {
@@ -80,6 +69,8 @@ const projects: TestUserConfig[] = [
   {
     name: 'package',
     dir: 'test/e2e/package',
+    // The example is a user's project, whose tests run against the tarball.
+    exclude: [...configDefaults.exclude, 'example/**'],
     // vitest runs the root's setup last, but the tarball needs the build.
     globalSetup: [...rootOptions.globalSetup, 'test/e2e/package/global-setup.ts'],
     // The first build of a template downloads its dependencies.

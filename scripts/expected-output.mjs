@@ -9,7 +9,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const snapshotCall = /\.to(?:Match|ThrowErrorMatching)\w*Snapshot\(/;
 const fileSnapshotCall = /\.toMatchFileSnapshot\(/;
 /** The folders whose tests write the snapshots outside `test`. */
-const testFolders = { docs: 'test/project/docs', scenarios: 'test/lessons' };
+const testFolders = { docs: 'test/suites/docs', scenarios: 'test/suites/lessons' };
 
 const read = (file) => readFileSync(root + file, 'utf8');
 const list = (patterns, ignore) => globSync(patterns, { cwd: root, ignore: ['**/node_modules/**', ...ignore] }).sort();
@@ -26,15 +26,10 @@ export function findFilesWith(texts) {
 
 /** The test files that may write one of `files`, or without `files`, any snapshot. */
 export function findSnapshotTests(files) {
-  const sources = list('test/**/*.ts', ['test/{e2e,interop,corpus,project/example}/**']);
-  const writers = sources.filter((source) => snapshotCall.test(read(source)));
+  const tests = list('test/**/*.test.ts', ['test/{e2e,weekly,manual}/**']);
+  const writers = tests.filter((test) => snapshotCall.test(read(test)));
   const selected = new Set(files?.flatMap((file) => findWriters(file, writers)) ?? writers);
-  // A test file may consist of other files, which it imports for their tests.
-  const listParts = (source) =>
-    [...read(source).matchAll(/^import '(.*)\.js';$/gm)].map(([, part]) => posix.join(source, '..', `${part}.ts`));
-  return sources.filter(
-    (source) => source.endsWith('.test.ts') && [source, ...listParts(source)].some((part) => selected.has(part)),
-  );
+  return writers.filter((writer) => selected.has(writer));
 }
 
 /** A file snapshot is in the folder of its test, or below it. */

@@ -1,4 +1,4 @@
-// The suites outside CI. They have their own configuration, so that a plain `vitest` never starts them.
+// The suites in `weekly` and `manual`. They have their own configuration, so that a plain `vitest` never starts them.
 
 import { availableParallelism } from 'node:os';
 import { defineConfig, mergeConfig, type TestUserConfig } from 'vitest/config';
@@ -11,37 +11,29 @@ const downloadTimeouts = { testTimeout: 10 * minute, hookTimeout: 10 * minute };
 const projects: TestUserConfig[] = [
   {
     name: 'clients',
-    dir: 'test/interop/clients',
+    dir: 'test/manual/clients',
     // The examples use every core, and a CPU-starved Kafka client loses its session.
     fileParallelism: false,
     maxConcurrency: availableParallelism(),
     // One lesson under every fault starts the JVM over a thousand times.
     testTimeout: 120 * minute,
   },
-  { name: 'frameworks', dir: 'test/interop/frameworks', ...downloadTimeouts },
-  { name: 'kafka', dir: 'test/interop/kafka', ...downloadTimeouts },
-  { name: 'wine', dir: 'test/interop/wine', ...downloadTimeouts },
+  { name: 'frameworks', dir: 'test/weekly/frameworks', ...downloadTimeouts },
+  { name: 'kafka', dir: 'test/manual/kafka', ...downloadTimeouts },
+  { name: 'wine', dir: 'test/manual/wine', ...downloadTimeouts },
   {
     name: 'corpus',
-    dir: 'test/corpus',
+    dir: 'test/weekly/corpus',
     fileParallelism: false,
     maxConcurrency: 4,
     // A verification starts the JVM about a hundred times.
     testTimeout: 60 * minute,
   },
-  { name: 'mutants', include: ['test/mutants/matrix.ts'], testTimeout: 120 * minute },
-  { name: 'path', include: ['test/cli/commands/course/whole-path.ts'], testTimeout: 30 * minute },
-  { name: 'agreement', include: ['test/agreement/every-scenario.ts'], testTimeout: 10 * minute },
-  { name: 'entries', include: ['test/agreement/entries/every-service.ts'], testTimeout: 15 * minute },
-  {
-    name: 'entry-findings',
-    include: ['test/agreement/entries/record-findings.ts'],
-    maxConcurrency: 3,
-    testTimeout: 35 * minute,
-  },
-  { name: 'exposure', include: ['test/corpus/record-exposure.ts'], maxConcurrency: 3, testTimeout: 35 * minute },
-  // This generator needs vitest to load the TypeScript test helpers.
-  { name: 'races', include: ['scripts/record-races.ts'] },
+  { name: 'mutants', dir: 'test/weekly/mutants', testTimeout: 120 * minute },
+  { name: 'entries', dir: 'test/weekly/entries', testTimeout: 15 * minute },
+  { name: 'path', dir: 'test/manual/path', testTimeout: 30 * minute },
+  { name: 'agreement', dir: 'test/manual/agreement', testTimeout: 10 * minute },
+  { name: 'generators', dir: 'test/manual/generators', maxConcurrency: 3, testTimeout: 35 * minute },
 ];
 
 export default defineConfig({

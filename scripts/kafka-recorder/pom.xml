@@ -52,7 +52,7 @@
           <systemProperties>
             <systemProperty>
               <key>schedules</key>
-              <value>${project.basedir}/../../test/conformance/kafka/schedules</value>
+              <value>${project.basedir}/../../test/suites/conformance/kafka/schedules</value>
             </systemProperty>
           </systemProperties>
         </configuration>

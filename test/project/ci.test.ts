@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { ended, inFolder } from '../support/cli.js';
+import { readText, root } from '../support/pages.js';
 import { writeFiles } from '../support/write-files.js';
-import { readText, root } from './docs/pages.js';
 
 /** vitest's report of one quick and one slow test. */
 function report(quick: string, slow: string): string {

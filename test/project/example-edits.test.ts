@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { EXAMPLES } from '../../src/cli/commands/new/templates/template.js';
-import { type BrokenRule, brokenRules } from '../interop/clients/broken-rules.js';
-import { applyEdit, edits } from '../interop/clients/edits.js';
-import { readSolution } from '../interop/clients/project.js';
-import { readText } from './docs/pages.js';
+import { type BrokenRule, brokenRules } from '../support/examples/broken-rules.js';
+import { applyEdit, edits } from '../support/examples/edits.js';
+import { readSolution } from '../support/examples/project.js';
+import { readText } from '../support/pages.js';
 
 test.each(edits)('the edit for $mistake still fits the $language example', (edit) => {
   expect(applyEdit(readText(`examples/${edit.language}/${edit.file}`), edit)).toContain(edit.to);

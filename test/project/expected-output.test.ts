@@ -1,20 +1,29 @@
 import { expect, test } from 'vitest';
 import { findFilesWith, findSnapshotTests } from '../../scripts/expected-output.mjs';
-import { readText } from './docs/pages.js';
+import { readText } from '../support/pages.js';
 
 test.each([
-  ['test/cli/commands/run/step.test.ts', ['test/cli/commands/run/step.test.ts']],
-  ['test/cli/commands/run/__snapshots__/step.test.ts.snap', ['test/cli/commands/run/step.test.ts']],
-  ['test/output/report/compare/texts/any.txt', ['test/output/report/compare/comparison.test.ts']],
-  ['scenarios/__snapshots__/duplicate-900.txt', ['test/lessons/runs.test.ts', 'test/lessons/variant-matrix.test.ts']],
-  ['test/common/base/time.test.ts', []],
+  ['test/integration/cli/commands/run/step.test.ts', ['test/integration/cli/commands/run/step.test.ts']],
+  [
+    'test/integration/cli/commands/run/__snapshots__/step.test.ts.snap',
+    ['test/integration/cli/commands/run/step.test.ts'],
+  ],
+  [
+    'test/integration/output/report/compare/texts/any.txt',
+    ['test/integration/output/report/compare/comparison.test.ts'],
+  ],
+  [
+    'scenarios/__snapshots__/duplicate-900.txt',
+    ['test/suites/lessons/lessons.test.ts', 'test/suites/lessons/variant-matrix.test.ts'],
+  ],
+  ['test/unit/common/base/time.test.ts', []],
   ['README.md', []],
 ])('npm run test:update finds the tests that write %s', (file, tests) => {
   expect(findSnapshotTests([file])).toEqual(tests);
 });
 
 test('npm run test:update finds words across a line break', () => {
-  const file = 'test/cli/commands/check/check.en.txt';
+  const file = 'test/integration/cli/commands/check/check.en.txt';
   const [words = ''] = /\w+ \w+\n *\w+ \w+/.exec(readText(file)) ?? [];
   expect(findFilesWith([words.replace(/\s+/g, ' ')])).toContain(file);
 });

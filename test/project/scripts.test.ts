@@ -12,7 +12,7 @@ test('the scripts that import the build output match its types', { tags: 'slow' 
   const scripts = globSync('{test,scripts}/**/*.mjs', { cwd: root, ignore: '**/node_modules/**' }).filter((file) =>
     readFileSync(root + file, 'utf8').includes('../out/'),
   );
-  expect(scripts).toContain('test/bench/lessons.mjs');
+  expect(scripts).toContain('test/manual/bench/lessons.mjs');
   const { status, stdout } = spawnSync(`npx tsc ${options} ${scripts.join(' ')}`, {
     cwd: root,
     shell: true,
@@ -23,7 +23,7 @@ test('the scripts that import the build output match its types', { tags: 'slow' 
 });
 
 test('the bench measures a lesson against its floor', { tags: 'slow' }, () => {
-  const args = ['test/bench/main.mjs', 'run', '--pairs', '1'];
+  const args = ['test/manual/bench/main.mjs', 'run', '--pairs', '1'];
   const { status, stdout } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8', timeout: 120_000 });
   expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringMatching(/`run` +\| +1 \|.*\d× \|/) });
 });

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { inFolder } from '../support/cli.js';
+import { readText } from '../support/pages.js';
 import { writeFiles } from '../support/write-files.js';
-import { readText } from './docs/pages.js';
 
 test.each([
   ['clone', 'run "npm install" or "yarn build" in its folder'],

@@ -33,9 +33,9 @@ function loadCases(folder: URL, prefix: string): SuiteCase[] {
   });
 }
 
-/** Real-life failures: those in `test/lessons/cases`, and those that exist only in the stored files of a release. */
+/** Real-life failures: those in `test/suites/lessons/cases`, and those that exist only in the stored files of a release. */
 export function realFailures(): SuiteCase[] {
-  const own = casesIn(new URL('../lessons/cases/', import.meta.url));
+  const own = casesIn(new URL('../suites/lessons/cases/', import.meta.url));
   const stored = casesIn(new URL('../compat/v0.1.0/scenarios/', import.meta.url), 'case-');
   return [...own, ...stored.filter(({ name }) => !own.some((suiteCase) => `case-${suiteCase.name}` === name))];
 }

@@ -48,9 +48,9 @@ public final class Recorder {
   private static boolean recordRequests(Path schedules, Path folder) throws Exception {
     try (Gateway gateway = new Gateway(); Brokers brokers = new Brokers(folder, gateway, 1, Brokers.LONE_SETTINGS)) {
       ProcessBuilder test = new ProcessBuilder("node", "node_modules/vitest/vitest.mjs", "run",
-          "test/conformance/kafka/requests.test.ts");
+          "test/suites/conformance/kafka/requests.test.ts");
       test.environment().put("INBOX_SIM_RECORDED_KAFKA", gateway.bootstrap());
-      return test.directory(schedules.resolve("../../../..").toFile()).inheritIO().start().waitFor() == 0;
+      return test.directory(schedules.resolve("../../../../..").toFile()).inheritIO().start().waitFor() == 0;
     }
   }
 

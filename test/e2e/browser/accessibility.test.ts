@@ -1,8 +1,8 @@
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from './browser.js';
-import { writePage } from './files.js';
-import { Player } from './player.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from '../../support/browser/browser.js';
+import { writePage } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 
 const open = useBrowser();
 const lesson = 'commit-lost-in-network';

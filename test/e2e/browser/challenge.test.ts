@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { axeFindings, useBrowser } from './browser.js';
-import { readers, Student } from './challenge.js';
-import { servePlayground } from './files.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.js';
+import { readers, Student } from '../../support/browser/challenge.js';
+import { servePlayground } from '../../support/browser/files.js';
 
 const open = useBrowser();
 const code = 'code:billing';
@@ -223,7 +223,7 @@ it('underlines mistakes without PostgreSQL, in an editor with 80 columns and ind
 });
 
 it('adds the faulty line below an unchanged verdict, and marks its clause or its gap', async () => {
-  const student = await studentAt('test/app/challenge/culprit/ledger.yaml', 'laptop');
+  const student = await studentAt('test/integration/app/challenge/culprit/ledger.yaml', 'laptop');
   const { page } = student;
   const insert = (amount: string) => `INSERT INTO payments VALUES (:event_id, ${amount}) ON CONFLICT DO NOTHING`;
   await student.write(code, `${insert('0')}\ncommit offset`);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { courseChallenges, courseLessons } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { startOpen } from './files.js';
-import { Player } from './player.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
+import { startOpen } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 
 const open = useBrowser();
 

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
+import { serve, startOpen, tempFolder } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
+import { loseReply } from '../../support/browser/small-site.js';
 import { cli } from '../../support/cli.js';
 import { ownCourseFiles } from '../../support/course.js';
 import { writeFiles } from '../../support/write-files.js';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { serve, startOpen, tempFolder } from './files.js';
-import { Player } from './player.js';
-import { loseReply } from './small-site.js';
 
 const open = useBrowser();
 

@@ -4,12 +4,12 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { courseChallenges } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
+import { useBrowser } from '../../support/browser/browser.js';
+import { readers, Student } from '../../support/browser/challenge.js';
+import { servePlayground } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 import { bundledScenario } from '../../support/bundled.js';
-import { useBrowser } from './browser.js';
-import { readers, Student } from './challenge.js';
 import { inspectRun } from './crossings.js';
-import { servePlayground } from './files.js';
-import { Player } from './player.js';
 
 const open = useBrowser();
 const course = bundledCourse();

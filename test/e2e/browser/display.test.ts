@@ -5,9 +5,9 @@ import { expect, it } from 'vitest';
 import type { Moment } from '../../../src/output/picture/picture.js';
 import { extractRuns } from '../../../src/page/player/runs.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
-import { axeFindings, phone, useBrowser } from './browser.js';
-import { servePlayground, startOpen, traceOf, writePage } from './files.js';
-import { Player } from './player.js';
+import { axeFindings, phone, useBrowser } from '../../support/browser/browser.js';
+import { servePlayground, startOpen, traceOf, writePage } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 
 const open = useBrowser();
 

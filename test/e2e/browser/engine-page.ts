@@ -13,8 +13,8 @@ import type { Language } from '../../../src/common/model/text.js';
 import type { PlaygroundClient, PlaygroundStatus } from '../../../src/page/playground/client/client.js';
 import { engineLabels } from '../../../src/page/playground/client/labels.js';
 import type { EndReason } from '../../../src/page/playground/worker/messages.js';
+import { courseFiles, tempFolder } from '../../support/browser/files.js';
 import { cli } from '../../support/cli.js';
-import { courseFiles, tempFolder } from './files.js';
 
 const contents = `
 import { h, render } from 'preact';

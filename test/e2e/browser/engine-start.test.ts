@@ -6,7 +6,8 @@ import { deflateRawSync } from 'node:zlib';
 import { buildSync } from 'esbuild';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { axeFindings, useBrowser } from './browser.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.js';
+import { tempFolder } from '../../support/browser/files.js';
 import {
   allowConsoleErrors,
   type EngineHost,
@@ -20,7 +21,6 @@ import {
   sqlRun,
   statusOf,
 } from './engine-page.js';
-import { tempFolder } from './files.js';
 
 const run = sqlRun(['SELECT 1']);
 const wasm = 'pglite.wasm.gz';

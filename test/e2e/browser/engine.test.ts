@@ -4,8 +4,8 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { limits } from '../../../src/common/base/limits.js';
 import { extensionBundles } from '../../../src/servers/postgres/sql/extensions.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.js';
 import { codeScenario } from '../../support/inline-code.js';
-import { axeFindings, useBrowser } from './browser.js';
 import {
   allowConsoleErrors,
   expectPlays,

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { servePlayground } from './files.js';
-import { Player } from './player.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
+import { servePlayground } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 
 const open = useBrowser();
 

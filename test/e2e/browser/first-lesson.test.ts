@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { laptop, useBrowser } from './browser.js';
-import { servePlayground } from './files.js';
-import { Player } from './player.js';
+import { laptop, useBrowser } from '../../support/browser/browser.js';
+import { servePlayground } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 
 const open = useBrowser();
 const tools = '[data-panel], [data-action=timeline], [data-action=glossary], .engine-status, button.code-line';

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { useBrowser } from './browser.js';
-import { courseFiles, servePlayground } from './files.js';
-import { loseReply } from './small-site.js';
+import { useBrowser } from '../../support/browser/browser.js';
+import { courseFiles, servePlayground } from '../../support/browser/files.js';
+import { loseReply } from '../../support/browser/small-site.js';
 
 const open = useBrowser();
 

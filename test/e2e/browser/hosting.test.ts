@@ -2,10 +2,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { axeFindings, useBrowser } from './browser.js';
-import { serve, tempFolder, traceOf, writePage } from './files.js';
-import { Player } from './player.js';
-import { writeSmallSite } from './small-site.js';
+import { axeFindings, useBrowser } from '../../support/browser/browser.js';
+import { serve, tempFolder, traceOf, writePage } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
+import { writeSmallSite } from '../../support/browser/small-site.js';
 
 const open = useBrowser();
 const lesson = 'commit-lost-in-network';

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { phone, useBrowser, wide } from '../../support/browser/browser.js';
+import { traceOf, writePage } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 import { courseIds } from '../../support/bundled.js';
-import { phone, useBrowser, wide } from './browser.js';
-import { traceOf, writePage } from './files.js';
-import { Player } from './player.js';
 import { lessonTags } from './sample.js';
 
 const open = useBrowser();

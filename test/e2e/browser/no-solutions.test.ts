@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { useBrowser } from '../../support/browser/browser.js';
+import { readers, Student } from '../../support/browser/challenge.js';
+import { serve, tempFolder } from '../../support/browser/files.js';
 import { cli } from '../../support/cli.js';
 import { gradedCourseFiles, winningCode } from '../../support/graded-course.js';
 import { writeFiles } from '../../support/write-files.js';
-import { useBrowser } from './browser.js';
-import { readers, Student } from './challenge.js';
-import { serve, tempFolder } from './files.js';
 
 const open = useBrowser();
 

@@ -2,9 +2,9 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { useBrowser } from './browser.js';
-import { serve, startHost, startOpen, tempFolder } from './files.js';
-import { loseReply, writeSmallSite } from './small-site.js';
+import { useBrowser } from '../../support/browser/browser.js';
+import { serve, startHost, startOpen, tempFolder } from '../../support/browser/files.js';
+import { loseReply, writeSmallSite } from '../../support/browser/small-site.js';
 
 const open = useBrowser();
 const lesson = 'duplicate-900.html';
@@ -112,7 +112,11 @@ it('shows the scenario of the latest `open` on a port, and runs it with its file
   const page = await loaded(await visit(first.address));
   const firstTitle = await page.title();
   await first.stop();
-  const second = await startOpen(['test/lessons/cases/c01-claim-first.yaml', '--port', new URL(first.address).port]);
+  const second = await startOpen([
+    'test/suites/lessons/cases/c01-claim-first.yaml',
+    '--port',
+    new URL(first.address).port,
+  ]);
   await page.goto('about:blank');
   await page.goto(second.address);
   const title = await (await loaded(page)).title();

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { axeFindings, useBrowser } from '../../support/browser/browser.js';
+import { readers, Student } from '../../support/browser/challenge.js';
+import { startOpen, tempFolder } from '../../support/browser/files.js';
 import { writeFiles } from '../../support/write-files.js';
-import { axeFindings, useBrowser } from './browser.js';
-import { readers, Student } from './challenge.js';
-import { startOpen, tempFolder } from './files.js';
 
 const open = useBrowser();
 

@@ -9,9 +9,9 @@ import { splitGoal } from '../../../src/output/report/challenge/goal.js';
 import { pathWordings } from '../../../src/output/wording/path-wordings.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import type { Challenge } from '../../../src/simulator/scenario/challenge.js';
-import { sidewaysScroll, useBrowser } from './browser.js';
-import { readers, Student } from './challenge.js';
-import { servePlayground } from './files.js';
+import { sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
+import { readers, Student } from '../../support/browser/challenge.js';
+import { servePlayground } from '../../support/browser/files.js';
 
 const open = useBrowser();
 const path = present(bundledCourse().path, 'path');

@@ -2,9 +2,9 @@ import { writeFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { renderHtml } from '../../../src/output/report/html/page.js';
-import { useBrowser } from './browser.js';
-import { serve, tempFolder, traceOf, writePage } from './files.js';
-import { Player } from './player.js';
+import { useBrowser } from '../../support/browser/browser.js';
+import { serve, tempFolder, traceOf, writePage } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 
 const open = useBrowser();
 const lesson = ['commit-lost-in-network', '--variant', 'inbox', '--variant', 'unknown-advances'];

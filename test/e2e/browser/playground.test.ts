@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { servePlayground, traceOf, writePage } from './files.js';
-import { Player } from './player.js';
+import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
+import { servePlayground, traceOf, writePage } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 
 const open = useBrowser();
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();

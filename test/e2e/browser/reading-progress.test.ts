@@ -2,11 +2,11 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { laptop, useBrowser } from '../../support/browser/browser.js';
+import { serve, tempFolder } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 import { cli } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
-import { laptop, useBrowser } from './browser.js';
-import { serve, tempFolder } from './files.js';
-import { Player } from './player.js';
 
 const open = useBrowser();
 

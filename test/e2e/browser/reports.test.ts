@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { catalog } from '../../../src/app/catalog.js';
 import { loadSource } from '../../../src/app/playground/source.js';
 import { listVariantNames } from '../../../src/simulator/suite/cases.js';
+import { useBrowser } from '../../support/browser/browser.js';
 import { cli } from '../../support/cli.js';
-import { useBrowser } from './browser.js';
 import { plainEnv, report, serveEngine } from './engine-page.js';
 import { lessonTags } from './sample.js';
 

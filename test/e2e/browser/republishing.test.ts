@@ -8,8 +8,8 @@ import { serviceWorkerAddress as script } from '../../../src/output/report/html/
 import { courseSite } from '../../../src/output/report/html/site.js';
 import { courseLessons } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
-import { useBrowser } from './browser.js';
-import { startHost, tempFolder } from './files.js';
+import { useBrowser } from '../../support/browser/browser.js';
+import { startHost, tempFolder } from '../../support/browser/files.js';
 
 const open = useBrowser();
 const slowly = { timeout: 60_000 };

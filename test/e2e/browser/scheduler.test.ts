@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { axeFindings, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
+import { readers, Student } from '../../support/browser/challenge.js';
+import { servePlayground } from '../../support/browser/files.js';
 import { bothUpdate, oneAfterTheOther, turns } from '../../support/schedule.js';
-import { axeFindings, sidewaysScroll, useBrowser } from './browser.js';
-import { readers, Student } from './challenge.js';
-import { servePlayground } from './files.js';
 
 const open = useBrowser();
 const id = 'be-the-scheduler';

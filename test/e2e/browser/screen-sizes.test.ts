@@ -2,9 +2,9 @@
 
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
+import { laptop, phone, useBrowser } from '../../support/browser/browser.js';
+import { writePage } from '../../support/browser/files.js';
 import { courseIds } from '../../support/bundled.js';
-import { laptop, phone, useBrowser } from './browser.js';
-import { writePage } from './files.js';
 import { lessonTags } from './sample.js';
 
 const open = useBrowser();

@@ -3,12 +3,12 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { searchLabels } from '../../../src/page/playground/search/labels.js';
 import { packRun, unpackRun } from '../../../src/page/playground/state/link.js';
-import { consumer, idempotentInsert, jobQueue } from '../../cli/commands/explore/explore-file.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
+import { servePlayground } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 import { cli } from '../../support/cli.js';
 import { historyWorld } from '../../support/explore.js';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { servePlayground } from './files.js';
-import { Player } from './player.js';
+import { consumer, idempotentInsert, jobQueue } from '../../support/explore-file.js';
 
 const open = useBrowser();
 
@@ -147,9 +147,7 @@ it('shows the first counterexample while the search goes on', async () => {
 });
 
 it('finds a race in a thorough search, and shows it in the diagram', async () => {
-  const page = await searchText(
-    readFileSync('test/simulator/explore/conditions/textbook/lost-update.wrong.yaml', 'utf8'),
-  );
+  const page = await searchText(readFileSync('test/support/conditions/textbook/lost-update.wrong.yaml', 'utf8'));
   await see(page, 'Not tested: duplicates, races');
   await page.getByLabel('Thorough search').check();
   await press(page, 'Search again');

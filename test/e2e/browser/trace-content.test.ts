@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { renderHtml } from '../../../src/output/report/html/page.js';
-import { axeFindings, phone, useBrowser } from './browser.js';
-import { tempFolder, traceOf, writePage } from './files.js';
-import { Player } from './player.js';
+import { axeFindings, phone, useBrowser } from '../../support/browser/browser.js';
+import { tempFolder, traceOf, writePage } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 
 const open = useBrowser();
 

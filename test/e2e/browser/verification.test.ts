@@ -5,11 +5,11 @@ import { expect, it } from 'vitest';
 import type { Language } from '../../../src/common/model/text.js';
 import { renderVerificationHtml } from '../../../src/output/report/verify/page/document.js';
 import type { ReportedVerification } from '../../../src/output/report/verify/verdict.js';
-import { ofFile } from '../../output/report/verify/result-fixtures.js';
-import { hostileRun, hostileText, wholeRun } from '../../output/report/verify/whole-run.js';
-import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { tempFolder } from './files.js';
-import { Player } from './player.js';
+import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from '../../support/browser/browser.js';
+import { tempFolder } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
+import { ofFile } from '../../support/verify/result-fixtures.js';
+import { hostileRun, hostileText, wholeRun } from '../../support/verify/whole-run.js';
 
 const open = useBrowser();
 

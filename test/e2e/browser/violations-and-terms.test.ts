@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { axeFindings, laptop, phone, useBrowser } from './browser.js';
-import { tempFolder, traceOf, writePage } from './files.js';
-import { Player } from './player.js';
+import { axeFindings, laptop, phone, useBrowser } from '../../support/browser/browser.js';
+import { tempFolder, traceOf, writePage } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 
 const open = useBrowser();
 
@@ -147,7 +147,7 @@ it('shows who holds a row and who waits for it', async () => {
 });
 
 it("draws Kafka's transactions, pauses, compaction and replicas", async () => {
-  const file = 'test/page/kafka-parts.yaml';
+  const file = 'test/unit/page/kafka-parts.yaml';
   const page = await open(await writePage([file]), { viewport: laptop });
   const shown = await new Player(page).playThrough(await traceOf([file]));
   const expected = [

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { useBrowser } from './browser.js';
-import { startOpen } from './files.js';
+import { useBrowser } from '../../support/browser/browser.js';
+import { startOpen } from '../../support/browser/files.js';
 
 const open = useBrowser();
 

@@ -4,15 +4,15 @@ import { cpSync } from 'node:fs';
 import { expect } from 'vitest';
 import { RUN_FORMATS } from '../../../src/cli/commands/run/run-flags.js';
 import { gradedLessons, trials } from '../../../src/simulator/grade/lessons.js';
-import { addressIn, clientOf } from '../../cli/commands/serve/served.js';
 import { pathOf } from '../../compat/stored.js';
+import type { useBrowser } from '../../support/browser/browser.js';
+import { readers, Student } from '../../support/browser/challenge.js';
+import { serve } from '../../support/browser/files.js';
+import { loseReply } from '../../support/browser/small-site.js';
 import { cli } from '../../support/cli.js';
-import type { useBrowser } from '../browser/browser.js';
-import { readers, Student } from '../browser/challenge.js';
-import { serve } from '../browser/files.js';
-import { loseReply } from '../browser/small-site.js';
+import { addressIn, clientOf } from '../../support/kafka/served.js';
+import { User } from '../../support/user.js';
 import { expectCompleteSite } from './site.js';
-import { User } from './user.js';
 
 type Job = (user: User, openPage: ReturnType<typeof useBrowser>) => Promise<void>;
 

@@ -1,9 +1,9 @@
 import { expect, inject, test } from 'vitest';
+import { useBrowser } from '../../support/browser/browser.js';
 import { cli } from '../../support/cli.js';
 import { commandNames } from '../../support/command-names.js';
-import { useBrowser } from '../browser/browser.js';
+import { User } from '../../support/user.js';
 import { commandJobs } from './command-jobs.js';
-import { User } from './user.js';
 
 const user = new User(inject('emptyProject'));
 const openPage = useBrowser();

@@ -2,10 +2,10 @@ import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { test } from 'vitest';
-import { root } from '../../project/docs/pages.js';
 import { inFolder } from '../../support/cli.js';
+import { root } from '../../support/pages.js';
+import { User } from '../../support/user.js';
 import { expectLessonAndSite } from './command-jobs.js';
-import { User } from './user.js';
 
 test('the git URL installs a package that runs a lesson and writes a site', () =>
   inFolder(async (folder) => {

@@ -2,15 +2,15 @@ import { cp, mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { root } from '../../project/docs/pages.js';
 import { installFlags, pack, runNpm, type Tarball } from '../../support/npm.js';
+import { root } from '../../support/pages.js';
 
 declare module 'vitest' {
   interface ProvidedContext {
     tarball: Tarball;
     /** A project that has only inbox-sim, so that no other package can hide a missing dependency. */
     emptyProject: string;
-    /** A copy of test/project/example, with Jest. */
+    /** A copy of test/e2e/package/example, with Jest. */
     exampleProject: string;
   }
 }
@@ -24,7 +24,7 @@ export default async function setup(project: TestProject): Promise<void> {
   await mkdir(emptyProject);
   await writeFile(join(emptyProject, 'package.json'), '{}');
   const exampleProject = join(folder, 'example');
-  await cp(join(root, 'test/project/example'), exampleProject, { recursive: true });
+  await cp(join(root, 'test/e2e/package/example'), exampleProject, { recursive: true });
   await Promise.all([
     runNpm(`install ${installFlags} --omit=dev "${tarball.path}"`, emptyProject),
     runNpm(`install ${installFlags} --save-dev "${tarball.path}" jest@30`, exampleProject),

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
-import { root } from '../../project/docs/pages.js';
 import { inFolder } from '../../support/cli.js';
 import { installFlags } from '../../support/npm.js';
-import { User } from './user.js';
+import { root } from '../../support/pages.js';
+import { User } from '../../support/user.js';
 
 const startBroker = `import { startKafka } from 'inbox-sim/servers';
 const kafka = await startKafka();

@@ -2,9 +2,9 @@
 
 import { cpSync } from 'node:fs';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { installFlags } from '../../support/npm.js';
-import { User } from './user.js';
+import { codeBlocks, readText } from '../../support/pages.js';
+import { User } from '../../support/user.js';
 
 const commonPackages = 'pg@8.16.3 drizzle-orm@0.44.2 vitest@4';
 const libraries = 'kysely@0.28 knex@3 pg-boss@10 pino@9 winston@3 nanoid@5 uuid@9 kafkajs@2 esbuild@0.28';

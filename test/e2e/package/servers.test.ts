@@ -2,8 +2,8 @@
 
 import { beforeAll, describe, expect, inject, test, vi } from 'vitest';
 import { hasListener } from '../../../src/verify/launch/ports.js';
-import { codeBlocks, readText } from '../../project/docs/pages.js';
-import { User } from './user.js';
+import { codeBlocks, readText } from '../../support/pages.js';
+import { User } from '../../support/user.js';
 
 const user = new User(inject('exampleProject'));
 const guide = codeBlocks(readText('docs/reference/servers/javascript.md'), 'ts');

@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { axeFindings, phone, sidewaysScroll, wide } from '../../support/browser/browser.js';
+import { traceOf } from '../../support/browser/files.js';
+import { Player } from '../../support/browser/player.js';
 import { courseIds } from '../../support/bundled.js';
-import { axeFindings, phone, sidewaysScroll, wide } from '../browser/browser.js';
-import { traceOf } from '../browser/files.js';
-import { Player } from '../browser/player.js';
 
 /** The first step of these lessons only tells the story, and replaces the start screen. */
 const opensWithRemark = [

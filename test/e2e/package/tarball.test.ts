@@ -7,14 +7,13 @@ import { formatMessage } from 'publint/utils';
 import { globSync } from 'tinyglobby';
 import { describe, expect, inject, test } from 'vitest';
 import { examples, goModuleFiles, serviceFiles } from '../../../src/cli/commands/new/examples.js';
-import { springFiles } from '../../corpus/services.js';
-import { importsOf } from '../../project/conventions/imports.js';
-import { isPackage, packageOf } from '../../project/conventions/rules.js';
-import { readSources } from '../../project/conventions/source.js';
-import { readRelativeLinks } from '../../project/docs/pages.js';
 import { type CliResult, ended } from '../../support/cli.js';
+import { springFiles } from '../../support/examples/spring-files.js';
 import { userEnv } from '../../support/npm.js';
+import { readRelativeLinks } from '../../support/pages.js';
 import { toForwardSlashes } from '../../support/paths.js';
+import { importsOf, isPackage, packageOf } from '../../support/sources/imports.js';
+import { readSources } from '../../support/sources/source.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -39,7 +38,7 @@ interface Manifest {
   readonly devDependencies: Readonly<Record<string, string>>;
 }
 
-const example = join(root, 'test/project/example');
+const example = join(root, 'test/e2e/package/example');
 const project = inject('exampleProject');
 const { path: tarball, files } = inject('tarball');
 

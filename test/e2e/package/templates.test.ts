@@ -2,10 +2,10 @@
 
 import { expect, inject, test } from 'vitest';
 import { type ExampleName, TEMPLATES, type TemplateName } from '../../../src/cli/commands/new/templates/template.js';
-import { failedComparison } from '../../interop/clients/broken-rules.js';
-import { printedCommands, solveHomework } from '../../interop/clients/project.js';
-import { codeBlocks, readText } from '../../project/docs/pages.js';
-import { User } from './user.js';
+import { failedComparison } from '../../support/examples/broken-rules.js';
+import { printedCommands, solveHomework } from '../../support/examples/project.js';
+import { codeBlocks, readText } from '../../support/pages.js';
+import { User } from '../../support/user.js';
 
 type Job = (user: User, printed: string) => Promise<void>;
 

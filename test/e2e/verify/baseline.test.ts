@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { ComparisonSummary } from '../../../src/verify/model/result.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
-import { caseOf } from '../../verify/shop.js';
+import { caseOf } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 
 describe('a service', { tags: 'slow' }, () => {

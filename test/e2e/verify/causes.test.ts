@@ -8,7 +8,7 @@ import { parseServiceFile } from '../../../src/app/load-service.js';
 import { buildBugEntry } from '../../../src/output/report/verify/bug-entry.js';
 import { groupIntoBugs } from '../../../src/output/report/verify/bugs.js';
 import { ReportView } from '../../../src/output/report/verify/view.js';
-import { ofFile } from '../../output/report/verify/result-fixtures.js';
+import { ofFile } from '../../support/verify/result-fixtures.js';
 import { timeout, useOwnServer } from './own-server.js';
 
 const path = fileURLToPath(new URL('../../support/services/causes/service.yaml', import.meta.url));

@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { startServer } from '../../support/embedded-server.js';
-import { runTestVerification, shop, verdictsOf } from '../../verify/shop.js';
+import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.js';
 import { timeout } from './own-server.js';
 
 function relay(words: string): Service {

@@ -13,7 +13,7 @@ import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import { CannotVerify, type RejectedRequest } from '../../../src/verify/model/setup-error.js';
 import { inFolder } from '../../support/cli.js';
 import { startServer } from '../../support/embedded-server.js';
-import { runTestVerification, verdictsOf } from '../../verify/shop.js';
+import { runTestVerification, verdictsOf } from '../../support/verify/shop.js';
 import { timeout } from './own-server.js';
 
 const services = fileURLToPath(new URL('../../support/services/with-helpers', import.meta.url));

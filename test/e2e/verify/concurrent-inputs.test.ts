@@ -4,7 +4,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { verdictsOf } from '../../verify/shop.js';
+import { verdictsOf } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 import { pairedService, patient, records, requests } from './service-pairs.js';
 

@@ -3,7 +3,7 @@
 // The correct services in test/support/services/cases.
 
 import { describe, expect, test } from 'vitest';
-import { caseOf } from '../../verify/shop.js';
+import { caseOf } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 
 describe('a service', { tags: 'slow' }, () => {

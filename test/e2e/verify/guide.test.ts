@@ -3,9 +3,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { codeBlocks, proseOf, readText, root } from '../../project/docs/pages.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
+import { codeBlocks, proseOf, readText, root } from '../../support/pages.js';
 import { timeout } from './own-server.js';
 import { runProgram } from './run-program.js';
 

@@ -4,7 +4,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Input, Service } from '../../../src/verify/service-file/service.js';
-import { request, shop } from '../../verify/shop.js';
+import { request, shop } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 import { pairedService, patient, records, requests } from './service-pairs.js';
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Service } from '../../../src/verify/service-file/service.js';
-import { request, shop, verdictsOf } from '../../verify/shop.js';
+import { request, shop, verdictsOf } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 
 const text = `CREATE TABLE orders (customer text PRIMARY KEY, paid boolean DEFAULT false);

@@ -1,7 +1,7 @@
 // @module-tag posix
 
 import { describe, expect, test } from 'vitest';
-import { request, shop } from '../../verify/shop.js';
+import { request, shop } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 
 const columns = ['outbox.claimed_at'];

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ServiceError, verifyService } from 'inbox-sim';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { runWatched } from '../../library/watched-process.js';
 import { inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
+import { runWatched } from '../../support/watched-process.js';
 import { writeFiles } from '../../support/write-files.js';
 import { timeout } from './own-server.js';
 

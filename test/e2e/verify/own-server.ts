@@ -3,7 +3,7 @@ import { type Databases, openDatabases } from '../../../src/verify/database/data
 import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { startServer } from '../../support/embedded-server.js';
-import { runTestVerification, testBudget, verdictsOf } from '../../verify/shop.js';
+import { runTestVerification, testBudget, verdictsOf } from '../../support/verify/shop.js';
 
 /** The budget runs out first, so that the failure shows how far the verification got. */
 export const timeout = testBudget + 120_000;

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
 import { sharedServer } from '../../support/embedded-server.js';
-import { runTestVerification, shop, verdictsOf } from '../../verify/shop.js';
+import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.js';
 import { timeout } from './own-server.js';
 
 describe('with PostgreSQL', { tags: 'slow' }, () => {

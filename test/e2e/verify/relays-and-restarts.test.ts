@@ -3,7 +3,7 @@
 // Services in test/support/services/cases that need a dedicated outcome or special handling.
 
 import { describe, expect, test } from 'vitest';
-import { caseOf, verdictsOf } from '../../verify/shop.js';
+import { caseOf, verdictsOf } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 
 describe('a service', { tags: 'slow' }, () => {

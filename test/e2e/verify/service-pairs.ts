@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Input, Service } from '../../../src/verify/service-file/service.js';
-import { record, request, shop } from '../../verify/shop.js';
+import { record, request, shop } from '../../support/verify/shop.js';
 import type { useOwnServer } from './own-server.js';
 
 export const patient = { recoveryTimeout: 3000 };

@@ -11,7 +11,7 @@ import { type Databases, openDatabases } from '../../../src/verify/database/data
 import type { Input } from '../../../src/verify/service-file/service.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { withSlowRows } from '../../support/slow.js';
-import { record, runTestVerification, shop, verdictsOf } from '../../verify/shop.js';
+import { record, runTestVerification, shop, verdictsOf } from '../../support/verify/shop.js';
 import { timeout } from './own-server.js';
 
 let databases: Databases;

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Schedule } from '../../../src/verify/model/schedule.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
-import { verdictsOf } from '../../verify/shop.js';
+import { verdictsOf } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 import { pairedService, patient, records } from './service-pairs.js';
 

@@ -5,7 +5,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import { firstFaultPoint } from '../../../src/verify/model/schedule.js';
-import { shop } from '../../verify/shop.js';
+import { shop } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 import { pairedService, requests, testServicePairs } from './service-pairs.js';
 

@@ -4,7 +4,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { replayId } from '../../../src/verify/model/schedule.js';
-import { verdictsOf } from '../../verify/shop.js';
+import { verdictsOf } from '../../support/verify/shop.js';
 import { useOwnServer } from './own-server.js';
 import { pairedService, patient, records, requests } from './service-pairs.js';
 

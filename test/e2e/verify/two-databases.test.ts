@@ -18,12 +18,12 @@ import { type Databases, openDatabases } from '../../../src/verify/database/data
 import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import type { CannotVerify } from '../../../src/verify/model/setup-error.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
-import { ofFile } from '../../output/report/verify/result-fixtures.js';
 import { inFolder } from '../../support/cli.js';
 import { type OwnServer, startServer } from '../../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../../support/namespaces.js';
+import { ofFile } from '../../support/verify/result-fixtures.js';
+import { runTestVerification, verdictsOf } from '../../support/verify/shop.js';
 import { writeFiles } from '../../support/write-files.js';
-import { runTestVerification, verdictsOf } from '../../verify/shop.js';
 import { timeout } from './own-server.js';
 import { runProgram } from './run-program.js';
 

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { importsOf } from './imports.js';
+import { importsOf } from '../../support/sources/imports.js';
+import { readSources, sourceOf } from '../../support/sources/source.js';
 import {
   barrelRule,
   determinismRule,
@@ -17,7 +18,6 @@ import {
   storedRule,
   translationRule,
 } from './rules.js';
-import { readSources, sourceOf } from './source.js';
 
 const sources = readSources(fileURLToPath(new URL('../../../src', import.meta.url)));
 

@@ -1,5 +1,5 @@
-import { type Import, importsOf } from './imports.js';
-import { lineOf, type Source } from './source.js';
+import { importsOf, isPackage, packageOf } from '../../support/sources/imports.js';
+import { lineOf, type Source } from '../../support/sources/source.js';
 
 /** A project convention check. Each finding gives the location and says what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];
@@ -247,14 +247,6 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   fflate: ['page'],
   esbuild: ['build', 'modules'],
 };
-
-export function isPackage({ file, specifier }: Import): boolean {
-  return file === null && !specifier.startsWith('node:') && specifier !== '#platform';
-}
-
-export function packageOf({ specifier }: Import): string {
-  return specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/');
-}
 
 export const packageRule: Rule = (sources) =>
   sources.flatMap((source) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { importsOf } from './imports.js';
-import { sourceOf } from './source.js';
+import { importsOf } from '../../support/sources/imports.js';
+import { sourceOf } from '../../support/sources/source.js';
 
 describe('the scanner', () => {
   it('finds every form of import with its line and its file', () => {

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { findDataRisks } from '../../../../src/verify/launch/data-risks.js';
 import { inFolder } from '../../../support/cli.js';
 import { toForwardSlashes } from '../../../support/paths.js';
+import { processOf, serviceWith } from '../../../support/verify/launch.js';
 import { writeFiles } from '../../../support/write-files.js';
-import { processOf, serviceWith } from './support.js';
 
 const unused = { postgres: 25_990, kafka: 25_991 };
 

@@ -18,9 +18,9 @@ import { bin, cli, ended, inFolder, pathWithInboxSim, program } from '../../../s
 import { sharedServer } from '../../../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../../../support/namespaces.js';
 import { childrenOf, stateOf } from '../../../support/processes.js';
+import { addresses, eventually, ports, processOf, serviceWith } from '../../../support/verify/launch.js';
 import { writeFiles } from '../../../support/write-files.js';
 import { timeout } from '../own-server.js';
-import { addresses, eventually, ports, processOf, serviceWith } from './support.js';
 
 const closers: (() => unknown)[] = [];
 afterEach(async () => {

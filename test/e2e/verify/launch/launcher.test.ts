@@ -13,7 +13,7 @@ import type { ServiceInstance } from '../../../../src/verify/launch/service-inst
 import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
 import type { Service } from '../../../../src/verify/service-file/service.js';
 import { stateOf } from '../../../support/processes.js';
-import { addresses, eventually, ports, processOf, serviceWith } from './support.js';
+import { addresses, eventually, ports, processOf, serviceWith } from '../../../support/verify/launch.js';
 
 const isLinux = process.platform === 'linux';
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'inbox-sim-')));

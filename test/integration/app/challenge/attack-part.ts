@@ -1,0 +1,41 @@
+import { parse } from 'yaml';
+import { type AttackResult, attack } from '../../../../src/app/challenge/attack.js';
+import type { PartTexts } from '../../../../src/app/challenge/edited-challenge.js';
+import { solutionTexts } from '../../../../src/app/challenge/soundness.js';
+import { loadFile } from '../../../../src/app/load.js';
+import { readScenario } from '../../../../src/app/scenario-files.js';
+import { present } from '../../../../src/common/base/assert.js';
+import { listConditions } from '../../../../src/common/model/survives.js';
+import { withKeys } from '../../../../src/common/yaml/rewrite.js';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
+
+/**
+ * Grades with only the named branches of a bundled challenge, because the other searches take most of the time. `texts`
+ * change the reference solution, and `changes` the keys of `challenge`. A condition whose key is `undefined` there is left out,
+ * and so are the derived searches.
+ */
+export async function attackPart(
+  server: DatabaseServer,
+  id: string,
+  texts: PartTexts,
+  branches: readonly string[],
+  changes: object = {},
+): Promise<AttackResult> {
+  const file = readScenario(id);
+  const original = parse(file.text);
+  const keep = (entries = {}) =>
+    Object.fromEntries(Object.entries(entries).filter(([name]) => branches.includes(name)));
+  const scripted = original.challenge.scripted.filter((name: string) => branches.includes(name));
+  const challenge = { ...original.challenge, searches: keep(original.challenge.searches), scripted, ...changes };
+  const removedKeys = Object.entries(changes).flatMap(([key, value]) => (value === undefined ? key : []));
+  const keysByCondition: Record<string, string> = { outages: 'outage', backlog: 'backlog', replay: 'replay' };
+  const survives = listConditions([original.survives].flat()).filter((condition) => {
+    const key = keysByCondition[condition];
+    return key && !removedKeys.includes(key);
+  });
+  const loaded = loadFile(
+    { ...file, text: withKeys(file.text, { survives, challenge, branches: keep(original.branches) }) },
+    'en',
+  );
+  return attack(loaded, { ...solutionTexts(present(loaded.scenario.challenge, id)), ...texts }, server);
+}

@@ -1,0 +1,96 @@
+// An optional trial counts only where the author's solution has passed it.
+
+import { afterAll, describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { attack } from '../../../../src/app/challenge/attack.js';
+import { AttackRecord } from '../../../../src/app/challenge/attack-record.js';
+import { applyPartTexts, type PartTexts } from '../../../../src/app/challenge/edited-challenge.js';
+import { withoutSolutions } from '../../../../src/app/challenge/public-source.js';
+import { Searcher } from '../../../../src/app/challenge/searcher.js';
+import { checkTrials } from '../../../../src/app/challenge/skipped-trials.js';
+import { type LoadedScenario, loadFile, parseFile } from '../../../../src/app/load.js';
+import { readScenario } from '../../../../src/app/scenario-files.js';
+import { withKeys } from '../../../../src/common/yaml/rewrite.js';
+import { secondIsCopy } from '../../../../src/simulator/explore/conditions/pairs.js';
+import { openServer } from '../../../support/server.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+const toFile = (text: string) => ({ target: 'a', path: 'a', name: 'a', text });
+const load = (text: string) => loadFile(toFile(text), 'en');
+
+async function grade(loaded: LoadedScenario, texts: PartTexts): Promise<string> {
+  const result = await attack(loaded, texts, server);
+  return result.kind === 'lost' ? `lost: ${result.condition}` : result.kind;
+}
+
+const store = 'INSERT INTO history VALUES (:event_id) ON CONFLICT DO NOTHING\ncommit offset\non any error';
+const keepsSending = `${store}
+  send to parcels.dlq
+  commit offset`;
+const sendsOnce = `${store}
+  INSERT INTO tries VALUES (:event_id) ON CONFLICT DO NOTHING
+  if row
+    send to parcels.dlq
+  end
+  commit offset`;
+
+const writeChallenge = (solution: string) => `id: history
+survives: outages
+databases: { app: { schema: "CREATE TABLE history (event_id text PRIMARY KEY); CREATE TABLE tries (id text UNIQUE)" } }
+topics: { parcels: { partitions: 1, records: [{ value: { event_id: e1 } }] }, parcels.dlq: { partitions: 1 } }
+groups: { tracker: { topic: parcels, reset: earliest, dead-letter: parcels.dlq } }
+processes: { tracker: { program: handler, database: app, group: tracker, code: commit offset } }
+invariants: [once-per-fact: { table: app.history, fact: event_id, topic: parcels }]
+steps: [run: tracker]
+challenge: { goal: Lose nothing., max-faults: 0, solution: { code: { tracker: ${JSON.stringify(solution)} } } }
+`;
+
+test('"added-trials" needs "withheld"', () => {
+  const text = withKeys(writeChallenge(keepsSending), { 'added-trials': ['outages/fallbacks'] }, ['challenge']);
+  expect(JSON.stringify(parseFile(toFile(text)))).toContain('\\"added-trials\\" needs \\"withheld\\"');
+});
+
+describe('grading', { tags: 'slow', timeout: 60_000 }, () => {
+  test.each([
+    { name: 'passes', solution: keepsSending, addedTrials: ['outages/fallbacks'], expected: 'lost: outages' },
+    { name: 'fails', solution: sendsOnce, addedTrials: [], expected: 'won' },
+  ])("if the author's solution $name a trial", async ({ solution, addedTrials, expected }) => {
+    const loaded = load(writeChallenge(solution));
+    const lists = await checkTrials(loaded, server);
+    const { text } = loaded.file;
+    const texts = { 'code:tracker': sendsOnce };
+    expect({
+      lists,
+      original: await grade(loaded, texts),
+      published: await grade(load(withoutSolutions(text, loaded.scenario.challenge!, lists)), texts),
+      publishedWithoutList: await grade(load(withoutSolutions(text, loaded.scenario.challenge!)), texts),
+    }).toEqual({
+      lists: { skippedTrials: [], addedTrials },
+      original: expected,
+      published: expected,
+      publishedWithoutList: 'won',
+    });
+  });
+
+  test('a second input catches a transaction for the first job of a poll', async () => {
+    const { text } = readScenario('outlive-the-lease');
+    const { branches, challenge } = parse(text);
+    const { goal, solution } = challenge;
+    // One worker and one kind of fault keep the controls short.
+    const keys = {
+      branches: { main: branches['one-worker'] },
+      challenge: { goal, solution, faults: ['crash-before'] },
+    };
+    const loaded = load(withKeys(withKeys(text, keys), { instances: 1 }, ['processes', 'worker']));
+    const { code } = challenge['must-lose']['transaction-for-the-first-job-only'];
+    const record = new AttackRecord(applyPartTexts(loaded, { 'code:worker': code.worker }), {});
+    const trial = record.plan.trials.find(({ name }) => name === 'main/pauses/pair 0')!;
+    const { outcome } = await new Searcher(record, server, new AbortController().signal).performTrial(trial, {});
+    expect(outcome).toMatchObject({
+      kind: 'failed',
+      failure: { violated: ['every-order-ships-once'], situation: [secondIsCopy] },
+    });
+  });
+});

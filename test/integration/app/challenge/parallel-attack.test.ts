@@ -1,0 +1,39 @@
+import { afterAll, expect, test, vi } from 'vitest';
+import { attack } from '../../../../src/app/challenge/attack.js';
+import { solutionTexts } from '../../../../src/app/challenge/soundness.js';
+import { loadFile } from '../../../../src/app/load.js';
+import { readScenario } from '../../../../src/app/scenario-files.js';
+import { present } from '../../../../src/common/base/assert.js';
+import { root } from '../../../support/pages.js';
+import { openServer } from '../../../support/server.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+const loaded = loadFile(readScenario(`${root}/scenarios/challenges/build-it-all.yaml`), 'en');
+const lostUpdate = {
+  ...solutionTexts(present(loaded.scenario.challenge, 'challenge')),
+  'code:billing': `BEGIN
+INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+if row
+  SELECT balance - :amount AS rest FROM accounts WHERE customer = :customer
+  UPDATE accounts SET balance = :rest WHERE customer = :customer
+end
+COMMIT
+commit offset`,
+};
+
+test('neither more servers nor an early report change the result', { tags: 'slow', timeout: 120_000 }, async () => {
+  const alone = await attack(loaded, lostUpdate, server);
+  const onLoss = vi.fn();
+  const serverCounts: number[] = [];
+  const inParallel = await attack(loaded, lostUpdate, server, {
+    onLoss,
+    openServer: (serverCount) => {
+      serverCounts.push(serverCount);
+      return serverCount < 3 ? openServer() : null;
+    },
+  });
+  expect(inParallel).toEqual(alone);
+  expect([alone, onLoss.mock.calls, serverCounts[0]]).toMatchObject([{ kind: 'lost', faults: 0 }, [[]], 1]);
+});

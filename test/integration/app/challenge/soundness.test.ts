@@ -1,0 +1,102 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { type BreakChallenge, runWithoutMoves, scoreMoves } from '../../../../src/app/challenge/moves.js';
+import { loadFile } from '../../../../src/app/load.js';
+import { readScenario } from '../../../../src/app/scenario-files.js';
+import type { FaultKind } from '../../../../src/common/model/fault.js';
+import { withEdit } from '../../../../src/simulator/stepping/edited-run.js';
+import { cli, inFolder } from '../../../support/cli.js';
+import { root } from '../../../support/pages.js';
+import { openServer } from '../../../support/server.js';
+import { withSlowRows } from '../../../support/slow.js';
+
+const pathOf = (id: string) => join(root, `scenarios/challenges/${id}.yaml`);
+const move = '- { step: 4, operation: commit-offset, fault: crash-before }';
+
+type Refusal = [id: string, from: string, to: string, code: number, message: string];
+
+const slowRows: Refusal[] = [
+  [
+    'twice-without-a-crash',
+    '    moves:\n',
+    '    moves:\n      - { step: 3, operation: commit-offset, fault: error }\n',
+    1,
+    'in fewer moves',
+  ],
+  [
+    'work-and-bookmark',
+    '      commit offset\n      COMMIT',
+    '      COMMIT\n      commit offset',
+    1,
+    'won without any changes',
+  ],
+];
+
+withSlowRows(test, { only: slowRows }).each<Refusal>([
+  ['make-boris-pay-twice', move, move.replace('4', '3'), 1, "The author's solution does not win."],
+  [
+    'make-boris-pay-twice',
+    move,
+    `${move.replace('before', 'after').replace('4', '3').replace('commit-offset', 'fetch')}\n      ${move}`,
+    1,
+    "The author's solution does not win.",
+  ],
+  ...slowRows,
+  ['make-boris-pay-twice', 'count(*) > 1', 'count(*) > 0', 1, 'The challenge is won without any changes.'],
+  ['work-and-bookmark', '        if row', '        if no row', 1, "The author's solution does not win."],
+  ['work-and-bookmark', '        end\n', '', 2, 'in line 3 of the code: "if row" needs a matching "end"'],
+  [
+    'work-and-bookmark',
+    '    schema:\n      billing:',
+    '    schema:\n      biling:',
+    2,
+    '"biling" has no code or schema',
+  ],
+  ['make-boris-pay-twice', '  break: boris-pays-once\n', '', 2, 'needs "schema" or "code"'],
+  ['make-boris-pay-twice', 'break: boris-pays-once', 'break: boris-pays', 2, 'boris-pays-once'],
+  ['make-boris-pay-twice', 'step: 4', 'step: 1', 2, 'step 1 runs no process'],
+  [
+    'make-boris-pay-twice',
+    '\nsteps:',
+    '\nactors: { A: { database: billing } }\nsteps:\n  - A: SELECT 1',
+    2,
+    'an actor would continue after an error',
+  ],
+])(
+  'the test command rejects %s with %j as %j',
+  (id, from, to, code, message) =>
+    inFolder(async (cwd) => {
+      const text = readFileSync(pathOf(id), 'utf8');
+      expect(text).toContain(from);
+      writeFileSync(join(cwd, 'a.yaml'), text.replace(from, to));
+      const ended = await cli(['test', 'a.yaml', '--no-snapshots'], { cwd });
+      expect([ended.code, (ended.out + ended.err).replace(/\s+/g, ' ')]).toEqual([
+        code,
+        expect.stringContaining(message),
+      ]);
+    }),
+  60_000,
+);
+
+test('a win requires reaching the goal using only the allowed faults', async () => {
+  const server = openServer();
+  onTestFinished(() => server.close());
+  const loaded = loadFile(readScenario(pathOf('twice-without-a-crash')), 'en');
+  const start = await runWithoutMoves(loaded, server);
+  const scores = [];
+  for (const [step, fault] of [
+    [4, 'lost-reply'],
+    [4, 'lost-request'],
+    [3, 'lost-reply'],
+    [4, 'crash-after'],
+  ] as [number, FaultKind][]) {
+    const edited = await withEdit(
+      start,
+      { kind: 'fault', at: { step, actor: 'billing', operation: 'commit', nth: 1 }, fault },
+      server,
+    );
+    scores.push(scoreMoves(edited, loaded.scenario.challenge as BreakChallenge));
+  }
+  expect(scores).toEqual([true, false, false, false].map((isWon) => ({ isWon, moves: 1 })));
+});

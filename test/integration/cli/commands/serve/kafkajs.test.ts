@@ -1,0 +1,31 @@
+// `npm run test:clients -- kafka` gives the same tests to every library.
+import { fileURLToPath } from 'node:url';
+import { describe, test } from 'vitest';
+import {
+  administer,
+  beRefused,
+  compress,
+  loseReplies,
+  shareAndResume,
+} from '../../../../support/kafka/clients/checks.js';
+import { kafkajsCommand } from '../../../../support/kafka/clients/client.js';
+import { libraries } from '../../../../support/kafka/clients/libraries.js';
+import { Stage } from '../../../../support/kafka/clients/stage.js';
+import { commitOnce, surviveElections } from '../../../../support/kafka/clients/transaction-checks.js';
+
+const subject = { ...libraries.kafkajs, command: kafkajsCommand };
+const scenario = fileURLToPath(new URL('../../../../support/kafka/clients/no-delay.yaml', import.meta.url));
+const open = () => Stage.open({ kind: 'simulated', scenario });
+
+describe('kafkajs on serve', () => {
+  test('members share a topic, commit, are killed and resume', async () =>
+    shareAndResume(await open(), subject, false));
+  test('continues after lost replies to a produce and a commit', { tags: 'slow' }, async () =>
+    loseReplies(await open(), subject),
+  );
+  test('reads back gzip', { tags: 'slow' }, async () => compress(await open(), subject));
+  test('administers topics and describes a group', { tags: 'slow' }, async () => administer(await open(), subject));
+  test('commits a transaction', { tags: 'slow' }, async () => commitOnce(await open(), subject));
+  test('continues when leaders change', { tags: 'slow' }, async () => surviveElections(await open(), subject));
+  test('is refused sasl', { tags: 'slow' }, async () => beRefused(await open(), subject, 'sasl'));
+});

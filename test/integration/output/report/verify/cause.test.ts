@@ -1,0 +1,245 @@
+import { describe, expect, test } from 'vitest';
+import { buildBugEntry } from '../../../../../src/output/report/verify/bug-entry.js';
+import { groupIntoBugs } from '../../../../../src/output/report/verify/bugs.js';
+import { findCause } from '../../../../../src/output/report/verify/cause.js';
+import { findOperations } from '../../../../../src/output/report/verify/operations.js';
+import { ReportView } from '../../../../../src/output/report/verify/view.js';
+import type { BaselineSummary, ScheduleResult } from '../../../../../src/verify/model/result.js';
+import type { KnownBug } from '../../../../../src/verify/service-file/service.js';
+import { toKnownBug } from '../../../../../src/verify/verdict/known.js';
+import { changes, differs, does, made, ofFile, rows, type Sketch } from '../../../../support/verify/result-fixtures.js';
+import { sketches } from '../../../../support/verify/sketches.js';
+
+const { work, marker, marked, order, withOutbox, mark, produce, call, offset } = changes;
+const kill = does.service('killed', 'restarted');
+const ownOffset = { ...offset, topic: 'order-events' };
+const commitsOwnOffset = JSON.parse(JSON.stringify(does.offset()).replace('"orders"', '"order-events"'));
+const consumesOwnEvent = { groups: [{ group: 'stock', topics: ['order-events'] }] };
+const published = [does.request, does.commit(rows.withOutbox), does.produce(), does.commit(rows.mark)];
+
+const inProcesses = (summary: BaselineSummary, processes: readonly string[]): BaselineSummary => ({
+  ...summary,
+  sites: summary.sites.map((site, index) => ({ ...site, process: processes[index]! })),
+});
+const passed = (sketch: Sketch): ScheduleResult => ({ ...made(sketch).result, outcome: { kind: 'same' } });
+
+function causeOf(sketch: Sketch, changed: Partial<BaselineSummary> = {}, others: readonly ScheduleResult[] = []) {
+  const { result, baselineSummary } = made(sketch);
+  return findCause(result, { ...baselineSummary, ...changed }, ofFile, others);
+}
+
+describe('the operations of an input', () => {
+  const usual = [withOutbox, produce, mark, marked, ownOffset, call];
+  const summary = { ...made({ ...sketches['marks-first'], usual }).baselineSummary, ...consumesOwnEvent };
+  const rolesIn = (changed: BaselineSummary) =>
+    findOperations(2, changed, ofFile.service).map(
+      ({ role, sites }) => `${role} ${sites.map((site) => changed.sites.indexOf(site))}`,
+    );
+
+  test('are told apart by the targets of the outbox, and by the offset commit', () => {
+    const senders = [{ outbox: 'outbox', to: 'order-events' }];
+    expect(rolesIn({ ...summary, senders })).toEqual(['request 0,5', 'relay 1,2', 'consumer 3,4']);
+  });
+
+  test('are told apart by their processes', () => {
+    const processes = ['api', 'relay', 'relay', 'stock', 'stock', 'api'];
+    expect(rolesIn(inProcesses(summary, processes))).toEqual(['request 0,5', 'relay 1,2', 'consumer 3,4']);
+  });
+});
+
+test('a relay is not blamed for a call that another process makes', () => {
+  const { result, baselineSummary } = made({
+    ...sketches['marks-first'],
+    usual: [withOutbox, produce, mark, call],
+    at: 2,
+    differences: [differs.missing('stub', 'payments')],
+    steps: [published, kill, does.response(null)],
+  });
+  const causeWith = (...processes: string[]) => findCause(result, inProcesses(baselineSummary, processes), ofFile);
+  expect([causeWith('api', 'relay', 'relay', 'api'), causeWith('api', 'relay', 'relay', 'relay')]).toEqual([
+    'dual-write',
+    'marks-first',
+  ]);
+});
+
+describe('a record that is lost after an error', () => {
+  const downstream: Sketch = {
+    ...sketches.skipped,
+    more: {},
+    usual: [withOutbox, produce, mark, work, ownOffset],
+    at: 3,
+    steps: [published, does.error(work), commitsOwnOffset],
+  };
+
+  test('was skipped, whatever its producer committed before', () => {
+    expect(causeOf(downstream, consumesOwnEvent)).toBe('skipped');
+  });
+
+  test('was skipped, even if a later restart begins at the end of the log', () => {
+    const more = { startsAtLatest: true };
+    const exits = { ...sketches.skipped, more, steps: [does.record(), does.error(work), does.exit] };
+    expect([causeOf({ ...sketches.skipped, more: { ...more, input: 1 } }), causeOf(exits)]).toEqual([
+      'skipped',
+      'starts-at-latest',
+    ]);
+  });
+
+  test('has no cause after an earlier commit, unless the service survives a kill there', () => {
+    const usual = [order, work, offset];
+    const steps = [does.record(), does.commit(rows.order), does.error(work), does.offset()];
+    const sketch = { ...sketches.skipped, more: {}, usual, at: 1, steps };
+    const survivedKill = passed({ ...sketch, kind: 'kill', at: 0 });
+    expect([causeOf(sketch), causeOf(sketch, {}, [survivedKill])]).toEqual([null, 'skipped']);
+  });
+});
+
+describe('a service that passes duplicates is not told that it lacks deduplication', () => {
+  const twice = passed({ ...sketches['inbox-ignored'], usual: [work, offset] });
+
+  test('if it commits the write first', () => {
+    const sketch = { ...sketches['no-inbox'], usual: [work, order, offset] };
+    expect([causeOf(sketch), causeOf(sketch, {}, [twice])]).toEqual(['no-inbox', 'marker-last']);
+  });
+
+  test('if only two instances duplicate it', () => {
+    const steps = [does.record(), does.fault(work, 'held'), does.commit(rows.work), does.commit(rows.again)];
+    const sketch = { ...sketches['select-then-insert'], usual: [work, offset], steps };
+    expect(causeOf(sketch, {}, [twice, passed(sketches['no-inbox'])])).toBe('select-then-insert');
+  });
+
+  test('if nothing shows why', () => {
+    expect(causeOf(sketches['no-inbox'], {}, [twice])).toBeNull();
+  });
+});
+
+test('a message that a retry sends with other values is no dual write', () => {
+  const place = { kind: 'topic', name: 'order-events' } as const;
+  const sketch: Sketch = {
+    ...sketches['dual-write'],
+    usual: [order, produce, offset],
+    differences: [{ ...differs.field('value.token', 'a', 'b'), place }],
+    steps: [does.record(), does.commit(rows.order), kill, does.fetch(), does.produce(), does.offset()],
+  };
+  expect(causeOf(sketch)).toBe('not-repeatable');
+});
+
+test('a relay that is killed between its claim and its send did not ignore an acknowledgment', () => {
+  const { claim } = changes;
+  const claimed = does.commit(rows.claim);
+  const sketch: Sketch = {
+    ...sketches['no-ack'],
+    kind: 'hold',
+    usual: [withOutbox, claim, produce, claim],
+    at: 2,
+    steps: [does.request, does.commit(rows.withOutbox), claimed, does.fault(produce, 'held'), kill],
+  };
+  const marksAnyway = {
+    ...sketch,
+    kind: 'error',
+    steps: [...sketch.steps.slice(0, 3), does.error(produce), claimed],
+  } as const;
+  expect([causeOf(sketch), causeOf(marksAnyway)]).toEqual(['claim-stays', 'no-ack']);
+});
+
+test('a second event with other values is not blamed on its id', () => {
+  const sketch: Sketch = {
+    ...sketches['new-id'],
+    usual: [order, produce, offset],
+    differences: [{ ...differs.missing('topic', 'order-events'), kind: 'extra', isCopy: false }],
+    steps: [does.record(), does.commit(rows.order), does.produce(), kill, does.fetch(), does.produce(1)],
+  };
+  expect(causeOf(sketch)).toBe('not-repeatable');
+});
+
+test('a handler that goes on after a timeout does not send in the background', () => {
+  const { result, baselineSummary } = made({
+    ...sketches['sends-in-background'],
+    usual: [order, call, work, offset],
+    differences: [differs.missing('stub', 'payments')],
+    steps: [
+      does.record(),
+      does.commit(rows.order),
+      does.fault(call, 'held'),
+      does.commit(rows.work),
+      does.offset(),
+      kill,
+    ],
+  });
+  const causeAfter = (pause: number) => {
+    const timeline = result.timeline.map((event, index) => (index > 4 ? { ...event, at: event.at + pause } : event));
+    return findCause({ ...result, timeline }, baselineSummary, ofFile);
+  };
+  expect([causeAfter(0), causeAfter(3000)]).toEqual(['sends-in-background', null]);
+});
+
+test('an update is lost only if two inputs write the same row', () => {
+  const sketch = sketches['lost-update'];
+  const otherRow = { table: 'stock', kind: 'update', before: ['coffee', '0'], after: ['coffee', '3'] } as const;
+  const steps = sketch.steps.with(-2, does.commit([...rows.marker, otherRow]));
+  expect([causeOf(sketch), causeOf({ ...sketch, steps })]).toEqual(['lost-update', null]);
+});
+
+describe('a producer and its consumer that each split a transaction', () => {
+  const event = toInsert('outbox');
+  const usual = [order, event, produce, mark, marker, work, ownOffset];
+  const lostWork = differs.field('reserved', '0', '2');
+  const common = { kind: 'kill', usual, diagnosis: { name: 'lost' } } as const;
+  const inProducer = made({
+    ...common,
+    id: '1a',
+    differences: [differs.missing('topic', 'order-events'), differs.missing('table', 'inbox'), lostWork],
+    steps: [does.request, does.commit(rows.order), kill],
+  });
+  const upstream = [does.request, does.commit(rows.order), does.commit(rows.withOutbox.slice(1)), does.produce()];
+  const inConsumer = made({
+    ...common,
+    id: '2a',
+    at: 4,
+    differences: [lostWork],
+    steps: [upstream, does.commit(rows.mark), does.commit(rows.marker), kill, commitsOwnOffset],
+  });
+  const results = [inProducer.result, inConsumer.result];
+  const summary = { ...inProducer.baselineSummary, ...consumesOwnEvent };
+  const forProducer: KnownBug = { is: ['lost'], origin: ['outbox'], in: [], after: ['kill'] };
+  const forConsumer: KnownBug = { ...forProducer, origin: ['stock'] };
+
+  function toInsert(table: string) {
+    return { kind: 'commit', writes: [{ table, kind: 'insert' }] } as const;
+  }
+
+  function bugsWith(known: KnownBug[], ofResults = results) {
+    const subject = { ...ofFile, service: { ...ofFile.service, known } };
+    return groupIntoBugs(ofResults, summary, subject).map((bug) => {
+      const { facts } = buildBugEntry(bug, summary, new ReportView(subject, 'en'));
+      const line = facts.find(({ key }) => key === 'accept')?.lines[0] ?? bug.severity;
+      return `${bug.reproductions.map(({ schedule }) => schedule.id)} ${bug.fix} ${line}`;
+    });
+  }
+
+  test('have two bugs, each with a line that names its origin', () => {
+    expect(bugsWith([])).toEqual([
+      '1a marker-first - { is: lost, origin: outbox, after: kill }',
+      '2a marker-first - { is: lost, origin: stock, after: kill }',
+    ]);
+  });
+
+  test('accept one bug with each line', () => {
+    expect([[forProducer], [forConsumer], [forProducer, forConsumer]].map((known) => bugsWith(known))).toEqual([
+      ['2a marker-first - { is: lost, in: stock, after: kill }', '1a marker-first known'],
+      ['1a marker-first - { is: lost, origin: outbox, after: kill }', '2a marker-first known'],
+      ['1a marker-first known', '2a marker-first known'],
+    ]);
+  });
+
+  test('accept both with the one line that lists every difference', () => {
+    expect(bugsWith([toKnownBug(results)!])).toEqual(['1a,2a marker-first known']);
+  });
+
+  test.each<[string, Partial<KnownBug>]>([
+    ['outcome', { is: ['doubled'] }],
+    ['trigger', { after: ['error'] }],
+    ['list of differences', { in: ['order-events'] }],
+  ])('accept neither with another %s', (_, changed) => {
+    expect(bugsWith([{ ...forProducer, ...changed }])).toEqual(bugsWith([]));
+  });
+});

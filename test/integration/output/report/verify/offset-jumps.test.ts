@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { findCause } from '../../../../../src/output/report/verify/cause.js';
+import { matchAlone, toKnownBug } from '../../../../../src/verify/verdict/known.js';
+import { made, ofFile } from '../../../../support/verify/result-fixtures.js';
+import { jump, sketches } from '../../../../support/verify/sketches.js';
+
+const sketch = sketches['ignores-offset'];
+
+test('a jump is attributed to auto.offset.reset only if the group had no committed offset', () => {
+  const fixes = [0, null].map((committed) => {
+    const { result, baselineSummary } = made({ ...sketch, more: { skipped: { ...jump, committed } } });
+    return findCause(result, baselineSummary, ofFile);
+  });
+  expect(fixes).toEqual(['ignores-offset', 'starts-at-latest']);
+});
+
+test('a jump is not blamed for the missing work of another process', () => {
+  const { result, baselineSummary } = made(sketch);
+  const sites = baselineSummary.sites.map((site) => ({
+    ...site,
+    process: site.change.kind === 'commit' ? 'stock' : 'cache',
+  }));
+  expect(findCause(result, { ...baselineSummary, sites }, ofFile)).toBeNull();
+});
+
+test('a known entry for a stuck consumer accepts only the loss that was reported as stuck', () => {
+  const passed = made({ ...sketch, more: { formerNames: ['stuck'] } }).result;
+  const entry = { ...toKnownBug([passed])!, is: ['stuck'] as const };
+  expect([passed, made(sketch).result].map((result) => matchAlone([entry], result))).toEqual([entry, null]);
+});

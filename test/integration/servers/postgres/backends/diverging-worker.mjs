@@ -1,0 +1,9 @@
+// PGlite's worker with a fault: a replay passes other arguments to its system calls than the first run did.
+import { Recording } from '../../../../../out/servers/postgres/backends/recording.js';
+import '../../../../../out/servers/postgres/pglite/worker.js';
+
+const { call } = Recording.prototype;
+Recording.prototype.call = function (systemCall, args) {
+  const diverges = this.isReplaying && systemCall.name === 'WaitLatch';
+  return call.call(this, systemCall, diverges ? args.map((value) => value + 4) : args);
+};

@@ -1,0 +1,21 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { Bug } from '../../../../../src/common/base/assert.js';
+import { history } from '../../../../../src/simulator/programs/history/program.js';
+import { play, smallWorld } from '../../../../support/play.js';
+import { openServer } from '../../../../support/server.js';
+
+test('an undeclared statement is a Bug, even if the program catches errors', async () => {
+  const server = openServer();
+  const { statements } = history;
+  onTestFinished(async () => {
+    Object.assign(history, { statements });
+    await server.close();
+  });
+  Object.assign(history, { statements: { tryInbox: statements.tryInbox } });
+  const steps = '  - A: {produce: e1}\n  - run: p';
+  await expect(play(server, smallWorld(steps, 'actors: {A: {}}'))).rejects.toThrow(
+    new Bug(
+      'program history sent the undeclared statement "saveHistory"; add it to `statements` and `sends` in its program.ts',
+    ),
+  );
+});

@@ -1,0 +1,37 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
+import type { Run } from '../../../../src/simulator/engine/run.js';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
+import { openSharedServer } from '../../../support/embedded-server.js';
+import { loadValidScenario } from '../../../support/play.js';
+import { openServer } from '../../../support/server.js';
+import { withSlowRows } from '../../../support/slow.js';
+
+const folder = new URL('sql-cases/', import.meta.url);
+const embedded = openServer();
+let server: DatabaseServer;
+beforeAll(async () => {
+  server = await openSharedServer();
+});
+afterAll(() => Promise.all([server.close(), embedded.close()]));
+
+function outcomeOf({ branch, verdict, trace }: Run) {
+  const problems = trace.filter(
+    (event) => event.kind === 'step-skipped' || (event.kind === 'expectation' && !event.met),
+  );
+  return { branch: branch.name, verdict, problems };
+}
+
+withSlowRows(test, { except: ['kill-blocked.yaml', 'current-timestamp.yaml'] }).each(readdirSync(folder))(
+  '%s produces the expected result, with the same trace on a server',
+  async (name) => {
+    const scenario = loadValidScenario(readFileSync(new URL(name, folder), 'utf8'));
+    const real = await runAllBranches(scenario, server);
+    expect(real.map(outcomeOf)).toEqual(
+      scenario.branches.map((branch) => ({ branch: branch.name, verdict: 'as-announced', problems: [] })),
+    );
+    const runs = await runAllBranches(scenario, embedded);
+    expect(runs.map(({ trace }) => trace)).toEqual(real.map(({ trace }) => trace));
+  },
+);

@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { findContradictions, listScenarioFiles } from '../../support/agreement.js';
+import { openServer } from '../../support/server.js';
+
+const server = openServer();
+
+test.for(listScenarioFiles())('%s', async (file, { skip }) => {
+  const contradictions = await findContradictions(file, server, 30);
+  skip(contradictions === null, 'not a valid scenario');
+  expect(contradictions).toEqual([]);
+});

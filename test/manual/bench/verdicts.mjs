@@ -1,0 +1,111 @@
+// How long a user waits for a verdict, from the start of the process. The floor is a lesson.
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse, stringify } from 'yaml';
+import { temporaryFolder } from './checkouts.mjs';
+import { inboxScenario } from './inbox-scenario.mjs';
+import { bin, measure, measureCommand, pathOf } from './process.mjs';
+
+/** See first-finding.mjs. */
+const shownExitCode = 42;
+
+function withLostUpdate(code) {
+  return code.replace(
+    /^( *)UPDATE accounts SET balance = (.*) (WHERE .*)/m,
+    '$1SELECT $2 AS total FROM accounts $3\n$1UPDATE accounts SET balance = :total $3',
+  );
+}
+
+function writeInput(text) {
+  const file = join(temporaryFolder(), 'input.yaml');
+  writeFileSync(file, text);
+  return file;
+}
+
+async function measureLesson() {
+  return (await measureCommand(['run', 'duplicate-900'])).milliseconds;
+}
+
+async function measureFirstFinding(args) {
+  const nodeArgs = ['--import', pathOf('first-finding.mjs'), bin, ...args];
+  return (await measure(nodeArgs, { allowExit: [shownExitCode] })).milliseconds;
+}
+
+export function exploreInline({ repeat }) {
+  const args = ['explore', writeInput(inboxScenario), '--processes', '2'];
+  return repeat(async () => ({ 'explore-inline': [(await measureCommand(args)).milliseconds, await measureLesson()] }));
+}
+
+async function measureSearch(args) {
+  const { milliseconds, printed } = await measureCommand(['explore', ...args, '--format', 'json']);
+  if (!JSON.parse(printed).complete) throw new Error('the search is incomplete');
+  return milliseconds;
+}
+
+export function exploreLease({ repeat }) {
+  const args = [pathOf('lease/lease.yaml'), '--module', pathOf('lease/lease.mjs')];
+  return repeat(async () => ({ 'explore-lease': [await measureSearch(args), await measureLesson()] }));
+}
+
+/** The same inbox as a kafkajs service and as a function. */
+export function exploreEntry({ repeat }) {
+  const scenario = writeInput(inboxScenario);
+  return repeat(async () => ({
+    entry: [
+      await measureSearch([scenario, '--entry', `billing=${pathOf('entry/main.cjs')}`]),
+      await measureSearch([scenario, '--module', pathOf('entry/function.mjs')]),
+    ],
+  }));
+}
+
+/** A correct consumer and a correct relay, as entries. The command fails unless it passes. */
+export function exploreDepth({ repeat }) {
+  const consumer = [pathOf('depth/billing.yaml'), '--entry', `billing=${pathOf('entry/main.cjs')}`, '--thorough'];
+  const commands = {
+    'consumer-shallow': [...consumer, '--depth', '1'],
+    'consumer-full': consumer,
+    'relay-shallow': [pathOf('depth/relay.yaml'), '--entry', `relay=${pathOf('depth/relay.cjs')}`, '--depth', '1'],
+  };
+  return repeat(async () => {
+    const pair = {};
+    for (const [name, args] of Object.entries(commands))
+      pair[name] = [(await measureCommand(['explore', ...args])).milliseconds, await measureLesson()];
+    return pair;
+  });
+}
+
+/** The correct textbook designs: their total, and the one with the highest ratio. */
+export function exploreThorough({ repeat }) {
+  const folder = pathOf('../../support/conditions/textbook');
+  const files = readdirSync(folder).filter((name) => name.endsWith('.right.yaml'));
+  return repeat(async () => {
+    const pairs = [];
+    for (const name of files) {
+      const thorough = await measureCommand(['explore', join(folder, name), '--thorough']);
+      const plain = await measureCommand(['explore', join(folder, name)]);
+      pairs.push([thorough.milliseconds, plain.milliseconds]);
+    }
+    const total = [0, 1].map((side) => pairs.reduce((sum, pair) => sum + pair[side], 0));
+    const [worst] = pairs.toSorted((one, other) => other[0] / other[1] - one[0] / one[1]);
+    return { thorough: total, 'thorough-worst': worst };
+  });
+}
+
+export function firstFindings({ repeat }) {
+  const { solution } = parse(readFileSync(pathOf('../../../scenarios/challenges/build-it-all.yaml'), 'utf8')).challenge;
+  const gradeWith = (billing) => {
+    const file = writeInput(stringify({ ...solution, code: { ...solution.code, billing } }));
+    return ['run', 'build-it-all', '--solution', file, '--lang', 'en'];
+  };
+  const commands = {
+    'first-explore': ['explore', writeInput(withLostUpdate(inboxScenario)), '--processes', '2'],
+    'first-duplicate': gradeWith(solution.code.billing.replace(/^INSERT INTO inbox.*/m, 'SELECT 1')),
+    'first-race': gradeWith(withLostUpdate(solution.code.billing)),
+  };
+  return repeat(async () => {
+    const lesson = await measureLesson();
+    const pair = {};
+    for (const [name, args] of Object.entries(commands)) pair[name] = [await measureFirstFinding(args), lesson];
+    return pair;
+  });
+}

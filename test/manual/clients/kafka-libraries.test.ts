@@ -1,0 +1,59 @@
+// Runs only through ../main.mjs, which builds the programs and starts the real Kafka.
+import { describe, test } from 'vitest';
+import {
+  administer,
+  beRefused,
+  compress,
+  loseReplies,
+  type Subject,
+  shareAndResume,
+} from '../../support/kafka/clients/checks.js';
+import type { Refused } from '../../support/kafka/clients/client.js';
+import { type Library, libraries } from '../../support/kafka/clients/libraries.js';
+import { type Broker, Stage } from '../../support/kafka/clients/stage.js';
+import {
+  commitAbortAndFence,
+  commitOnce,
+  copyExactlyOnce,
+  readCompacted,
+  rebalanceCooperatively,
+  surviveElections,
+} from '../../support/kafka/clients/transaction-checks.js';
+import { tools } from './kafka-tools.js';
+
+const { brokers, commands } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
+  brokers: Broker[];
+  commands: Record<string, string[]>;
+};
+
+function testLibrary(broker: Broker, subject: Subject): void {
+  const open = () => Stage.open(broker);
+  test('members share a topic, commit, are killed and resume', async () => shareAndResume(await open(), subject, true));
+  test(`reads back ${subject.compressions.join(', ')}`, async () => compress(await open(), subject));
+  test('administers topics and describes a group', async () => administer(await open(), subject));
+  if (!subject.lacksTransactions) test('commits a transaction', async () => commitOnce(await open(), subject));
+  if (subject.fenced) {
+    test('commits, aborts, is fenced, and reads at both isolation levels', async () =>
+      commitAbortAndFence(await open(), subject));
+    test('copies records with their offsets in transactions', async () => copyExactlyOnce(await open(), subject));
+    test('rebalances cooperatively', async () => rebalanceCooperatively(await open(), subject));
+    test('reads compressed batches after compaction', async () => readCompacted(await open(), subject));
+  }
+  if (broker.kind === 'simulated')
+    test('continues when leaders change', async () => surviveElections(await open(), subject));
+  if (broker.kind === 'real') return;
+  test('continues after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
+  for (const feature of Object.keys(subject.refusals) as Refused[])
+    test(`is refused ${feature}`, async () => beRefused(await open(), subject, feature));
+}
+
+for (const broker of brokers) {
+  for (const [name, command] of Object.entries(commands)) {
+    if (tools[name]?.needsKafka3 && broker.kind !== 'simulated') continue;
+    describe(`${name}, ${broker.kind}`, { timeout: 180_000 }, () => {
+      const library = (libraries as Record<string, Library>)[name];
+      if (library) testLibrary(broker, { ...library, command });
+      else test(tools[name]!.does, async () => tools[name]!.check(await Stage.open(broker), command));
+    });
+  }
+}

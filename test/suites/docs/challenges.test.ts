@@ -1,0 +1,64 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { challengeTemplate } from '../../../src/cli/commands/new/templates/challenge.js';
+import { cli, inFolder } from '../../support/cli.js';
+import { codeBlocks, readText } from '../../support/pages.js';
+import { writeFiles } from '../../support/write-files.js';
+
+const page = readText('docs/guide/09-challenges.md');
+const excerpts = codeBlocks(page, 'yaml');
+const [answer = '', course = ''] = excerpts.splice(-2);
+const unindent = (text: string) => text.replace(/^ +/gm, '');
+
+test('the guide quotes the template', () => {
+  for (const excerpt of excerpts) expect(unindent(challengeTemplate('bonus', 'en'))).toContain(unindent(excerpt));
+});
+
+/** Searches every file below `folder`, including compressed ones. */
+function findFilesWith(texts: readonly string[], folder: string): string[][] {
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ name, parentPath }) => {
+      const bytes = readFileSync(join(parentPath, name));
+      return { name, content: name.endsWith('gz') ? gunzipSync(bytes) : bytes };
+    });
+  return texts.map((text) => files.flatMap(({ name, content }) => (content.includes(text) ? name : [])).sort());
+}
+
+test(
+  'the commands of the guide work, and no output contains the test solutions',
+  { tags: 'slow', timeout: 300_000 },
+  () =>
+    inFolder(async (cwd) => {
+      // The site's tarball contains the template itself, so the search needs words that only this copy has.
+      const marked = challengeTemplate('bonus', 'en')
+        .replace('  solution:', '  solution: # PUBLIC-MARK')
+        .replace(
+          / {2}must-win:.*/s,
+          (tests) => `  # PRIVATE-MARK\n${tests.replaceAll('commit offset', '$& -- PRIVATE-MARK')}`,
+        );
+      writeFiles(cwd, { 'answer.yaml': answer, 'answers/anna.yaml': answer, 'course.yaml': course });
+      for (const line of codeBlocks(page, '').flatMap((code) => code.trimEnd().split('\n'))) {
+        const args = line.replaceAll('"', '').split(' ').slice(1);
+        const { code, out, err } = await cli(args, { cwd });
+        expect([code, /warning(?!s)/.test(out + err)], `${line}\n${out}${err}`).toEqual([
+          args.includes('--solution') ? 1 : 0,
+          false,
+        ]);
+        if (args[0] === 'test') writeFiles(cwd, { 'bonus.yaml': marked });
+      }
+      await cli(['run', 'bonus.yaml', '--format', 'html', '--out', 'run.html'], { cwd });
+      await cli(['run', 'bonus.yaml', '--format', 'json', '--out', 'run.json'], { cwd });
+      writeFiles(cwd, { 'idle.yaml': 'code: { loyalty: commit offset }' });
+      await cli(['run', 'bonus.yaml', '--solution', 'idle.yaml', '--save', 'no-faults.yaml'], { cwd });
+      expect(readdirSync(cwd)).toEqual(expect.arrayContaining(['run.html', 'run.json']));
+      expect((await cli(['validate', '--strict', 'no-faults.yaml'], { cwd })).code).toBe(0);
+      expect(findFilesWith(['PRIVATE-MARK', 'PUBLIC-MARK', 'Anna never got the points for purchase-1.'], cwd)).toEqual([
+        ['bonus.yaml'],
+        ['bonus.html', 'bonus.yaml'],
+        ['grade.json', 'grades.csv'],
+      ]);
+    }),
+);

@@ -1,0 +1,13 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { cli } from '../../support/cli.js';
+import { root } from '../../support/pages.js';
+
+test.each([
+  ['docs/reference/courses', 'en'],
+  ['docs/ru/reference/courses', 'ru'],
+])('the diagram in %s matches the lesson; `npm run test:update` regenerates it', async (folder, lang) => {
+  const { code, out } = await cli(['run', 'commit-lost-in-network', '--format', 'svg', '--lang', lang]);
+  expect(code).toBe(0);
+  await expect(out).toMatchFileSnapshot(join(root, folder, 'commit-lost-in-network.svg'));
+});

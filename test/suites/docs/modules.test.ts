@@ -1,0 +1,64 @@
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { moduleTemplate } from '../../../src/cli/commands/new/templates/module.js';
+import { cli, inFolder } from '../../support/cli.js';
+import { codeBlocks, readText, root } from '../../support/pages.js';
+import { writeFiles } from '../../support/write-files.js';
+
+const guide = readText('docs/guide/10-modules.md');
+const reference = readText('docs/reference/testing/modules.md');
+const [charges = '', shop = ''] = codeBlocks(reference, 'yaml');
+const [handler = '', , batchingHandler = '', shopModule = ''] = codeBlocks(reference, 'js');
+
+const examples = {
+  'charges.yaml': charges,
+  'shop.yaml': shop,
+  'billing.mjs': handler,
+  'batch.mjs': batchingHandler,
+  'shop.mjs': shopModule,
+  'no-key.mjs': shopModule.replace(', { key: id }', ''),
+};
+
+test("the guide's service fails as shown, and passes with the guide's fix", { tags: 'slow' }, () =>
+  inFolder(async (cwd) => {
+    const [service = ''] = codeBlocks(guide, 'js');
+    const [scenario = ''] = codeBlocks(guide, 'yaml');
+    const [command = '', faultTable = ''] = codeBlocks(guide, '');
+    const args = command.trim().split(' ').slice(2);
+    symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
+    // The fault table does not depend on the conditions, which take most of the time.
+    writeFiles(cwd, { 'index.mjs': service, 'payments.yaml': scenario.replace('survives: all', '') });
+    expect(await cli(args, { cwd })).toMatchObject({ code: 1, out: expect.stringContaining(faultTable) });
+    writeFiles(cwd, { 'index.mjs': service.replace('console.error(error);', '$& throw error;') });
+    expect(await cli(args, { cwd })).toMatchObject({ code: 0 });
+  }),
+);
+
+test('the guide quotes the template', () => {
+  const template = Object.values(moduleTemplate('billing', 'inbox-sim.tgz', 'en')).join('');
+  for (const excerpt of codeBlocks(guide, 'ts')) expect(template).toContain(excerpt);
+});
+
+test.each(['guide/10-modules.md', 'reference/testing/modules.md', 'reference/testing/entries.md'])(
+  'the Russian %s has the same examples',
+  (page) => {
+    const readExamples = (path: string) =>
+      ['js', 'console'].flatMap((language) => codeBlocks(readText(path), language));
+    expect(readExamples(`docs/ru/${page}`)).toEqual(readExamples(`docs/${page}`));
+  },
+);
+
+test.each([
+  ['run charges.yaml --module billing.mjs', 0],
+  ['explore charges.yaml --module billing.mjs', 0],
+  ['explore charges.yaml --module batch.mjs', 0],
+  ['explore shop.yaml --module shop.mjs', 0],
+  ['explore shop.yaml --module no-key.mjs', 1],
+])('with the examples of the reference, %s exits with %i', { tags: 'slow' }, (command, exitCode) =>
+  inFolder(async (cwd) => {
+    writeFiles(cwd, examples);
+    const { code, out, err } = await cli(command.split(' '), { cwd });
+    expect(code, out + err).toBe(exitCode);
+  }),
+);

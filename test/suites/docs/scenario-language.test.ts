@@ -1,0 +1,80 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { type Document, isSeq, parseDocument } from 'yaml';
+import { runBranch } from '../../../src/simulator/engine/run.js';
+import { loadScenario } from '../../../src/simulator/scenario/load.js';
+import { cli, inFolder } from '../../support/cli.js';
+import { codeBlocks, listPages, readText } from '../../support/pages.js';
+import { openServer } from '../../support/server.js';
+
+const examplesIn = (page: string) => codeBlocks(readText(page), 'yaml');
+const index = 'docs/reference/scenarios/README.md';
+const invariants = 'docs/reference/scenarios/invariants.md';
+const [setup = ''] = examplesIn(index);
+const [guideExample = ''] = examplesIn('docs/guide/02-scenarios.md');
+const examples = [
+  ...listPages('docs/reference/scenarios')
+    .filter((page) => page !== index && page !== invariants)
+    .flatMap((page) => examplesIn(page).map((part, at) => [`example ${at + 1} of ${page}`, part] as const)),
+  // The list of data invariants has no steps, and names tables that the setup lacks.
+  ...examplesIn(invariants)
+    .filter((part) => part.includes('steps:'))
+    .map((part, at) => [`example ${at + 1} of ${invariants}`, part] as const),
+];
+
+const server = openServer();
+afterAll(() => server.close());
+
+/** Keeps every scalar as a string. */
+const asWritten = { schema: 'failsafe' } as const;
+
+/** Adds the top-level keys of an example to a scenario, as the reference tells its reader to. */
+function withPart(whole: string, part: string): string {
+  const scenario = parseDocument(whole, asWritten);
+  const changes: Document = parseDocument(part, asWritten);
+  if (isSeq(changes.contents)) throw new Error('a part is a mapping');
+  for (const { key, value } of (changes.contents as unknown as { items: { key: { value: string }; value: unknown }[] })
+    .items) {
+    scenario.set(key.value, value);
+  }
+  return String(scenario);
+}
+
+test.each(examples)('%s runs as expected', async (_, part) => {
+  const loaded = loadScenario(withPart(setup, part));
+  expect(loaded.kind === 'scenario' ? [] : loaded.diagnostics).toEqual([]);
+  if (loaded.kind !== 'scenario') return;
+  for (const branch of loaded.scenario.branches) {
+    const { trace, invariants } = await runBranch(loaded.scenario, branch, server);
+    const wrong = trace.filter(
+      (event) =>
+        (event.kind === 'expectation' && !event.met) || event.kind === 'step-skipped' || event.kind === 'fault-unfired',
+    );
+    expect(wrong).toEqual([]);
+    const unexpected = invariants.filter((invariant) => (invariant.verdict === 'violated') !== invariant.announced);
+    expect(unexpected).toEqual([]);
+  }
+});
+
+test.each(examplesIn('docs/reference/scenarios/challenges.md').map((part, at) => [at + 1, part] as const))(
+  'in example challenge %i, only the solution wins',
+  { tags: 'slow' },
+  (_, part) =>
+    inFolder(async (cwd) => {
+      writeFileSync(join(cwd, 'example.yaml'), withPart(setup, part));
+      const { code, out } = await cli(['test', 'example.yaml', '--no-snapshots'], { cwd });
+      expect(code, out).toBe(0);
+    }),
+);
+
+test('the reference has examples', () => {
+  expect(examples).toHaveLength(41);
+});
+
+test('the example of the guide runs as written, without a warning', async () => {
+  await inFolder(async (cwd) => {
+    writeFileSync(join(cwd, 'redelivery.yaml'), guideExample);
+    expect(await cli(['run', 'redelivery.yaml'], { cwd })).toMatchObject({ code: 0, err: '' });
+  });
+});

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { ruleForKey } from '../../../src/cli/commands/serve/legend.js';
+import { parseRule } from '../../../src/library/servers/rule-parser.js';
+import { ruleText } from '../../../src/output/report/serve/rule-text.js';
+import { serve } from '../../../src/output/wording/en/serve.js';
+import { maxBatchItems } from '../../../src/servers/wire/kafka/codec/batches.js';
+import { maxRequestItems } from '../../../src/servers/wire/kafka/codec/frames.js';
+import { forwardLimits } from '../../../src/servers/wire/kafka/forward/forward-limits.js';
+import { portLimits } from '../../../src/servers/wire/kafka/port-limits.js';
+import { loadScenario } from '../../../src/simulator/scenario/load.js';
+import { codeBlocks, readText } from '../../support/pages.js';
+
+const guides = ['docs/guide/06-serve.md', 'docs/ru/guide/06-serve.md'];
+const references = ['docs/reference/servers/serve.md', 'docs/ru/reference/servers/serve.md'];
+const units: Readonly<Record<string, number>> = { '': 1, MiB: 2 ** 20, МиБ: 2 ** 20, s: 1000, с: 1000 };
+
+/** Returns the rows of the table whose header matches `heading`, without the separator row. */
+function tableOf(path: string, heading: RegExp): string[][] {
+  const tables = readText(path).match(/(?:^\|.*\n)+/gm) ?? [];
+  const rows = tables
+    .find((table) => heading.test(table.split('\n', 1)[0]!))!
+    .trimEnd()
+    .split('\n');
+  return rows.toSpliced(1, 1).map((row) =>
+    row
+      .split('|')
+      .slice(1, -1)
+      .map((cell) => cell.replaceAll('`', '').trim()),
+  );
+}
+
+test.each(references)('%s documents every broker limit', (path) => {
+  const stated = tableOf(path, /^\| (?:Limit|Лимит) /)
+    .slice(1)
+    .map(([, cell]) => {
+      const [number, unit = ''] = cell!.replace(/[ ,](?=\d)/g, '').split(' ');
+      return Number(number) * units[unit]!;
+    });
+  expect(stated).toEqual([
+    ...Object.values(portLimits),
+    maxRequestItems,
+    maxBatchItems,
+    forwardLimits.partitions,
+    forwardLimits.groups,
+    forwardLimits.transactionalIds,
+  ]);
+});
+
+test.each(references)('the keyboard shortcuts in %s arm the documented faults', (path) => {
+  const [[, ...kinds] = [], ...rows] = tableOf(path, /`lost-request`/);
+  expect(rows.map(([, ...keys]) => keys.map(ruleForKey))).toMatchObject(
+    rows.map(([operation]) => kinds.map((kind) => ({ operation, fault: { kind } }))),
+  );
+});
+
+test.each(guides)('the fault rules in %s are valid', (path) => {
+  const rules = readText(path).match(/(?<=--fault ")[^"]+/g) ?? [];
+  expect(rules).toHaveLength(4);
+  expect(rules.map((rule) => ruleText(parseRule(rule, serve.wrongRule)))).toEqual(rules);
+});
+
+test('the scenario that removes the initial rebalance delay is valid', () => {
+  expect(codeBlocks(readText('docs/guide/06-serve.md'), 'yaml').map((text) => loadScenario(text))).toMatchObject([
+    { scenario: { broker: { 'group.initial.rebalance.delay.ms': 0 } } },
+  ]);
+});

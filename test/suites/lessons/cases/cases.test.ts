@@ -1,0 +1,23 @@
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { traceDocument } from '../../../../src/output/report/json-trace.js';
+import { renderSnapshot } from '../../../../src/output/stored/snapshot/snapshot.js';
+import { overallVerdict } from '../../../../src/simulator/engine/run.js';
+import { runCached } from '../../../support/cached-run.js';
+import { expectPicturesToFit } from '../../../support/picture.js';
+import { openServer } from '../../../support/server.js';
+import { realFailures } from '../../../support/suite.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+test.each(realFailures())('$name', async (suiteCase) => {
+  const { name, scenario, variant } = suiteCase;
+  const runs = await runCached(scenario, variant, server, { withPicture: true });
+  expectPicturesToFit(traceDocument({ scenario, runs, options: { target: name, variant, lang: 'en' } }));
+  expect(overallVerdict(runs)).toBe('as-announced');
+  // test/compat compares the snapshots of its own copies.
+  if (name.startsWith('case-')) return;
+  const snapshot = fileURLToPath(new URL(`__snapshots__/${name}.txt`, import.meta.url));
+  await expect(renderSnapshot(suiteCase, runs)).toMatchFileSnapshot(snapshot);
+});

@@ -1,0 +1,64 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { limits } from '../../../src/common/base/limits.js';
+import { runFindings } from '../../../src/output/stored/problems/run-findings.js';
+import { wordings } from '../../../src/output/wording/wordings.js';
+import { CachingServerPool } from '../../../src/simulator/explore/reply-cache/caching-server-pool.js';
+import { programs } from '../../../src/simulator/programs/registry.js';
+import { bundledScenario, bundledScenarios } from '../../support/bundled.js';
+import { openServer } from '../../support/server.js';
+import { brokenByOperator, type ProgramMatrix, pageOf, playVariants } from './variant-matrix.js';
+
+const server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
+afterAll(() => server.close());
+
+test('the first lesson catches exactly the variants that VARIANTS.md lists for it', async () => {
+  const matrix = await playVariants([bundledScenario('duplicate-900')], new CachingServerPool(server), () => {});
+  const caught = matrix.flatMap(({ caught }) => [...caught].filter(([, places]) => places.size > 0));
+  expect(caught.map(([variant]) => variant)).toEqual([
+    'split-history-first',
+    'no-inbox',
+    'offset-first',
+    'no-rows-is-error',
+    'save-after-false',
+    'rollback-after-commit',
+    'no-rollback',
+  ]);
+});
+
+describe('every variant on every lesson', { tags: 'slow' }, () => {
+  let matrix: readonly ProgramMatrix[];
+  /** The runs whose findings do not agree with their verdict. */
+  const mismatches: string[] = [];
+  const verdicts = new Set<string>();
+  beforeAll(async () => {
+    matrix = await playVariants(bundledScenarios(), new CachingServerPool(server), (run, { name }, place) => {
+      verdicts.add(run.verdict);
+      const hasFindings = runFindings([run], wordings.en, limits.report).length > 0;
+      if (hasFindings !== (run.verdict !== 'as-announced')) mismatches.push(`${name} ${run.variant} in ${place}`);
+    });
+  }, 600_000);
+
+  test('every buggy variant is caught by some scenario, and no correct variant is', () => {
+    const caught = matrix.flatMap(({ program, caught }) =>
+      program.variants
+        .map(({ name }) => ({ name: `${program.name} ${name}`, places: [...(caught.get(name) ?? new Map()).keys()] }))
+        .filter(({ name, places }) => places.some((place) => place !== brokenByOperator[name]))
+        .map(({ name }) => name),
+    );
+    const wrong = programs.flatMap(({ name, variants }) =>
+      variants.filter(({ correct }) => !correct).map((variant) => `${name} ${variant.name}`),
+    );
+    expect(caught).toEqual(wrong);
+  });
+
+  test('a run has findings exactly when it does not end as expected', () => {
+    expect(mismatches).toEqual([]);
+    expect([...verdicts].sort()).toEqual(['as-announced', 'inconclusive', 'not-as-announced']);
+  });
+
+  test('VARIANTS.md lists the scenarios that catch each variant', async () => {
+    // Challenge programs run the student's code, so they have no buggy variants.
+    const listed = matrix.filter(({ program }) => program.variants.some(({ correct }) => !correct));
+    await expect(pageOf(listed)).toMatchFileSnapshot('../../../scenarios/VARIANTS.md');
+  });
+});

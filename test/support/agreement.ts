@@ -1,0 +1,103 @@
+// Compares `explore` with `run`. See docs/development/testing.md.
+
+import { readFileSync } from 'node:fs';
+import { globSync } from 'tinyglobby';
+import { UsageError } from '../../src/app/errors.js';
+import { baseToExplore } from '../../src/app/explore.js';
+import { type LoadedScenario, loadFile } from '../../src/app/load.js';
+import { readScenario } from '../../src/app/scenario-files.js';
+import { searchSchedules } from '../../src/library/scenarios/search-schedules.js';
+import { verdictText } from '../../src/output/report/explore/summary.js';
+import { evaluateExploration, isGuaranteed, violatedInvariants } from '../../src/output/report/explore/verdict.js';
+import { wordings } from '../../src/output/wording/wordings.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.js';
+import { runBranch } from '../../src/simulator/engine/run.js';
+import { ScenarioFailed } from '../../src/simulator/engine/scenario-failed.js';
+import { StepRefused } from '../../src/simulator/engine/step-runner.js';
+import type { Exploration } from '../../src/simulator/explore/exploration.js';
+import type { BranchSpec } from '../../src/simulator/scenario/scenario.js';
+import { root } from './pages.js';
+
+/** Lists the YAML files in the repository that look like a scenario. */
+export function listScenarioFiles(): string[] {
+  const files = globSync(['{scenarios,examples,src,test}/**/*.yaml'], { cwd: root, ignore: ['**/node_modules'] });
+  return files.filter((file) => /^(?:steps|branches):/m.test(readFileSync(`${root}/${file}`, 'utf8'))).sort();
+}
+
+/**
+ * Returns a line for each invariant that `run` finds violated and `explore` passes, or null if the file is not a valid
+ * scenario. A small budget makes the test stricter, because the search then finds less by itself.
+ */
+export async function findContradictions(
+  file: string,
+  server: DatabaseServer,
+  schedules: number,
+): Promise<string[] | null> {
+  const loaded = loadOrNull(file);
+  if (!loaded) return null;
+  const contradictions: string[] = [];
+  for (const branch of loaded.scenario.branches) {
+    const withoutViolates = { ...branch, end: { ...branch.end, violates: null } };
+    for (const tested of branch.end.violates ? [branch, withoutViolates] : [branch]) {
+      const label = `${branch.name ?? file}${tested === branch ? '' : ' without violates'}`;
+      const passed = await findPassedViolations(loaded, tested, server, schedules);
+      contradictions.push(...passed.map((invariant) => `${label}: ${invariant}`));
+    }
+  }
+  return contradictions;
+}
+
+function loadOrNull(file: string): LoadedScenario | null {
+  try {
+    return loadFile(readScenario(`${root}/${file}`), 'en');
+  } catch (error) {
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
+}
+
+async function findPassedViolations(
+  loaded: LoadedScenario,
+  branch: BranchSpec,
+  server: DatabaseServer,
+  schedules: number,
+): Promise<string[]> {
+  const branches = loaded.scenario.branches.map((other) => (other.name === branch.name ? branch : other));
+  const scenario = { ...loaded.scenario, branches };
+  const run = await runBranch(scenario, branch, server).catch((error: unknown) => {
+    if (error instanceof StepRefused || error instanceof ScenarioFailed) return null;
+    throw error;
+  });
+  if (!run || run.trace.some(({ kind }) => kind === 'run-stopped')) return [];
+  const exploration = await exploreOrNull({ ...loaded, scenario }, branch, server, schedules);
+  if (!exploration) return [];
+  const text = verdictText(exploration, wordings.en);
+  const isNamed = (name: string) => text.includes(name) && !text.startsWith(wordings.en.exploration.outcome.holds);
+  const isExcused = (name: string) =>
+    !isGuaranteed(name, exploration) ||
+    exploration.written?.violations.some(({ invariant, excuse }) => invariant === name && excuse === 'unavoidable');
+  const exitsWithZero = exploration.expected === 'holds' && evaluateExploration(exploration) !== 'not-as-expected';
+  return run.invariants.flatMap(({ name, verdict, announced }) => {
+    if (verdict !== 'violated') return [];
+    if (!isNamed(name)) return name;
+    if (isExcused(name)) return [];
+    return violatedInvariants(exploration).includes(name) && (announced || !exitsWithZero) ? [] : name;
+  });
+}
+
+/** Returns null if `explore` refuses the scenario, as it does one with a database replica. */
+async function exploreOrNull(
+  loaded: LoadedScenario,
+  { name }: BranchSpec,
+  server: DatabaseServer,
+  schedules: number,
+): Promise<Exploration | null> {
+  try {
+    const base = baseToExplore(loaded, { branch: name ?? undefined, processes: 1 });
+    const { signal } = new AbortController();
+    return (await searchSchedules(base, server, { budget: { schedules }, signal })).exploration;
+  } catch (error) {
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,40 @@
+import { readFileSync } from 'node:fs';
+import { resolveBound } from '../../../src/app/explore.js';
+import type { SurvivesItem } from '../../../src/common/model/survives.js';
+import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
+import { ConditionChecker, type ConditionResult } from '../../../src/simulator/explore/conditions/checklist.js';
+import type { TrialBound } from '../../../src/simulator/explore/conditions/trial.js';
+import { explore } from '../../../src/simulator/explore/explore.js';
+import type { BaseScenario } from '../../../src/simulator/scenario/generate/scenario-yaml.js';
+import { loadValidScenario } from '../play.js';
+
+export function readTextbook(name: string): string {
+  return readFileSync(new URL(`textbook/${name}.yaml`, import.meta.url), 'utf8');
+}
+
+export function toBase(source: string): BaseScenario {
+  return { source, scenario: loadValidScenario(source), branch: null, variant: null, processes: 1 };
+}
+
+/** The ordinary search injects no fault here, because these tests are about the derived ones. */
+export async function check(
+  server: DatabaseServer,
+  source: string,
+  ...survives: SurvivesItem[]
+): Promise<ConditionResult[]> {
+  const search = (base: BaseScenario, { maxFaults, runsLast, maxDepth }: TrialBound) =>
+    explore(base, server, {
+      maxDepth,
+      bound: { ...resolveBound({ maxFaults }), runsLast },
+      shouldStop: ({ foundViolation }) => foundViolation,
+    });
+  const ordinary = await search(toBase(source), { maxFaults: 0, runsLast: [] });
+  const { signal } = new AbortController();
+  const checker = new ConditionChecker(ordinary.base, survives, {
+    server,
+    signal,
+    search,
+    shouldContinue: async () => true,
+  });
+  return checker.check(ordinary, () => ({ search: Number.POSITIVE_INFINITY, control: Number.POSITIVE_INFINITY }));
+}

@@ -1,0 +1,153 @@
+// A whole verification, made from the sketches: every kind of schedule, two bugs and some warnings.
+
+import type { ReportedVerification } from '../../../src/output/report/verify/verdict.js';
+import {
+  type BaselineSummary,
+  emptyComparisonSummary,
+  type Outcome,
+  type ScheduleResult,
+} from '../../../src/verify/model/result.js';
+import {
+  type Fault,
+  type FaultPoint,
+  type Feed,
+  type Schedule,
+  type SideEffectFault,
+  serialFeed,
+} from '../../../src/verify/model/schedule.js';
+import { changes, differs, made, sitesOf } from './result-fixtures.js';
+import { sketches } from './sketches.js';
+
+const consumer = [changes.work, changes.offset];
+const numbered = [...sitesOf(consumer, 0), ...sitesOf([changes.withOutbox, changes.produce, changes.mark], 2)];
+const later = sitesOf(consumer, 1);
+const shape = 'UPDATE stock SET reserved = reserved + $1 WHERE product = $2';
+const backlog: Feed = { way: 'backlog', inputs: [0, 1], copies: 1, interleaves: false };
+
+const doubled = made(sketches['no-inbox']);
+const lost = made(sketches['no-ack']);
+
+const baselineSummary: BaselineSummary = {
+  ...doubled.baselineSummary,
+  sites: [...numbered, ...later],
+  numbered,
+  hints: [{ kind: 'no-second-record', topic: 'order-events' }],
+  warnings: [{ kind: 'unsent-outbox', table: 'audit_outbox' }],
+};
+
+const ofKind = (kind: Schedule['kind'], faults: readonly Fault[], feed = serialFeed): Schedule[] =>
+  faults.map((fault, at) => ({ id: `${kind}-${at + 1}`, kind, feed, faults: [fault] }));
+const at = (kind: SideEffectFault['kind'], sites: readonly FaultPoint[]) => sites.map((site) => ({ kind, site }));
+const work = numbered.filter(({ change }) => change.kind !== 'offset-commit');
+
+export const stressSummary = {
+  inputs: 36,
+  canUseCopies: true,
+  instances: 2,
+  hasTransactions: false,
+  hasSmallFetches: false,
+  replayId: 'stress-1',
+} as const;
+
+const schedules: Schedule[] = [
+  ...numbered.flatMap((site, index) =>
+    (['kill', 'lost-request', 'lost-reply', 'error'] as const).map((kind, letter) => ({
+      id: `${index + 1}${'abcd'[letter]}`,
+      kind,
+      feed: serialFeed,
+      faults: [{ kind, site }],
+    })),
+  ),
+  { id: 'twice', kind: 'twice', feed: { way: 'twice' }, faults: [] },
+  ...ofKind('hold', at('hold', work)),
+  ...ofKind('outage', at('outage', work)),
+  ...ofKind('two-copies', at('takeover', work.slice(0, 1))),
+  { id: 'backlog-0', kind: 'backlog', feed: backlog, faults: [] },
+  ...ofKind('backlog', [...at('kill', later), ...at('error', later), ...at('lost-reply', later)], backlog),
+  ...ofKind('race', at('delay', work), { ...backlog, way: 'race' }),
+  ...ofKind('slow', at('stall', work.slice(0, 1)), { ...backlog, way: 'spaced' }),
+  ...ofKind(
+    'statement',
+    [0, 2].flatMap((input) =>
+      (['deadlock', 'timeout', 'read-only', 'dead-connection', 'starting-up'] as const).map(
+        (trouble) => ({ kind: 'statement', input, shape, trouble }) as const,
+      ),
+    ),
+  ),
+  ...ofKind('deploy', at('sigterm', work)),
+  ...ofKind('rebalance', [...at('join', later), ...at('leave', later)], backlog),
+  ...ofKind(
+    'restart',
+    (['postgres', 'kafka'] as const).map((server) => ({ kind: 'server-restart', input: 1, server })),
+  ),
+  ...ofKind(
+    'process',
+    at('kill-process', work).map((fault) => ({ ...fault, process: 'api' })),
+  ),
+  ...ofKind('fetch', [{ kind: 'fetch', input: 1, topic: 'orders', code: null }]),
+  ...ofKind('retention', [{ kind: 'retention', input: 1, topic: 'orders' }]),
+  { id: 'long-backlog', kind: 'long-backlog', feed: { way: 'long-backlog', counts: [0, 50, 50] }, faults: [] },
+  ...ofKind('poison', [
+    { kind: 'garbage', input: 0 },
+    { kind: 'refusal', input: 0, shape, value: 'e1' },
+  ]),
+  {
+    id: 'stress-1',
+    kind: 'stress',
+    feed: { way: 'stress', seed: 1, parts: null, summary: stressSummary },
+    faults: at('kill', work),
+  },
+  { id: '1a+1a', kind: 'recovery', feed: serialFeed, faults: at('kill', numbered.slice(0, 2)) },
+];
+
+const question = { entry: 'stock.attempts', isByName: true, differences: [differs.field('attempts', '2', '1')] };
+const outcomes: Readonly<Record<string, Outcome>> = {
+  'hold-4': { kind: 'not-tested', reason: { name: 'not-fired' } },
+  'backlog-6': { kind: 'no-occasion', reason: 'batched' },
+};
+
+function play(schedule: Schedule): ScheduleResult {
+  const { id } = schedule;
+  if (['1a', '1c', '2b', 'twice', '1a+1a'].includes(id)) return { ...doubled.result, schedule };
+  if (['4b', '4d', 'outage-3'].includes(id)) return { ...lost.result, schedule };
+  return {
+    ...doubled.result,
+    schedule,
+    outcome: outcomes[id] ?? { kind: 'same' },
+    questions: id === '5c' ? [question] : [],
+  };
+}
+
+export const wholeRun = {
+  ...emptyComparisonSummary,
+  baselineSummary,
+  schedules,
+  results: schedules.map(play),
+  stoppedBy: null,
+  ignoredItems: [
+    { place: { kind: 'table', name: 'orders' }, field: 'id', why: 'id' },
+    { place: { kind: 'table', name: 'orders' }, field: 'created_at', why: 'time' },
+    { place: { kind: 'table', name: 'outbox' }, field: null, why: 'bookkeeping' },
+  ],
+} satisfies ReportedVerification;
+
+export const hostileText = '</script></template><img src=x onerror=alert(1)>"\'';
+
+/** With markup in its table names, SQL, log lines and response bodies. */
+export function hostileRun(): ReportedVerification {
+  const results = wholeRun.results.map((result) => ({
+    ...result,
+    timeline: result.timeline.map((one) => (one.kind === 'response' ? { ...one, body: hostileText } : one)),
+    outcome:
+      result.outcome.kind === 'finding'
+        ? { ...result.outcome, finding: { ...result.outcome.finding, newLogLines: [hostileText] } }
+        : result.outcome,
+  }));
+  const rename = (value: unknown): unknown => {
+    if (typeof value === 'string') return value.replace(/stock|order-events/, (name) => name + hostileText);
+    if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
+    if (Array.isArray(value)) return value.map(rename);
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, rename(item)]));
+  };
+  return rename({ ...wholeRun, results }) as ReportedVerification;
+}

@@ -1,0 +1,83 @@
+import { afterAll, expect, test } from 'vitest';
+import { runBranch } from '../../../../src/simulator/engine/run.js';
+import { generateScenarioYaml } from '../../../../src/simulator/scenario/generate/scenario-yaml.js';
+import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { loadValidScenario } from '../../../support/play.js';
+import { openServer } from '../../../support/server.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+const source = `id: keys
+databases:
+  shop: { schema: CREATE TABLE inbox (id text), rows: { inbox: [[a]] } }
+actors:
+  writer: { database: shop }
+steps:
+  - writer: INSERT INTO inbox VALUES ('a') ON CONFLICT DO NOTHING
+branches:
+  keyed:
+    databases:
+      shop: { schema: CREATE TABLE inbox (id text PRIMARY KEY); CREATE TABLE extra (id text) }
+    end: { tables: { shop.inbox: [[a]], shop.extra: [] } }
+  plain:
+    end: { tables: { shop.inbox: [[a], [a]] } }
+`;
+
+test('a schema applies only to the branch that overrides it', async () => {
+  const scenario = loadValidScenario(source);
+  for (const branch of scenario.branches)
+    expect((await runBranch(scenario, branch, server)).verdict, String(branch.name)).toBe('as-announced');
+});
+
+test('a scenario generated from a branch has its schema', () => {
+  const scenario = loadValidScenario(source);
+  const script = { id: 'copy', title: scenario.title, teaches: null, steps: [], without: {}, end: {} };
+  const hasKey = (branch: string) =>
+    generateScenarioYaml({ source, scenario, branch, variant: null, processes: 1 }, script).includes('PRIMARY KEY');
+  expect(['keyed', 'plain'].map(hasKey)).toEqual([true, false]);
+});
+
+test.each([
+  ['a database that the scenario lacks', source.replace('      shop:', '      shpo:'), 'shpo'],
+  ["another branch's table", source.replace('[[a], [a]]', '[], shop.extra: []'), 'shop.extra'],
+])('a branch cannot name %s', (_, text, name) => {
+  const loaded = loadScenario(text);
+  const [first] = loaded.kind === 'diagnostics' ? loaded.diagnostics : [];
+  expect(first).toMatchObject({ code: 'unknown-name', args: { name } });
+});
+
+const withCode = `id: code
+databases: { shop: { schema: CREATE TABLE t (n int) } }
+processes: { api: { program: endpoint, database: shop, code: respond 200 } }
+steps: [{ run: api, request: { n: 1 } }]
+branches:
+  stores:
+    processes: { api: { code: INSERT INTO t VALUES (:n) } }
+    end: { tables: { shop.t: [[1]] } }
+  plain:
+    end: { tables: { shop.t: [] } }
+`;
+
+test('code applies only to the branch that overrides it, also in a generated scenario', async () => {
+  const scenario = loadValidScenario(withCode);
+  const script = { id: 'copy', title: scenario.title, teaches: null, steps: [], without: {}, end: {} };
+  const found = [];
+  for (const branch of scenario.branches) {
+    const base = { source: withCode, scenario, branch: branch.name, variant: null, processes: 1 };
+    const { verdict } = await runBranch(scenario, branch, server);
+    found.push({ verdict, inserts: generateScenarioYaml(base, script).includes('INSERT') });
+  }
+  expect(found).toEqual([
+    { verdict: 'as-announced', inserts: true },
+    { verdict: 'as-announced', inserts: false },
+  ]);
+});
+
+test.each([
+  ['an unknown process', withCode.replace('{ api: { code: I', '{ app: { code: I'), 'unknown-name'],
+  ['invalid code', withCode.replace('INSERT INTO t VALUES (:n)', 'commit offset'), 'wrong-code'],
+  ['a challenge', `${withCode}challenge: { goal: g, solution: { code: { api: respond } } }`, 'wrong-challenge'],
+])('a branch cannot override code with %s', (_, text, code) => {
+  expect(loadScenario(text)).toMatchObject({ diagnostics: [{ code }] });
+});

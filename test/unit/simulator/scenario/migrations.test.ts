@@ -1,0 +1,179 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import { readAttached } from '../../../../src/app/attached-files.js';
+import { relativeFileReader } from '../../../../src/app/scenario-files.js';
+import { limits } from '../../../../src/common/base/limits.js';
+import type { ReadFile } from '../../../../src/common/yaml/read-file.js';
+import { renderScript } from '../../../../src/output/report/listing/script.js';
+import { withoutDownSections } from '../../../../src/servers/postgres/migrations/down-sections.js';
+import { loadScenario } from '../../../../src/simulator/scenario/load.js';
+import { inFolder } from '../../../support/cli.js';
+
+const scenario = (schema: string) => `id: s
+databases: { d: { schema: ${JSON.stringify(schema)} } }
+invariants: [drained]
+steps: [say: over]`;
+
+/** The files that run, or the inline SQL, and then the diagnostics. */
+function load(schema: string, readFile: ReadFile): string[] {
+  const loaded = loadScenario(scenario(schema), readFile);
+  const source = loaded.kind === 'scenario' ? loaded.scenario.databases[0]?.schema : undefined;
+  let ran: string[] = [];
+  if (source?.kind === 'custom') ran = source.from === null ? ['inline'] : source.files.map(({ name }) => name);
+  const said = (loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics).map((diagnostic) => {
+    if (diagnostic.code === 'skipped-migration') return `${diagnostic.args.why} ${diagnostic.args.file}`;
+    return diagnostic.code === 'schema-file' ? diagnostic.args.problem : diagnostic.code;
+  });
+  return [...ran, ...said];
+}
+
+const create = 'CREATE TABLE IF NOT EXISTS t (a int);';
+const drop = 'DROP TABLE t;';
+
+describe('a folder of migrations', () => {
+  const paths = (names: string) => names.split(' ').map((name) => `db/${name}.sql`);
+  const folderOf = (applied: string, skipped: string) =>
+    readAttached(
+      Object.fromEntries([
+        ...paths(skipped).map((path) => [path, drop]),
+        ...paths(applied)
+          .reverse()
+          .map((path) => [path, create]),
+      ]),
+    );
+
+  test.each([
+    ['Flyway', 'V1__a V1.2__a sub/V1_10__a V2__a V3__shut_down V10__a R__a R__b', 'U2__a'],
+    ['Flyway with a baseline', 'B2__a V3__a', 'B1__a V1__a V2__a'],
+    ['golang-migrate', '2_a.up 3_drill_down.up 10_a.up', '2_a.down 3_drill_down.down'],
+    ['goose and dbmate', '00002_a 20260101_countdown', '3/down'],
+    ['Prisma', '0_init/migration 20260101_b/migration 20260102_a/migration', '0_init/down'],
+    ['yoyo', '1.a 2.b', '2.b.rollback 3.c.rollback'],
+    ['Postgrator', '001.do.a 002.do', '001.undo.a 002.undo'],
+    ['suffixes', '1_a 2-b-up 3_c_UP 4_d 5_drill_down_up', '1_a_down 2-b-down 3_c_DOWN 4_d_rollback 5_drill_down_down'],
+    ['prefixes', '1_up_a 2_b', '1_down_a 2_undo_b'],
+    ['subfolders', 'up/1_a up/2_b', 'down/1_a rollback/2_b'],
+    ['descriptions', '1_a 2_drill_down 3_revert_a 4_undo_log', '1_a.down'],
+  ])('of %s runs only the up files, in order', (_, applied, skipped) => {
+    expect(load('db', folderOf(applied, skipped))).toEqual(paths(applied));
+  });
+
+  test('may itself be called down', () => {
+    expect(load('./down', readAttached({ 'down/1.sql': create, 'down/2.sql': drop }))).toEqual([
+      './down/1.sql',
+      './down/2.sql',
+    ]);
+  });
+
+  test.each([
+    ['V1__a', 'V2_unique', 'not-flyway'],
+    ['V1__a', 'v2__lower', 'not-flyway'],
+    ['V1__a', 'V__no_version', 'not-flyway'],
+    ['R__a', 'sub/001_init', 'not-flyway'],
+    ['V1__a', 'afterMigrate__grants', 'callback'],
+    ['1_a', '2_b_down', 'looks-down'],
+    ['1_a', '2-b-down', 'looks-down'],
+    ['1_a', 'rollback/2_b', 'looks-down'],
+  ])('with %s names the skipped %s', (applied, skipped, why) => {
+    expect(load('db', folderOf(applied, skipped))).toEqual([...paths(applied), `${why} db/${skipped}.sql`]);
+  });
+
+  test('names a migration in another language, unless it only wraps SQL', () => {
+    const files = { 'db/1_a.js': '', 'db/sqls/1_a-up.sql': create, 'db/2_b.go': '', 'db/embed.go': '', 'db/1.md': '' };
+    expect(load('db', readAttached(files))).toEqual(['db/sqls/1_a-up.sql', 'not-sql db/2_b.go']);
+  });
+
+  test('is listed by show', () => {
+    const loaded = loadScenario(scenario('db'), folderOf('1_a 2_b', '2_b_down'));
+    const shown = loaded.kind === 'scenario' ? renderScript(loaded.scenario, 'en', 80) : '';
+    expect(shown).toContain('   d: db\n      runs db/1_a.sql\n      runs db/2_b.sql\n\n');
+  });
+});
+
+describe('a down section', () => {
+  const statementsOf = (sql: string) => withoutDownSections(sql).match(/^[A-Z]+/gm);
+
+  test.each([
+    ['-- +goose Up', '-- +goose Down'],
+    ['-- migrate:up transaction:false', '-- migrate:down'],
+    ['-- +migrate Up notransaction', '-- +migrate Down'],
+    ['-- Up Migration', '-- Down Migration'],
+    ['---- up migration ----', '  --down   MIGRATION: drops the table'],
+    ['', '-- Down Migration'],
+    ['-- Up', '-- Down'],
+    ['-- up', '---- create above / drop below ----'],
+    ['-- // create t', '-- //@UNDO'],
+    ['-- !Ups', '-- !Downs'],
+  ])('after %j and %j is skipped', (up, down) => {
+    const sql = `${up}\n${create}\n${down}\n${drop}\n`;
+    expect([statementsOf(sql), withoutDownSections(sql).split('\n').length]).toEqual([['CREATE'], 5]);
+  });
+
+  test('may come first', () => {
+    expect(statementsOf(`-- Down Migration\n${drop}\n-- Up Migration\n${create}`)).toEqual(['CREATE']);
+  });
+
+  test.each([
+    '-- Down migration is not supported',
+    '-- down',
+    '/* -- Down Migration */',
+    "-- Up Migration\n;select '\n-- Down Migration\n';",
+    '-- +goose Up\n-- Down migration below',
+  ])('does not begin at %j', (remark) => {
+    expect(statementsOf(`${remark}\n${create}`)).toEqual(['CREATE']);
+  });
+});
+
+describe('the value of schema', () => {
+  const names = [
+    'my schema.sql',
+    'schema (1).sql',
+    'create tables.sql',
+    'схема.sql',
+    'db.dump',
+    'structure',
+    'old db/a.sql',
+  ];
+  const folders = ['миграции', 'my migrations', 'create scripts', 'db (old)', 'db.v2'];
+  const files = readAttached(
+    Object.fromEntries([...names, ...folders.map((name) => `${name}/1.sql`)].map((name) => [name, create])),
+  );
+
+  test.each(names)('%s is a file', (name) => expect(load(name, files)).toEqual([name]));
+  test.each(folders)('%s is a folder', (name) => expect(load(name, files)).toEqual([`${name}/1.sql`]));
+
+  test.each([
+    ['no schema.sql', 'missing'],
+    ['no migrations', 'missing'],
+    ['no.dump', 'missing'],
+    ['схемы', 'unknown-name'],
+    ['CREATE TABLE t (a int)', 'inline'],
+    ['CRATE TABLE t (a int)', 'inline'],
+    ['CREATE TABLE t (a int) -- from t.sql', 'inline'],
+    ['CREATE SEQUENCE s', 'inline'],
+    ['-- nothing yet', 'inline'],
+  ])('%s is %s', (value, result) => expect(load(value, files)).toEqual([result]));
+});
+
+const archive = Buffer.from('PGDMP\x01\x10\x00\x04\x08\x01\x00\xff', 'latin1');
+const utf16 = (text: string) => Buffer.from(text, 'utf16le');
+
+test.each([
+  ['x.sql', 'UTF-16 with CRLF', utf16(`\ufeff-- схема\r\n${create}\r\n`), 'x.sql'],
+  ['x.sql', 'UTF-16 without a BOM', utf16(create), 'x.sql'],
+  ['x.sql', 'UTF-16 of a text below the limit', utf16(`\ufeff${create.padEnd(limits.scenarioBytes - 9)}`), 'x.sql'],
+  ['x.sql', 'half a character of UTF-16', utf16(`\ufeff${create}`).subarray(0, -1), 'not-text'],
+  ['x.sql', 'pg_dump -Fc', archive, 'dump-archive'],
+  ['x.dump', 'pg_dump -Fc through PowerShell', utf16(`\ufeff${archive.toString('latin1')}`), 'dump-archive'],
+  ['x.tar', 'pg_dump -Ft', Buffer.concat([Buffer.from('toc.dat'), Buffer.alloc(505)]), 'dump-archive'],
+  ['x/toc.dat', 'pg_dump -Fd', archive, 'dump-archive'],
+  ['x.sql.gz', 'gzip', gzipSync(create), 'compressed'],
+])('%s with %s', (name, _, bytes, result) =>
+  inFolder(async (folder) => {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), bytes);
+    expect(load(name.replace('/toc.dat', ''), relativeFileReader(join(folder, 's.yaml')))).toEqual([result]);
+  }),
+);

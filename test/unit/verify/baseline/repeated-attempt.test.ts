@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import { BaselineRecorder } from '../../../../src/verify/baseline/baseline.js';
+import type { SharedResources } from '../../../../src/verify/harness/servers.js';
+import type { BaselineRun } from '../../../../src/verify/model/checkpoint.js';
+import { toCommitEffect } from '../../../../src/verify/model/side-effect.js';
+import { findDeferredWork } from '../../../../src/verify/plan/deferred-work.js';
+import { fitToSpeed } from '../../../../src/verify/stress/choices.js';
+import type { StressPlan } from '../../../../src/verify/stress/plan.js';
+import { listInputs } from '../../../../src/verify/stress/plan-parts.js';
+import { record, shop } from '../../../support/verify/shop.js';
+import { commit, state, table } from '../compare/states.js';
+import { job } from '../stress/fixtures.js';
+
+const jobs = (...rows: string[][]) => table('jobs: id key, status', ...rows);
+const enqueue = commit([jobs()], [jobs(['e1', 'new'])]);
+const finish = commit([jobs(['e1', 'new'])], [jobs(['e1', 'done'])]);
+
+/** A consumer stores a job, which a poller finishes. */
+function createRun(observed: Pick<BaselineRun, 'polled' | 'longestPause'>): BaselineRun {
+  const end = state(jobs(['e1', 'done']));
+  const sideEffects = [enqueue, finish].map((rows) => ({ rows, effect: toCommitEffect(rows) }));
+  return {
+    ...observed,
+    checkpoints: [
+      { state: state(jobs()), sideEffects: [], lagging: [] },
+      { state: end, sideEffects, lagging: [], milliseconds: 10 },
+    ],
+    end,
+    quietTime: 500,
+    startMilliseconds: 100,
+    subscriptions: { readers: [], topics: [], slots: [] },
+    commits: [enqueue, finish],
+    idleCommits: [],
+    idleWrites: [],
+    startWrites: [],
+    unmetExpectations: [],
+    topicGuesses: [],
+    log: [],
+  } as unknown as BaselineRun;
+}
+
+function evaluate(...attempts: BaselineRun[]) {
+  const resources = { service: shop('right', { input: [record('e1', 100)] }) } as SharedResources;
+  const recorder = new BaselineRecorder(resources, true, () => {});
+  return attempts.map((run) => recorder.evaluate([run, run], false));
+}
+
+const findWork = (...attempts: BaselineRun[]) =>
+  evaluate(...attempts).map((baseline) => baseline && findDeferredWork(baseline));
+
+test('the plan does not depend on whether the baseline had to be repeated', () => {
+  const [work] = findWork(createRun({ polled: ['jobs'], longestPause: 100 }));
+  const tooHasty = createRun({ polled: ['jobs'], longestPause: 1000 });
+  const withoutTail = createRun({ polled: [], longestPause: 0 });
+  expect(work?.sideEffects.size).toBe(1);
+  expect(findWork(tooHasty, withoutTail)).toEqual([null, work]);
+});
+
+test('the stress plan of a slow poller is cut even if the baseline had to be repeated', () => {
+  const plan: StressPlan = {
+    instances: 1,
+    maxFetchBytes: null,
+    steps: Array.from({ length: 36 }, (_, round) => ({
+      fault: null,
+      inputs: [job(0, round)],
+      sending: 'single',
+      pause: 0,
+    })),
+  };
+  const countInputs = (...attempts: BaselineRun[]) =>
+    evaluate(...attempts).map((baseline) => baseline && listInputs(fitToSpeed(plan, baseline)).length);
+  const tooHasty = createRun({ polled: ['jobs'], longestPause: 2500 });
+  const withoutTail = createRun({ polled: [], longestPause: 0 });
+  expect({
+    once: countInputs({ ...tooHasty, quietTime: 10_000 }),
+    repeated: countInputs(tooHasty, withoutTail),
+  }).toEqual({ once: [10], repeated: [null, 10] });
+});

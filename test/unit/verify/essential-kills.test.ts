@@ -1,0 +1,103 @@
+import { expect, test } from 'vitest';
+import type { Baseline } from '../../../src/verify/baseline/baseline.js';
+import { holdKind } from '../../../src/verify/kinds/hold.js';
+import { killKind } from '../../../src/verify/kinds/kill.js';
+import { lostReplyKind } from '../../../src/verify/kinds/lost-reply.js';
+import { outageKind } from '../../../src/verify/kinds/outage.js';
+import { firstFaultPoint, type SideEffect } from '../../../src/verify/model/schedule.js';
+import { sideEffectKey } from '../../../src/verify/model/side-effect.js';
+import { findEssentialKills } from '../../../src/verify/plan/essential-kills.js';
+import { findFaultPoints } from '../../../src/verify/plan/fault-points.js';
+import type { PlanningContext } from '../../../src/verify/plan/planning.js';
+import { selectQuickSchedules } from '../../../src/verify/plan/quick.js';
+import { request, shop } from '../../support/verify/shop.js';
+
+function toEffect(step: string): SideEffect {
+  const [verb, name = '', topic = ''] = step.split(' ');
+  if (verb === 'produce') return { kind: 'produce', topic: name };
+  if (verb === 'call') return { kind: 'call', stub: name, method: 'POST' };
+  if (verb === 'ack') return { kind: 'offset-commit', group: name, topic };
+  return { kind: 'commit', writes: [{ table: name, kind: verb === 'mark' ? 'update' : 'insert' }] };
+}
+
+/** Builds the baseline of one request from steps such as `fetch TOPIC` and `write TABLE@PROCESS`. */
+function createPlanning(steps: string, processCount: number): PlanningContext {
+  const single = shop('outbox', { input: [request('anna')] });
+  const service = { ...single, processes: Array.from({ length: processCount }, () => single.processes[0]!) };
+  const offsets = new Map<string, number>();
+  const sideEffects = steps.split(', ').flatMap((text) => {
+    const [step = '', process] = text.split('@');
+    if (!step.startsWith('fetch'))
+      return { effect: toEffect(step), process, followsFetch: offsets.size > 0, fetchedOffsets: new Map(offsets) };
+    offsets.set(`${step.split(' ')[1]} 0`, 0);
+    return [];
+  });
+  const run = { checkpoints: [{ sideEffects: [] }, { sideEffects }] };
+  const roles = { tablesWithRole: () => ['outbox'], outboxTargets: () => [{ outbox: 'outbox', to: 'relayed' }] };
+  const baseline = {
+    runs: [run, run],
+    idleWrites: [],
+    subscriptions: { readers: [], slots: [] },
+    checker: { roles },
+  } as unknown as Baseline;
+  return { service, baseline, faultPoints: findFaultPoints(service, baseline) } as unknown as PlanningContext;
+}
+
+const toKills = (text: string) =>
+  text.split(', ').map((kill) => ({ kind: kill.slice(0, 4), change: toEffect(kill.slice(5)) }));
+
+const pipeline = 'write a@x, produce t@x, fetch t, write b@x, write c@y, write d@y, ack g t@y';
+
+test.each([
+  ['a process for each role', 2, pipeline, 'kill write a, kill write c, hold write c'],
+  [
+    'processes that cannot be told apart',
+    2,
+    'write a, produce t, fetch t, write b, ack g t',
+    'kill write a, kill write b, hold write b',
+  ],
+  [
+    'a relay beside its consumer',
+    1,
+    'write outbox, produce relayed, fetch relayed, produce relayed, mark outbox, write b, write c, ack g relayed',
+    'kill write outbox, hold write b',
+  ],
+  [
+    'two groups in a row',
+    1,
+    'fetch s, write a, produce t, ack g s, fetch t, write b, write c, ack h t',
+    'kill write a, hold write a, hold write b',
+  ],
+  [
+    'two groups that work at the same time',
+    1,
+    'fetch t, write a, write b, ack g t, ack h t',
+    'kill write a, hold write a, hold write b, hold write a, hold write b',
+  ],
+  ['a group whose work is invisible', 1, 'write a, produce t, fetch t, ack g t', 'kill write a, kill produce t'],
+])('the essential kills of %s', (_, processCount, steps, kills) => {
+  expect(findEssentialKills(createPlanning(steps, processCount))).toEqual(toKills(kills));
+});
+
+test('a quick run adds the essential kills, and holds each commit of a handler', () => {
+  const planning = createPlanning(pipeline, 2);
+  const plan = [killKind, holdKind].flatMap((definition) => definition.plan(planning));
+  const selected = selectQuickSchedules(plan, planning);
+  expect(selected.map((schedule) => [schedule.kind, sideEffectKey(firstFaultPoint(schedule)!.change)])).toEqual(
+    toKills('kill write a, hold write b, kill write c, hold write c, hold write d').map(({ kind, change }) => [
+      kind,
+      sideEffectKey(change),
+    ]),
+  );
+});
+
+test.each([
+  ['an outage', outageKind],
+  ['a lost reply', lostReplyKind],
+])('a quick run has %s at each distinct call', (_, definition) => {
+  const planning = createPlanning('write a, call bank, call bank, produce t, call mail, write b', 1);
+  const selected = selectQuickSchedules(definition.plan(planning), planning);
+  expect(selected.map((schedule) => firstFaultPoint(schedule)!.change)).toEqual(
+    ['write a', 'call bank', 'call mail'].map(toEffect),
+  );
+});

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import type { Baseline } from '../../../../src/verify/baseline/baseline.js';
+import { type Schedule, serialFeed } from '../../../../src/verify/model/schedule.js';
+import { computeConcurrencyLimits } from '../../../../src/verify/run/concurrency.js';
+import { orderByWait } from '../../../../src/verify/run/durations.js';
+import { shop } from '../../../support/verify/shop.js';
+
+const mebibyte = 1024 * 1024;
+
+const baselineWith = (mebibytes: number, maxConnections: number) =>
+  ({
+    resources: { service: shop('right', { recoveryTimeout: 70_000 }), postgres: { databases: { maxConnections } } },
+    runs: [{ sessions: 2, residentBytes: mebibytes * mebibyte }],
+    subscriptions: { slots: [] },
+  }) as unknown as Baseline;
+
+test.each([
+  ['a small service', 16, 500, null, { live: 46, working: 12 }],
+  ['a large service', 1000, 500, null, { live: 2, working: 12 }],
+  ['a service that cannot be measured', 0, 500, null, { live: 8, working: 12 }],
+  ['a server with few connections', 16, 30, null, { live: 3, working: 12 }],
+  ['--workers', 16, 500, 5, { live: 5, working: 5 }],
+  ['--workers above the connection limit', 16, 30, 5, { live: 3, working: 5 }],
+])('limits concurrency with 4 GiB free: %s', (_, mebibytes, maxConnections, workers, expected) => {
+  const machine = { cores: 2, freeBytes: 4096 * mebibyte };
+  const limits = computeConcurrencyLimits(baselineWith(mebibytes, maxConnections), workers, false, machine);
+  expect(limits).toEqual({ ...expected, starting: 2 });
+});
+
+test.each([
+  [12, 'kill lost-request lost-reply error poison hold twice deploy'],
+  [2, 'kill lost-request lost-reply error twice hold deploy poison'],
+])('with %d schedules at a time, the order is %s', (concurrency, expected) => {
+  const kinds = ['kill', 'lost-request', 'lost-reply', 'error', 'twice', 'hold', 'poison', 'deploy'] as const;
+  const schedules = kinds.map((kind): Schedule => ({ id: kind, kind, feed: serialFeed, faults: [] }));
+  const ordered = orderByWait(schedules, baselineWith(16, 500), concurrency);
+  expect(ordered.map(({ id }) => id).join(' ')).toBe(expected);
+});

@@ -1,0 +1,278 @@
+// Tests how the runner classifies its runs. No service is started: the queue returns prepared runs.
+
+import { expect, test } from 'vitest';
+import type { Baseline } from '../../../../src/verify/baseline/baseline.js';
+import type { Finding } from '../../../../src/verify/model/result.js';
+import type { Schedule } from '../../../../src/verify/model/schedule.js';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
+import type { State } from '../../../../src/verify/model/state.js';
+import { InstancePool } from '../../../../src/verify/run/instance-pool.js';
+import type { UnconfirmedFinding } from '../../../../src/verify/run/recovery.js';
+import { RunExecutor } from '../../../../src/verify/run/run-executor.js';
+import type { Priority, RunQueue } from '../../../../src/verify/run/run-queue.js';
+import type { ScheduleRun } from '../../../../src/verify/run/run-schedule.js';
+import { outOfTimeResult, type RecoveryPlan, ScheduleRunner } from '../../../../src/verify/run/schedule-runner.js';
+import type { KnownBug, Service } from '../../../../src/verify/service-file/service.js';
+import { createStressSchedule } from '../../../../src/verify/stress/selection.js';
+import { scheduleSeverity } from '../../../../src/verify/verdict/severity.js';
+import { shop } from '../../../support/verify/shop.js';
+import { createChecker, state, table } from '../compare/states.js';
+
+const stock = (reserved: number) => state(table('stock: product key, reserved int4', ['tea', reserved]));
+const start = stock(0);
+const baselineState = stock(2);
+const checker = createChecker({ runs: [[start, baselineState]] });
+
+const same: ScheduleRun = {
+  end: 'same',
+  evidence: { kind: 'tested' },
+  hasFired: true,
+  firedCount: 0,
+  fixedByRestart: null,
+  poisonHandling: null,
+  questions: [],
+  start,
+  timeline: [],
+};
+
+function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = false): ScheduleRun {
+  const finding: Finding = {
+    diagnosis: diagnosis ?? checker.diagnose({ before: start, expected: baselineState, found }),
+    input: 0,
+    differences: checker.compare(baselineState, found),
+    startsAtLatest: false,
+    hasReadAborted: false,
+    mayIgnore: [],
+    log: [],
+    newLogLines: [],
+  };
+  return { ...same, end: { finding, state: found, hasWaited: true, mayBeUndone } };
+}
+
+const doubled = endingIn(stock(4));
+const lost = endingIn(start);
+const noStart = endingIn(baselineState, { name: 'stuck', how: 'no-start' });
+const revived: ScheduleRun = { ...same, fixedByRestart: (endingIn(start).end as UnconfirmedFinding).finding };
+const asking = (play: ScheduleRun): ScheduleRun => ({
+  ...play,
+  end: { ...(play.end as UnconfirmedFinding), neededControlRuns: [{ inputs: [1, 0] }] },
+});
+const unproven: ScheduleRun = { ...same, evidence: { kind: 'not-tested', reason: { name: 'not-fired' } } };
+const batched: ScheduleRun = { ...same, evidence: { kind: 'no-occasion', reason: 'batched' } };
+const early = (play: ScheduleRun): ScheduleRun => ({ ...play, hasFired: false, evidence: unproven.evidence });
+
+const scheduleWithId = (id: string): Schedule => ({ id, kind: 'twice', feed: { way: 'twice' }, faults: [] });
+
+interface PreparedRuns {
+  /** The first run of each schedule; their ids are 1, 2 and so on. */
+  readonly usual: readonly ScheduleRun[];
+  readonly alone?: readonly ScheduleRun[];
+  /** The confirmation runs that may run in parallel with others. */
+  readonly again?: readonly ScheduleRun[];
+  /** The states of the fault-free control run and of the run that stops one input earlier. */
+  readonly control?: readonly State[];
+  readonly earlier?: readonly State[];
+  /** The final state for the other input order. */
+  readonly swapped?: State;
+  readonly known?: readonly KnownBug[];
+  readonly intended?: Service['intended'];
+  readonly live?: number;
+  readonly recoveries?: RecoveryPlan & { readonly runs: readonly ScheduleRun[] };
+}
+
+async function outcomesOf({
+  usual,
+  alone = [],
+  again = [],
+  control = [baselineState],
+  earlier = [],
+  swapped,
+  known = [],
+  intended = [],
+  live = 2,
+  recoveries,
+}: PreparedRuns): Promise<string[]> {
+  const queues = { usual: [...usual, ...(recoveries?.runs ?? [])], alone: [...alone], first: [...again] };
+  const controls = [control, earlier];
+  const take = async (priority: Priority, use: () => unknown) =>
+    String(use).includes('runOrderControl')
+      ? swapped
+      : (String(use).includes('runIdleControl') ? controls : queues[priority]).shift();
+  const outcomes: string[] = [];
+  const baseline = {
+    resources: { service: shop('right', { known, intended }), signal: new AbortController().signal },
+    checker,
+    runs: [{ checkpoints: [{ state: start }, { state: baselineState }] }],
+  } as unknown as Baseline;
+  const turns = { limits: { live }, hasRoom: true, withPermit: take } as unknown as RunQueue;
+  const runner = new ScheduleRunner(new RunExecutor(baseline, turns, new InstancePool(baseline, false)), {
+    onResult({ schedule, outcome }) {
+      const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
+      outcomes.push([`${schedule.id}:`, outcome.kind, ...name].join(' '));
+    },
+    onSuspected() {},
+    fail: (error) => void outcomes.push(error instanceof CannotVerify ? error.setupError.kind : String(error)),
+  });
+  await runner.run(
+    usual.map((_, at) => scheduleWithId(`${at + 1}`)),
+    recoveries,
+  );
+  expect(queues).toEqual({ usual: [], alone: [], first: [] });
+  return outcomes.sort();
+}
+
+test.each<[string, PreparedRuns, string[]]>([
+  ['a difference counts once it has shown again', { usual: [doubled], alone: [doubled] }, ['1: finding doubled']],
+  ['one that does not show again is a warning', { usual: [doubled], alone: [same] }, ['1: not-confirmed doubled']],
+  [
+    'one that another order of the inputs explains is none',
+    { usual: [asking(doubled)], swapped: stock(4) },
+    ['1: same'],
+  ],
+  [
+    'one that no order explains is played again with the patience, and then confirmed',
+    { usual: [asking(doubled)], swapped: stock(3), again: [doubled], alone: [doubled] },
+    ['1: finding doubled'],
+  ],
+  [
+    'one that comes without a fault too is none',
+    { usual: [doubled], alone: [doubled], control: [baselineState, stock(4)] },
+    ['1: same'],
+  ],
+  [
+    'a failed request may leave the late work of the input before it',
+    { live: 1, usual: [endingIn(stock(1), undefined, true)], earlier: [start, stock(1)] },
+    ['1: same'],
+  ],
+  [
+    'any other input may not',
+    { usual: [endingIn(stock(1))], earlier: [start, stock(1)], alone: [endingIn(stock(1))] },
+    ['1: finding lost'],
+  ],
+  [
+    'an equal difference needs no second play of its own',
+    { usual: [doubled, doubled, doubled], alone: [doubled] },
+    ['1: finding doubled', '2: finding doubled', '3: finding doubled'],
+  ],
+  [
+    'but does if the first has not shown again',
+    { usual: [doubled, doubled], alone: [same, doubled] },
+    ['1: not-confirmed doubled', '2: finding doubled'],
+  ],
+  [
+    'once a failure has shown alone, another is played again beside others',
+    { usual: [doubled, lost], alone: [doubled], again: [lost] },
+    ['1: finding doubled', '2: finding lost'],
+  ],
+  [
+    'a play beside others does not count if none has shown alone',
+    { usual: [doubled, lost], alone: [same, same], again: [lost] },
+    ['1: not-confirmed doubled', '2: not-confirmed lost'],
+  ],
+  [
+    'with a known bug, each failure must show alone',
+    { usual: [doubled, lost], alone: [doubled, same], known: [{ is: ['doubled'], in: ['stock'], after: ['repeat'] }] },
+    ['1: finding doubled', '2: not-confirmed lost'],
+  ],
+  [
+    'a service that needs our restart again gets a warning',
+    { usual: [revived], again: [revived] },
+    ['1: needs-restart lost'],
+  ],
+  ['one that comes right without it passes', { usual: [revived], again: [same] }, ['1: same']],
+  [
+    'a second play that ends in another way confirms nothing for the others',
+    { usual: [noStart, noStart], alone: [doubled], again: [same] },
+    ['1: finding doubled', '2: not-confirmed stuck'],
+  ],
+  [
+    'a schedule that ends before its fault has not passed',
+    { usual: [early(doubled)], alone: [unproven], control: [baselineState, stock(4)] },
+    ['1: not-tested'],
+  ],
+  ['nor has one that is stuck before its fault', { usual: [early(noStart)], alone: [unproven] }, ['1: not-tested']],
+  [
+    'work that varies before the fault is a warning if it does so once',
+    { usual: [early(doubled)], alone: [same] },
+    ['1: not-confirmed doubled'],
+  ],
+  ['and is never put down to the fault', { usual: [early(doubled)], alone: [early(doubled)] }, ['work-varies']],
+  ['a run without evidence is repeated alone', { usual: [unproven], alone: [same] }, ['1: same']],
+  ['two runs without evidence are not a pass', { usual: [unproven], alone: [unproven] }, ['1: not-tested']],
+  ['a schedule that cannot apply is not repeated', { usual: [batched] }, ['1: no-occasion']],
+  [
+    'a difference that first appears with longer limits is confirmed',
+    { usual: [unproven], alone: [lost, lost] },
+    ['1: finding lost'],
+  ],
+  [
+    'a difference that our restart hid is confirmed',
+    { usual: [revived], again: [lost], alone: [lost] },
+    ['1: finding lost'],
+  ],
+  ['a confirmation run without evidence is repeated', { usual: [lost], alone: [unproven, lost] }, ['1: finding lost']],
+  [
+    'a confirmation run that needed our restart is repeated',
+    { usual: [lost], alone: [revived, lost] },
+    ['1: finding lost'],
+  ],
+  [
+    'reruns without evidence do not refute a finding',
+    { usual: [lost], alone: [unproven, unproven] },
+    ['1: not-tested'],
+  ],
+  ['a rerun that cannot apply does not refute a finding', { usual: [lost], alone: [batched] }, ['1: not-tested']],
+])('%s', async (_, runs, outcomes) => {
+  expect(await outcomesOf(runs)).toEqual(outcomes);
+});
+
+test('an accepted warning does not hide a question', async () => {
+  const blocking: ScheduleRun = {
+    ...same,
+    evidence: { kind: 'tested', warning: { name: 'head-of-line', milliseconds: 3000 } },
+  };
+  const questions = [{ entry: 'stock.note' } as ScheduleRun['questions'][number]];
+  const usual = [blocking, { ...blocking, questions }];
+  expect(await outcomesOf({ usual, intended: ['head-of-line'] })).toEqual(['1: policy', '2: same']);
+});
+
+test('a predicted recovery schedule runs once, and is reported only if it is final', async () => {
+  const recoveries = {
+    predict: () => ['1+1a', '2+1a'].map(scheduleWithId),
+    finalize: () => [scheduleWithId('1+1a')],
+    runs: [same, same],
+  };
+  expect(await outcomesOf({ usual: [same, same], recoveries })).toEqual(['1+1a: same', '1: same', '2: same']);
+});
+
+test('a stress seed that runs out of time is untested only if the user replays it', () => {
+  const severity = (replay: string[] | null) => scheduleSeverity(outOfTimeResult(createStressSchedule(1), replay));
+  expect([['stress-1'], ['stress'], null].map(severity)).toEqual(['inconclusive', 'inconclusive', 'inapplicable']);
+});
+
+test.each([
+  { live: 2, readsSnapshots: false },
+  { live: 12, readsSnapshots: false },
+  { live: 12, readsSnapshots: true },
+])('the leading schedules start before all others: %o', async ({ live, readsSnapshots }) => {
+  const kinds = ['kill', 'error', 'twice', 'deploy', 'hold', 'poison', 'statement'] as const;
+  // If the service reads snapshots, a held side effect must run alone.
+  const site = { change: { kind: 'produce', topic: 't' }, input: 0, occurrence: 1, next: null } as const;
+  const schedules = kinds.map((kind) => ({
+    ...scheduleWithId(kind),
+    kind,
+    faults: kind === 'hold' ? [{ kind, site }] : [],
+  }));
+  const started: string[] = [];
+  const executor = {
+    baseline: { resources: { service: shop('right') }, runs: [{ readsSnapshots }] },
+    queue: { limits: { live } },
+    async run({ id }: Schedule) {
+      started.push(id);
+      return same;
+    },
+  } as unknown as RunExecutor;
+  const runner = new ScheduleRunner(executor, { onResult() {}, onSuspected() {}, fail: () => expect.unreachable() });
+  await runner.run(schedules, undefined, schedules.slice(-3));
+  expect([started.slice(0, 3).sort(), started.length]).toEqual([['hold', 'poison', 'statement'], kinds.length]);
+});

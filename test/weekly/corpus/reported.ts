@@ -1,0 +1,34 @@
+// Bugs from public reports, each with a fixed version. reported/README.md explains how they were chosen.
+
+import { execSync } from 'node:child_process';
+import { join } from 'node:path';
+import { inboxSim } from '../../support/examples/project.js';
+import { selection } from './selection.js';
+
+/**
+ * verify does not identify these bugs, or stops with a setup error. docs/reference/verify/README.md lists their categories.
+ */
+export const missed = ['02', '20', '45', '49', '50', '52', '54', '56', '57', '61', '63'];
+/** These are races inside a process, which a stress run hits only with some timing. */
+export const foundByChance = ['42'];
+
+export const numberOf = (folder: string): string => folder.replace(/^reported\/(\d+).*/, '$1');
+
+/** main.mjs sets `REPORTED_BUILD`, which the service files read too. */
+export function buildReported(): void {
+  const venv = '"$REPORTED_BUILD/venv"';
+  const commands = [
+    'go build -o "$REPORTED_BUILD/bin/" ./...',
+    `python3 -m venv ${venv}`,
+    `${venv}/bin/pip install -q -r requirements.txt`,
+  ];
+  execSync(commands.join(' && '), { cwd: join(import.meta.dirname, 'reported'), stdio: 'inherit' });
+}
+
+/** The outcome labels in the report summary, excluding those for an unprocessable record. */
+export async function verdictOf(folder: string, ...args: string[]) {
+  const flags = ['--yes', '--verbose', '--patience', '4s', ...selection.flags];
+  const { code, out, err } = await inboxSim(join(import.meta.dirname, folder), 'verify', ...args, ...flags);
+  const warnings = [...out.matchAll(/^ {2}! (?!Blocked|Dropped).*|^! .*\d\s+other\s+warning/gm)].map(([line]) => line);
+  return { code, warnings, report: out + err };
+}
