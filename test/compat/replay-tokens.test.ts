@@ -29,7 +29,7 @@ describe.each(['v0.5.0', 'v0.6.0', 'v0.7.0'])('release %s', (release) => {
   });
 });
 
-describe.each(['v0.8.0', 'v0.9.0'])('release %s', { tags: 'slow' }, (release) => {
+describe.each(['v0.8.0', 'v0.9.0', 'v0.10.0'])('release %s', { tags: 'slow' }, (release) => {
   const replays: (Replay & UserCode)[] = JSON.parse(stored(`${release}/replay-tokens.json`));
 
   test.each(replays)('token %$, for $target, replays the same schedule', async (replay) => {
@@ -52,4 +52,10 @@ test('a token of release 0.9.0 keeps the backoffs that kafkajs had under a test 
     return /^backoff (\d+)/m.exec(err)?.[1];
   };
   expect([await measureBackoff({ NODE_ENV: 'test' }), await measureBackoff({ NODE_ENV: '' })]).toEqual(['50', '300']);
+});
+
+test('a saved counterexample with a lasting fault runs as expected', async () => {
+  const args = ['test', 'lasting-fault.yaml', '--entry', 'relay=ignores-failed-send.cjs', '--lang', 'en'];
+  const { code, out } = await program(args, { cwd: pathOf('v0.10.0/entries') });
+  expect({ code, out }).toEqual({ code: 0, out: '✓ outbox-broken\n\n1 case: 1 passed\n' });
 });

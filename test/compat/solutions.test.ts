@@ -22,3 +22,12 @@ withSlowRows(test, { only: ['won', 'lost'] }).each([
     report: parseWithoutWording(stored(`${release}/solutions/${name}.json`), sentences),
   });
 });
+
+test('a losing solution keeps its faulty line', async () => {
+  const args = ['run', 'challenge.yaml', '--solution', 'solution.yaml', '--format', 'json'];
+  const { code, out } = await cli(args, { cwd: pathOf('v0.10.0/culprit') });
+  expect({ code, report: parseWithoutWording(out, sentences) }).toMatchObject({
+    code: 1,
+    report: parseWithoutWording(stored('v0.10.0/culprit/solution.json'), sentences),
+  });
+});
