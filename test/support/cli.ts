@@ -22,7 +22,7 @@ export interface CliResult {
 const unwritableFolder = bin;
 
 /** An environment that keeps the output independent of this machine, and the tests out of its user's progress. */
-const plain = { PATH: pathWithInboxSim, HOME: process.env.HOME, XDG_STATE_HOME: unwritableFolder };
+export const plain = { PATH: pathWithInboxSim, HOME: process.env.HOME, XDG_STATE_HOME: unwritableFolder };
 
 export interface CliOptions {
   readonly cwd?: string | URL;
