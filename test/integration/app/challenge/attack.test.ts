@@ -1,14 +1,17 @@
 import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { attack } from '../../../../src/app/challenge/attack.js';
 import type { PartTexts } from '../../../../src/app/challenge/edited-challenge.js';
 import { loadFile } from '../../../../src/app/load.js';
 import { readScenario } from '../../../../src/app/scenario-files.js';
 import { runBranch } from '../../../../src/simulator/engine/run.js';
+import { inFolder } from '../../../support/cli.js';
+import { writeFiles } from '../../../support/write-files.js';
 import { root } from '../../../support/pages.js';
 import { openServer } from '../../../support/server.js';
 import { renderFeedback } from './feedback-text.js';
-import { billing, charge, checkThenInsert, mark, solutions, usual } from './solutions.js';
+import { billing, charge, checkThenInsert, mark, solutions, usual, withInbox } from './solutions.js';
 
 const server = openServer();
 afterAll(() => server.close());
@@ -72,12 +75,22 @@ test.each<[PartTexts, string]>([
   [billing(["COPY payments TO PROGRAM 'x'"]), 'code:billing 1 the simulator does not run'],
   [billing(usual, 'CREATE TABLE payments (event_id text);\nCREATE TABLE inbox (event_id txet);'), 'schema:billing 2 '],
   [billing(usual, ''), 'null null keep the tables that the challenge checks'],
-  [billing(usual, './secret.sql'), ''],
+  [billing(usual, './secret.sql'), 'null null keep the tables that the challenge checks'],
   [billing(['x'.repeat(5000)]), 'code:billing null the text may have at most 4000 characters'],
 ])('an error reports its location: %j', async (texts, start) => {
   const end = await attacked('save-boris', texts);
   expect(end.kind === 'mistake' ? `${end.part} ${end.line} ${end.why.en}`.slice(0, start.length) : end).toBe(start);
 });
+
+test("a student's schema cannot name a file next to the challenge", () =>
+  inFolder(async (cwd) => {
+    writeFiles(cwd, { 'save-boris.yaml': readScenario('save-boris').text, 'secret.sql': withInbox });
+    const loaded = loadFile(readScenario(join(cwd, 'save-boris.yaml')), 'en');
+    expect(await attack(loaded, billing(usual, './secret.sql'), server)).toMatchObject({
+      kind: 'mistake',
+      why: { en: 'keep the tables that the challenge checks: there is no table "payments"; define it first' },
+    });
+  }));
 
 test.each([
   ['charge-the-card-once', 'code:billing', 'commit offset'],

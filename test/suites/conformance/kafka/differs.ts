@@ -1,4 +1,7 @@
-/** Schedules in which the simulation differs from Kafka on purpose, and why. A test fails when one of them agrees. */
+/**
+ * Schedules in which the simulation differs from Kafka on purpose, and why. `known-differences` has the simulation's
+ * results. A test fails when one of them agrees.
+ */
 export const differs: Readonly<Record<string, string>> = {
   'late-commit':
     'The fault "delay" holds back one request, so that a scenario can show a commit of an older generation. The Java ' +

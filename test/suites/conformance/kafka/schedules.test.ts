@@ -20,8 +20,10 @@ describe('the simulation matches the results recorded from Kafka', () => {
     const recorded = read(`${name}.txt`);
     const refused = refusedBeforehand[name];
     if (refused !== undefined) expect([...new Set(simulated.trim().split('\n'))]).toEqual([refused]);
-    else if (name in differs) expect(simulated, 'It agrees now: take it out of differs.ts.').not.toBe(recorded);
-    else expect(simulated).toBe(recorded);
+    else if (name in differs) {
+      expect(simulated, 'It agrees now: take it out of differs.ts.').not.toBe(recorded);
+      await expect(simulated).toMatchFileSnapshot(`known-differences/${name}.txt`);
+    } else expect(simulated).toBe(recorded);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { done, failed, inserted, refusedByName } from '../../../support/answers.js';
+import { done, failed, inserted } from '../../../support/answers.js';
 import type { EngineTraits, ServerOf } from './suite.js';
 
 const schema = `
@@ -77,8 +77,8 @@ export function describeOwnership(server: ServerOf, { alone }: EngineTraits): vo
     ])('and cannot reach another database after %s', async (statement) => {
       const { session } = await two();
       await session.begin();
-      const taken = await session.execute(statement).catch(refusedByName);
-      if (taken) expect(await session.execute('TABLE tickets.outbox')).toEqual(failed('42501'));
+      expect((await session.execute(statement)).answer).toMatchObject({ kind: 'done' });
+      expect(await session.execute('TABLE tickets.outbox')).toEqual(failed('42501'));
     });
 
     it('but may read and write rows, use sequences and call functions', async () => {

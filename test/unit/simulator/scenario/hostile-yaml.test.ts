@@ -246,5 +246,7 @@ test('a use of a broken definition causes no follow-up error', () => {
 });
 
 test('loading twice gives the same result', () => {
-  expect(loadScenario(right)).toEqual(loadScenario(right));
+  const first = loadScenario(right);
+  expect(first).toMatchObject({ kind: 'scenario', scenario: { id: 'right' }, warnings: [] });
+  expect(loadScenario(right)).toEqual(first);
 });

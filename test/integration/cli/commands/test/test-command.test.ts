@@ -49,7 +49,7 @@ function lines(out: string): string[] {
 const snapshots = (folder: string) => readdirSync(join(folder, '__snapshots__')).sort();
 
 describe('the bundled scenarios', () => {
-  test('without arguments, it runs every bundled scenario with every variant that has expectations', {
+  test('without arguments, it selects every bundled scenario with every variant that has expectations', {
     tags: 'slow',
   }, async () => {
     const { code, out } = await cli(['test', '--list', '--reporter', 'json']);
