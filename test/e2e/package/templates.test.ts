@@ -1,10 +1,11 @@
 // A smoke test for each template, which runs the commands that `new` prints.
 
 import { expect, inject, test } from 'vitest';
-import { type ExampleName, TEMPLATES, type TemplateName } from '../../../src/cli/commands/new/templates/template.js';
+import type { ExampleName, TemplateName } from '../../../src/cli/commands/new/templates/template.js';
 import { failedComparison } from '../../support/examples/broken-rules.js';
 import { printedCommands, solveHomework } from '../../support/examples/project.js';
 import { codeBlocks, readText } from '../../support/pages.js';
+import { withSlowRows } from '../../support/slow.js';
 import { User } from '../../support/user.js';
 
 type Job = (user: User, printed: string) => Promise<void>;
@@ -20,10 +21,6 @@ async function build(user: User, printed: string): Promise<string> {
 
 const scenario: Job = async (user) => {
   expect(await user.run('inbox-sim test mine.yaml')).toContain('✓ mine');
-};
-
-const consumer: Job = async (user, printed) => {
-  expect(await user.run(`${await build(user, printed)} ${lesson}`)).toContain(`✓ ${lesson}`);
 };
 
 /** The starter code fails, a broken rule fails the unit test, and the example's handler passes both tests. */
@@ -44,19 +41,16 @@ function homework(language: ExampleName): Job {
     if (language === 'typescript') await user.run(setup.at(-1)!);
     await expectUnitTestToFail();
     solveHomework(user.path('mine'), language);
-    await consumer(user, printed);
+    expect(await user.run(`${await build(user, printed)} ${lesson}`)).toContain(`✓ ${lesson}`);
   };
 }
 
-const templateJobs: Readonly<Record<TemplateName, Job>> = {
+/** An example has no job of its own, because its solved homework has the same code and the same commands. */
+const templateJobs: Readonly<Record<Exclude<TemplateName, ExampleName>, Job>> = {
   code: scenario,
   operations: scenario,
   program: scenario,
   challenge: scenario,
-  go: consumer,
-  typescript: consumer,
-  python: consumer,
-  java: consumer,
   'homework-go': homework('go'),
   'homework-typescript': homework('typescript'),
   'homework-python': homework('python'),
@@ -91,7 +85,10 @@ const templateJobs: Readonly<Record<TemplateName, Job>> = {
   },
 };
 
-test.each(TEMPLATES)('the template %s does its job', async (name) => {
-  const author = new User(inject('emptyProject')).inFolder(`template-${name}`);
-  await templateJobs[name](author, await author.run(`inbox-sim new mine --template ${name}`));
-});
+withSlowRows(test, { except: ['code', 'challenge', 'module'] }).each(Object.entries(templateJobs))(
+  'the template %s does its job',
+  async (name, job) => {
+    const author = new User(inject('emptyProject')).inFolder(`template-${name}`);
+    await job(author, await author.run(`inbox-sim new mine --template ${name}`));
+  },
+);

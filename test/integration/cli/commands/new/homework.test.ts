@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { examples } from '../../../../../src/cli/commands/new/examples.js';
@@ -6,9 +6,11 @@ import { splitAtHandler } from '../../../../../src/cli/commands/new/templates/ho
 import { exampleComments } from '../../../../../src/cli/commands/new/templates/homework-texts.js';
 import { EXAMPLES, type ExampleName } from '../../../../../src/cli/commands/new/templates/template.js';
 import { cli, inFolder } from '../../../../support/cli.js';
+import { printedCommands, solveHomework } from '../../../../support/examples/project.js';
 
 const sourceOf = (name: ExampleName, file: string) => readFileSync(join('examples', name, file), 'utf8');
 const comment = /(?:^|\s)(?:\/\/|#|\/\*\*|<!--) .*|^\s*""".+/gm;
+const codeOf = (text: string) => text.replace(comment, '').replace(/\/\/|#|\s/g, '');
 
 function handedOut(name: ExampleName, lang: string) {
   return inFolder(async (cwd) => {
@@ -37,9 +39,22 @@ describe.each(EXAMPLES)('homework-%s', (name) => {
     const en = await handedOut(name, 'en');
     const english = ru.all.match(comment)?.filter((text) => !/\p{sc=Cyrillic}|event_id|ticket_id/u.test(text));
     expect(english).toEqual([]);
-    const codeOf = (text: string) => text.replace(comment, '').replace(/\/\/|#|\s/g, '');
     expect(codeOf(ru.all)).toBe(codeOf(en.all));
   });
+
+  // The package tests rely on this: they build the solved homework instead of the example.
+  test("with the example's handler, has the example's code and commands", () =>
+    inFolder(async (cwd) => {
+      const readProject = async (template: string) => {
+        const folder = join(cwd, template);
+        mkdirSync(folder);
+        const { out } = await cli(['new', '--template', template], { cwd: folder });
+        if (template !== name) solveHomework(join(folder, 'history'), name);
+        const texts = examples[name].files.map((file) => readFileSync(join(folder, 'history', file), 'utf8'));
+        return { commands: printedCommands(out), code: texts.map(codeOf) };
+      };
+      expect(await readProject(`homework-${name}`)).toEqual(await readProject(name));
+    }));
 });
 
 test('every translated comment is in an example', () => {
