@@ -7,8 +7,8 @@ import { findEssentialKills, isKillAt } from './essential-kills.js';
 import type { PlanningContext } from './planning.js';
 
 /**
- * These kinds run at each distinct side effect of one type. They cover the bugs in test/weekly/corpus/labelled that the other
- * quick schedules miss; docs/development/testing.md has the method.
+ * These kinds run at each distinct side effect of one type. They cover the bugs in test/weekly/corpus/labelled that the
+ * other quick schedules miss; docs/development/testing.md has the method.
  */
 const coveredEffects: Partial<Record<Schedule['kind'], SideEffect['kind']>> = {
   hold: 'commit',

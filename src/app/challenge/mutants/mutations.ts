@@ -1,4 +1,5 @@
-// Derives likely bugs from a correct text. A mutation's name is stable, because test/support/mutants/correct.yaml refers to it.
+// Derives likely bugs from a correct text. A mutation's name is stable, because
+// test/support/mutants/correct.yaml refers to it.
 
 import { type Line, splitCode, splitSchema } from './lines.js';
 

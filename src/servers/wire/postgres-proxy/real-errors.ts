@@ -1,6 +1,6 @@
 // Realistic server errors for injected commit and statement faults.
-// test/integration/servers/wire/postgres-proxy/real-errors.test.ts compares them with a real server's errors, except for the
-// disk-full error.
+// test/integration/servers/wire/postgres-proxy/real-errors.test.ts compares them with a real server's errors, except
+// for the disk-full error.
 
 import type { Commit } from './commit-rule.js';
 

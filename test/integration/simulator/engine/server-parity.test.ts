@@ -27,8 +27,8 @@ function stored(path: string): string {
 const programsPlayed = new Set<string>();
 
 /**
- * Whether a scenario has a replica, or programs that have not been run yet. test/integration/servers/postgres/server compares the
- * forms of an author's statements on a server.
+ * Whether a scenario has a replica, or programs that have not been run yet. test/integration/servers/postgres/server
+ * compares the forms of an author's statements on a server.
  */
 function coversSomethingNew({ databases, processes }: Scenario): boolean {
   const programs = [...new Set(processes.map(({ program, variant }) => `${program} ${variant}`))].sort().join();
