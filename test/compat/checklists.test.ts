@@ -26,7 +26,7 @@ async function repeatSearch(release: string, file: string, options: string) {
 test.each([
   { name: 'inline', target: 'conditions/last-id.yaml' },
   { name: 'entry', target: 'entries/payments.yaml --entry billing=entries/no-inbox.cjs --faults lost-reply' },
-])('the checklist of $target keeps its keys and its verdicts', { tags: 'slow' }, async ({ name, target }) => {
+])('the checklist of $target keeps its keys and its verdicts', async ({ name, target }) => {
   const { code, current, released } = await repeatSearch('v0.9.0', `checklists/${name}.json`, `${target} --thorough`);
   expect([code, listVerdicts(current)]).toEqual([1, listVerdicts(released)]);
 });

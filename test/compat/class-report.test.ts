@@ -18,7 +18,7 @@ function withoutSentences(csv: string): string {
   return csv.replace(/(?<=[,;][01][,;]).*/g, (cells) => cells.replace(/"(?:[^"]|"")*"/g, '""'));
 }
 
-test.each(releases)('the class report of %s keeps its JSON', { tags: 'slow' }, async (release) => {
+test.each(releases)('the class report of %s keeps its JSON', async (release) => {
   const { code, report } = await gradeClass(release, '--format', 'json');
   expect({ code, report: parseWithoutWording(report, sentences) }).toMatchObject({
     code: 1,
@@ -26,7 +26,7 @@ test.each(releases)('the class report of %s keeps its JSON', { tags: 'slow' }, a
   });
 });
 
-test.each(['en', 'ru'])('the class report keeps its CSV in %s', { tags: 'slow' }, async (lang) => {
+test.each(['en', 'ru'])('the class report keeps its CSV in %s', async (lang) => {
   const { report } = await gradeClass('v0.6.0', '--format', 'csv', '--lang', lang);
   expect(withoutSentences(report)).toBe(withoutSentences(stored(`v0.6.0/class/grades.${lang}.csv`)));
 });

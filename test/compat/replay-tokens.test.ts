@@ -29,7 +29,7 @@ describe.each(['v0.5.0', 'v0.6.0', 'v0.7.0'])('release %s', (release) => {
   });
 });
 
-describe.each(['v0.8.0', 'v0.9.0', 'v0.10.0'])('release %s', { tags: 'slow' }, (release) => {
+describe.each(['v0.8.0', 'v0.9.0', 'v0.10.0'])('release %s', (release) => {
   const replays: (Replay & UserCode)[] = JSON.parse(stored(`${release}/replay-tokens.json`));
 
   test.each(replays)('token %$, for $target, replays the same schedule', async (replay) => {
@@ -43,7 +43,7 @@ describe.each(['v0.8.0', 'v0.9.0', 'v0.10.0'])('release %s', { tags: 'slow' }, (
   });
 });
 
-test('a token of release 0.9.0 keeps the backoffs that kafkajs had under a test runner', { tags: 'slow' }, async () => {
+test('a token of release 0.9.0 keeps the backoffs that kafkajs had under a test runner', async () => {
   const [{ target, token }] = JSON.parse(stored('v0.9.0/replay-tokens.json'));
   const measureBackoff = async (variables: NodeJS.ProcessEnv) => {
     const entry = `billing=${fileURLToPath(new URL('logs-attempts.cjs', import.meta.url))}`;

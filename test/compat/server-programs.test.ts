@@ -6,7 +6,7 @@ import { sharedServer } from '../support/embedded-server.js';
 import { pathOf, stored } from './stored.js';
 import { parseWithoutWording } from './without-wording.js';
 
-test.each(['servers.cjs', 'serve.mjs'])('%s prints the same values', { tags: ['slow', 'posix'] }, async (file) => {
+test.each(['servers.cjs', 'serve.mjs'])('%s prints the same values', { tags: 'posix' }, async (file) => {
   const args = [pathOf(`v0.5.0/programs/${file}`), (await sharedServer()).url];
   const { code, out, err } = await ended(spawn(process.execPath, args, { timeout: 150_000 }));
   expect(code, err).toBe(0);

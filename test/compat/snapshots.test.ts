@@ -14,7 +14,6 @@ import { compareSnapshot, type SnapshotFile } from '../../src/simulator/suite/sn
 import { runCached } from '../support/cached-run.js';
 import { inFolder } from '../support/cli.js';
 import { openServer } from '../support/server.js';
-import { withSlowRows } from '../support/slow.js';
 import { corrections } from './corrections.js';
 import { original, pathOf, stored } from './stored.js';
 import { printed, withoutPictures, withStoredKeys } from './trace.js';
@@ -92,10 +91,7 @@ describe.each(releases)('the stored output of release %s', (release, digest) => 
   /** `duplicate-900` is a scenario as written, and `duplicate-900.no-inbox` is one with a variant. */
   const names = readdirSync(pathOf(`${release}/results`)).map((file) => file.replace(/\.json$/, ''));
 
-  // The first release has many scenarios, so all but one, with its variants, have the tag `slow`.
-  const isQuick = (name: string) => release !== 'v0.1.0' || name.startsWith('lesson-duplicate-900');
-
-  withSlowRows(test, { except: names.filter(isQuick) }).each(names)('%s', async (name) => {
+  test.each(names)('%s', async (name) => {
     const [id = '', variant] = name.split('.');
     const scenario = scenarioIn(pathOf(`${release}/scenarios/${id}.yaml`));
     const suiteCase = (variant === undefined ? null : findVariantCase(scenario, variant)) ?? createCase(scenario, null);

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { cli } from '../support/cli.js';
-import { withSlowRows } from '../support/slow.js';
 import { pathOf, stored } from './stored.js';
 import { parseWithoutWording } from './without-wording.js';
 
@@ -8,7 +7,7 @@ const fixChallenge = pathOf('v0.5.0/scenarios/challenge-two-billings.yaml');
 const breakChallenge = pathOf('v0.4.0/scenarios/challenge-make-boris-pay-twice.yaml');
 const sentences = ['message', 'reason', 'details'];
 
-withSlowRows(test, { only: ['won', 'lost'] }).each([
+test.each([
   { name: 'won', release: 'v0.5.0', challenge: fixChallenge, exitCode: 0 },
   { name: 'lost', release: 'v0.5.0', challenge: fixChallenge, exitCode: 1 },
   { name: 'error', release: 'v0.5.0', challenge: fixChallenge, exitCode: 2 },

@@ -11,7 +11,6 @@ import { StoredWork } from '../../src/page/playground/challenge/stored-work.js';
 import { Drafts } from '../../src/page/playground/state/drafts.js';
 import { cli, inFolder } from '../support/cli.js';
 import { openServer } from '../support/server.js';
-import { withSlowRows } from '../support/slow.js';
 import { Student } from '../support/student.js';
 import { openLink, summarizeRun } from './open-link.js';
 import { pathOf, stored } from './stored.js';
@@ -20,7 +19,7 @@ import { missingPaths } from './typed-paths.js';
 const server = openServer();
 afterAll(() => server.close());
 
-withSlowRows(test, { except: ['challenge-make-boris-pay-twice.yaml'] }).each(readdirSync(pathOf('v0.4.0/scenarios')))(
+test.each(readdirSync(pathOf('v0.4.0/scenarios')))(
   '%s fails in its initial state and passes with its solution',
   async (file) => {
     const loaded = loadFile(readScenario(pathOf(`v0.4.0/scenarios/${file}`)), 'en');

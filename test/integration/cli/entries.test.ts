@@ -43,26 +43,24 @@ function withFiles<T>(use: (run: (command: string) => Promise<CliResult>, cwd: s
   });
 }
 
-test('the commands that explore prints repeat the failure of an entry', { tags: 'slow' }, () =>
+test('the commands that explore prints repeat the failure of an entry', () =>
   withFiles(async (run) => {
     const search = await run('explore reports.yaml --entry reporter=main.cjs --faults crash-after --save saved.yaml');
     const commands = (search.out + search.err).match(/run \w+\.yaml .*main\.cjs/g) ?? [];
     expect([search.code, commands.length], search.out + search.err).toEqual([1, 2]);
     for (const command of commands)
       expect(await run(command)).toMatchObject({ code: 0, out: expect.stringContaining('A day has two reports.') });
-  }),
-);
+  }));
 
-test('a pass names its assumptions, and the thorough search', { tags: 'slow' }, () =>
+test('a pass names its assumptions, and the thorough search', () =>
   withFiles(async (run) => {
     const { code, out } = await run('explore reports.yaml --entry reporter=main.cjs --faults none');
     expect(code).toBe(0);
     expect(out).toContain('a service gets no HTTP requests');
     expect(out).toContain('--thorough --faults none --entry reporter=main.cjs');
-  }),
-);
+  }));
 
-test('a crash after a fault is a warning', { tags: 'slow' }, () =>
+test('a crash after a fault is a warning', () =>
   withFiles(async (run, cwd) => {
     const warning = expect.stringContaining('Warning: after a fault, reporter (main.cjs:2) crashes');
     const search = 'explore reports.yaml --entry reporter=main.cjs --faults lost-request';
@@ -73,15 +71,13 @@ test('a crash after a fault is a warning', { tags: 'slow' }, () =>
     expect(await run('test lost.yaml --entry reporter=main.cjs')).toMatchObject({ code: 0, err: warning });
     const { notes } = await runScenario(join(cwd, 'lost.yaml'), { entries: { reporter: join(cwd, 'main.cjs') } });
     expect(notes).toEqual(warning);
-  }),
-);
+  }));
 
-test('a service that writes nothing gets a hint about its routes', { tags: 'slow' }, () =>
+test('a service that writes nothing gets a hint about its routes', () =>
   withFiles(async (run) => {
     const { code, out } = await run('explore reports.yaml --entry reporter=idle.cjs --faults none');
     expect([code, out.replaceAll('\n', ' ')]).toEqual([3, expect.stringContaining('An entry gets no HTTP requests')]);
-  }),
-);
+  }));
 
 test.each(['run', 'test', 'validate'])('%s takes an entry together with a module', (command) =>
   withFiles(async (run) => {
@@ -108,7 +104,7 @@ test.each([
   }),
 );
 
-test('the library searches and replays an entry', { tags: 'slow' }, () =>
+test('the library searches and replays an entry', () =>
   withFiles(async (_, cwd) => {
     const entries = { reporter: pathToFileURL(join(cwd, 'main.cjs')) };
     const { violated, counterexample, text } = await exploreScenario(
@@ -119,8 +115,7 @@ test('the library searches and replays an entry', { tags: 'slow' }, () =>
     expect(text).toContain('runScenario(scenario, { entries, replay:');
     const replayed = await runScenario({ yaml: reports }, { entries, replay: counterexample?.token ?? '' });
     expect(JSON.stringify(replayed.trace)).toContain('A day has two reports.');
-  }),
-);
+  }));
 
 test('the library rejects a wrong entry', () =>
   withFiles(async (_, cwd) => {

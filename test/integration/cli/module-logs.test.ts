@@ -34,7 +34,7 @@ export const billing = async ({ pool }) => {
   };
 };`;
 
-test('no way of logging is real I/O, or reaches standard output', { tags: ['slow', 'posix'] }, () =>
+test('no way of logging is real I/O, or reaches standard output', { tags: 'posix' }, () =>
   inFolder(async (cwd) => {
     writeFiles(cwd, { 'charges.yaml': charges, 'logs.mjs': source });
     const run = async (...command: string[]) => {

@@ -3,6 +3,7 @@ import type pg from 'pg';
 import { describe, expect, test } from 'vitest';
 import { exploreScenario, type Poller, runScenario } from '../../../src/index.js';
 import { jobs, search, violated } from '../../support/modules/scenarios.js';
+import { withSlowRows } from '../../support/slow.js';
 
 const lease = "locked_until = now() + interval '30 seconds'";
 const claimSql = `UPDATE jobs SET ${lease} WHERE NOT done AND (locked_until IS NULL OR locked_until < now())`;
@@ -39,7 +40,7 @@ const correctWorkers = {
   ),
 };
 
-describe('a pause', { tags: 'slow' }, () => {
+describe('a pause', () => {
   const yaml = `${jobs}survives: [races, pauses]\n`;
 
   async function explorePauses(worker: Poller) {
@@ -48,19 +49,28 @@ describe('a pause', { tags: 'slow' }, () => {
     return { statuses: conditions.map(({ condition, status }) => `${condition} ${status}`), counterexample };
   }
 
-  test.each(Object.entries(buggyWorkers))('breaks %s, also in a replay and a saved scenario', async (_, worker) => {
-    const { statuses, counterexample } = await explorePauses(worker);
-    expect(statuses).toEqual(['races held', 'pauses failed']);
-    const programs = { worker };
-    const replayed = await runScenario({ yaml }, { programs, replay: counterexample?.token });
-    const saved = await runScenario({ yaml: counterexample?.scenario ?? '' }, { programs });
-    for (const { trace } of [replayed, saved])
-      expect(trace.invariants.filter(({ verdict }) => verdict === 'violated')).toMatchObject([{ name: 'one-report' }]);
-  });
+  withSlowRows(test, { except: ['an unfenced write'] }).each(Object.entries(buggyWorkers))(
+    'breaks %s, also in a replay and a saved scenario',
+    async (_, worker) => {
+      const { statuses, counterexample } = await explorePauses(worker);
+      expect(statuses).toEqual(['races held', 'pauses failed']);
+      const programs = { worker };
+      const replayed = await runScenario({ yaml }, { programs, replay: counterexample?.token });
+      const saved = await runScenario({ yaml: counterexample?.scenario ?? '' }, { programs });
+      for (const { trace } of [replayed, saved])
+        expect(trace.invariants.filter(({ verdict }) => verdict === 'violated')).toMatchObject([
+          { name: 'one-report' },
+        ]);
+    },
+  );
 
-  test.each(Object.entries(correctWorkers))('does not break a fenced write with %s', async (_, worker) => {
-    expect(await explorePauses(worker)).toEqual({ statuses: ['races held', 'pauses held'], counterexample: null });
-  });
+  test.each(Object.entries(correctWorkers))(
+    'does not break a fenced write with %s',
+    { tags: 'slow' },
+    async (_, worker) => {
+      expect(await explorePauses(worker)).toEqual({ statuses: ['races held', 'pauses held'], counterexample: null });
+    },
+  );
 });
 
 describe('a second poller does not hide one that stops after an error', { tags: 'slow' }, () => {

@@ -8,7 +8,7 @@ import { openOutbox, relayScenario as yaml } from './pollers.js';
 
 afterEach(() => vi.restoreAllMocks());
 
-describe('a limit ends a search with a partial report', { tags: 'slow' }, () => {
+describe('a limit ends a search with a partial report', () => {
   /** Calls `act` in one start of a relay, which has no lease if it claims its rows. */
   function searchUntil(start: number, act: Poller, take: 'read' | 'claim', options: ExploreOptions = {}) {
     let starts = 0;
@@ -29,12 +29,12 @@ describe('a limit ends a search with a partial report', { tags: 'slow' }, () => 
     expect(text.replace(/\s+/g, ' ')).toContain('The search is incomplete: inbox-sim used more than 1536 MiB');
   });
 
-  test('memory, after a violation', async () => {
+  test('memory, after a violation', { tags: 'slow' }, async () => {
     const result = await searchUntil(30, fillMemory, 'claim');
     expect(result).toMatchObject({ verdict: 'violated', complete: false, counterexample: { violated: ['drained'] } });
   });
 
-  test.each([undefined, 'local'])('the size of a reply, with postgres: %s', async (postgres) => {
+  test.each([undefined, 'local'])('the size of a reply, with postgres: %s', { tags: 'slow' }, async (postgres) => {
     const relay: Poller = (context) => {
       const { read, publish } = openOutbox(context);
       return () => read().then(publish, () => context.pool.query('SELECT generate_series(0, 10000)'));
@@ -83,7 +83,7 @@ describe('a limit ends a search with a partial report', { tags: 'slow' }, () => 
     expect(queries).toBeLessThan(10);
   });
 
-  test('the next search gets the memory back', async () => {
+  test('the next search gets the memory back', { tags: 'slow' }, async () => {
     const script = fileURLToPath(new URL('./search-after-limit.mjs', import.meta.url));
     const { stdout } = await promisify(execFile)(process.execPath, [script], { timeout: 120_000 });
     expect(stdout).toBe('held\ninconclusive\nheld\nheld\n');

@@ -9,6 +9,7 @@ import { IdleStatements } from '../../../src/simulator/explore/search/idle-state
 import { explored } from '../../support/explore.js';
 import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
+import { withSlowRows } from '../../support/slow.js';
 import { buggyPollers, relayScenario } from './pollers.js';
 
 const server = openServer({ limits: { scenarioMilliseconds: 600_000 } });
@@ -18,8 +19,10 @@ afterEach(() => vi.restoreAllMocks());
 const oneFault: FaultBound = { faults: ['lost-reply'], maxFaults: 1, crashes: 0 };
 const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
 
-describe('a planted bug is found', { tags: 'slow' }, () => {
-  test.each(Object.entries(buggyPollers))('%s', (_, relay) =>
+describe('a planted bug is found', () => {
+  withSlowRows(test, { except: ['a backoff grows without a cap after two idle polls'] }).each(
+    Object.entries(buggyPollers),
+  )('%s', (_, relay) =>
     withModules({ relay }, true, async () => {
       const scenario = loadValidScenario(relayScenario);
       const base = { source: relayScenario, scenario, branch: null, variant: null, processes: 1 };
@@ -34,7 +37,7 @@ describe('a planted bug is found', { tags: 'slow' }, () => {
   );
 });
 
-describe('the reductions lose no result', { tags: 'slow' }, () => {
+describe('the reductions lose no result', () => {
   const source = `
 id: idle
 databases:
@@ -129,7 +132,7 @@ steps: [{ run: worker }]
     },
   };
 
-  test.each(Object.entries(rounds))('%s', async (_, round) => {
+  withSlowRows(test, { except: ['a lock of one session'] }).each(Object.entries(rounds))('%s', async (_, round) => {
     const reduced = await observe(round);
     turnReductionsOff();
     const { results } = await observe(round);

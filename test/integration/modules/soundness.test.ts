@@ -9,6 +9,7 @@ import type { FaultBound } from '../../../src/simulator/explore/search/bound.js'
 import { explored as exploreGraph, naively, noFaults } from '../../support/exhaustive.js';
 import { explored } from '../../support/explore.js';
 import { openServer } from '../../support/server.js';
+import { withSlowRows } from '../../support/slow.js';
 
 const server = openServer({ limits: { scenarioMilliseconds: 600_000 } });
 afterAll(() => server.close());
@@ -65,10 +66,12 @@ const cases: readonly (readonly [string, string, Programs[string], FaultBound, n
   ['a timer that races with a write', daemon, racesWithTimer, { ...noFaults, maxFaults: 1 }, 1],
 ];
 
-test.each(cases)('%s', { tags: 'slow' }, (_, source, worker, bound, processes) =>
-  withModules({ worker }, true, async () => {
-    const { ends } = await explored(server, source, { bound, processes });
-    expect(ends).toEqual((await exploreGraph(source, bound, naively(server), processes)).ends);
-    expect(ends.map(({ violated }) => violated)).toEqual([[], ['is-two']]);
-  }),
+withSlowRows(test, { except: ['a timer that races with a write'] }).each(cases)(
+  '%s',
+  (_, source, worker, bound, processes) =>
+    withModules({ worker }, true, async () => {
+      const { ends } = await explored(server, source, { bound, processes });
+      expect(ends).toEqual((await exploreGraph(source, bound, naively(server), processes)).ends);
+      expect(ends.map(({ violated }) => violated)).toEqual([[], ['is-two']]);
+    }),
 );

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type ExploreOptions, exploreScenario } from '../../../src/index.js';
+import { withSlowRows } from '../../support/slow.js';
 import { textbookModules } from './textbook.js';
 
 const cases: readonly (readonly [wrong: string, right: string, survives: string[], ExploreOptions['faults']])[] = [
@@ -16,9 +17,8 @@ const cases: readonly (readonly [wrong: string, right: string, survives: string[
   ['lease', 'lease', ['races', 'pauses'], []],
 ];
 
-test.each(cases)(
+withSlowRows(test, { except: ['check-then-insert', 'inbox-ttl'] }).each(cases)(
   'the %s bug fails, and a correct %s passes',
-  { tags: 'slow' },
   async (wrong, right, survives, faults) => {
     const exploreDesign = async (name: string) => {
       const path = new URL(`../../support/conditions/textbook/${name}.yaml`, import.meta.url);

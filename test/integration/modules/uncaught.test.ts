@@ -41,7 +41,7 @@ const withoutListeners: Handler = ({ connectionString }) => {
   };
 };
 
-describe('an uncaught error after a fault', { tags: 'slow' }, () => {
+describe('an uncaught error after a fault', () => {
   test('is reported once, with its fix', async () => {
     const text = await readRejection(
       exploreScenario({ yaml }, { programs: { billing: withoutListeners }, faults: ['lost-reply'] }),
@@ -82,7 +82,7 @@ describe('an uncaught error after a fault', { tags: 'slow' }, () => {
     expect(await readRejection(search)).toContain('duplicate key');
   });
 
-  test('fails every command', () =>
+  test('fails every command', { tags: 'slow' }, () =>
     inFolder(async (cwd) => {
       const createModule = (query: string) => `export const billing = ({ pool }) => async ({ value, commitOffset }) => {
         const stored = pool.query(${query});
@@ -121,5 +121,6 @@ describe('an uncaught error after a fault', { tags: 'slow' }, () => {
       ]);
       const grade = await run('run save-boris --module pays-once.mjs');
       expect([grade.code, grade.err]).toEqual([1, expect.stringContaining(problem)]);
-    }));
+    }),
+  );
 });

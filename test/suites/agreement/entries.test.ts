@@ -1,8 +1,13 @@
 import { test } from 'vitest';
 import { expectAgreement } from '../../support/entries/comparison.js';
 
-test.for(['relay-logs-failed-send', 'message-upsert', 'message-marks-afterwards'])(
-  'explore --entry --depth 1 agrees with verify on %s',
-  { tags: 'slow' },
-  (name, context) => expectAgreement(name, context, 1),
-);
+const tagsByService = {
+  'relay-logs-failed-send': [],
+  'message-upsert': ['slow'],
+  'message-marks-afterwards': ['slow'],
+};
+
+for (const [name, tags] of Object.entries(tagsByService))
+  test(`explore --entry --depth 1 agrees with verify on ${name}`, { tags }, (context) =>
+    expectAgreement(name, context, 1),
+  );

@@ -6,7 +6,6 @@ import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { codeBlocks, commandsOf, readText, translations } from '../../support/pages.js';
 import { smallWorld } from '../../support/play.js';
-import { withSlowRows } from '../../support/slow.js';
 import { writeFiles } from '../../support/write-files.js';
 
 async function expectToRun(command: string, cwd: string): Promise<void> {
@@ -39,17 +38,13 @@ function writeReadmeScenario(folder: string): void {
 const pagesWithCommands = translations.map(({ en }) => en).filter((path) => commandsOf(readText(path)).length > 0);
 
 // A page has up to a dozen commands, which take long on a slow machine.
-withSlowRows(test, { except: ['README.md'] }).each(pagesWithCommands)(
-  'the commands in %s run',
-  { timeout: 300_000 },
-  async (path) => {
-    await inFolder(async (folder) => {
-      writeSuite(join(folder, 'lessons'));
-      if (path === 'README.md') writeReadmeScenario(folder);
-      for (const command of commandsOf(readText(path))) await expectToRun(command, folder);
-    });
-  },
-);
+test.each(pagesWithCommands)('the commands in %s run', { timeout: 300_000 }, async (path) => {
+  await inFolder(async (folder) => {
+    writeSuite(join(folder, 'lessons'));
+    if (path === 'README.md') writeReadmeScenario(folder);
+    for (const command of commandsOf(readText(path))) await expectToRun(command, folder);
+  });
+});
 
 test('the scenario on the PostgreSQL page loads the migrations of its project', async () => {
   const [scenario = ''] = codeBlocks(readText('docs/reference/simulation/postgresql.md'), 'yaml');

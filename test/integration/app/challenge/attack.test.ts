@@ -7,9 +7,9 @@ import { loadFile } from '../../../../src/app/load.js';
 import { readScenario } from '../../../../src/app/scenario-files.js';
 import { runBranch } from '../../../../src/simulator/engine/run.js';
 import { inFolder } from '../../../support/cli.js';
-import { writeFiles } from '../../../support/write-files.js';
 import { root } from '../../../support/pages.js';
 import { openServer } from '../../../support/server.js';
+import { writeFiles } from '../../../support/write-files.js';
 import { renderFeedback } from './feedback-text.js';
 import { billing, charge, checkThenInsert, mark, solutions, usual, withInbox } from './solutions.js';
 
@@ -27,10 +27,20 @@ test('every bundled fix challenge has three correct and three buggy test solutio
   expect(tested.map(([id]) => id).sort()).toEqual(ids.filter((id) => load(id).scenario.challenge?.kind === 'mend'));
 });
 
+/** The gate grades these: one design of each shape, for a consumer, an endpoint and a relay. */
+const gateSolutions: Readonly<Record<string, readonly string[]>> = {
+  'save-boris': ['a key on the payments', 'the marker last', 'no COMMIT'],
+  'keep-every-order': ['one statement', 'a send in the transaction'],
+  'mend-the-relay': ['a mark on all rows'],
+  'two-billings': ['NOT EXISTS'],
+  'get-past-the-bad-order': ['any error puts it aside'],
+};
+
 describe.each(Object.entries(solutions))('in %s', (id, { right, wrong }) => {
+  const listTags = (name: string) => (gateSolutions[id]?.includes(name) ? [] : ['slow']);
   for (const [end, some] of Object.entries({ won: right, lost: wrong }))
     for (const [name, texts] of Object.entries(some))
-      test(`${name} is ${end}`, { tags: 'slow', timeout: 120_000 }, async () => {
+      test(`${name} is ${end}`, { tags: listTags(name), timeout: 120_000 }, async () => {
         const result = await attacked(id, texts);
         expect(result).toMatchObject({ kind: end });
         if (end === 'lost') expect(renderFeedback(result, texts)).toMatchSnapshot();

@@ -8,12 +8,13 @@ import { readScenario } from '../../../../src/app/scenario-files.js';
 import { findConcurrencyLesson } from '../../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../../src/simulator/course/current-course.js';
 import { openServer } from '../../../support/server.js';
+import { withSlowRows } from '../../../support/slow.js';
 import { renderFeedback } from './feedback-text.js';
 import { billing, charge, checkThenInsert, mark, usual } from './solutions.js';
 
 const server = openServer();
 afterAll(() => server.close());
-const slow = { tags: 'slow', timeout: 120_000 };
+const options = { timeout: 120_000 };
 const loadText = (text: string) => loadFile({ target: '', path: '', name: '', text }, 'en');
 /** The input alone defeats some bugs, so their tests skip the search with faults. */
 const withoutFaults = (id: string) =>
@@ -30,21 +31,23 @@ const relay = (query: string): PartTexts => ({
   'code:relay': `${query}\nfor each row\nsend\nUPDATE outbox SET sent = true WHERE event_id = :event_id\nend`,
 });
 
-test.each(['save-boris', 'the-order-sent-twice', 'move-the-commit', 'work-and-bookmark', 'two-billings'])(
-  'an id cursor and a short-lived inbox lose %s',
-  slow,
-  async (id) => {
-    const sentences: string[] = [];
-    for (const code of [cursor('>='), usual.toSpliced(5, 0, cleanUp('1 day'))]) {
-      const end = await attack(withoutFaults(id), billing(code, timedInbox), server);
-      sentences.push(end.kind === 'lost' ? `${end.what.en} ${end.why.en}` : end.kind);
-    }
-    expect(sentences).toEqual([
-      'Vera never paid for order-2. For order-2, line 2 found a row, so line 5 was skipped.',
-      'Boris paid twice for order-2. A duplicate of order-2 arrived in a new record a day later. Line 6 had already deleted it from inbox, so line 4 wrote to payments again.',
-    ]);
-  },
-);
+withSlowRows(test, { except: ['save-boris'] }).each([
+  'save-boris',
+  'the-order-sent-twice',
+  'move-the-commit',
+  'work-and-bookmark',
+  'two-billings',
+])('an id cursor and a short-lived inbox lose %s', options, async (id) => {
+  const sentences: string[] = [];
+  for (const code of [cursor('>='), usual.toSpliced(5, 0, cleanUp('1 day'))]) {
+    const end = await attack(withoutFaults(id), billing(code, timedInbox), server);
+    sentences.push(end.kind === 'lost' ? `${end.what.en} ${end.why.en}` : end.kind);
+  }
+  expect(sentences).toEqual([
+    'Vera never paid for order-2. For order-2, line 2 found a row, so line 5 was skipped.',
+    'Boris paid twice for order-2. A duplicate of order-2 arrived in a new record a day later. Line 6 had already deleted it from inbox, so line 4 wrote to payments again.',
+  ]);
+});
 
 test.each<[string, string, PartTexts]>([
   ['a short memory', 'the-order-sent-twice', billing(usual.toSpliced(1, 0, cleanUp('5 seconds')), timedInbox)],
@@ -73,11 +76,13 @@ test.each<[string, string, PartTexts]>([
   ['identical lines', 'save-boris', billing(usual.toSpliced(3, 0, charge, charge))],
   ['a rollback', 'save-boris', billing(usual.with(5, 'ROLLBACK'))],
   ['a deleted payment', 'save-boris', billing(['DELETE FROM payments', ...usual])],
-])('explains %s', slow, async (_, id, texts) => {
+])('explains %s', options, async (_, id, texts) => {
   expect(renderFeedback(await attack(withoutFaults(id), texts, server), texts)).toMatchSnapshot();
 });
 
-test.each<[string, string, PartTexts]>([
+withSlowRows(test, { except: ['a race between lines', 'an offset commit inside the transaction'] }).each<
+  [string, string, PartTexts]
+>([
   ['a race between lines', 'two-billings', {}],
   ['a race under REPEATABLE READ', 'two-billings', billing(checkThenInsert('BEGIN ISOLATION LEVEL REPEATABLE READ'))],
   [
@@ -108,7 +113,7 @@ test.each<[string, string, PartTexts]>([
     'save-boris',
     billing(usual.toSpliced(1, 0, cleanUp('1 month')), timedInbox),
   ],
-])('explains %s', slow, async (_, id, texts) => {
+])('explains %s', options, async (_, id, texts) => {
   expect(renderFeedback(await attack(loadFile(readScenario(id), 'en'), texts, server), texts)).toMatchSnapshot();
 });
 
@@ -164,7 +169,7 @@ steps:
     ['a custom invariant', '', custom, [reserve, 'commit offset']],
     ['a win with some faults', 'faults: [crash-before, crash-after], max-faults: 2', once, usual.with(3, ship)],
     ['a win without faults', 'max-faults: 0, instances: 2', once, usual.with(3, ship)],
-  ])('gets feedback with %s', slow, async (_, keys, invariant, code) => {
+  ])('gets feedback with %s', options, async (_, keys, invariant, code) => {
     const texts = { 'code:worker': code.join('\n') };
     expect(renderFeedback(await attack(loadText(source(keys, invariant)), texts, server), texts)).toMatchSnapshot();
   });

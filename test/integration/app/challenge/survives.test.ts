@@ -131,7 +131,7 @@ test.each([
   expect(warnings).toBe('');
 });
 
-describe('grading', { tags: 'slow', timeout: 60_000 }, () => {
+describe('grading', { timeout: 60_000 }, () => {
   test('a win says what was tested', async () => {
     const results = [await grade(seats('all'), sell()), await grade(seats(null, { keys: 'instances: 2' }), lostUpdate)];
     expect(results.map((result) => result.kind === 'won' && result.tried.en)).toMatchInlineSnapshot(`
@@ -149,13 +149,17 @@ describe('grading', { tags: 'slow', timeout: 60_000 }, () => {
     });
   });
 
-  test.each(['races', 'backlog'])('code that fails on invented inputs does not escape %s', async (condition) => {
-    const loaded = seats(condition);
-    for (const copy of [loaded, await publish(loaded)])
-      expect(summarize(await grade(copy, sell('UPDATE shows SET sold = :seats')))).toBe(`lost: ${condition}`);
-  });
+  test.each(['races', 'backlog'])(
+    'code that fails on invented inputs does not escape %s',
+    { tags: 'slow' },
+    async (condition) => {
+      const loaded = seats(condition);
+      for (const copy of [loaded, await publish(loaded)])
+        expect(summarize(await grade(copy, sell('UPDATE shows SET sold = :seats')))).toBe(`lost: ${condition}`);
+    },
+  );
 
-  test("a trial that cannot test the author's solution counts for nobody", async () => {
+  test("a trial that cannot test the author's solution counts for nobody", { tags: 'slow' }, async () => {
     const loaded = seats('backlog', { code: 'text UNIQUE' });
     const result = await grade(loaded, sell());
     expect(result).toMatchObject({
@@ -165,7 +169,9 @@ describe('grading', { tags: 'slow', timeout: 60_000 }, () => {
     expect(await grade(await publish(loaded), sell())).toEqual(result);
   });
 
-  test("a cancellation without its order is excused, although the author's solution needs no pause", async () => {
+  test("a cancellation without its order is excused, although the author's solution needs no pause", {
+    tags: 'slow',
+  }, async () => {
     const { text } = readScenario('release-the-reservation');
     const { branches, challenge } = parse(text);
     const { goal, solution } = challenge;
@@ -183,6 +189,7 @@ describe('grading', { tags: 'slow', timeout: 60_000 }, () => {
 
   test.each(['now()', 'current_date', ...['MI', 'MS'].map((unit) => `to_char(now(), '${unit}')`)])(
     'an idempotency key with %s loses',
+    { tags: 'slow' },
     async (time) => {
       const { text } = readScenario('charge-the-card-once');
       const { branches, challenge } = load(text).scenario;

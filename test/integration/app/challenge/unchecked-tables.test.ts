@@ -80,6 +80,6 @@ test('an invariant can read a table through a view or a role', async () => {
   expect(await find(load([count, log], ['one-row-per-event'], { effect: 'log' }))).toEqual(['cinema.shows']);
 });
 
-test.each(bundledChallengeIds())('%s checks every table', { tags: 'slow' }, async (id) => {
+test.each(bundledChallengeIds())('%s checks every table', async (id) => {
   expect(await find(loadFile(readScenario(id), 'en'))).toEqual([]);
 });

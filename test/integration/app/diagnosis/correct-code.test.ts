@@ -22,7 +22,7 @@ function listCorrectMutants(scenario: Scenario) {
   );
 }
 
-test('no scenario and no correct solution in the repository gets a hint', { tags: 'slow', timeout: 60_000 }, () => {
+test('no scenario and no correct solution in the repository gets a hint', { timeout: 60_000 }, () => {
   const hints: unknown[] = [];
   let solutionCount = 0;
   for (const path of globSync(patterns, { cwd: root })) {

@@ -19,7 +19,7 @@ afterAll(async () => {
   await server.close();
 });
 const loaded = loadFile(readScenario('save-boris'), 'en');
-const options = { tags: 'slow', timeout: 60_000 };
+const options = { timeout: 60_000 };
 const edit = (from: string, to: string) => usual.join('\n').replace(from, to).split('\n');
 const toFile = (lines: readonly string[], indent = '    ') =>
   `code:\n  billing: |\n${lines.map((line) => `${indent}${line}\n`).join('')}`;

@@ -139,7 +139,7 @@ describe('an edited run', () => {
     ]);
   });
 
-  it('is saved with its skipped steps if the script needs them', { tags: 'slow' }, async () => {
+  it('is saved with its skipped steps if the script needs them', async () => {
     const edits: Edit[] = [{ kind: 'fault', fault: 'crash-after', at: point(3, 'sql', 1, 'anna') }];
     const spec = { ...lesson, source: { lesson: 'stale-dashboard' }, edits };
     const { steps } = await shown(spec);

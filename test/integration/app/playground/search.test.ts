@@ -90,7 +90,7 @@ test('blames the scenario for SQL that PostgreSQL rejects', async () => {
   await expect(searched({ source: { text } })).rejects.toThrow(/^scenario.yaml:2: databases: d: PostgreSQL says/);
 });
 
-test('keeps the finished conditions of a thorough search that is stopped', { tags: ['slow'] }, async () => {
+test('keeps the finished conditions of a thorough search that is stopped', async () => {
   const isPastDuplicates = ({ trial }: SearchProgress) => trial !== undefined && trial.condition !== 'duplicates';
   const { verdict, endedBy, report } = await searched({ thorough: true }, isPastDuplicates);
   const statuses = report.en.checklist.map(({ status }) => status);

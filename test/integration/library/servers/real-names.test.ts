@@ -101,7 +101,7 @@ const defaultPrivilegeSteps: Step[] = [
   ['@hardened', 'ALTER DEFAULT PRIVILEGES REVOKE SELECT ON TABLES FROM guest; DROP ROLE guest'],
 ];
 
-describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
+describe('on a temporary server', { tags: 'posix' }, () => {
   let postgres: PostgresServer;
   const run = (...steps: Step[]) => runSteps(postgres.url, steps);
 
@@ -110,7 +110,7 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
   });
   afterAll(() => postgres.close());
 
-  test('databases and roles behave as on a direct connection', async () => {
+  test('databases and roles behave as on a direct connection', { tags: 'slow' }, async () => {
     const server = await startServer();
     onTestFinished(server.stop);
     const steps = [...databaseSteps, ...roleSteps, ...defaultPrivilegeSteps];
@@ -210,7 +210,7 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
     ).toEqual(['preset', 'lost', 'ALTER', 'DROP']);
   });
 
-  test('a client can create its own role and database named app', async () => {
+  test('a client can create its own role and database named app', { tags: 'slow' }, async () => {
     await using fresh = await startPostgres();
     const identity = "SELECT current_user, current_database(), current_setting('is_superuser')";
     const admin = (sql: string): Step => ['postgres@postgres', sql];
@@ -226,32 +226,36 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
     ).toEqual(['DROP', 'CREATE', 'CREATE', 'app,app,off', 'inbox_sim_default,inbox_sim_default,on', 'DROP']);
   });
 
-  test.each(['IF EXISTS app', 'app'])('postgres stays the default database after DROP DATABASE %s', async (target) => {
-    await using fresh = await startPostgres();
-    const admin = createClient(fresh.url, 'postgres@postgres');
-    await admin.connect();
-    onTestFinished(() => admin.end());
-    const createSlot = "SELECT slot_name FROM pg_create_logical_replication_slot('relay', 'test_decoding')";
-    await admin.query(createSlot);
-    await admin.query('CREATE TABLE marks AS SELECT 7');
-    await admin.query(`DROP DATABASE ${target}`);
-    expect(await runSteps(fresh.url, [['', 'SELECT * FROM marks']])).toEqual(['7']);
-    await admin.query('CREATE DATABASE app');
-    await admin.query('CREATE TABLE later (id int)');
-    fresh.inject('commit to later: error 40001');
-    await expect(admin.query('INSERT INTO later VALUES (1)')).rejects.toMatchObject({ code: '40001' });
-    expect(
-      await runSteps(fresh.url, [
-        ['', 'CREATE TABLE marks AS SELECT 8; SELECT current_database(), * FROM marks'],
-        ['', createSlot],
-        ['@postgres', "SELECT count(*) FROM pg_logical_slot_get_changes('relay', NULL, NULL) WHERE data ~ 'marks'"],
-        ['@postgres', 'GRANT CONNECT ON DATABASE postgres TO app; SELECT * FROM marks'],
-        ['@postgres', 'DROP DATABASE app'],
-        ['', 'SELECT 1'],
-      ]),
-    ).toEqual(['app,8', 'relay', '1', '7', 'DROP', '3D000 database "app" does not exist']);
-    expect(fresh.rewrites()).toEqual([{ kind: 'alias', statement: 'GRANT CONNECT ON DATABASE postgres TO app' }]);
-  });
+  test.each(['IF EXISTS app', 'app'])(
+    'postgres stays the default database after DROP DATABASE %s',
+    { tags: 'slow' },
+    async (target) => {
+      await using fresh = await startPostgres();
+      const admin = createClient(fresh.url, 'postgres@postgres');
+      await admin.connect();
+      onTestFinished(() => admin.end());
+      const createSlot = "SELECT slot_name FROM pg_create_logical_replication_slot('relay', 'test_decoding')";
+      await admin.query(createSlot);
+      await admin.query('CREATE TABLE marks AS SELECT 7');
+      await admin.query(`DROP DATABASE ${target}`);
+      expect(await runSteps(fresh.url, [['', 'SELECT * FROM marks']])).toEqual(['7']);
+      await admin.query('CREATE DATABASE app');
+      await admin.query('CREATE TABLE later (id int)');
+      fresh.inject('commit to later: error 40001');
+      await expect(admin.query('INSERT INTO later VALUES (1)')).rejects.toMatchObject({ code: '40001' });
+      expect(
+        await runSteps(fresh.url, [
+          ['', 'CREATE TABLE marks AS SELECT 8; SELECT current_database(), * FROM marks'],
+          ['', createSlot],
+          ['@postgres', "SELECT count(*) FROM pg_logical_slot_get_changes('relay', NULL, NULL) WHERE data ~ 'marks'"],
+          ['@postgres', 'GRANT CONNECT ON DATABASE postgres TO app; SELECT * FROM marks'],
+          ['@postgres', 'DROP DATABASE app'],
+          ['', 'SELECT 1'],
+        ]),
+      ).toEqual(['app,8', 'relay', '1', '7', 'DROP', '3D000 database "app" does not exist']);
+      expect(fresh.rewrites()).toEqual([{ kind: 'alias', statement: 'GRANT CONNECT ON DATABASE postgres TO app' }]);
+    },
+  );
 
   test('faults work in each database, for each role', async () => {
     await run(
@@ -298,7 +302,7 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
     expect(await run(['', "SELECT 'apple' < 'Banana'"])).toEqual(['false']);
   });
 
-  test('mapNames maps every name, and a system locale applies', async () => {
+  test('mapNames maps every name, and a system locale applies', { tags: 'slow' }, async () => {
     await using mapped = await startPostgres({ mapNames: true, locale: 'C' });
     const results = await runSteps(mapped.url, [
       ['', 'CREATE DATABASE w1'],

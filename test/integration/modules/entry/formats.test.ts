@@ -101,7 +101,7 @@ function runInNode(mainFile: string): unknown {
   return JSON.parse(execFileSync(process.execPath, [...options, mainFile], { encoding: 'utf8', timeout: 60_000 }));
 }
 
-describe('the files of an entry', { tags: ['slow'] }, () => {
+describe('the files of an entry', () => {
   test.each(Object.entries(nodeServices))('each start behaves like a new Node process: %s', (_name, files) =>
     withService(files, async (start, mainFile) => {
       const expected = runInNode(mainFile);

@@ -9,7 +9,7 @@ import { writeFiles } from '../../../support/write-files.js';
 const withOptions = (compilerOptions: object): Files => ({ 'tsconfig.json': JSON.stringify({ compilerOptions }) });
 const twice = (...reports: unknown[]) => [reports, reports];
 
-describe('a TypeScript entry', { tags: ['slow'] }, () => {
+describe('a TypeScript entry', () => {
   test.each<[string, Files, string | undefined]>([
     ['nodenext', withOptions({ module: 'nodenext' }), 'true'],
     ['CommonJS', withOptions({ module: 'CommonJS' }), 'true'],

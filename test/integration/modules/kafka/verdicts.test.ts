@@ -1,14 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { exploreScenario } from '../../../../src/index.js';
 import { charges, held, violated } from '../../../support/modules/scenarios.js';
+import { withSlowRows } from '../../../support/slow.js';
 import { batch, consumer, outbox, relay, search } from './services.js';
 
 const wrongBalance = violated(1, 'counter-matches-events');
 const stuck = violated(1, 'drained');
 const onePayment = batch.replace(/.*e2.*\n/, '');
 
-describe('a search of a kafkajs consumer', { tags: 'slow', timeout: 120_000 }, () => {
-  test.each([
+describe('a search of a kafkajs consumer', { timeout: 120_000 }, () => {
+  withSlowRows(test, { except: ['correct', 'swallows'] }).each([
     ['correct', held],
     ['swallows', wrongBalance],
     ['not-awaited', wrongBalance],
@@ -34,10 +35,14 @@ describe('a search of a kafkajs consumer', { tags: 'slow', timeout: 120_000 }, (
     expect(await search(onePayment, consumer(variables), { faults: ['error'] })).toEqual(expected);
   });
 
-  test.each(['correct', 'exits'])('ends if a record always fails in the design %s', async (DESIGN) => {
-    const poisoned = onePayment.replace('balance int', 'balance int CHECK (balance < 5)');
-    expect(await search(poisoned, consumer({ DESIGN }), { maxFaults: 0 })).toEqual(violated(0, 'drained'));
-  });
+  test.each(['correct', 'exits'])(
+    'ends if a record always fails in the design %s',
+    { tags: 'slow' },
+    async (DESIGN) => {
+      const poisoned = onePayment.replace('balance int', 'balance int CHECK (balance < 5)');
+      expect(await search(poisoned, consumer({ DESIGN }), { maxFaults: 0 })).toEqual(violated(0, 'drained'));
+    },
+  );
 
   test.each([
     ['correct', held],
@@ -55,23 +60,25 @@ describe('a search of a kafkajs consumer', { tags: 'slow', timeout: 120_000 }, (
     expect(await search(onePayment, consumer({ DESIGN }), { faults: ['rebalance'] })).toEqual(expected);
   });
 
-  test.each([
+  withSlowRows(test, { except: ['waits-for-two'] }).each([
     ['correct', held],
     ['waits-for-two', wrongBalance],
   ])('also delivers a batch record by record to the design %s', async (DESIGN, expected) => {
     expect(await search(batch, consumer({ DESIGN }), { faults: ['crash-before'] })).toEqual(expected);
   });
 
-  test('finds a batch that is committed although a failed heartbeat has ended it', async () => {
+  test('finds a batch that is committed although a failed heartbeat has ended it', { tags: 'slow' }, async () => {
     expect(await search(batch, consumer({ DESIGN: 'leaves-batch' }), { faults: ['rebalance'] })).toEqual(wrongBalance);
   });
 
-  test('finds a loss early with two instances, although the second one repairs most schedules', async () => {
+  test('finds a loss early with two instances, although the second one repairs most schedules', {
+    tags: 'slow',
+  }, async () => {
     const options = { processes: 2, faults: ['crash-after'], budget: { schedules: 30 } } as const;
     expect(await search(charges, consumer({ DESIGN: 'not-awaited' }), options)).toEqual(wrongBalance);
   });
 
-  test('tries a rebalance as a part of races', async () => {
+  test('tries a rebalance as a part of races', { tags: 'slow' }, async () => {
     const yaml = `${onePayment}survives: [races]`;
     const entries = consumer({ DESIGN: 'buffers' });
     const { verdict, text } = await exploreScenario({ yaml }, { entries, faults: ['crash-before'] });
@@ -79,8 +86,8 @@ describe('a search of a kafkajs consumer', { tags: 'slow', timeout: 120_000 }, (
   });
 });
 
-describe('a search of a kafkajs relay', { tags: 'slow', timeout: 120_000 }, () => {
-  test.each([
+describe('a search of a kafkajs relay', { timeout: 120_000 }, () => {
+  withSlowRows(test, { except: ['correct', 'gives-up'] }).each([
     ['correct', held],
     ['marks-first', violated(1, 'no-lost-event')],
     ['no-acks', violated(1, 'no-lost-event')],
@@ -94,9 +101,13 @@ describe('a search of a kafkajs relay', { tags: 'slow', timeout: 120_000 }, () =
     [{ SENDS: '6' }, 'violated'],
     [{ SENDS: '1', RETRIES: '15' }, 'violated'],
     [{ SENDS: '1', RETRIES: '1000' }, 'held'],
-  ])('counts only the sends of the code as attempts in an outage: %o', async (variables, expected) => {
-    const entries = relay({ DESIGN: 'gives-up', ...variables });
-    const { verdict } = await exploreScenario({ yaml: `${outbox}survives: [outages]` }, { entries, faults: [] });
-    expect(verdict).toBe(expected);
-  });
+  ])(
+    'counts only the sends of the code as attempts in an outage: %o',
+    { tags: 'slow' },
+    async (variables, expected) => {
+      const entries = relay({ DESIGN: 'gives-up', ...variables });
+      const { verdict } = await exploreScenario({ yaml: `${outbox}survives: [outages]` }, { entries, faults: [] });
+      expect(verdict).toBe(expected);
+    },
+  );
 });

@@ -14,7 +14,6 @@ import { bundledText } from '../../../support/bundled.js';
 import { explored } from '../../../support/explore.js';
 import { loadValidScenario } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -42,7 +41,7 @@ function storyOf({ counterexample }: Exploration): string | undefined {
 }
 
 describe('faults in actors', () => {
-  withSlowRows(it, { except: ['a BEGIN before the fetch', 'passes with fixed values'] }).each([
+  it.each([
     ['an inbox consumer', consumer(inbox), FAULT_KINDS],
     ['an outbox writer and a relay', outbox([write, ...relay]), FAULT_KINDS],
     ['two relays', outbox([write, ...relay, ...relay.map((step) => step.replace('R:', 'W:'))]), []],
@@ -56,7 +55,7 @@ describe('faults in actors', () => {
 
   const dualWrite = outbox(["W: INSERT INTO orders VALUES ('e1')", 'W: {produce: e1}'], 'orders');
   const markLater = consumer([fetch, findFresh, saveFresh, claim, commitOffset]);
-  withSlowRows(it, { except: ['no inbox', 'dual write'] }).each([
+  it.each([
     ['no inbox', consumer([fetch, save, commitOffset]), 'one-row-per-event', '0 1 2! restart 1 2 3'],
     ['claim first', consumer([fetch, claim, saveFresh, commitOffset]), 'no-lost-event', '0 1 2! restart 1 2 4'],
     ['mark later', markLater, 'one-row-per-event', '0 1 2 3! restart 1 2 3 4 5'],

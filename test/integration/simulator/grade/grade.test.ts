@@ -10,7 +10,6 @@ import { bundledScenarios, courseIds } from '../../../support/bundled.js';
 import { type FakeHandler, fakeProgram } from '../../../support/fake-program.js';
 import { loadValidScenario } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
 import { correct, wrong } from './handlers.js';
 
 const server = openServer();
@@ -50,7 +49,7 @@ it.each([
   expect(await grade(correct[handler], lesson)).toEqual({ failure: null, bugs: [], schedules });
 });
 
-withSlowRows(it, { only: ['beginsOnPool', 'noRollback'] }).each([
+it.each([
   ['answersFromSnapshot', 'concurrent-duplicate', ['applied-for-duplicate']],
   ['doesNothing', 'duplicate-900', ['nothing-stored']],
   ['alwaysUnknown', 'select-then-insert-race', ['never-stored']],
@@ -93,7 +92,7 @@ it.each([
   expect([failure?.kind, bugs]).toEqual([kind, [mistake]]);
 });
 
-describe('the trials', { tags: 'slow' }, () => {
+describe('the trials', () => {
   const trialOf = (id: string) => loadValidScenario(readScenario(id).text);
   const faultsOf = (operation: string) => [createFault('error', operation)];
   const tryOut = (handler: FakeHandler, id: string) =>
@@ -105,7 +104,7 @@ describe('the trials', { tags: 'slow' }, () => {
     expect(await tryOut(correct.inbox, id)).toMatchObject({ failure: null, bugs: [] });
   });
 
-  withSlowRows(it, { only: ['readsAfterwards'] }).each([
+  it.each([
     ['readsAfterwards', 'each-fault'],
     ['rejectsInvalid', 'invalid-records'],
     ['retries', 'retries-run-out'],
@@ -115,7 +114,7 @@ describe('the trials', { tags: 'slow' }, () => {
     expect(await tryOut(correct[handler], id)).toMatchObject({ failure: null, bugs: [] });
   });
 
-  withSlowRows(it, { only: ['leaksOnDuplicate', 'neverReconnects'] }).each([
+  it.each([
     ['exitsAtBegin', 'each-fault', 'program', 'exits-on-error'],
     ['rejectsOnError', 'each-fault', 'violation', 'rejects-valid'],
     ['conflictIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],

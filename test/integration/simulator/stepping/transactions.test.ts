@@ -7,7 +7,6 @@ import { scenarioToSave } from '../../../../src/simulator/stepping/manual-run.js
 import { eventsOf } from '../../../../src/simulator/trace/steps.js';
 import { loadValidScenario, play } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { withSlowRows } from '../../../support/slow.js';
 
 const server = openServer();
 afterAll(() => server.close());
@@ -31,7 +30,7 @@ steps:
 `;
 const base = { source, scenario: loadValidScenario(source), branch: null, variant: null, processes: 1 };
 
-withSlowRows(test, { except: ['lost-reply'] }).each(FAULT_KINDS)(
+test.each(FAULT_KINDS)(
   'an edit injects %s into each request of a transaction, and the result can be saved',
   async (fault) => {
     const run = uneditedRun(base, await play(server, source, { withPicture: true }));

@@ -1,7 +1,11 @@
 import { test } from 'vitest';
+import { withSlowRows } from '../../../support/slow.js';
 import { expectSameAsNode, generateProgram, listSeeds } from './harness.js';
 import { runtimeGenerators } from './runtime-probes.js';
 
-test.for(listSeeds(10))('timers and dates behave as in Node in generated program %i', { tags: 'slow' }, (seed) =>
-  expectSameAsNode(generateProgram(seed, runtimeGenerators, 5)),
+const seeds = listSeeds(10);
+
+withSlowRows(test, { except: seeds.slice(0, 2) }).each(seeds)(
+  'timers and dates behave as in Node in generated program %i',
+  (seed) => expectSameAsNode(generateProgram(seed, runtimeGenerators, 5)),
 );

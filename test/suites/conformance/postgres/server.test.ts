@@ -18,5 +18,5 @@ describeConformance(
     await ask('CREATE DATABASE temporary');
     return openPostgres(url.replace(/postgres$/, 'temporary'), { host: nodeHost, isTemporary: true });
   },
-  { only: [describeSchemas] },
+  { only: [describeSchemas], quick: [] },
 );

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EngineRefusal, type Session } from '../../../../src/servers/postgres/database.js';
 import { done, failed, inserted, refusedByName } from '../../../support/answers.js';
-import { withSlowRows } from '../../../support/slow.js';
 import { historySchema, tryInbox } from './history-schema.js';
 import type { ServerOf } from './suite.js';
 
@@ -70,18 +69,14 @@ export function describeSessions(server: ServerOf): void {
       );
     });
 
-    const slowRows: [string, string, string][] = [
+    const changes: [setting: string, statement: string, where: string][] = [
+      ['search_path', "DO $$ BEGIN EXECUTE 'SET search_' || 'path TO pg_catalog'; END $$", ''],
+      ['inbox_sim.now', "DO $$ BEGIN EXECUTE $a$SET inbox_sim.now = '2001-01-01'$a$; END $$", ''],
       ['search_path', "SELECT set_config(lower('SEARCH_PATH'), 'pg_catalog', length('') > 0)", 'in a transaction'],
       ['search_path', "DO $$ BEGIN EXECUTE 'SET LOCAL search_' || 'path TO pg_catalog'; END $$", 'in a transaction'],
       ['TimeZone', "DO $$ BEGIN EXECUTE $a$SET timezone = 'Europe/Moscow'$a$; COMMIT; PERFORM 1 / 0; END $$", ''],
     ];
-
-    const changes: [setting: string, statement: string, where: string][] = [
-      ['search_path', "DO $$ BEGIN EXECUTE 'SET search_' || 'path TO pg_catalog'; END $$", ''],
-      ['inbox_sim.now', "DO $$ BEGIN EXECUTE $a$SET inbox_sim.now = '2001-01-01'$a$; END $$", ''],
-      ...slowRows,
-    ];
-    withSlowRows(it, { only: slowRows }).each(changes)(
+    it.each(changes)(
       'that changes %s by %s is rejected, and the next session finds it unchanged',
       async (setting, statement, where) => {
         const [first, second] = (await sessions('first', 'second')) as [Session, Session];

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../../../src/servers/postgres/database.js';
-import { withSlowRows } from '../../../support/slow.js';
 import type { ServerOf } from './suite.js';
 
 const schema = `CREATE FUNCTION log_in(tenant text) RETURNS text
@@ -56,16 +55,16 @@ export function describeSettings(server: ServerOf): void {
       expect([await read(a, name), await read(b, name), await read(a, name)]).toEqual(['on', 'off', 'on']);
     });
 
-    withSlowRows(it, { except: ["SET LOCAL app.tenant = 'x'"] }).each([
-      "SET LOCAL app.tenant = 'x'",
-      "SELECT set_config('app.tenant', 'x', true)",
-    ])('lasts until the end of the transaction after %s', async (statement) => {
-      const [a, b] = await two();
-      await a.begin();
-      await a.execute(statement);
-      expect([await read(b, 'app.tenant'), await read(a, 'app.tenant')]).toEqual(['', 'x']);
-      await a.commit();
-      expect([await read(b, 'app.tenant'), await read(a, 'app.tenant')]).toEqual(['', '']);
-    });
+    it.each(["SET LOCAL app.tenant = 'x'", "SELECT set_config('app.tenant', 'x', true)"])(
+      'lasts until the end of the transaction after %s',
+      async (statement) => {
+        const [a, b] = await two();
+        await a.begin();
+        await a.execute(statement);
+        expect([await read(b, 'app.tenant'), await read(a, 'app.tenant')]).toEqual(['', 'x']);
+        await a.commit();
+        expect([await read(b, 'app.tenant'), await read(a, 'app.tenant')]).toEqual(['', '']);
+      },
+    );
   });
 }

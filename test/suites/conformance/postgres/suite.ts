@@ -81,12 +81,12 @@ const parts: readonly Part[] = [
   describeNotifications,
 ];
 
-/** Defines the suite for an engine, or `only` some parts. All parts but the `quick` ones are tagged `slow`. */
+/** Defines the suite for an engine, or `only` some parts. If `quick` is given, the other parts are slow. */
 export function describeConformance(
   name: string,
   traits: EngineTraits,
   open: () => DatabaseServer | Promise<DatabaseServer>,
-  { only = parts, quick = [] }: { readonly only?: readonly Part[]; readonly quick?: readonly Part[] },
+  { only = parts, quick = only }: { readonly only?: readonly Part[]; readonly quick?: readonly Part[] } = {},
 ): void {
   describe(name, () => {
     let server: DatabaseServer;

@@ -54,7 +54,7 @@ test('a loss without a cause ends with its faulty line, or else with the command
   expect([await readEnding('SELECT 1', 'commit offset'), await readEnding('commit offset')]).toMatchSnapshot();
 });
 
-test('the failing schedule gives the edited code to every instance', { tags: 'slow' }, async () => {
+test('the failing schedule gives the edited code to every instance', async () => {
   const loaded = loadFile(readScenario('two-billings'), 'en');
   const schedule = new FailingSchedule(loaded, (await attack(loaded, {}, server)) as Loss);
   const serializable = billing(checkThenInsert('BEGIN ISOLATION LEVEL SERIALIZABLE'));

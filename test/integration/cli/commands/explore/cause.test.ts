@@ -3,7 +3,7 @@ import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../.
 
 const commitsFirst = consumer(`commit offset\n${idempotentInsert}`);
 
-test('a counterexample of the ordinary search is explained with the lines of the file', { tags: 'slow' }, async () => {
+test('a counterexample of the ordinary search is explained with the lines of the file', async () => {
   const { cause } = await exploreJson(commitsFirst, '--faults', 'crash-after');
   expect(cause).toContain('Line 12 committed the offset');
   for (const format of ['text', 'markdown']) {

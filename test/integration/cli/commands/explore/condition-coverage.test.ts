@@ -35,7 +35,7 @@ survives: [outages]
 steps: [{ run: { process: billing, until: idle } }]
 `;
 
-describe('a line that only a condition reaches', { tags: 'slow' }, () => {
+describe('a line that only a condition reaches', () => {
   test('gets no warning, unlike one that nothing tests', async () => {
     const { verdict, text } = await exploreScenario({ yaml }, { faults: ['error'] });
     expect(verdict).toBe('held');

@@ -72,7 +72,7 @@ test('names a missed rebalance, and shows the operation after the last step', as
   expect(head(await exploreText(subscribers, '--faults', 'none'))).toMatchSnapshot();
 });
 
-test('both ways to test without a missed rebalance work', { tags: 'slow' }, async () => {
+test('both ways to test without a missed rebalance work', async () => {
   const oneInstance = subscribers.replace('    instances: 2\n', '').replace('notifier-1', 'notifier');
   const ownPartitions = oneInstance.replace(
     'subscribe: true',
@@ -96,7 +96,7 @@ test('an actor does not continue past its blocked statement', async () => {
   expect([complete, ends.map(({ violated }) => violated)]).toEqual([true, [[]]]);
 });
 
-test('does not blame a missed rebalance for a race between different records', { tags: 'slow' }, async () => {
+test('does not blame a missed rebalance for a race between different records', async () => {
   const lostUpdate = `${charges.replace(/^processes:\n.*\n/m, '')}processes:
   billing:
     program: handler

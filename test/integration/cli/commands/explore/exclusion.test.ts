@@ -13,7 +13,7 @@ invariants:
 steps: [{ run: api, request: { event_id: e1 } }, { run: worker }]
 `;
 
-test('the "survives" line of a failure names what else it leaves out', { tags: 'slow' }, async () => {
+test('the "survives" line of a failure names what else it leaves out', async () => {
   const report = (await exploreText(yaml, '--thorough', '--faults', 'none')).replace(/\s+/g, ' ');
   const [line = ''] = report.match(/survives: \[.*?\]/) ?? [];
   expect(report).toContain(`${line} This also leaves out backlog, which could not be fully tested`);

@@ -36,7 +36,7 @@ test('it is not injected where it equals a crash', async () => {
   expect([code, schedules]).toEqual([0, 1]);
 });
 
-test('it hits an actor between its steps', { tags: 'slow' }, async () => {
+test('it hits an actor between its steps', async () => {
   const { callSites, counterexample } = await exploreJson(actor, '--faults', 'shutdown');
   expect(callSites.map(({ step, verdict }) => `${step?.label} ${verdict}`)).toEqual([
     'fetch held',

@@ -14,7 +14,7 @@ async function summarize(source: string, ...flags: string[]) {
   return { code, ...Object.fromEntries(conditions.map(({ condition, status }) => [condition, status])) };
 }
 
-describe('explore with conditions', { tags: ['slow'] }, () => {
+describe('explore with conditions', () => {
   test.each(['--lang=en', '--lang=ru', '--format=markdown'])('reports a failed condition with %s', async (flag) => {
     expect(await exploreText(racing, flag)).toMatchSnapshot();
   });

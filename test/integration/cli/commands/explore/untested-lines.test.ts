@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { exploreScenario } from '../../../../../src/index.js';
 import { consumer, exploreJson, exploreText, idempotentInsert, jobQueue } from '../../../../support/explore-file.js';
-import { withSlowRows } from '../../../../support/slow.js';
 
 const job = "('j1', now())";
 const finish = "UPDATE jobs SET state = 'done' WHERE state = 'new'";
@@ -60,18 +59,15 @@ const cases: [name: string, source: string, exitCode: number, lines: string[]][]
   ['a function wrote', callsFunction, 0, ['14 DELETE jobs never-ran warning']],
 ];
 
-withSlowRows(test, { except: ['an else and error handlers', 'no write ran', 'writes inside WITH'] }).each(cases)(
-  '%s',
-  async (_, source, exitCode, lines) => {
-    const { code, coverage } = await exploreJson(source);
-    const found = coverage.untestedLines.map(
-      ({ line, label, reason, severity }) => `${line} ${label} ${reason} ${severity}`,
-    );
-    expect([code, found]).toEqual([exitCode, lines]);
-  },
-);
+test.each(cases)('%s', async (_, source, exitCode, lines) => {
+  const { code, coverage } = await exploreJson(source);
+  const found = coverage.untestedLines.map(
+    ({ line, label, reason, severity }) => `${line} ${label} ${reason} ${severity}`,
+  );
+  expect([code, found]).toEqual([exitCode, lines]);
+});
 
-test('instances share their lines', { tags: 'slow' }, async () => {
+test('instances share their lines', async () => {
   const { coverage } = await exploreJson(
     jobQueue(job, `${finish}\n${cleanup}`),
     '--processes',
@@ -89,7 +85,7 @@ test.for(['en', 'ru'])('the report and the fault table name them in %s', async (
   expect(await exploreText(source, '--lang', lang)).toMatchSnapshot();
 });
 
-test('the library has no verdict if no write ran', { tags: 'slow' }, async () => {
+test('the library has no verdict if no write ran', async () => {
   const { verdict } = await exploreScenario({ yaml: jobQueue(job, neverRuns, noBadState) });
   expect(verdict).toBe('inconclusive');
 });

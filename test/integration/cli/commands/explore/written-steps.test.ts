@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { exploreScenario } from '../../../../../src/index.js';
 import { consumer, exploreJson, exploreText, idempotentInsert } from '../../../../support/explore-file.js';
-import { withSlowRows } from '../../../../support/slow.js';
 
 const correct = `${idempotentInsert}\ncommit offset`;
 const deletion = '[{ delete-records: { topic: triggers, partition: 0, before: 1 } }, { run: starter }]';
@@ -23,20 +22,17 @@ const cases: [name: string, source: string, flags: string[], exitCode: number, e
   ['a restart, which is a shutdown', autoCommit, ['--faults', 'crash-after'], 0, 'excluded-fault'],
 ];
 
-withSlowRows(test, { except: ['an error that the search does not inject', '--faults none'] }).each(cases)(
-  'the written steps violate an invariant: %s',
-  async (_, source, flags, exitCode, excuse) => {
-    const { code, writtenSteps, counterexample } = await exploreJson(source, ...flags);
-    expect({ code, writtenSteps, violated: counterexample?.violated }).toEqual({
-      code: exitCode,
-      writtenSteps: {
-        violations: [{ invariant: 'once-per-fact', isDeclared: source === declared, excuse }],
-        failsOtherwise: false,
-      },
-      violated: excuse ? undefined : ['once-per-fact'],
-    });
-  },
-);
+test.each(cases)('the written steps violate an invariant: %s', async (_, source, flags, exitCode, excuse) => {
+  const { code, writtenSteps, counterexample } = await exploreJson(source, ...flags);
+  expect({ code, writtenSteps, violated: counterexample?.violated }).toEqual({
+    code: exitCode,
+    writtenSteps: {
+      violations: [{ invariant: 'once-per-fact', isDeclared: source === declared, excuse }],
+      failsOtherwise: false,
+    },
+    violated: excuse ? undefined : ['once-per-fact'],
+  });
+});
 
 test('the written steps are the counterexample', async () => {
   expect(await exploreText(rare)).toMatchSnapshot();
@@ -46,7 +42,7 @@ test('a declared violation is no pass either', async () => {
   expect((await exploreText(declared)).split('\n\n')[0]).toMatchSnapshot();
 });
 
-test('the library never says that such an invariant held', { tags: 'slow' }, async () => {
+test('the library never says that such an invariant held', async () => {
   const unavoidable = consumer(correct, { steps: deletion }).replace('invariants: [', 'invariants: [no-lost-event, ');
   const results = [];
   for (const yaml of [rare, declared, unavoidable]) results.push((await exploreScenario({ yaml })).verdict);

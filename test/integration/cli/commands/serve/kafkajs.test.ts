@@ -20,12 +20,10 @@ const open = () => Stage.open({ kind: 'simulated', scenario });
 describe('kafkajs on serve', () => {
   test('members share a topic, commit, are killed and resume', async () =>
     shareAndResume(await open(), subject, false));
-  test('continues after lost replies to a produce and a commit', { tags: 'slow' }, async () =>
-    loseReplies(await open(), subject),
-  );
-  test('reads back gzip', { tags: 'slow' }, async () => compress(await open(), subject));
-  test('administers topics and describes a group', { tags: 'slow' }, async () => administer(await open(), subject));
-  test('commits a transaction', { tags: 'slow' }, async () => commitOnce(await open(), subject));
-  test('continues when leaders change', { tags: 'slow' }, async () => surviveElections(await open(), subject));
-  test('is refused sasl', { tags: 'slow' }, async () => beRefused(await open(), subject, 'sasl'));
+  test('continues after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
+  test('reads back gzip', async () => compress(await open(), subject));
+  test('administers topics and describes a group', async () => administer(await open(), subject));
+  test('commits a transaction', async () => commitOnce(await open(), subject));
+  test('continues when leaders change', async () => surviveElections(await open(), subject));
+  test('is refused sasl', async () => beRefused(await open(), subject, 'sasl'));
 });

@@ -48,7 +48,7 @@ function runTest(cwd: string, flags: readonly string[], text = seats) {
   return cli(['test', 'seats.yaml', '--no-snapshots', ...flags], { cwd });
 }
 
-describe('test --mutants', { tags: 'slow', timeout: 120_000 }, () => {
+describe('test --mutants', { timeout: 120_000 }, () => {
   test('shows the survivors in every report, and passes', () =>
     inFolder(async (cwd) => {
       const names = ['json', 'tap', 'junit', 'github'];
@@ -105,7 +105,7 @@ describe('test --mutants', { tags: 'slow', timeout: 120_000 }, () => {
   });
 });
 
-test('a condition that cannot be tested fails the challenge', { tags: 'slow', timeout: 120_000 }, () =>
+test('a condition that cannot be tested fails the challenge', { timeout: 120_000 }, () =>
   inFolder(async (cwd) => {
     const onlyAnna = `- { name: only-anna, sql: SELECT 1 FROM tickets WHERE booking <> 'b-1', message: Unknown. }`;
     const text = `survives: [backlog]\n${seats.replace('- drained', `- drained\n  ${onlyAnna}`)}`;

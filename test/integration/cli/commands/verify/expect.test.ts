@@ -16,28 +16,25 @@ input:
 recovery-timeout: 2s
 `;
 
-test(
-  'a baseline that lacks an expected event fails in every report',
-  { tags: ['slow', 'posix'], timeout: 120_000 },
-  () =>
-    inFolder(async (cwd) => {
-      writeFileSync(join(cwd, 'service.yaml'), serviceFile);
-      const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
-      const reporters = ['default', 'json:json', 'junit:junit', 'tap:tap', 'github:github'].map(
-        (reporter) => `--reporter=${reporter}`,
-      );
-      const flags = ['--yes', '--postgres', (await sharedServer()).url, '--format=html', '--out=html', ...reporters];
-      const { code, out, err } = await program(['verify', 'service.yaml', ...flags], { cwd });
-      expect(code, out + err).toBe(1);
-      for (const report of [out, read('html')])
-        expect(report).toContain('1. record in orders: 1 row inserted into stock, no event');
-      for (const report of [out, ...['html', 'json', 'junit', 'tap', 'github'].map(read)])
-        expect(report).toContain('Expected 1 event, found 0.');
-      expect(JSON.parse(read('json'))).toMatchObject({
-        cases: [{ status: 'passed' }, { status: 'failed', findings: [{ code: 'expectation', line: 3 }] }],
-        inputs: [
-          { name: 'record in orders', rows: [{ table: 'stock', change: 'insert', count: 1 }], events: [], calls: [] },
-        ],
-      });
-    }),
+test('a baseline that lacks an expected event fails in every report', { tags: 'posix', timeout: 120_000 }, () =>
+  inFolder(async (cwd) => {
+    writeFileSync(join(cwd, 'service.yaml'), serviceFile);
+    const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
+    const reporters = ['default', 'json:json', 'junit:junit', 'tap:tap', 'github:github'].map(
+      (reporter) => `--reporter=${reporter}`,
+    );
+    const flags = ['--yes', '--postgres', (await sharedServer()).url, '--format=html', '--out=html', ...reporters];
+    const { code, out, err } = await program(['verify', 'service.yaml', ...flags], { cwd });
+    expect(code, out + err).toBe(1);
+    for (const report of [out, read('html')])
+      expect(report).toContain('1. record in orders: 1 row inserted into stock, no event');
+    for (const report of [out, ...['html', 'json', 'junit', 'tap', 'github'].map(read)])
+      expect(report).toContain('Expected 1 event, found 0.');
+    expect(JSON.parse(read('json'))).toMatchObject({
+      cases: [{ status: 'passed' }, { status: 'failed', findings: [{ code: 'expectation', line: 3 }] }],
+      inputs: [
+        { name: 'record in orders', rows: [{ table: 'stock', change: 'insert', count: 1 }], events: [], calls: [] },
+      ],
+    });
+  }),
 );

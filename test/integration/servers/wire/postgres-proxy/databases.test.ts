@@ -9,7 +9,6 @@ const text = 'CREATE TABLE outbox (id int PRIMARY KEY); CREATE PUBLICATION event
 const peek = `SELECT FROM pg_logical_slot_peek_binary_changes('relay', NULL, NULL, 'proto_version', '1', 'publication_names', 'events')`;
 
 test('a client gets the database that it names, with its own tables and slots', {
-  tags: 'slow',
   timeout: 60_000,
 }, async () => {
   const server = await startServer({ allowsReplication: true });

@@ -3,7 +3,6 @@ import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/
 import type { CommitRule } from '../../../../../src/servers/wire/postgres-proxy/commit-rule.js';
 import { sharedServer } from '../../../../support/embedded-server.js';
 import { execute, flush, query, type RawClient, sync, text, until, useProxy } from '../../../../support/proxied.js';
-import { withSlowRows } from '../../../../support/slow.js';
 
 const bench = useProxy(
   `CREATE TABLE payments (id int PRIMARY KEY); CREATE TABLE notes (id int);
@@ -60,52 +59,49 @@ const forms: Record<string, Form> = {
   },
 };
 
-withSlowRows(describe, { except: ['a Query alone', 'END as an Execute'] }).each(Object.entries(forms))(
-  '%s',
-  (_name, { before, sent, reply, beforeError }) => {
-    async function commit(fault: CommitRule['fault']): Promise<RawClient> {
-      const client = await bench.raw();
-      if (before) await client.send(...before.sent).take(before.upTo);
-      arm(fault);
-      return client.send(...sent);
-    }
-    const outcome = async () => ({ story: bench.story(), rows: await bench.rows('payments') });
+describe.each(Object.entries(forms))('%s', (_name, { before, sent, reply, beforeError }) => {
+  async function commit(fault: CommitRule['fault']): Promise<RawClient> {
+    const client = await bench.raw();
+    if (before) await client.send(...before.sent).take(before.upTo);
+    arm(fault);
+    return client.send(...sent);
+  }
+  const outcome = async () => ({ story: bench.story(), rows: await bench.rows('payments') });
 
-    it('is rolled back if the request is lost', async () => {
-      const client = await commit({ kind: 'lost-request' });
-      await Promise.all([client.closed, noSessions()]);
-      expect(client.lines).toEqual([]);
-      expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
-    });
+  it('is rolled back if the request is lost', async () => {
+    const client = await commit({ kind: 'lost-request' });
+    await Promise.all([client.closed, noSessions()]);
+    expect(client.lines).toEqual([]);
+    expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
+  });
 
-    it('stays committed if the reply is lost, and the client receives no part of the reply', async () => {
-      const client = await commit({ kind: 'lost-reply' });
-      await Promise.all([client.closed, noSessions()]);
-      expect(client.lines).toEqual([]);
-      expect(await outcome()).toEqual({ story: ['committed', 'fault, committed'], rows: ['1'] });
-    });
+  it('stays committed if the reply is lost, and the client receives no part of the reply', async () => {
+    const client = await commit({ kind: 'lost-reply' });
+    await Promise.all([client.closed, noSessions()]);
+    expect(client.lines).toEqual([]);
+    expect(await outcome()).toEqual({ story: ['committed', 'fault, committed'], rows: ['1'] });
+  });
 
-    it('is rolled back by an error, and the session stays usable', async () => {
-      const client = await commit({ kind: 'error', code: '40001' });
-      expect(await client.take()).toEqual([...beforeError, 'E 40001', 'Z I']);
-      expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
-      expect(await client.send(query(insert)).take()).toEqual([...inserted, 'Z I']);
-    });
+  it('is rolled back by an error, and the session stays usable', async () => {
+    const client = await commit({ kind: 'error', code: '40001' });
+    expect(await client.take()).toEqual([...beforeError, 'E 40001', 'Z I']);
+    expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
+    expect(await client.send(query(insert)).take()).toEqual([...inserted, 'Z I']);
+  });
 
-    it.each([
-      ['delay', { story: ['fault, not committed'], rows: [] }, ['fault, not committed', 'committed']],
-      ['late-reply', { story: ['committed', 'fault, committed'], rows: ['1'] }, ['committed', 'fault, committed']],
-    ] as const)('waits for the release of a %s', async (kind, whileHeld, story) => {
-      const client = await commit({ kind, milliseconds: null });
-      await held();
-      expect(await outcome()).toEqual(whileHeld);
-      expect(client.lines).toEqual([]);
-      bench.proxy.faults.release();
-      expect(await client.take()).toEqual([...reply, 'Z I']);
-      expect(await outcome()).toEqual({ story: [...story, 'released, committed'], rows: ['1'] });
-    });
-  },
-);
+  it.each([
+    ['delay', { story: ['fault, not committed'], rows: [] }, ['fault, not committed', 'committed']],
+    ['late-reply', { story: ['committed', 'fault, committed'], rows: ['1'] }, ['committed', 'fault, committed']],
+  ] as const)('waits for the release of a %s', async (kind, whileHeld, story) => {
+    const client = await commit({ kind, milliseconds: null });
+    await held();
+    expect(await outcome()).toEqual(whileHeld);
+    expect(client.lines).toEqual([]);
+    bench.proxy.faults.release();
+    expect(await client.take()).toEqual([...reply, 'Z I']);
+    expect(await outcome()).toEqual({ story: [...story, 'released, committed'], rows: ['1'] });
+  });
+});
 
 describe('a held commit', () => {
   it('keeps its locks, outlives its client, and happens on release', async () => {

@@ -4,7 +4,6 @@ import pg from 'pg';
 import { describe, expect, it } from 'vitest';
 import { encodeMessage } from '../../../../../src/servers/wire/postgres-framing/messages.js';
 import { execute, flush, query, type RawClient, sync, text, until, useProxy } from '../../../../support/proxied.js';
-import { withSlowRows } from '../../../../support/slow.js';
 
 const bench = useProxy(
   `CREATE TABLE payments (id int PRIMARY KEY); CREATE TABLE notes (id int); CREATE TABLE loud (id int);
@@ -43,7 +42,7 @@ async function provoked(client: RawClient, blocker: string, sent: readonly Buffe
   return reply;
 }
 
-withSlowRows(describe, { except: ['a Query'] }).each([
+describe.each([
   ['a Query', [query(insert)]],
   ['an Execute', [execute(insert), sync]],
   ['a function in a SELECT', [query('SELECT pay()')]],
@@ -115,7 +114,7 @@ it.each([
   expect(codes()).toEqual(['40001']);
 });
 
-withSlowRows(describe, { except: ['read committed'] }).each([
+describe.each([
   ['passing', 'read committed'],
   ['passing', 'repeatable read'],
   ['lasting', 'serializable'],

@@ -147,7 +147,7 @@ describe('the captured rows of a commit', () => {
     expect(bench.commits()).toEqual([['insert items 1|éя']]);
   });
 
-  it('are truncated at the limits without affecting the commit', { tags: 'slow' }, async () => {
+  it('are truncated at the limits without affecting the commit', async () => {
     const client = await bench.client();
     await client.query(`INSERT INTO items VALUES (0, repeat('a', ${reportLimits.rowBytes}))`);
     await client.query(`INSERT INTO items SELECT generate_series(1, ${reportLimits.rows + 1})`);

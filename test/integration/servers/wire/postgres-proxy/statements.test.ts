@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { serverErrors } from '../../../../../src/servers/wire/postgres-proxy/real-errors.js';
 import type { Statement, StatementFault } from '../../../../../src/servers/wire/postgres-proxy/statements.js';
 import { execute, query, type RawClient, sync, until, useProxy } from '../../../../support/proxied.js';
-import { withSlowRows } from '../../../../support/slow.js';
 
 const bench = useProxy(
   'CREATE TABLE notes (id int PRIMARY KEY, n int)',
@@ -22,7 +21,7 @@ async function replyOf(client: RawClient) {
 
 const update = (id: number) => `UPDATE notes SET n = 1 WHERE id = ${id}`;
 
-withSlowRows(describe, { except: ['a pipeline'] }).each([
+describe.each([
   ['a Query', (sql: string) => [query(sql)]],
   ['a pipeline', (sql: string) => [execute(sql), execute('SELECT 1'), sync]],
 ])('in %s', (_, form) => {

@@ -5,7 +5,6 @@ import { serveWire, type WireServer } from '../../../../../src/servers/wire/post
 import { type EmbeddedServer, openSharedServer, sharedServer } from '../../../../support/embedded-server.js';
 import { plainHost } from '../../../../support/plain-host.js';
 import { openServer } from '../../../../support/server.js';
-import { withSlowRows } from '../../../../support/slow.js';
 import {
   bind,
   close,
@@ -344,7 +343,7 @@ const nameQueries: [text: string, ...parameters: string[]][] = [
   ['SET SESSION AUTHORIZATION $user'],
 ];
 
-withSlowRows(describe, { except: ['the embedded PostgreSQL'] }).each([
+describe.each([
   ['the embedded PostgreSQL', async () => openServer()],
   ['a server', openSharedServer],
 ])('the wire server on %s', (_engine, openEngine) => {

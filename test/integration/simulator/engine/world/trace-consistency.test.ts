@@ -6,7 +6,6 @@ import { fetchedRecords } from '../../../../../src/simulator/trace/fetched-recor
 import { isCommitted, offsetOfEntry } from '../../../../../src/simulator/trace/partition-state.js';
 import { play } from '../../../../support/play.js';
 import { openServer } from '../../../../support/server.js';
-import { withSlowRows } from '../../../../support/slow.js';
 
 const server = openServer();
 afterAll(() => server.close());
@@ -102,7 +101,7 @@ function views(running: World): [unknown, unknown] {
 
 const seeds = Array.from({ length: 20 }, (_, seed) => seed);
 
-withSlowRows(test, { except: [0, 1, 2] }).each(seeds)(
+test.each(seeds)(
   'after each random step, the trace has the state of the broker and the clients: seed %i',
   async (seed) => {
     const steps = randomSteps(seed);

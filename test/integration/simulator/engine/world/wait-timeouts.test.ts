@@ -4,7 +4,6 @@ import { StepRefused } from '../../../../../src/simulator/engine/step-runner.js'
 import { openSharedServer } from '../../../../support/embedded-server.js';
 import { play } from '../../../../support/play.js';
 import { openServer } from '../../../../support/server.js';
-import { withSlowRows } from '../../../../support/slow.js';
 
 const update = (id: number) => `UPDATE t SET n = n + 1 WHERE id = ${id}`;
 const define = (body: string, clause = '') =>
@@ -95,7 +94,7 @@ const cases: [what: string, code: string, steps: string[], result: string, resul
   ],
 ];
 
-withSlowRows(describe, { except: ['PGlite'] }).each(['a server', 'PGlite'])('timeouts on %s', (engine) => {
+describe.each(['a server', 'PGlite'])('timeouts on %s', (engine) => {
   let server: DatabaseServer;
   beforeAll(async () => {
     server = engine === 'PGlite' ? openServer() : await openSharedServer();

@@ -5,7 +5,6 @@ import type { Run } from '../../../../../src/simulator/engine/run.js';
 import { openSharedServer } from '../../../../support/embedded-server.js';
 import { play, smallWorld } from '../../../../support/play.js';
 import { openServer } from '../../../../support/server.js';
-import { withSlowRows } from '../../../../support/slow.js';
 
 const engines = new Map<string, DatabaseServer>();
 beforeAll(async () => {
@@ -53,7 +52,7 @@ function summaryOf({ trace }: Run): string[] {
 
 const insert = (id: string) => `INSERT INTO t VALUES ('${id}', 1)`;
 
-withSlowRows(describe, { except: ['PGlite'] }).each(names)('a statement that waits, on %s', (engine) => {
+describe.each(names)('a statement that waits, on %s', (engine) => {
   const rows: [what: string, steps: string, lines: string[]][] = [
     [
       'resumes when the other session commits, and its step is judged by the final result',
@@ -225,13 +224,11 @@ withSlowRows(describe, { except: ['PGlite'] }).each(names)('a statement that wai
   });
 });
 
-withSlowRows(describe, { except: ['PGlite'] }).each(names)(
-  'a time limit that a transaction has set, on %s',
-  (engine) => {
-    const rows: [what: string, steps: string, ends: string[]][] = [
-      [
-        'ends a statement that waits for a lock, or for anything',
-        `  - A: BEGIN
+describe.each(names)('a time limit that a transaction has set, on %s', (engine) => {
+  const rows: [what: string, steps: string, ends: string[]][] = [
+    [
+      'ends a statement that waits for a lock, or for anything',
+      `  - A: BEGIN
   - A: UPDATE t SET n = 1
   - B: BEGIN
   - B: SET LOCAL lock_timeout = '2s'
@@ -247,11 +244,11 @@ withSlowRows(describe, { except: ['PGlite'] }).each(names)(
   - advance: 1h
   - A: COMMIT
     expect: {resumed: []}`,
-        [],
-      ],
-      [
-        'ends an idle session, and unblocks others',
-        `  - A: BEGIN
+      [],
+    ],
+    [
+      'ends an idle session, and unblocks others',
+      `  - A: BEGIN
   - A: SET LOCAL idle_in_transaction_session_timeout = '5s'
   - A: UPDATE t SET n = 1
   - B: UPDATE t SET n = n + 2 RETURNING n
@@ -282,11 +279,11 @@ withSlowRows(describe, { except: ['PGlite'] }).each(names)(
   - C.two: SELECT 1
     expect: {error: 25P04}
   - check: {tables: {shop.t: [[old, 2]]}}`,
-        ['A  idle_in_transaction_session_timeout', 'C two transaction_timeout'],
-      ],
-      [
-        'does not limit real time, ends with its savepoint and its transaction, and can be read',
-        `  - A: BEGIN
+      ['A  idle_in_transaction_session_timeout', 'C two transaction_timeout'],
+    ],
+    [
+      'does not limit real time, ends with its savepoint and its transaction, and can be read',
+      `  - A: BEGIN
   - A: UPDATE t SET n = 1
   - B: BEGIN
   - B: SET LOCAL lock_timeout = 1
@@ -307,20 +304,19 @@ withSlowRows(describe, { except: ['PGlite'] }).each(names)(
   - B: SHOW lock_timeout
     expect: {rows: [["0"]]}
   - advance: 2h`,
-        [],
-      ],
-    ];
-    test.each(rows)('%s', async (_, steps, ends) => {
-      const { trace, verdict } = await play(on(engine), shop(steps));
-      const ended = trace.flatMap((event) =>
-        event.kind === 'session-ended' ? [`${event.actor} ${event.session} ${event.timeout}`] : [],
-      );
-      expect([verdict, ended]).toEqual(['as-announced', ends]);
-    });
-  },
-);
+      [],
+    ],
+  ];
+  test.each(rows)('%s', async (_, steps, ends) => {
+    const { trace, verdict } = await play(on(engine), shop(steps));
+    const ended = trace.flatMap((event) =>
+      event.kind === 'session-ended' ? [`${event.actor} ${event.session} ${event.timeout}`] : [],
+    );
+    expect([verdict, ended]).toEqual(['as-announced', ends]);
+  });
+});
 
-withSlowRows(describe, { except: ['PGlite'] }).each(names)('a program that waits, on %s', (engine) => {
+describe.each(names)('a program that waits, on %s', (engine) => {
   test('pauses in its unit of work, and resumes after the step that releases the lock', async () => {
     const world = smallWorld(
       `  - publisher: {produce: e1}
@@ -344,30 +340,27 @@ withSlowRows(describe, { except: ['PGlite'] }).each(names)('a program that waits
   });
 });
 
-withSlowRows(describe, { except: ['PGlite'] }).each(names)(
-  'on %s, the statements that "each" sends after a wait',
-  (engine) => {
-    const unmet = async (steps: string) =>
-      summaryOf(await play(on(engine), shop(steps))).filter((line) => line.includes('expected'));
-    const insertEach = (values: string) => `
+describe.each(names)('on %s, the statements that "each" sends after a wait', (engine) => {
+  const unmet = async (steps: string) =>
+    summaryOf(await play(on(engine), shop(steps))).filter((line) => line.includes('expected'));
+  const insertEach = (values: string) => `
   - {C.one: "VALUES ${values}", as: ids}
   - C.one: INSERT INTO t VALUES (\${each.column1}, 1)
     each: ids`;
 
-    test('must succeed like the first', async () => {
-      const steps = `${insertEach("('a'), ('a')")}
+  test('must succeed like the first', async () => {
+    const steps = `${insertEach("('a'), ('a')")}
     fault: {delay: 1s}
   - advance: 2s`;
-      expect(await unmet(steps)).toEqual(['3 error: expected -, found 23505']);
-    });
+    expect(await unmet(steps)).toEqual(['3 error: expected -, found 23505']);
+  });
 
-    test('count for their own step, not for the one that released the lock', async () => {
-      const steps = `
+  test('count for their own step, not for the one that released the lock', async () => {
+    const steps = `
   - C.two: BEGIN
   - C.two: INSERT INTO t VALUES ('a', 0)${insertEach("('a'), ('b')")}
     expect: {count: 2}
   - {C.two: ROLLBACK, expect: {tag: ROLLBACK}}`;
-      expect(await unmet(steps)).toEqual([]);
-    });
-  },
-);
+    expect(await unmet(steps)).toEqual([]);
+  });
+});

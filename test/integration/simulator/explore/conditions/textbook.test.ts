@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { exploreScenario, runScenario } from '../../../../../src/index.js';
 import { readTextbook } from '../../../../support/conditions/check.js';
+import { withSlowRows } from '../../../../support/slow.js';
 
 const failingConditions = {
   'check-then-insert.wrong': ['races'],
@@ -21,7 +22,9 @@ const failingConditions = {
   'lost-update.right': [],
 };
 
-test.for(Object.entries(failingConditions))('%s', { tags: 'slow' }, async ([name, expected]) => {
+withSlowRows(test, { except: ['check-then-insert.wrong', 'key-with-time.wrong', 'key-with-time.right'] }).each(
+  Object.entries(failingConditions),
+)('%s', async (name, expected) => {
   const yaml = readTextbook(name);
   const { verdict, conditions = [] } = await exploreScenario({ yaml }, { thorough: true });
   const failures = conditions.filter(({ status }) => status === 'failed');

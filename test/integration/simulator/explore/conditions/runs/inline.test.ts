@@ -70,7 +70,7 @@ test.each(
     'a correct built-in program': history('inbox'),
     'a buggy built-in program': history('split-inbox-first'),
   }),
-)('outages: %s', { tags: 'slow' }, async (_, definition) => {
+)('outages: %s', async (_, definition) => {
   expect(await check(server, 'outages', definition)).toMatchSnapshot();
 });
 
@@ -102,7 +102,7 @@ test.each(
     'copies that are ignored': workerScenario(work('true'), {}, 'CREATE UNIQUE INDEX ON jobs (left(event_id, 2))'),
     'one job per minute': workerScenario(work("at < now() - n * interval '1 minute'"), { recovery: '5min' }),
   }),
-)('backlog: %s', { tags: 'slow' }, async (_, definition) => {
+)('backlog: %s', async (_, definition) => {
   expect(await check(server, 'backlog', definition)).toMatchSnapshot();
 });
 
@@ -128,6 +128,6 @@ test.each(
     'a failed copy alone': uniqueOrder,
     'no consumer': workerScenario(work('true')),
   }),
-)('replay: %s', { tags: 'slow' }, async (_, definition) => {
+)('replay: %s', async (_, definition) => {
   expect(await check(server, 'replay', definition)).toMatchSnapshot();
 });

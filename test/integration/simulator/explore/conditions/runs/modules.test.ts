@@ -116,6 +116,6 @@ test.each<[Condition, string, Programs, object]>([
   ['backlog', 'a full buffer that waits', { billing: buffering('wait') }, payments],
   ['replay', 'an hourly cleanup after 24 hours', { billing: paying(24) }, payments],
   ['replay', 'an hourly cleanup after 25 hours', { billing: paying(25) }, payments],
-])('%s: %s', { tags: 'slow' }, async (condition, _, programs, definition) => {
+])('%s: %s', async (condition, _, programs, definition) => {
   expect(await withModules(programs, true, () => check(server, condition, definition))).toMatchSnapshot();
 });
