@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from '../../support/browser/browser.js';

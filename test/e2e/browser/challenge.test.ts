@@ -17,7 +17,9 @@ const isOnTop = (part: Element) => {
   );
 };
 
-it('a standalone file without the simulator shows the goal and the code, and no lesson UI', async () => {
+it('a standalone file without the simulator shows the goal and the code, and no lesson UI', {
+  tags: 'slow',
+}, async () => {
   const student = await studentAt('scenarios/challenges/save-boris.yaml', 'laptop');
   const { page } = student;
   await page.route('**/assets/**', (route, request) => request.resourceType() === 'fetch' || route.continue());
@@ -31,7 +33,9 @@ it('a standalone file without the simulator shows the goal and the code, and no 
   expect(await axeFindings(page)).toEqual([]);
 });
 
-it('moves a line on a phone without a keyboard, keeps the text, and highlights the line with an error', async () => {
+it('moves a line on a phone without a keyboard, keeps the text, and highlights the line with an error', {
+  tags: 'slow',
+}, async () => {
   const student = await studentAt('save-boris', 'phone');
   const { page } = student;
   const editor = student.editor(code);
@@ -123,7 +127,7 @@ it('wins a break challenge with a fault on a line of code', async () => {
   expect(await student.end()).toBe('won');
 });
 
-it("shows the final challenge's whole pipeline before any code is written", async () => {
+it("shows the final challenge's whole pipeline before any code is written", { tags: 'slow' }, async () => {
   const page = await open(`${await servePlayground('build-it-all')}?embed`, readers.laptop);
   const pipeline = [':client', 'shop', 'db:shop', 'relay', ':kafka', 'billing', 'db:billing'];
   const links = () =>
@@ -138,7 +142,9 @@ it("shows the final challenge's whole pipeline before any code is written", asyn
   expect(await page.locator('[data-line]:visible').allTextContents()).toEqual(['1commit offset']);
 });
 
-it('says only that an attack succeeded, then shows the harm in an unchanged layout, and leads to the fault', async () => {
+it('says only that an attack succeeded, then shows the harm in an unchanged layout, and leads to the fault', {
+  tags: 'slow',
+}, async () => {
   const student = await studentAt('save-boris', 'laptop');
   const { page } = student;
   const firstLoss = page.locator('[data-part=shortening]');
@@ -165,23 +171,29 @@ it('says only that an attack succeeded, then shows the harm in an unchanged layo
     .toEqual(Array(2).fill('order-2, Boris, 300'));
 });
 
-it.each(['en', 'ru'])("lists the final challenge's goal, and shows its button on a laptop, in %s", async (lang) => {
-  const student = new Student(
-    await open(`${await servePlayground('build-it-all')}#lang=${lang}`, readers.laptop),
-    'laptop',
-  );
-  expect(await student.action('attack').evaluate(isOnTop)).toBe(true);
-  expect(await student.page.locator('.challenge-goal li:visible').count()).toBe(6);
-  await student.press(student.page.locator('.challenge-goal summary'));
-  await student.action('attack').focus();
-  const items = await student.page.locator('.challenge-goal li').all();
-  expect(await Promise.all(items.map((item) => item.evaluate(isOnTop)))).toEqual(Array(10).fill(true));
-  // The button does not hide the editor that has the focus.
-  await student.editor(code).focus();
-  expect(await student.editor(code).evaluate(isOnTop)).toBe(true);
-});
+it.each(['en', 'ru'])(
+  "lists the final challenge's goal, and shows its button on a laptop, in %s",
+  { tags: 'slow' },
+  async (lang) => {
+    const student = new Student(
+      await open(`${await servePlayground('build-it-all')}#lang=${lang}`, readers.laptop),
+      'laptop',
+    );
+    expect(await student.action('attack').evaluate(isOnTop)).toBe(true);
+    expect(await student.page.locator('.challenge-goal li:visible').count()).toBe(6);
+    await student.press(student.page.locator('.challenge-goal summary'));
+    await student.action('attack').focus();
+    const items = await student.page.locator('.challenge-goal li').all();
+    expect(await Promise.all(items.map((item) => item.evaluate(isOnTop)))).toEqual(Array(10).fill(true));
+    // The button does not hide the editor that has the focus.
+    await student.editor(code).focus();
+    expect(await student.editor(code).evaluate(isOnTop)).toBe(true);
+  },
+);
 
-it('replaces the selected text if the input arrives before the browser reports the selection', async () => {
+it('replaces the selected text if the input arrives before the browser reports the selection', {
+  tags: 'slow',
+}, async () => {
   const student = await studentAt('save-boris', 'laptop');
   const { page } = student;
   await page.route('**/assets/**', (route, request) => request.resourceType() === 'fetch' || route.continue());
@@ -195,7 +207,9 @@ it('replaces the selected text if the input arrives before the browser reports t
   expect(await student.textOf(code)).toBe('ROLLBACK');
 });
 
-it('underlines mistakes without PostgreSQL, in an editor with 80 columns and indented wraps', async () => {
+it('underlines mistakes without PostgreSQL, in an editor with 80 columns and indented wraps', {
+  tags: 'slow',
+}, async () => {
   const student = await studentAt('save-boris', 'laptop');
   const { page } = student;
   await page.route('**/assets/**', (route, request) => request.resourceType() === 'fetch' || route.continue());

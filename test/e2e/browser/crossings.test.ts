@@ -1,3 +1,5 @@
+// @module-tag slow
+
 // No arrow or label crosses a text, in any step of the learning path.
 
 import type { Page } from 'playwright-core';

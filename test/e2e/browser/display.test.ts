@@ -1,3 +1,5 @@
+// @module-tag slow
+
 // What a lesson's page shows, collapses and scrolls to, and in which language.
 
 import type { Page } from 'playwright-core';

@@ -55,7 +55,7 @@ async function accept(page: Page, label: string, key: string) {
 }
 
 describe('Write it', () => {
-  it("opens at the steps, and types over a selection within the page's policy", async () => {
+  it("opens at the steps, and types over a selection within the page's policy", { tags: 'slow' }, async () => {
     const page = await openEditor();
     await expect
       .poll(() => page.locator('.cm-scroller').evaluate((element) => element.scrollTop), { timeout: 20_000 })
@@ -93,7 +93,7 @@ describe('Write it', () => {
     await page.locator('[data-outdated=false]').waitFor();
   });
 
-  it('underlines runtime errors, and recovers from a runaway statement', async () => {
+  it('underlines runtime errors, and recovers from a runaway statement', { tags: 'slow' }, async () => {
     const page = await openEditor();
     await openFile(page, own.replace('id int', 'id intt'));
     await texts(page, '.cm-lintRange-error').toEqual(['intt']);
@@ -107,7 +107,7 @@ describe('Write it', () => {
     await texts(page, '.cm-lintRange-error').toEqual(['expect: { count: 1 }']);
   });
 
-  it('does not run a stopped text again while the reader is in another panel', async () => {
+  it('does not run a stopped text again while the reader is in another panel', { tags: 'slow' }, async () => {
     const page = await openEditor();
     await openFile(page, `${own}\n  - Anna: DO $$ BEGIN LOOP END LOOP; END $$`);
     await page.getByRole('button', { name: 'Stop' }).click();
@@ -118,7 +118,7 @@ describe('Write it', () => {
     expect(await page.locator('.write').getAttribute('data-status')).toBe('failed');
   });
 
-  it('autocompletes keys and names, and does not trap keyboard focus', async () => {
+  it('autocompletes keys and names, and does not trap keyboard focus', { tags: 'slow' }, async () => {
     const page = await openEditor({ colorScheme: 'dark' });
     const isFocused = () => page.locator('.write-text:focus-within').isVisible();
     await openFile(page, own);
@@ -138,7 +138,7 @@ describe('Write it', () => {
     expect(await download(page)).toEqual(['mine.yaml', `${own}\n  - crash: Anna`]);
   });
 
-  it('autocompletes a command of inline code, and leaves Enter alone after SQL', async () => {
+  it('autocompletes a command of inline code, and leaves Enter alone after SQL', { tags: 'slow' }, async () => {
     const page = await openEditor();
     const start = `${own}\nprocesses:\n  job:\n    program: poller\n    database: d\n    code: |\n      begin`;
     await openFile(page, start);
@@ -149,7 +149,9 @@ describe('Write it', () => {
     expect(await download(page)).toEqual(['mine.yaml', `${start}\n      commit\n      wait for notification`]);
   });
 
-  it('keeps an invalid draft and its undo history after closing and reloading, and returns to the lesson', async () => {
+  it('keeps an invalid draft and its undo history after closing and reloading, and returns to the lesson', {
+    tags: 'slow',
+  }, async () => {
     const page = await openEditor();
     const original = bundledText(lesson);
     await typeAtEnd(page, 'oops: 1');
@@ -166,7 +168,7 @@ describe('Write it', () => {
     expect(after).toEqual(['', 'oops: 1', '', 'oops: 1']);
   });
 
-  it('fits a phone, and rejects input that is too large or not text', async () => {
+  it('fits a phone, and rejects input that is too large or not text', { tags: 'slow' }, async () => {
     const page = await openEditor({ viewport: phone, hasTouch: true, isMobile: true }, '&lang=ru');
     const notice = () => texts(page, '.write [role=alert]');
     await openFile(page, '#'.repeat(limits.scenarioBytes + 1));

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 // The engine while it runs. engine-start.test.ts covers its download and start.
 
 import type { Page } from 'playwright-core';

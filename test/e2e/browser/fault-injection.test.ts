@@ -38,7 +38,9 @@ it('a new user on a phone can inject a fault and see the verdict in two taps', a
   expect(await page.locator(':focus').getAttribute('data-action')).toBe('next');
 });
 
-it("suggests a program's request, and obscures neither a fault nor the result on a phone", async () => {
+it("suggests a program's request, and obscures neither a fault nor the result on a phone", {
+  tags: 'slow',
+}, async () => {
   const page = await open(`${await servePlayground('relay-crash-after-ack')}#panel=break`, {
     viewport: phone,
     hasTouch: true,
@@ -61,7 +63,7 @@ it("suggests a program's request, and obscures neither a fault nor the result on
   expect(await axeFindings(page)).toEqual([]);
 });
 
-it('runs SQL queries, continues past the last step, and saves the run as a scenario', async () => {
+it('runs SQL queries, continues past the last step, and saves the run as a scenario', { tags: 'slow' }, async () => {
   const page = await open(`${await servePlayground('duplicate-900')}#at=end&panel=break`);
   await page.locator('[data-part=sql] summary').click();
   const statement = page.getByLabel('SQL statement');

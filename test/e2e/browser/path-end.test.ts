@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { axeFindings, useBrowser } from '../../support/browser/browser.js';

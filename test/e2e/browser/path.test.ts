@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { loadavg } from 'node:os';
 import { expect, it } from 'vitest';
 import { loadFile } from '../../../src/app/load.js';

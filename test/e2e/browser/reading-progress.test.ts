@@ -1,3 +1,5 @@
+// @module-tag slow
+
 // What counts as reading a lesson, and what the page shows on the way.
 
 import { join } from 'node:path';

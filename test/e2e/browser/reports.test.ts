@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { catalog } from '../../../src/app/catalog.js';
 import { loadSource } from '../../../src/app/playground/source.js';

@@ -115,7 +115,9 @@ describe.each(['this release', 'v0.8.0'])('a course that the worker of %s stored
   });
 });
 
-it('takes no outdated or cut file from an unfinished upload, and keeps one unfinished update', async () => {
+it('takes no outdated or cut file from an unfinished upload, and keeps one unfinished update', {
+  tags: 'slow',
+}, async () => {
   const course = await storeCourse();
   const lesson = join(course.folder, pageOf(1));
   const outdated = readFileSync(lesson);
@@ -136,7 +138,9 @@ it('takes no outdated or cut file from an unfinished upload, and keeps one unfin
   expect(await course.cacheNames()).toHaveLength(2);
 });
 
-it('keeps the course if the host refuses the script, or answers everything with an error or a notice', async () => {
+it('keeps the course if the host refuses the script, or answers everything with an error or a notice', {
+  tags: 'slow',
+}, async () => {
   const course = await storeCourse();
   course.host.failures.set(script, 403);
   for (const status of [0, 401, 403, 404, 200]) {
@@ -149,6 +153,7 @@ it('keeps the course if the host refuses the script, or answers everything with 
 
 it.each([404, 403, 200])(
   'retires without its script, on a host that answers a missing file with %i',
+  { tags: 'slow' },
   async (status) => {
     const { host, folder, page, cacheNames } = await storeCourse();
     host.missingStatus = status;

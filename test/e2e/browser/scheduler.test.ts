@@ -48,7 +48,7 @@ it('shows a lock wait, undoes a turn, continues from a file and stores the win',
   expect(await student.action('onward').getAttribute('href')).toMatch(/^two-billings\.html/);
 });
 
-it('stores neither a loss nor the opened solution, on a phone in ru', async () => {
+it('stores neither a loss nor the opened solution, on a phone in ru', { tags: 'slow' }, async () => {
   const page = await open(`${await servePlayground(id)}#lang=ru`, readers.phone);
   const student = new Student(page, 'phone');
   await student.runLines(turns(oneAfterTheOther));

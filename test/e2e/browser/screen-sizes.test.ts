@@ -1,3 +1,5 @@
+// @module-tag slow
+
 // Every lesson on a laptop and on a phone, in both languages.
 
 import type { Page } from 'playwright-core';

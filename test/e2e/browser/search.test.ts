@@ -52,7 +52,7 @@ it('finds the same violation as the CLI, shows it as a run with a link, and navi
   await (await open(link)).getByRole('heading', { name: 'How unknown-advances breaks' }).waitFor();
 });
 
-it('stops with a partial result: on Stop, when the panel closes, and for another run', async () => {
+it('stops with a partial result: on Stop, when the panel closes, and for another run', { tags: 'slow' }, async () => {
   const page = await open(`${await servePlayground('duplicate-900')}#panel=search`);
   const closeAndOpen = async () => {
     await page.getByRole('button', { name: 'Close' }).click();
@@ -70,7 +70,7 @@ it('stops with a partial result: on Stop, when the panel closes, and for another
   }
 });
 
-it('stops inside a runaway statement, and can search again', async () => {
+it('stops inside a runaway statement, and can search again', { tags: 'slow' }, async () => {
   // Only a schedule in which B goes first never ends.
   const text = `id: mine
 databases: { d: { schema: CREATE TABLE t (id int) } }
@@ -88,7 +88,7 @@ steps:
   await see(page, 'a statement took longer than 15s');
 });
 
-it('searches a text from a link, and marks it as such again on the way back', async () => {
+it('searches a text from a link, and marks it as such again on the way back', { tags: 'slow' }, async () => {
   const own = await packRun({ source: { text: historyWorld([0]) }, variant: 'no-inbox', branch: null, edits: [] });
   const page = await open(`${await servePlayground('duplicate-900')}#panel=search&own=${own}`);
   await press(page, 'Find a way to break it');
@@ -98,7 +98,7 @@ it('searches a text from a link, and marks it as such again on the way back', as
   expect(await textOf(page)).toMatch(/^Search again.*small · no-inbox/);
 });
 
-it('fits a dark phone in Russian', async () => {
+it('fits a dark phone in Russian', { tags: 'slow' }, async () => {
   const address = `${await servePlayground('split-transaction-bug')}#panel=search&lang=ru`;
   const page = await open(address, { viewport: phone, colorScheme: 'dark' });
   await press(page, 'Найти, как сломать');
@@ -114,14 +114,14 @@ async function searchText(text: string): Promise<Page> {
   return page;
 }
 
-it('shows nothing in green if no invariant was checked', async () => {
+it('shows nothing in green if no invariant was checked', { tags: 'slow' }, async () => {
   const page = await searchText(jobQueue("('j1', now())", 'DELETE FROM jobs WHERE false', ''));
   await see(page, 'No invariant was checked');
   await see(page, 'Warning: line 12 (DELETE jobs) never changed a row.');
   expect(await page.locator('.search [data-kind=done], .search [data-verdict=held]').count()).toBe(0);
 });
 
-it('injects a shutdown, until the user clears it', async () => {
+it('injects a shutdown, until the user clears it', { tags: 'slow' }, async () => {
   const page = await searchText(consumer(idempotentInsert, { settings: '{ enable.auto.commit: true }' }));
   await see(page, 'clear "shutdown" under Options');
   await press(page, 'Options');
@@ -130,14 +130,14 @@ it('injects a shutdown, until the user clears it', async () => {
   await see(page, 'No schedule within the limits');
 });
 
-it('says why a scenario cannot be explored', async () => {
+it('says why a scenario cannot be explored', { tags: 'slow' }, async () => {
   const page = await open(`${await servePlayground('sticky-replica')}#panel=search`);
   await press(page, 'Find a way to break it');
   await see(page, 'cannot be explored');
   expect(await textOf(page)).toContain('its database near is a replica');
 });
 
-it('shows the first counterexample while the search goes on', async () => {
+it('shows the first counterexample while the search goes on', { tags: 'slow' }, async () => {
   const page = await open(`${await servePlayground('duplicate-900')}#panel=search`);
   await new Player(page).choose('variant', 'no-inbox');
   await startLongSearch(page);
@@ -146,7 +146,7 @@ it('shows the first counterexample while the search goes on', async () => {
   expect(await axeFindings(page)).toEqual([]);
 });
 
-it('finds a race in a thorough search, and shows it in the diagram', async () => {
+it('finds a race in a thorough search, and shows it in the diagram', { tags: 'slow' }, async () => {
   const page = await searchText(readFileSync('test/support/conditions/textbook/lost-update.wrong.yaml', 'utf8'));
   await see(page, 'Not tested: duplicates, races');
   await page.getByLabel('Thorough search').check();

@@ -62,7 +62,7 @@ it('says what is wrong with a link, and shows no run until the reader asks for t
   await page.getByText('a variant or branch that this scenario does not have').waitFor();
 });
 
-it('copies a frame that starts PostgreSQL on demand and links to the full page', async () => {
+it('copies a frame that starts PostgreSQL on demand and links to the full page', { tags: 'slow' }, async () => {
   const address = await servePlayground('duplicate-900');
   const page = await open(`${address}#run=no-inbox&at=6&panel=share`, { ...clipboard, serviceWorkers: 'block' });
   const body = (await copy(page, 'Copy iframe code')).replace('<iframe', `<iframe sandbox="${sandbox}"`);
@@ -79,7 +79,7 @@ it('copies a frame that starts PostgreSQL on demand and links to the full page',
   await frame.getByText('Run with 1 change').waitFor();
 });
 
-it('does not show the lesson for a changed run in a page without the playground', async () => {
+it('does not show the lesson for a changed run in a page without the playground', { tags: 'slow' }, async () => {
   const page = await open((await writePage(['duplicate-900'])) + own({ edits }));
   await page.getByText('This link contains a modified run').waitFor();
   expect(await page.locator('.place').count()).toBe(0);

@@ -6,13 +6,10 @@ import { RUN_FORMATS } from '../../../src/cli/commands/run/run-flags.js';
 import { gradedLessons, trials } from '../../../src/simulator/grade/lessons.js';
 import { pathOf } from '../../compat/stored.js';
 import type { useBrowser } from '../../support/browser/browser.js';
-import { readers, Student } from '../../support/browser/challenge.js';
-import { serve } from '../../support/browser/files.js';
 import { loseReply } from '../../support/browser/small-site.js';
 import { cli } from '../../support/cli.js';
 import { addressIn, clientOf } from '../../support/kafka/served.js';
-import { User } from '../../support/user.js';
-import { expectCompleteSite } from './site.js';
+import type { User } from '../../support/user.js';
 
 type Job = (user: User, openPage: ReturnType<typeof useBrowser>) => Promise<void>;
 
@@ -27,7 +24,7 @@ async function expectSameAsCheckout(user: User, ...lines: string[]): Promise<voi
   }
 }
 
-/** The short check for the other ways to install: a lesson, and the site of a small course. */
+/** A short check of an installation: a lesson, and the site of a small course. */
 export async function expectLessonAndSite(user: User): Promise<void> {
   await expectSameAsCheckout(user, 'run duplicate-900');
   await user.run('inbox-sim new --template course');
@@ -128,23 +125,6 @@ export const commandJobs: Readonly<Record<string, Job>> = {
     expect(await loseReply(page)).toBe('holds');
   },
 
-  async site(user, openPage) {
-    await user.run('inbox-sim site public');
-    const address = await serve(user.path('public'));
-    await expectCompleteSite(await openPage(address));
-    const student = new Student(await openPage(`${address}make-boris-pay-twice.html`, readers.laptop), 'laptop');
-    await student.waitForPostgres();
-    const move = {
-      step: 4,
-      actor: 'billing',
-      operation: 'commit-offset',
-      occurrence: 1,
-      fault: 'crash-before',
-    } as const;
-    expect({ result: await student.move(move), wins: await student.storedWins() }).toEqual({
-      result: 'won',
-      wins: ['make-boris-pay-twice'],
-    });
-    await expectLessonAndSite(await User.install(`${user.project} from site`, user.path('public/inbox-sim.tgz')));
-  },
+  // site.test.ts builds and opens the site of the bundled course.
+  site: expectLessonAndSite,
 };

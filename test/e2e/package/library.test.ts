@@ -1,3 +1,5 @@
+// @module-tag slow
+
 // Runs the examples of docs/reference/testing/library.md in each test runner, with the tarball installed.
 
 import { join } from 'node:path';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 // Runs real libraries as modules, in projects whose version of pg differs from ours.
 
 import { cpSync } from 'node:fs';

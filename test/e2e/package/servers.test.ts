@@ -1,3 +1,5 @@
+// @module-tag slow
+
 // Tests `inbox-sim/servers` and `serve --format json` in the example project, with the tarball installed.
 
 import { beforeAll, describe, expect, inject, test, vi } from 'vitest';

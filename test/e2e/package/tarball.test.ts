@@ -79,7 +79,7 @@ describe('the packed package', () => {
     expect(links.filter(({ file }) => !isShipped(file))).toEqual([]);
   });
 
-  test('passes the smoke test of the Windows and macOS jobs', async () => {
+  test('passes the smoke test of the Windows and macOS jobs', { tags: 'slow' }, async () => {
     const { code, out, err } = await run(process.execPath, ['.ci/smoke.mjs', dirname(tarball)], root);
     expect({ code, totals: out.split('\n').at(-2) }, out + err).toEqual({ code: 0, totals: '11 passed, 0 failed' });
   });

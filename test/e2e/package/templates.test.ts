@@ -85,7 +85,7 @@ const templateJobs: Readonly<Record<Exclude<TemplateName, ExampleName>, Job>> = 
   },
 };
 
-withSlowRows(test, { except: ['code', 'challenge', 'module'] }).each(Object.entries(templateJobs))(
+withSlowRows(test, { except: ['code', 'program'] }).each(Object.entries(templateJobs))(
   'the template %s does its job',
   async (name, job) => {
     const author = new User(inject('emptyProject')).inFolder(`template-${name}`);

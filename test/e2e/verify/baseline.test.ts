@@ -11,7 +11,7 @@ import type { Service } from '../../../src/verify/service-file/service.js';
 import { caseOf } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 
-describe('a service', { tags: 'slow' }, () => {
+describe('a service', () => {
   const { verdicts, verify } = useOwnServer();
   const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-cases-'));
   afterAll(() => rmSync(folder, { recursive: true }));
@@ -27,8 +27,10 @@ describe('a service', { tags: 'slow' }, () => {
 
   describe.concurrent('without any fault', { timeout }, () => {
     for (const name of ['no-relay', 'marks-only'])
-      test(`gets a warning if nothing leaves its outbox: ${name}`, { tags: 'slow' }, async () =>
-        expect((await baseline(name)).warnings).toEqual([{ kind: 'unsent-outbox', table: 'outbox' }]),
+      test(
+        `gets a warning if nothing leaves its outbox: ${name}`,
+        { tags: name === 'no-relay' ? [] : 'slow' },
+        async () => expect((await baseline(name)).warnings).toEqual([{ kind: 'unsent-outbox', table: 'outbox' }]),
       );
 
     test('gets a warning if it sends the same event repeatedly', { tags: 'slow' }, async () =>
@@ -94,7 +96,7 @@ describe('a service', { tags: 'slow' }, () => {
       ['copies-for-ever', { kind: 'work-repeats', input: 0 }, { recoveryTimeout: 1000 }],
       ['endless-start', { kind: 'still-starting' }, { startTimeout: 1500 }],
     ] as const)
-      test(`stops as ${setupError.kind}: ${name}`, { tags: 'slow' }, () =>
+      test(`stops as ${setupError.kind}: ${name}`, { tags: name === 'poison' ? [] : 'slow' }, () =>
         expect(baseline(name, changed)).rejects.toMatchObject({ setupError }),
       );
   });

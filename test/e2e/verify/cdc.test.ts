@@ -33,9 +33,7 @@ describe('a CDC relay', { tags: 'slow' }, () => {
 
   describe.concurrent('that confirms', { timeout }, () => {
     for (const way of ['stream', 'functions', 'stream deletes'])
-      test(`after the ack passes, without a warning and always from a fresh start: ${way}`, {
-        tags: 'slow',
-      }, async () => {
+      test(`after the ack passes, without a warning and always from a fresh start: ${way}`, async () => {
         const ids = `1a 2a 2d 3a 3b 3c 3d hold-1 backlog-1 restart-postgres${way === 'stream' ? ' restart-silent' : ''}`;
         let reuses = -1;
         const onCompared = (compared: { reuses: number }) => (reuses = compared.reuses);
@@ -52,19 +50,19 @@ describe('a CDC relay', { tags: 'slow' }, () => {
       });
 
     for (const way of ['stream', 'functions', 'stream deletes'])
-      test(`before the ack loses an event: ${way}`, { tags: 'slow' }, async () => {
+      test(`before the ack loses an event: ${way}`, async () => {
         const verification = await runTestVerification(relay(`confirms-first ${way}`), databases, {
           replay: ['hold-1'],
         });
         expect(verdictsOf(verification)).toEqual({ 'half-done lost': 'hold-1' });
       });
 
-    test('to a temporary slot loses an event when it is killed', { tags: 'slow' }, async () => {
+    test('to a temporary slot loses an event when it is killed', async () => {
       const verification = await runTestVerification(relay('temporary stream'), databases, { replay: ['hold-1'] });
       expect(verdictsOf(verification)).toEqual({ 'half-done lost': 'hold-1' });
     });
 
-    test('and sends nothing else needs a restart when its stream stalls', { tags: 'slow' }, async () => {
+    test('and sends nothing else needs a restart when its stream stalls', async () => {
       const verification = await runTestVerification(relay('only-reads stream'), databases, {
         replay: ['restart-silent'],
       });

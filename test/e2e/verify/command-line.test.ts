@@ -50,46 +50,43 @@ test.concurrent(
     }),
 );
 
-test.concurrent(
-  'a service without an inbox is caught, and every reporter says so',
-  { tags: ['slow', 'posix'], timeout },
-  () =>
-    inFolder(async (cwd) => {
-      writeFileSync(join(cwd, 'e.jsonl'), records);
-      const args = [
-        'verify',
-        `"${process.execPath}" "${shop}" no-inbox`,
-        '--send',
-        'orders=e.jsonl',
-        '--yes',
-        '--recovery-timeout',
-        '1s',
-      ];
-      const reporters = [
-        '--reporter',
-        'default',
-        '--reporter',
-        'json:out/report.json',
-        '--format=html',
-        '--out=run.html',
-      ];
-      const { code, out, err } = await runProgram(
-        [...args, '--shard', '1/100', '--stress', '0', '--postgres', (await sharedServer()).url, ...reporters],
-        { cwd },
-      );
-      expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
-      expect(out.split('\n').filter((line) => /^[○✗]|^ *(?:Difference|Lesson)/.test(line))).toEqual([
-        '○ Suspected (1a): the service is killed right after COMMIT (INSERT stock),',
-        '✗ Duplicated (1a): the service is killed right after COMMIT (INSERT stock),',
-        '✗ Bug: Duplicated in stock',
-        '  Difference     table stock: product=tea: reserved is 4 instead of 2',
-        '  Lesson         inbox-sim run processed-events',
-        '✗ 1 bug. 1 schedule: 0 passed, 1 failed.',
-      ]);
-      expect(readFileSync(join(cwd, 'run.html'), 'utf8')).toMatch(/^<!doctype html>/i);
-      expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
-        totals: { failed: 1, passed: 0, skipped: 0 },
-        cases: [{ status: 'failed', findings: [{ code: 'doubled' }] }],
-      });
-    }),
+test.concurrent('a service without an inbox is caught, and every reporter says so', { tags: 'posix', timeout }, () =>
+  inFolder(async (cwd) => {
+    writeFileSync(join(cwd, 'e.jsonl'), records);
+    const args = [
+      'verify',
+      `"${process.execPath}" "${shop}" no-inbox`,
+      '--send',
+      'orders=e.jsonl',
+      '--yes',
+      '--recovery-timeout',
+      '1s',
+    ];
+    const reporters = [
+      '--reporter',
+      'default',
+      '--reporter',
+      'json:out/report.json',
+      '--format=html',
+      '--out=run.html',
+    ];
+    const { code, out, err } = await runProgram(
+      [...args, '--shard', '1/100', '--stress', '0', '--postgres', (await sharedServer()).url, ...reporters],
+      { cwd },
+    );
+    expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
+    expect(out.split('\n').filter((line) => /^[○✗]|^ *(?:Difference|Lesson)/.test(line))).toEqual([
+      '○ Suspected (1a): the service is killed right after COMMIT (INSERT stock),',
+      '✗ Duplicated (1a): the service is killed right after COMMIT (INSERT stock),',
+      '✗ Bug: Duplicated in stock',
+      '  Difference     table stock: product=tea: reserved is 4 instead of 2',
+      '  Lesson         inbox-sim run processed-events',
+      '✗ 1 bug. 1 schedule: 0 passed, 1 failed.',
+    ]);
+    expect(readFileSync(join(cwd, 'run.html'), 'utf8')).toMatch(/^<!doctype html>/i);
+    expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
+      totals: { failed: 1, passed: 0, skipped: 0 },
+      cases: [{ status: 'failed', findings: [{ code: 'doubled' }] }],
+    });
+  }),
 );

@@ -53,13 +53,12 @@ describe('a production-style service', { tags: 'slow' }, () => {
     run(text, '1a', options).catch((error: unknown) => (error instanceof CannotVerify ? error.setupError : error));
 
   describe.concurrent('is verified', { timeout }, () => {
-    test('with JWT authentication set up as in the manual', { tags: 'slow' }, async () =>
+    test('with JWT authentication set up as in the manual', async () =>
       expect(await verdicts(api('outbox') + blockAfter('### A service behind JWT', 'yaml'), '1a 3c')).toEqual({
         same: '1a 3c',
-      }),
-    );
+      }));
 
-    test('with an id from a reply, even when a fault drops that reply', { tags: 'slow' }, async () => {
+    test('with an id from a reply, even when a fault drops that reply', async () => {
       const { results } = await run(
         api('outbox') + blockAfter('### Saved replies', 'yaml'),
         '1a 4a 6c backlog-1 backlog-3',
@@ -71,51 +70,44 @@ describe('a production-style service', { tags: 'slow' }, () => {
       expect(fed).toEqual(['1a same 0', '4a same 01', '6c same 01', 'backlog-1 same 01', 'backlog-3 same 01']);
     });
 
-    test('with a command that fails completely', { tags: 'slow' }, async () =>
-      expect(await verdicts(api('outbox') + client('anna'), '1a 1b 3a')).toEqual({ same: '1a 1b 3a' }),
-    );
+    test('with a command that fails completely', async () =>
+      expect(await verdicts(api('outbox') + client('anna'), '1a 1b 3a')).toEqual({ same: '1a 1b 3a' }));
 
     for (const [atomic, verdict] of [
       ['', 'question input 1'],
       ['atomic: false', 'same'],
     ] as const)
-      test(`with a command that fails between two requests, and "${atomic}"`, { tags: 'slow' }, async () =>
-        expect(await verdicts(api('outbox') + client('anna pay', atomic), '1a')).toEqual({ [verdict]: '1a' }),
-      );
+      test(`with a command that fails between two requests, and "${atomic}"`, async () =>
+        expect(await verdicts(api('outbox') + client('anna pay', atomic), '1a')).toEqual({ [verdict]: '1a' }));
 
     for (const [name, steps, id] of [
       ['a deposit without its withdrawal', '100 -30', '1a'],
       ['a record without the request after it', 'e1 100', '2b'],
     ] as const)
-      test(`with a command that leaves ${name}`, { tags: 'slow' }, async () => {
+      test(`with a command that leaves ${name}`, async () => {
         const input = `input: [{ run: "${node(`teller.mjs \${processes.wallet.url} ${steps}`)}" }]`;
         expect(await verdicts(`processes: { wallet: ${node('wallet.mjs')} }\n${input}`, id)).toEqual({
           'question input 1': id,
         });
       });
 
-    test('with a dual write triggered by a single-request command', { tags: 'slow' }, async () =>
+    test('with a dual write triggered by a single-request command', async () =>
       expect(await verdicts(api('dual-write') + client('anna', 'atomic: true'), '1a')).toEqual({
         'half-done lost': '1a',
-      }),
-    );
+      }));
 
-    test('with a key in a helper that is set before the COMMIT', { tags: 'slow' }, async () =>
+    test('with a key in a helper that is set before the COMMIT', async () =>
       expect(await verdicts(withCache('key-first') + records, '1a 1b hold-1')).toEqual({
         same: '1a',
         lost: '1b hold-1',
-      }),
-    );
+      }));
 
-    test('with a key that is set after it, and two instances that share the helper', { tags: 'slow' }, async () =>
+    test('with a key that is set after it, and two instances that share the helper', async () =>
       expect(await verdicts(withCache('key-last') + records, '1b hold-1 two-copies-1')).toEqual({
         same: '1b hold-1 two-copies-1',
-      }),
-    );
+      }));
 
-    test('with a command that produces input records and uses a separate consumer group', {
-      tags: 'slow',
-    }, async () => {
+    test('with a command that produces input records and uses a separate consumer group', async () => {
       const { baselineSummary, results } = await run(
         `${withCache('key-first')}input: [{ run: ${node('tester.mjs e1')} }]`,
         '1b',
@@ -127,17 +119,16 @@ describe('a production-style service', { tags: 'slow' }, () => {
   });
 
   describe.concurrent('cannot be verified', { timeout }, () => {
-    test('if a command fails without faults', { tags: 'slow' }, async () =>
+    test('if a command fails without faults', async () =>
       expect(await setupError(`${api('outbox')}input: [{ run: "echo out; echo no such user >&2; exit 3" }]`)).toEqual({
         kind: 'command-failed',
         input: 0,
         status: 3,
         body: 'no such user',
         isCommand: true,
-      }),
-    );
+      }));
 
-    test('if a reply lacks the value to be saved', { tags: 'slow' }, async () =>
+    test('if a reply lacks the value to be saved', async () =>
       expect(await setupError(`${api('outbox')}input: [{ run: "echo {}", save: { order: json.id } }]`)).toEqual({
         kind: 'not-saved',
         input: 0,
@@ -145,19 +136,17 @@ describe('a production-style service', { tags: 'slow' }, () => {
         status: 0,
         body: '{}\n',
         isCommand: true,
-      }),
-    );
+      }));
 
-    test('if a helper exits', { tags: 'slow' }, async () =>
+    test('if a helper exits', async () =>
       expect(await setupError(withCache('key-last').replace('sleep 1', 'exit 4') + records)).toEqual({
         kind: 'helper-failed',
         process: 'cache',
         status: 'exit 4',
         port: expect.any(Number),
-      }),
-    );
+      }));
 
-    test('if its stub has no route for the keys, and a warning reports this', { tags: 'slow' }, async () => {
+    test('if its stub has no route for the keys, and a warning reports this', async () => {
       const refused: RejectedRequest[] = [];
       const text = api('outbox') + blockAfter('### A service behind JWT', 'yaml').replace('GET /keys', 'GET /certs');
       const onCompared: PipelineOptions['onCompared'] = (compared) => refused.push(...compared.refused);

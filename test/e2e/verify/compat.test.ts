@@ -14,7 +14,7 @@ describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
     ['lost', 'two-transactions', '1a', 1],
     ['parked', 'dead-letter', 'outage-1', 0],
   ] as const)
-    test(`keeps its keys for the outcome ${name}`, { tags: 'slow', timeout }, async () => {
+    test(`keeps its keys for the outcome ${name}`, { timeout }, async () => {
       const { code, out } = await inFolder((cwd) => {
         const events = ['e1', 'e2'].map((id) => `${JSON.stringify({ id, product: 'tea', amount: 2 })}\n`);
         writeFileSync(join(cwd, 'events.jsonl'), events.join(''));
@@ -45,14 +45,14 @@ function parseSchedules(list: string) {
 test.concurrent.each([
   { folder: 'v0.4.0/service', count: 55 },
   { folder: 'v0.5.0/job-queue', count: 70 },
-])('$folder keeps its schedule ids', { tags: ['slow', 'posix'], timeout }, async ({ folder, count }) => {
+])('$folder keeps its schedule ids', { tags: 'posix', timeout }, async ({ folder, count }) => {
   const then = parseSchedules(stored(`${folder}/list.txt`));
   expect(Object.keys(then)).toHaveLength(count);
   const { out } = await runProgram(['verify', 'service.yaml', '--yes', '--list'], { cwd: pathOf(folder) });
   expect(parseSchedules(out)).toMatchObject(then);
 });
 
-describe.concurrent('a service file with known bugs', { tags: ['slow', 'posix'], timeout }, () => {
+describe.concurrent('a service file with known bugs', { tags: 'posix', timeout }, () => {
   const verify = (...flags: string[]) =>
     runProgram(['verify', 'service.yaml', '--yes', ...flags], { cwd: pathOf('v0.4.0/service') });
 

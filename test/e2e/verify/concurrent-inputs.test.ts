@@ -12,7 +12,7 @@ describe('a busy service', { tags: 'slow' }, () => {
   const { verdicts, verify } = useOwnServer();
 
   describe.concurrent('in its schedules', { timeout }, () => {
-    test('loses an event if only its relay crashes', { tags: 'slow' }, async () =>
+    test('loses an event if only its relay crashes', async () =>
       expect(
         await verdicts(
           pairedService('hand-over-relay, hand-over', requests().slice(0, 1), patient),
@@ -21,10 +21,9 @@ describe('a busy service', { tags: 'slow' }, () => {
       ).toEqual({
         'half-done lost': 'process-1',
         same: 'process-2',
-      }),
-    );
+      }));
 
-    test('is classified by what happens to a poison record', { tags: 'slow' }, async () => {
+    test('is classified by what happens to a poison record', async () => {
       const ends = ['blocks', 'drops', 'drops-batch', 'parks-one'].map((name) =>
         verdicts(pairedService(name, records), 'poison-1'),
       );
@@ -36,51 +35,38 @@ describe('a busy service', { tags: 'slow' }, () => {
       ]);
     });
 
-    test(
-      'is reported as blocked while it retries a rejected record, even if its offsets have advanced',
-      { tags: 'slow' },
-      async () =>
-        expect(await verdicts(pairedService('blocks-in-memory', records), 'poison-2')).toEqual({ blocks: 'poison-2' }),
-    );
+    test('is reported as blocked while it retries a rejected record, even if its offsets have advanced', async () =>
+      expect(await verdicts(pairedService('blocks-in-memory', records), 'poison-2')).toEqual({ blocks: 'poison-2' }));
 
-    test(
-      'raises a question if it writes one summary row per backlog, and has no second COMMIT to inject a fault into',
-      { tags: 'slow' },
-      async () =>
-        expect(await verdicts(pairedService('summary', records, patient), 'backlog-1 backlog-4')).toEqual({
-          'question batches': 'backlog-1',
-          'no-occasion batched': 'backlog-4',
-        }),
-    );
+    test('raises a question if it writes one summary row per backlog, and has no second COMMIT to inject a fault into', async () =>
+      expect(await verdicts(pairedService('summary', records, patient), 'backlog-1 backlog-4')).toEqual({
+        'question batches': 'backlog-1',
+        'no-occasion batched': 'backlog-4',
+      }));
 
-    test(
-      "gets only a warning if one request sees the state between another request's transactions",
-      { tags: 'slow' },
-      async () =>
-        expect(await verdicts(pairedService('saga', requests(), patient), 'backlog-1')).toEqual({
-          interleaved: 'backlog-1',
-        }),
-    );
+    test("gets only a warning if one request sees the state between another request's transactions", async () =>
+      expect(await verdicts(pairedService('saga', requests(), patient), 'backlog-1')).toEqual({
+        interleaved: 'backlog-1',
+      }));
 
-    test('may reject one of the racing requests', { tags: 'slow' }, async () =>
-      expect(await verdicts(pairedService('first-come', requests(), patient), 'race-1')).toEqual({ same: 'race-1' }),
-    );
+    test('may reject one of the racing requests', async () =>
+      expect(await verdicts(pairedService('first-come', requests(), patient), 'race-1')).toEqual({ same: 'race-1' }));
 
-    test('keeps working when an instance joins or leaves, and when Kafka restarts', { tags: 'slow' }, async () => {
+    test('keeps working when an instance joins or leaves, and when Kafka restarts', async () => {
       const ids = 'rebalance-1 rebalance-2 restart-kafka';
       expect(await verdicts(pairedService('batch fixed', records, { recoveryTimeout: 15_000 }), ids)).toEqual({
         same: ids,
       });
     });
 
-    test('gets no second instance if its service file allows only one', { tags: 'slow' }, async () => {
+    test('gets no second instance if its service file allows only one', async () => {
       const service = pairedService('batch fixed', records, { allowsMultipleInstances: false });
       const { schedules } = await verify(service, { replay: ['none'] }).catch((error) => error);
       expect(JSON.stringify(schedules)).not.toMatch(/"copies":2|takeover|"join"/);
       expect(schedules).toContainEqual(expect.objectContaining({ id: 'backlog-1' }));
     });
 
-    test('waits for a one-hour recovery timeout on the injected clock', { tags: 'slow' }, async () => {
+    test('waits for a one-hour recovery timeout on the injected clock', async () => {
       let skipped = 0;
       // Only the long wait pauses for a quarter of a second.
       const clock = {

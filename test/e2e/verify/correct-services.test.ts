@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { caseOf } from '../../support/verify/shop.js';
 import { timeout, useOwnServer } from './own-server.js';
 
-describe('a service', { tags: 'slow' }, () => {
+describe('a service', () => {
   const { verdicts } = useOwnServer();
 
   describe.concurrent('that is correct', { timeout }, () => {
@@ -28,7 +28,7 @@ describe('a service', { tags: 'slow' }, () => {
       'cleanup-timer': '5a',
       login: '1a 2c',
     }))
-      test(`passes without a question: ${name}`, { tags: 'slow' }, async () =>
+      test(`passes without a question: ${name}`, { tags: name === 'audit' ? [] : 'slow' }, async () =>
         expect(await verdicts(await caseOf(name), ids)).toEqual({ same: ids }),
       );
   });

@@ -20,7 +20,7 @@ describe('a busy service with requests', { tags: 'slow' }, () => {
   });
 
   // A COMMIT held by another test would block the fixed version's relay.
-  test('whose relay skips a late row is caught, and its fixed version passes', { tags: 'slow', timeout }, async () => {
+  test('whose relay skips a late row is caught, and its fixed version passes', { timeout }, async () => {
     expect(await verdicts(pairedService('cursor', requests()), 'race-1')).toEqual({ 'half-done lost': 'race-1' });
     expect(await verdicts(pairedService('cursor fixed', requests(), patient), 'race-1')).toEqual({ same: 'race-1' });
   });

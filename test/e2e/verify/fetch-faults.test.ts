@@ -4,6 +4,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { SendInput, Service } from '../../../src/verify/service-file/service.js';
+import { withSlowRows } from '../../support/slow.js';
 import { timeout, useOwnServer } from './own-server.js';
 import { pairedService, patient, records } from './service-pairs.js';
 
@@ -19,11 +20,11 @@ function reader(mode: string, id = 'e2-${n}'): Service {
   return { ...service, processes: service.processes.map((process) => ({ ...process, run })) };
 }
 
-describe('a consumer', { tags: 'slow' }, () => {
+describe('a consumer', () => {
   const { verdicts } = useOwnServer();
 
   describe.concurrent('that reads its topic', { timeout }, () => {
-    test.each([
+    withSlowRows(test, { except: ['one-batch'] }).each([
       ['never-resumes', 'stuck not-resumed', 'fetch-1'],
       ['resets-to-latest', 'lost', 'retention-1'],
       ['one-batch', 'lost', 'long-backlog'],
@@ -32,9 +33,10 @@ describe('a consumer', { tags: 'slow' }, () => {
       expect(await verdicts(reader(mode), ids)).toEqual({ [outcome]: ids }),
     );
 
-    test('does not pass a long backlog of duplicates', async () =>
+    test('does not pass a long backlog of duplicates', { tags: 'slow' }, async () =>
       expect(await verdicts(reader('one-batch', 'e2'), 'long-backlog')).toEqual({
         'not-tested copies-ignored': 'long-backlog',
-      }));
+      }),
+    );
   });
 });

@@ -75,7 +75,7 @@ test('the command that writes an example works', () =>
 
 // The translation has the same service file, as structure.test.ts checks.
 test('the first command prints the documented bug in both languages, and the service file passes', {
-  tags: ['slow', 'posix'],
+  tags: 'posix',
   timeout,
 }, async () => {
   const [en, ru, withFile] = await Promise.all([follow('en', 0), follow('ru', 0), follow('en', 1)]);

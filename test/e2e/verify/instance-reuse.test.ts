@@ -31,26 +31,23 @@ describe('on a reused instance', { tags: 'slow' }, () => {
   }
 
   describe.concurrent('a service', { timeout }, () => {
-    test('that is correct passes, even after a kill and a second instance', { tags: 'slow' }, async () => {
+    test('that is correct passes, even after a kill and a second instance', async () => {
       const ids = '1a 1c 3d twice two-copies-1 backlog-1';
       expect(await result(shop('right', { recoveryTimeout: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });
     });
 
     // `twice` runs first, and leaves its instance with a committed offset.
-    test('that starts at the latest offset still loses its first record', { tags: 'slow' }, async () =>
-      expect(await result(shop('latest'), 'twice hold-1')).toEqual({ same: 'twice', lost: 'hold-1', reuses: 0 }),
-    );
+    test('that starts at the latest offset still loses its first record', async () =>
+      expect(await result(shop('latest'), 'twice hold-1')).toEqual({ same: 'twice', lost: 'hold-1', reuses: 0 }));
 
-    test('that keeps its inputs in memory gets fresh instances, and is caught', { tags: 'slow' }, async () =>
-      expect(await result(shop('remembers'), '1b 2b 1c')).toEqual({ doubled: '1c', same: '1b 2b', reuses: 0 }),
-    );
+    test('that keeps its inputs in memory gets fresh instances, and is caught', async () =>
+      expect(await result(shop('remembers'), '1b 2b 1c')).toEqual({ doubled: '1c', same: '1b 2b', reuses: 0 }));
 
-    test('that cannot run in parallel never reuses an instance', { tags: 'slow' }, async () =>
-      expect(await result(shop('right', { parallel: false }), '1c 2d')).toEqual({ same: '1c 2d', reuses: 0 }),
-    );
+    test('that cannot run in parallel never reuses an instance', async () =>
+      expect(await result(shop('right', { parallel: false }), '1c 2d')).toEqual({ same: '1c 2d', reuses: 0 }));
   });
 
-  test('rows are restored without interference from triggers or foreign keys', { tags: 'slow' }, async () => {
+  test('rows are restored without interference from triggers or foreign keys', async () => {
     const database = await databases.create(null);
     const run = (text: string) => database.runFiles([{ path: 'a.sql', text }]);
     await run(`CREATE TABLE "a b" (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, t text[], j jsonb, f float8,

@@ -57,7 +57,7 @@ describe.concurrent('verify', () => {
       }),
     );
 
-  test('exits on Ctrl-C during setup, and leaves no database behind', { tags: 'slow', timeout }, () =>
+  test('exits on Ctrl-C during setup, and leaves no database behind', { timeout }, () =>
     inFolder(async (cwd) => {
       const server = await startServer();
       const run = startVerify(cwd, `${shop} right`, ['--setup', 'endless.sql', '--postgres', server.url]);

@@ -7,7 +7,7 @@ import { timeout, useOwnServer } from './own-server.js';
 const columns = ['outbox.claimed_at'];
 
 // 2a kills the service after its claim, 4a after its produce. In 2c it keeps running, but never learns of its claim.
-describe.concurrent('a claim that lasts an hour', { tags: 'slow', timeout }, () => {
+describe.concurrent('a claim that lasts an hour', { timeout }, () => {
   const { verify } = useOwnServer();
 
   test.each([

@@ -36,7 +36,7 @@ test('a data risk rejects before anything starts', { tags: 'posix' }, () =>
   }),
 );
 
-describe.concurrent('in a silent process', { tags: ['slow', 'posix'], timeout }, () => {
+describe.concurrent('in a silent process', { tags: 'posix', timeout }, () => {
   const call = (options: string) => `sim.verifyService('service.yaml', { allowDataRisks: true, ${options} })`;
 
   test('a bug is returned with its secrets masked', () =>

@@ -8,7 +8,7 @@ import { sharedServer } from '../../support/embedded-server.js';
 import { runTestVerification, shop, verdictsOf } from '../../support/verify/shop.js';
 import { timeout } from './own-server.js';
 
-describe('with PostgreSQL', { tags: 'slow' }, () => {
+describe('with PostgreSQL', () => {
   let databases: Databases;
   beforeAll(async () => {
     databases = await openDatabases((await sharedServer()).url);

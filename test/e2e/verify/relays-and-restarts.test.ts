@@ -10,29 +10,24 @@ describe('a service', { tags: 'slow' }, () => {
   const { verdicts, verify } = useOwnServer();
 
   describe.concurrent('gets a dedicated outcome', { timeout }, () => {
-    test('if it recovers only after verify restarts it', { tags: 'slow' }, async () =>
-      expect(await verdicts(await caseOf('wedge'), '3b')).toEqual({ 'needs-restart': '3b' }),
-    );
+    test('if it recovers only after verify restarts it', async () =>
+      expect(await verdicts(await caseOf('wedge'), '3b')).toEqual({ 'needs-restart': '3b' }));
 
     for (const ordered of [[], ['out']])
-      test(`if its events change places, with ordered topics ${JSON.stringify(ordered)}`, {
-        tags: 'slow',
-      }, async () => {
+      test(`if its events change places, with ordered topics ${JSON.stringify(ordered)}`, async () => {
         const { results } = await verify(await caseOf('overtakes', { ordered }), { replay: ['4d'] });
         const diagnosis = { name: 'reordered', isForbidden: ordered.length > 0 };
         expect(results.map(({ outcome }) => outcome)).toMatchObject([{ kind: 'finding', finding: { diagnosis } }]);
       });
 
-    test('if it fails to start because it detects the triggers that verify installs', { tags: 'slow' }, async () =>
+    test('if it fails to start because it detects the triggers that verify installs', async () =>
       expect(verdicts(await caseOf('reads-triggers', { recoveryTimeout: 1000 }), '1a')).rejects.toMatchObject({
         setupError: { kind: 'sees-triggers' },
-      }),
-    );
+      }));
   });
 
   // Any open transaction of another test would hold this relay back too.
   test('whose relay waits for the oldest transaction has a COMMIT or a send held only while no other schedule runs', {
-    tags: 'slow',
     timeout,
   }, async () => {
     const spans = new Map<string, { from: number; to: number }>();

@@ -1,7 +1,7 @@
 // The services in test/support/services/pairs, and their fixed versions.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, type TestOptions, test } from 'vitest';
 import type { Input, Service } from '../../../src/verify/service-file/service.js';
 import { record, request, shop } from '../../support/verify/shop.js';
 import type { useOwnServer } from './own-server.js';
@@ -31,12 +31,13 @@ type ServicePair = readonly [name: string, input: readonly Input[], id: string, 
 export function testServicePairs(
   verdicts: ReturnType<typeof useOwnServer>['verdicts'],
   rows: readonly ServicePair[],
+  options: TestOptions = {},
 ): void {
   for (const [name, input, id, wrong, right = 'same'] of rows) {
-    test(`${name} ends ${wrong} in ${id}`, { tags: 'slow' }, async () =>
+    test(`${name} ends ${wrong} in ${id}`, options, async () =>
       expect(await verdicts(pairedService(name, input), id)).toEqual({ [wrong]: id }),
     );
-    test(`${name}, fixed, ends ${right} in ${id}`, { tags: 'slow' }, async () =>
+    test(`${name}, fixed, ends ${right} in ${id}`, options, async () =>
       expect(await verdicts(pairedService(`${name} fixed`, input, patient), id)).toEqual({ [right]: id }),
     );
   }

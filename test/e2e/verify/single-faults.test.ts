@@ -28,7 +28,9 @@ afterAll(async () => {
 const nothing = { index: 1000, count: 1000 };
 
 describe.concurrent('a schedule', { timeout }, () => {
-  withSlowRows(test, { except: ['right', 'two-transactions'] }).each([
+  withSlowRows(test, {
+    except: ['right', 'two-transactions', 'select-then-insert', 'call-without-key', 'kafka-first', 'dead-letter'],
+  }).each([
     ['right', '1a', 'same'],
     ['notes-starts', '1a', 'same'],
     ['migrates', 'two-copies-1', 'same'],

@@ -59,7 +59,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
   }
 
   describe.concurrent('a shop and a billing service', { timeout }, () => {
-    test('pass on a reused instance, and each table has its own role', { tags: 'slow' }, async () => {
+    test('pass on a reused instance, and each table has its own role', async () => {
       const service = pair(['patience:', 'ignore: [billing/outbox.key, outbox.sent_at]\npatience:']);
       let compared: Parameters<PipelineOptions['onCompared']>[0] | undefined;
       let statements: string[] = [];
@@ -87,7 +87,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
       expect(statements.join().match(/\w+: BEGIN/g)).toEqual(['billing: BEGIN', 'shop: BEGIN']);
     });
 
-    test('fail if billing ignores its inbox', { tags: 'slow' }, async () => {
+    test('fail if billing ignores its inbox', async () => {
       const { picture, ...bug } = await bugOf(pair(['billing.mjs right', 'billing.mjs ignores-inbox'], hurried), '1a');
       expect(bug).toMatchObject({
         name: 'Duplicated in billing/payments',
@@ -103,16 +103,12 @@ describe('with one database per service', { tags: 'slow' }, () => {
       expect([...new Set(commits)]).toEqual(['db:shop', 'db:billing']);
     });
 
-    test(
-      'fail if the shop marks its row first, even though the symptom is a missing payment',
-      { tags: 'slow' },
-      async () =>
-        expect(await bugOf(pair(['shop.mjs right', 'shop.mjs marks-first'], hurried), '4a')).toMatchObject({
-          name: 'Half done in orders',
-          origin: expect.stringMatching(/^produce to orders/),
-          fix: 'marks-first',
-        }),
-    );
+    test('fail if the shop marks its row first, even though the symptom is a missing payment', async () =>
+      expect(await bugOf(pair(['shop.mjs right', 'shop.mjs marks-first'], hurried), '4a')).toMatchObject({
+        name: 'Half done in orders',
+        origin: expect.stringMatching(/^produce to orders/),
+        fix: 'marks-first',
+      }));
 
     test.each([
       [
@@ -174,7 +170,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
       }));
   });
 
-  test('each sequence is shifted by a different amount', { tags: 'slow' }, async () => {
+  test('each sequence is shifted by a different amount', async () => {
     const sequences = await (await DatabaseGroup.createTemplates(pair(), databases)).shiftSequences();
     expect(sequences.map(({ name, steps }) => `${name} ${steps[0]}`)).toEqual([
       'shop/orders_id_seq 1009',

@@ -1,9 +1,16 @@
+// @module-tag slow
+
 import type { Page } from 'playwright-core';
-import { expect } from 'vitest';
-import { axeFindings, phone, sidewaysScroll, wide } from '../../support/browser/browser.js';
-import { traceOf } from '../../support/browser/files.js';
+import { expect, inject, test } from 'vitest';
+import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from '../../support/browser/browser.js';
+import { readers, Student } from '../../support/browser/challenge.js';
+import { serve, traceOf } from '../../support/browser/files.js';
 import { Player } from '../../support/browser/player.js';
 import { courseIds } from '../../support/bundled.js';
+import { User } from '../../support/user.js';
+import { expectLessonAndSite } from './command-jobs.js';
+
+const openPage = useBrowser();
 
 /** The first step of these lessons only tells the story, and replaces the start screen. */
 const opensWithRemark = [
@@ -15,7 +22,7 @@ const opensWithRemark = [
 ];
 
 /** Starts at the index of the bundled course's site, reads one lesson, and opens all the others. */
-export async function expectCompleteSite(page: Page): Promise<void> {
+async function expectCompleteSite(page: Page): Promise<void> {
   for (const [colorScheme, viewport] of [
     ['dark', phone],
     ['light', wide],
@@ -39,3 +46,24 @@ export async function expectCompleteSite(page: Page): Promise<void> {
     expect(await player.at(), link).toBe(opensWithRemark.some((id) => link.includes(`/${id}.html`)) ? 1 : 0);
   }
 }
+
+test('the site of the bundled course has every lesson, a challenge and an installable tarball', async () => {
+  const user = new User(inject('emptyProject')).inFolder('bundled-site');
+  await user.run('inbox-sim site public');
+  const address = await serve(user.path('public'));
+  await expectCompleteSite(await openPage(address));
+  const student = new Student(await openPage(`${address}make-boris-pay-twice.html`, readers.laptop), 'laptop');
+  await student.waitForPostgres();
+  const move = {
+    step: 4,
+    actor: 'billing',
+    operation: 'commit-offset',
+    occurrence: 1,
+    fault: 'crash-before',
+  } as const;
+  expect({ result: await student.move(move), wins: await student.storedWins() }).toEqual({
+    result: 'won',
+    wins: ['make-boris-pay-twice'],
+  });
+  await expectLessonAndSite(await User.install(`${user.project} from site`, user.path('public/inbox-sim.tgz')));
+});
