@@ -21,19 +21,33 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [lint, quick, integration, slow, verify, package, browser]
+        part:
+          - lint
+          - unit
+          - integration
+          - verify
+          - package
+          - browser
+          - slow-challenges
+          - slow-explore
+          - slow-modules
+          - slow-cli
+          - slow-core
+          - slow-verify
+          - slow-package
+          - slow-browser
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
           node-version: "20.19"
           cache: npm
-      - if: matrix.part == 'package'
+      - if: matrix.part == 'slow-package'
         uses: actions/setup-go@v6
         with:
           go-version-file: examples/service-go/go.mod
           cache-dependency-path: examples/*/go.sum
-      - if: matrix.part == 'verify' || matrix.part == 'package'
+      - if: endsWith(matrix.part, 'verify') || endsWith(matrix.part, 'package')
         name: Allow the user namespaces that --isolate needs
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run ${{ matrix.part }}
@@ -51,7 +65,7 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: .ci/run quick integration
+      - run: .ci/run unit integration
 
   tarball:
     runs-on: ubuntu-24.04

@@ -1,111 +1,83 @@
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { globSync } from 'tinyglobby';
+import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { allParts, gateParts, installBudget, listFiles, selectParts, slowParts } from '../../.ci/parts.mjs';
 import { ended, inFolder } from '../support/cli.js';
 import { readText, root } from '../support/pages.js';
 import { writeFiles } from '../support/write-files.js';
 
-/** vitest's report of one quick and one slow test. */
-function report(quick: string, slow: string): string {
-  const assertionResults = [
-    { fullName: 'one', status: quick, tags: [] },
-    { fullName: 'two', status: slow, tags: ['slow'] },
-  ];
-  return JSON.stringify({ testResults: [{ name: 'a.test.ts', assertionResults }] });
-}
+const partNames = allParts.map(({ name }) => name);
 
-function summarize(reports: Record<string, string>, ...results: string[]) {
+describe('the parts of CI', () => {
+  test('are the gate by default, and run once each, in a fixed order', () => {
+    expect(selectParts([])).toEqual(gateParts);
+    expect(selectParts(['all', 'lint'])).toEqual([...gateParts, ...slowParts]);
+    expect(selectParts(['slow-verify', 'unit']).map(({ name }) => name)).toEqual(['unit', 'slow-verify']);
+  });
+
+  test('have budgets of 30 minutes for the gate, and at most 20 each', () => {
+    expect(gateParts.reduce((sum, { budget }) => sum + budget, installBudget)).toBe(30);
+    expect(allParts.filter(({ budget }) => budget > 20)).toEqual([]);
+  });
+
+  test('run every vitest project in both tiers', () => {
+    const projects = readText('vitest.config.ts').match(/(?<=^ {4}name: ')\w+/gm);
+    expect(gateParts.flatMap((part) => part.projects ?? [])).toEqual(projects);
+    expect([...new Set(slowParts.flatMap((part) => part.projects))]).toEqual(projects);
+  });
+
+  test('give each unit and integration test file to one slow part', () => {
+    const files = globSync('test/**/*.test.ts', { cwd: root, ignore: 'test/{e2e,weekly,manual}/**' }).sort();
+    expect(slowParts.flatMap(listFiles).sort()).toEqual(files);
+    const paths = slowParts.flatMap((part) => part.paths ?? []);
+    expect(paths.filter((path) => !files.some((file) => file.startsWith(path)))).toEqual([]);
+  });
+
+  test('each have a GitHub job', () => {
+    expect(parse(readText('.github/workflows/ci.yml')).jobs.part.strategy.matrix.part).toEqual(partNames);
+  });
+
+  test('are all in the tables of CONTRIBUTING.md', () => {
+    const [section] = /^## CI$.*?^### GitHub/ms.exec(readText('CONTRIBUTING.md'))!;
+    expect(section.match(/(?<=^\| `)[a-z-]+/gm)).toEqual(partNames);
+  });
+});
+
+/** The only `npm` in `PATH` prints its arguments, and fails for those that start with `failingWord`. */
+function runCi(failingWord: string, ...args: string[]) {
   return inFolder(async (folder) => {
-    writeFiles(folder, reports);
-    const { code, out } = await ended(spawn(process.execPath, [join(root, '.ci/summary.mjs'), folder, ...results]));
-    return { code, lines: out.trimEnd().split('\n') };
+    writeFileSync(join(folder, 'npm'), `#!/bin/sh\necho "npm $*"\n[ "$1" != ${failingWord} ]\n`, { mode: 0o755 });
+    const child = spawn(process.execPath, [join(root, '.ci/main.mjs'), ...args], { env: { PATH: folder } });
+    const { code, out, err } = await ended(child);
+    return { code, err, lines: out.split('\n').filter((line) => /^npm|passed|exit code/.test(line)) };
   });
 }
 
-test('CI counts each test once', async () => {
-  const reports = { 'quick.json': report('passed', 'skipped'), 'slow.json': report('skipped', 'passed') };
-  expect(await summarize(reports, 'lint:0:1', 'quick:0:2', 'slow:0:3')).toEqual({
-    code: 0,
-    lines: ['lint: ok (1 s)', 'quick: ok (1 tests, 2 s)', 'slow: ok (1 tests, 3 s)', '2 passed, 0 failed'],
+describe('.ci/run', { tags: 'posix' }, () => {
+  const install = 'npm ci --no-audit --no-fund';
+
+  test('installs, and runs the chosen part', async () => {
+    const lines = [install, 'npm run --silent types', 'npm run --silent lint', '0 passed, 0 failed'];
+    expect(await runCi('none', 'lint')).toEqual({ code: 0, err: '', lines });
   });
-});
 
-test('CI fails on a failed check, a failed or skipped test, and a missing report', async () => {
-  const reports = { 'quick.json': report('failed', 'skipped'), 'slow.json': report('skipped', 'skipped') };
-  expect(await summarize(reports, 'lint:2:1', 'quick:1:2', 'slow:0:3', 'browser:0:4')).toEqual({
-    code: 1,
-    lines: [
-      'lint: FAILED (1 s)',
-      '  exit code 2',
-      'quick: FAILED (1 tests, 2 s)',
-      '  failed: a.test.ts > one',
-      'slow: FAILED (1 tests, 3 s)',
-      '  skipped: a.test.ts > two',
-      'browser: FAILED (0 tests, 4 s)',
-      '  no test ran',
-      '0 passed, 4 failed',
-    ],
+  test('stops a part at its first failed command', async () => {
+    const lines = [install, 'npm run --silent types', 'lint: exit code 1', '0 passed, 1 failed'];
+    expect(await runCi('run', 'lint')).toEqual({ code: 1, err: '', lines });
   });
-});
 
-test('CI prints the first lines of each failure before the totals', async () => {
-  const message = '\u001b[31mError: 1\u001b[39m\n\n2\n    at run (node_modules/vitest/a.js:1:1)\n3\n4\n5\n6';
-  const testResults = [
-    {
-      name: 'a.test.ts',
-      assertionResults: [{ fullName: 'one', status: 'failed', tags: [], failureMessages: [message] }],
-    },
-    { name: 'b.test.ts', status: 'failed', message: 'Cannot find module', assertionResults: [] },
-  ];
-  expect(await summarize({ 'quick.json': JSON.stringify({ testResults }) }, 'quick:1:2')).toEqual({
-    code: 1,
-    lines: [
-      'quick: FAILED (1 tests, 2 s)',
-      '  failed: a.test.ts > one',
-      '    Error: 1',
-      '    2',
-      '    3',
-      '    4',
-      '    5',
-      '  failed: b.test.ts',
-      '    Cannot find module',
-      '0 passed, 2 failed',
-    ],
+  test('runs no part after a failed install', async () => {
+    const lines = [install, 'install: exit code 1', '0 passed, 1 failed'];
+    expect(await runCi('ci', 'lint')).toEqual({ code: 1, err: '', lines });
   });
-});
 
-test('CI lists the ten slowest files of all parts', async () => {
-  const durations = (...all: number[]) =>
-    JSON.stringify(all.map((seconds) => ({ name: `${seconds}.test.ts`, seconds })));
-  const reports = {
-    'quick.json': report('passed', 'skipped'),
-    'quick.durations.json': durations(1, 2, 3, 4, 5, 6, 30),
-    'slow.json': report('skipped', 'passed'),
-    'slow.durations.json': durations(7, 8, 9.6, 120),
-  };
-  expect((await summarize(reports, 'quick:0:2', 'slow:0:3')).lines).toEqual([
-    'Slowest files:',
-    '  120 s  120.test.ts (slow)',
-    '   30 s  30.test.ts (quick)',
-    '   10 s  9.6.test.ts (slow)',
-    '    8 s  8.test.ts (slow)',
-    '    7 s  7.test.ts (slow)',
-    '    6 s  6.test.ts (quick)',
-    '    5 s  5.test.ts (quick)',
-    '    4 s  4.test.ts (quick)',
-    '    3 s  3.test.ts (quick)',
-    '    2 s  2.test.ts (quick)',
-    'quick: ok (1 tests, 2 s)',
-    'slow: ok (1 tests, 3 s)',
-    '2 passed, 0 failed',
-  ]);
-});
-
-test('the GitHub workflow runs every part of .ci/run', () => {
-  const [, parts] = /^all_parts=\((.*)\)$/m.exec(readText('.ci/run'))!;
-  expect(parse(readText('.github/workflows/ci.yml')).jobs.part.strategy.matrix.part).toEqual(parts!.split(' '));
+  test('rejects an unknown part before it installs', async () => {
+    const err = expect.stringMatching(/^Unknown part "lnit"\.\n\nUsage: /);
+    expect(await runCi('none', 'lnit')).toEqual({ code: 2, err, lines: [] });
+  });
 });
 
 test('the weekly workflow runs every suite of .ci/weekly, and each is an npm script', () => {

@@ -21,7 +21,7 @@ const builtSources: Plugin = {
 };
 
 const tags = [
-  { name: 'slow', description: 'Left out of `npm test` and `npm run test:integration`. CI runs it.' },
+  { name: 'slow', description: 'Left out of the gate, which `.ci/run` runs. `.ci/run all` runs it.' },
   { name: 'matrix', description: 'Repeats a browser test beyond the sample of CI. `npm run test:browser` runs it.' },
   { name: 'posix', description: 'Skipped on Windows.', ...(process.platform === 'win32' && { skip: true }) },
   { name: 'linux', description: 'Skipped on other systems.', ...(process.platform !== 'linux' && { skip: true }) },
