@@ -23,6 +23,10 @@ const scenario: Job = async (user) => {
   expect(await user.run('inbox-sim test mine.yaml')).toContain('✓ mine');
 };
 
+const consumer: Job = async (user, printed) => {
+  expect(await user.run(`${await build(user, printed)} ${lesson}`)).toContain(`✓ ${lesson}`);
+};
+
 /** The starter code fails, a broken rule fails the unit test, and the example's handler passes both tests. */
 function homework(language: ExampleName): Job {
   return async (user, printed) => {
@@ -41,16 +45,17 @@ function homework(language: ExampleName): Job {
     if (language === 'typescript') await user.run(setup.at(-1)!);
     await expectUnitTestToFail();
     solveHomework(user.path('mine'), language);
-    expect(await user.run(`${await build(user, printed)} ${lesson}`)).toContain(`✓ ${lesson}`);
+    await consumer(user, printed);
   };
 }
 
-/** An example has no job of its own, because its solved homework has the same code and the same commands. */
-const templateJobs: Readonly<Record<Exclude<TemplateName, ExampleName>, Job>> = {
+/** Three examples have no job of their own, because their solved homework has the same code and commands. */
+const templateJobs: Readonly<Record<Exclude<TemplateName, 'typescript' | 'python' | 'java'>, Job>> = {
   code: scenario,
   operations: scenario,
   program: scenario,
   challenge: scenario,
+  go: consumer,
   'homework-go': homework('go'),
   'homework-typescript': homework('typescript'),
   'homework-python': homework('python'),

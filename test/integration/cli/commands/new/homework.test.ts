@@ -41,9 +41,12 @@ describe.each(EXAMPLES)('homework-%s', (name) => {
     expect(english).toEqual([]);
     expect(codeOf(ru.all)).toBe(codeOf(en.all));
   });
+});
 
-  // The package tests rely on this: they build the solved homework instead of the example.
-  test("with the example's handler, has the example's code and commands", () =>
+// The package tests rely on this: they build these homeworks instead of their examples.
+test.each(['typescript', 'python', 'java'] as const)(
+  "solved, homework-%s has the example's code and commands",
+  (name) =>
     inFolder(async (cwd) => {
       const readProject = async (template: string) => {
         const folder = join(cwd, template);
@@ -54,8 +57,8 @@ describe.each(EXAMPLES)('homework-%s', (name) => {
         return { commands: printedCommands(out), code: texts.map(codeOf) };
       };
       expect(await readProject(`homework-${name}`)).toEqual(await readProject(name));
-    }));
-});
+    }),
+);
 
 test('every translated comment is in an example', () => {
   const all = EXAMPLES.flatMap((name) => examples[name].files.map((file) => sourceOf(name, file))).join('\n');
