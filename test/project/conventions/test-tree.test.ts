@@ -24,7 +24,8 @@ function listImportedFiles(file: string): string[] {
 }
 
 test('the README has a row for each folder', () => {
-  const folders = readText('test/README.md').match(/(?<=^\| `)[a-z0-9]+(?=`)/gm);
+  const [introduction = ''] = readText('test/README.md').split('\n## ');
+  const folders = introduction.match(/(?<=^\| `)[a-z0-9]+(?=`)/gm);
   expect(folders?.sort()).toEqual(listFolders('test'));
 });
 
