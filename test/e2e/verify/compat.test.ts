@@ -2,10 +2,11 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { pathOf, stored } from '../../compat/stored.js';
 import { missingPaths } from '../../compat/typed-paths.js';
-import { inFolder } from '../../support/cli.js';
+import { inFolder, plain } from '../../support/cli.js';
 import { timeout } from './own-server.js';
 import { runProgram } from './run-program.js';
 
@@ -42,15 +43,30 @@ function parseSchedules(list: string) {
   return Object.fromEntries(schedules);
 }
 
+/**
+ * If a poll happens to overlap the second request, the service's pool opens a connection. That adds a schedule for the
+ * login, and shifts the later ids. So the service gets a `node` that keeps its pool at one connection.
+ */
+function limitConnections(bin: string): NodeJS.ProcessEnv {
+  const preload = fileURLToPath(new URL('one-connection.cjs', import.meta.url));
+  writeFileSync(join(bin, 'node'), `#!/bin/sh\nexec "${process.execPath}" --require "${preload}" "$@"\n`, {
+    mode: 0o755,
+  });
+  return { ...plain, PATH: `${bin}:${plain.PATH}` };
+}
+
 test.concurrent.each([
-  { folder: 'v0.4.0/service', count: 55 },
-  { folder: 'v0.5.0/job-queue', count: 70 },
-])('$folder keeps its schedule ids', { tags: 'posix', timeout }, async ({ folder, count }) => {
-  const then = parseSchedules(stored(`${folder}/list.txt`));
-  expect(Object.keys(then)).toHaveLength(count);
-  const { out } = await runProgram(['verify', 'service.yaml', '--yes', '--list'], { cwd: pathOf(folder) });
-  expect(parseSchedules(out)).toMatchObject(then);
-});
+  { folder: 'v0.4.0/service', count: 55, hasPoller: false },
+  { folder: 'v0.5.0/job-queue', count: 70, hasPoller: true },
+])('$folder keeps its schedule ids', { tags: 'posix', timeout }, ({ folder, count, hasPoller }) =>
+  inFolder(async (bin) => {
+    const then = parseSchedules(stored(`${folder}/list.txt`));
+    expect(Object.keys(then)).toHaveLength(count);
+    const options = { cwd: pathOf(folder), env: hasPoller ? limitConnections(bin) : plain };
+    const { out } = await runProgram(['verify', 'service.yaml', '--yes', '--list'], options);
+    expect(parseSchedules(out)).toMatchObject(then);
+  }),
+);
 
 describe.concurrent('a service file with known bugs', { tags: 'posix', timeout }, () => {
   const verify = (...flags: string[]) =>
