@@ -6,14 +6,14 @@ import { fileURLToPath } from 'node:url';
 export const root = fileURLToPath(new URL('..', import.meta.url));
 
 /** Every budget is in minutes on two cores. The summary prints it, and never fails a run because of it. */
-export const installBudget = 2;
+export const installBudget = 1.5;
 
 export const gateParts = [
   { name: 'lint', budget: 2, summary: 'the type checker, the linter, the format check and knip' },
   { name: 'unit', budget: 2, summary: 'npm test: the unit and smoke tests', projects: ['unit'] },
   {
     name: 'integration',
-    budget: 14,
+    budget: 13.5,
     summary: 'runs, commands, lessons, challenges and stored samples',
     projects: ['integration'],
   },
@@ -33,8 +33,8 @@ export const gateParts = [
   },
   {
     name: 'browser',
-    budget: 3,
-    summary: 'a lesson, a challenge and the playground in Chromium',
+    budget: 4,
+    summary: 'lessons, challenges and the playground in Chromium',
     projects: ['browser'],
     tools: ['chromium'],
   },
@@ -60,7 +60,7 @@ export const slowParts = [
   {
     ...slowIntegration,
     name: 'slow-explore',
-    budget: 12,
+    budget: 11,
     summary: 'searches and conditions',
     paths: [
       'test/integration/simulator/explore/',
@@ -72,7 +72,7 @@ export const slowParts = [
   {
     ...slowIntegration,
     name: 'slow-modules',
-    budget: 12,
+    budget: 6,
     summary: 'modules and entries',
     paths: [
       'test/integration/modules/',
@@ -84,20 +84,20 @@ export const slowParts = [
   {
     ...slowIntegration,
     name: 'slow-cli',
-    budget: 12,
+    budget: 4,
     summary: 'the other commands, and the library',
     paths: ['test/integration/cli/', 'test/integration/library/'],
   },
   {
     ...slowIntegration,
     name: 'slow-core',
-    budget: 12,
+    budget: 6,
     summary: 'servers, the engine, reports, lessons and docs',
     paths: ['test/unit/', 'test/project/', 'test/integration/', 'test/suites/', 'test/compat/'],
   },
   {
     name: 'slow-verify',
-    budget: 15,
+    budget: 13,
     summary: 'every kind of schedule, on more services',
     isSlow: true,
     projects: ['verify'],
@@ -113,7 +113,7 @@ export const slowParts = [
   },
   {
     name: 'slow-browser',
-    budget: 15,
+    budget: 9,
     summary: 'every other page feature, on a sample of the lessons',
     isSlow: true,
     projects: ['browser'],

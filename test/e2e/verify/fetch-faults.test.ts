@@ -24,7 +24,7 @@ describe('a consumer', () => {
   const { verdicts } = useOwnServer();
 
   describe.concurrent('that reads its topic', { timeout }, () => {
-    withSlowRows(test, { except: ['one-batch'] }).each([
+    withSlowRows(test, { except: ['never-resumes', 'one-batch'] }).each([
       ['never-resumes', 'stuck not-resumed', 'fetch-1'],
       ['resets-to-latest', 'lost', 'retention-1'],
       ['one-batch', 'lost', 'long-backlog'],

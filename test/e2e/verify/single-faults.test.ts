@@ -29,7 +29,15 @@ const nothing = { index: 1000, count: 1000 };
 
 describe.concurrent('a schedule', { timeout }, () => {
   withSlowRows(test, {
-    except: ['right', 'two-transactions', 'select-then-insert', 'call-without-key', 'kafka-first', 'dead-letter'],
+    except: [
+      'right',
+      'two-transactions',
+      'commit-first',
+      'select-then-insert',
+      'call-without-key',
+      'kafka-first',
+      'dead-letter',
+    ],
   }).each([
     ['right', '1a', 'same'],
     ['notes-starts', '1a', 'same'],
