@@ -41,12 +41,12 @@ function writeProject(folder: string, page: string): void {
 }
 
 /** Runs a command from the guide, and removes the added `--lang` and `--postgres` flags from its output. */
-function follow(lang: keyof typeof pages, at: number) {
+function follow(lang: keyof typeof pages, at: number, ...flags: string[]) {
   const [, ...args] = (commandsIn(pages[lang])[at] ?? '').replaceAll('"', '').split(' ');
   return inFolder(async (cwd) => {
     writeProject(cwd, pages[lang]);
     const more = ['--shard', '1/1000', '--yes', '--lang', lang, '--postgres', (await sharedServer()).url];
-    const { code, out, err } = await runProgram([...args, ...more], { cwd });
+    const { code, out, err } = await runProgram([...args, ...more, ...flags], { cwd });
     return { code, out: out.replaceAll(/ --(?:postgres|lang) \S+/g, ''), err };
   });
 }
@@ -78,7 +78,9 @@ test('the first command prints the documented bug in both languages, and the ser
   tags: 'posix',
   timeout,
 }, async () => {
-  const [en, ru, withFile] = await Promise.all([follow('en', 0), follow('ru', 0), follow('en', 1)]);
+  // The stress schedule depends on timing. If it hits the bug too, the report lists it beside the documented schedule.
+  const showBug = (lang: keyof typeof pages) => follow(lang, 0, '--stress', '0');
+  const [en, ru, withFile] = await Promise.all([showBug('en'), showBug('ru'), follow('en', 1)]);
   expect.soft(en.out).toContain(codeBlocks(pages.en, 'console')[0]);
   expect.soft(ru.out).toContain(codeBlocks(pages.ru, 'console')[0]);
   expect([en.code, ru.code, withFile.code], [en.err, withFile.out, withFile.err].join('\n')).toEqual([1, 1, 0]);
