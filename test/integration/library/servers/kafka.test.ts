@@ -198,6 +198,17 @@ test('markers and aborted records are neither read nor waited for', async () => 
   expect(readValues(kafka)).toEqual(['kept', 'later']);
 });
 
+test('a group is caught up only when no partition lags', async () => {
+  const { kafka, client } = await start({ topics: { orders: { partitions: 2 } } });
+  await kafka.produce('orders', { value: 'e1', partition: 0 });
+  await client.commit('billing', 'orders', 1);
+  await kafka.waitUntilCaughtUp('billing', 'orders');
+  await kafka.produce('orders', { value: 'e2', partition: 1 });
+  await expect(kafka.waitUntilCaughtUp('billing', 'orders', now)).rejects.toThrow(
+    'orders partition 1: committed offset none, end offset 1',
+  );
+});
+
 test('a timeout says what happened instead', async () => {
   const { kafka, client } = await start();
   const fault = kafka.inject('produce to order: lost-reply');

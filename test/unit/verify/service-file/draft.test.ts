@@ -35,6 +35,11 @@ describe('variables', () => {
     expect(interpolate(text, lookup)).toBe(expected);
   });
 
+  test('starts a comment in an unquoted value only after a space', () => {
+    const file = parseEnvFile('A=ab#cd\nB=ab#cd #ef\n', { outer: lookup, earlier: new Map() });
+    expect('variables' in file && Object.fromEntries(file.variables)).toEqual({ A: 'ab#cd', B: 'ab#cd' });
+  });
+
   test('reads an env file', () => {
     const text = '# c\nA=one # c\nexport B = "${A} two" # c\nC_NAME=\'$A\'\nD: $SET\nSET\nNONE\nE=\nF_NAME="a\\nb"\n';
     const file = parseEnvFile(text, { outer: lookup, earlier: new Map() });

@@ -90,6 +90,16 @@ describe('explore', () => {
   });
 
   test.each([
+    ['--crashes 2', { maxFaults: 2, crashes: 2 }],
+    ['--crashes 0', { maxFaults: 1, crashes: 0 }],
+    ['--max-faults 2', { maxFaults: 2, crashes: 2 }],
+    ['--max-faults 2 --crashes 1', { maxFaults: 2, crashes: 1 }],
+  ])('%s sets both limits', async (flags, limits) => {
+    const { out } = await cli(['explore', 'duplicate-900', ...flags.split(' '), '--budget', '1', '--format', 'json']);
+    expect(JSON.parse(out).bound).toMatchObject(limits);
+  });
+
+  test.each([
     [['duplicate-900', '--variant', 'no-inbux'], 'there is no variant "no-inbux"; did you mean no-inbox?'],
     [['duplicate-900', '--branch', 'x'], 'there is no branch "x"; this scenario has none.'],
     [['claim-before-work', '--branch', 'marker-firs'], 'there is no branch "marker-firs"; did you mean marker-first?'],
