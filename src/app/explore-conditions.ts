@@ -2,7 +2,7 @@
 
 import { limits } from '../common/base/limits.js';
 import { findInstanceSpec } from '../common/model/instance-name.js';
-import { listUncaughtErrors, ModuleFailed } from '../common/model/program-module.js';
+import { listUncaughtErrors, ModuleFailed, setSetupChecks } from '../common/model/program-module.js';
 import { type Condition, listConditions } from '../common/model/survives.js';
 import type { Language, LocalText } from '../common/model/text.js';
 import type { CheckedCondition, CheckedExploration } from '../output/report/explore/checked.js';
@@ -128,6 +128,7 @@ class ChecklistRun {
     this.#testable = this.#requested.filter(
       (condition) => programs.size === 0 || externalConditions.includes(condition),
     );
+    setSetupChecks(processes, 'off');
     this.#firstErrors = listUncaughtErrors(processes).map(({ id }) => id);
     this.#work = new WorkLog(ordinary.scenario);
     const onWork = (work: WorkLog) => this.#work.merge(work, (name) => findInstanceSpec(name, processes)?.name ?? name);

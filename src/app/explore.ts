@@ -1,4 +1,5 @@
 import { defaultSearchFaults } from '../common/model/fault.js';
+import { setSetupChecks } from '../common/model/program-module.js';
 import { escapeControlChars } from '../common/text/visible.js';
 import { findSimilarNames } from '../common/yaml/nearest.js';
 import type { CheckedExploration } from '../output/report/explore/checked.js';
@@ -80,6 +81,7 @@ export async function searchScenario(
   server: DatabaseServer,
   { ordinary: searchOptions, written: writtenOptions, conditions }: ScenarioSearch,
 ): Promise<CheckedExploration> {
+  setSetupChecks(base.scenario.processes, 'once');
   const written = await runWrittenSteps(base, server, writtenOptions);
   let earlier: Exploration | undefined;
   const searchOrdinary = async (maxDepth: number | undefined) => {

@@ -59,9 +59,13 @@ function isForeign(file: string): boolean {
   return file !== '' && !file.startsWith('node:') && !isSimulatorFile(file);
 }
 
+function isUserFile(file: string): boolean {
+  return isForeign(file) && !file.includes('node_modules');
+}
+
 /** The index of the first file of the user, or else of a library other than the driver; -1 if there is none. */
 function findCaller(files: readonly string[]): number {
-  const userIndex = files.findIndex((file) => isForeign(file) && !file.includes('node_modules'));
+  const userIndex = files.findIndex(isUserFile);
   return userIndex >= 0 ? userIndex : files.findIndex((file) => isForeign(file) && !driverFile.test(file));
 }
 
@@ -140,6 +144,19 @@ export function findDirectCaller(): { readonly file: string; readonly functionNa
 export function isCalledByClient(): boolean {
   const { file } = findDirectCaller();
   return isKafkajsFile(file, 'any') || driverFile.test(file);
+}
+
+export function isCalledByDriver(): boolean {
+  return driverFile.test(findDirectCaller().file);
+}
+
+/** Identifies the user's nearest code, and the code that has called it. */
+export function identifyUserCallers(): string {
+  return captureStack<NodeJS.CallSite[]>(keepFrames)
+    .filter((frame) => isUserFile(frame.getFileName() ?? ''))
+    .slice(0, 2)
+    .map(describeFrame)
+    .join();
 }
 
 /** The files of packages and of the user in the stack, from the nearest. */

@@ -74,6 +74,14 @@ export const limits = {
     paths: 8,
     /** The operations that a module sends before the next process has its turn. */
     operationsPerTurn: 100,
+    /** The different operations of modules that each get a restart of PostgreSQL, or a single error. */
+    operations: 16,
+    restart: {
+      /** How long a short restart refuses connections, and then again how long its startup takes. */
+      shortMilliseconds: 1000,
+      /** After a long restart, these pauses precede the next input. */
+      reconnectWaits: [1000, 60_000, 3_600_000],
+    },
   },
   /** A replay returns no record later than this after its first delivery. */
   replayMilliseconds: 25 * 3_600_000,
@@ -172,6 +180,10 @@ export const limits = {
     leasedWork: { heartbeatMilliseconds: 60_000, idle: 30 },
     /** A fault that outlasts the retries of kafkajs ends after this many, or before their backoffs exceed this time. */
     lastingFault: { retries: 50, backoffMilliseconds: 180_000 },
+    /** After `atOnce` refused connections at the same time, each further refusal takes this long. */
+    refusals: { atOnce: 20, milliseconds: 1000 },
+    /** How often a search extends one slow statement, and how many timers may fire without an effect each time. */
+    slowStatement: { extensions: 10, silentFirings: 60 },
     /** How often the clock moves for a timeout of PostgreSQL that ends a lock wait of one process. */
     timeoutStops: 20,
     /** The most `silent` firings of a timer of kafkajs. Each step of a recovery fires it once more. */

@@ -90,10 +90,15 @@ export const WORLD_STEPS = [
   'add-partitions',
   'delete-records',
   'broker',
+  'postgres',
   'check',
   'say',
 ] as const;
 export type WorldStep = (typeof WORLD_STEPS)[number];
+
+/** The values of the step `postgres`. While it is `starting`, the server listens but rejects every session. */
+export const POSTGRES_STATES = ['down', 'starting', 'up'] as const;
+export type PostgresState = (typeof POSTGRES_STATES)[number];
 
 /** Keys that a step may have in addition to its action. `say` alone is also a step. */
 export const STEP_MODIFIERS = [
@@ -135,7 +140,15 @@ export type ActorStep = (typeof ACTOR_STEPS)[number];
 const unreservedModifiers: readonly string[] = ['unless'];
 
 /** A scenario cannot use these as participant names. */
-export const RESERVED_WORDS = [...WORLD_STEPS, ...STEP_MODIFIERS].filter((word) => !unreservedModifiers.includes(word));
+export const RESERVED_WORDS = [...WORLD_STEPS, ...STEP_MODIFIERS].filter(
+  (word) => word !== 'postgres' && !unreservedModifiers.includes(word),
+);
+
+/** The step type that a key names. `postgres` may also be an actor, whose steps have other values. */
+export function findWorldStep(key: string, value: unknown): WorldStep | undefined {
+  if (key === 'postgres' && !POSTGRES_STATES.some((state) => state === value)) return undefined;
+  return WORLD_STEPS.find((word) => word === key);
+}
 
 /** Selects the modifiers among a step's keys. In a step without another action, an unreserved one names the actor. */
 export function selectModifiers(keys: readonly string[]): string[] {

@@ -22,6 +22,13 @@ export type ModuleBehavior =
   | 'large-batch'
   /** Its Kafka client still retried when a lasting fault reached its limit. */
   | 'outlasts-fault'
+  /** It sent records without waiting for all in-sync replicas. */
+  | 'acks-0'
+  | 'acks-1'
+  /** It turned `synchronous_commit` off. */
+  | 'asynchronous-commit'
+  /** It has listened, or taken a session lock. */
+  | 'keeps-session'
   | 'listens'
   | 'exits'
   /** A timer other than those of kafkajs and of a pool. */
@@ -60,6 +67,11 @@ export interface ProgramModule {
   readonly warnings: readonly LocalText[];
   /** Set for a token of release 0.9.0, whose steps follow the backoffs that kafkajs has with `NODE_ENV=test`. */
   keepsTestRetries?: boolean;
+  /**
+   * Whether an early exit or a missing subscription is blamed on the setup. By default, it is in each run until the first
+   * fault. A search sets `once`, which becomes `off` when one run without faults has passed those checks.
+   */
+  setupChecks?: 'once' | 'off';
   /** What its runs have shown so far. */
   readonly behaviors: ReadonlySet<ModuleBehavior>;
   /** Whether it has set a timer in any run. */
@@ -73,6 +85,13 @@ export interface ProgramModule {
 /** Such a process is not restarted at the end of a run, unless it is an entry whose Node process would have exited. */
 export function isModulePoller({ program, module }: { readonly program: string; readonly module?: unknown }): boolean {
   return program === 'poller' && module !== undefined;
+}
+
+export function setSetupChecks(
+  processes: readonly { readonly module?: ProgramModule | undefined }[],
+  checks: NonNullable<ProgramModule['setupChecks']>,
+): void {
+  for (const { module } of processes) if (module) module.setupChecks = checks;
 }
 
 export function isEntryConsumer(process: {

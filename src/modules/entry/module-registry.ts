@@ -2,6 +2,7 @@
 
 import Module from 'node:module';
 import { pathToFileURL } from 'node:url';
+import { watchSeeks } from '../kafka/seeks.js';
 import { patchLoadedFile } from '../postgres/query-origins.js';
 import { replaceLogTransport } from '../sandbox/log-file-patches.js';
 import type { ImportStyle } from './compile.js';
@@ -123,6 +124,7 @@ export class ModuleRegistry {
     }
     module.loaded = true;
     patchLoadedFile(path, module.exports);
+    watchSeeks(path, module.exports);
     replaceLogTransport(path, module);
     return module.exports;
   }

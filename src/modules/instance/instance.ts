@@ -10,7 +10,9 @@ import { locateCaller } from '../call-stack.js';
 import { type EntryLoadError, loadErrors, MissingModule } from '../entry/load-error.js';
 import type { EntryStart } from '../entry/loaded-entry.js';
 import { isClientTimer } from '../kafka/client-timers.js';
-import type { KafkaConnection, KafkaPeer } from '../kafka/peer.js';
+import type { KafkaConnection, KafkaPeer, Seek } from '../kafka/peer.js';
+import { Checkouts } from '../postgres/checkouts.js';
+import { ConnectionGate } from '../postgres/connection-gate.js';
 import { describeIgnoredOption } from '../postgres/ignored-options.js';
 import { buildConnectionString } from '../postgres/pool.js';
 import { ProgramSession } from '../postgres/session.js';
@@ -48,10 +50,15 @@ interface Input {
 
 /** One start of a program. It runs the program's code, one input at a time, and collects what the program asks for. */
 export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
-  readonly timers = new TimerQueue(() => this.now());
+  readonly timers = new TimerQueue(
+    () => this.now(),
+    () => this.turns,
+  );
   /** In the order in which they were issued. */
   readonly calls: PendingCall[] = [];
   readonly sessions = new Map<number, ProgramSession>();
+  readonly checkouts = new Checkouts(this);
+  readonly gate = new ConnectionGate(this);
   readonly history: InputHistory;
   readonly log: ProgramLog;
   /** Null for a function. */
@@ -68,8 +75,12 @@ export class ProgramInstance implements OperationSource, Sandbox, SocketOwner {
   clockSkew = 0;
   turns = 0;
   isListening = false;
+  /** Set by its loop. Called when a restart of PostgreSQL ends one of its sessions, or refuses a connection. */
+  noteRestart!: () => void;
   /** Set by the loop of an entry. */
   openKafka!: (peer: KafkaPeer) => KafkaConnection;
+  /** Set by the loop of an entry. */
+  noteSeek!: (seek: Seek) => void;
   /** Set by the loop of an entry; see `Members.findClockLead`. */
   findClockLead = () => 0;
   readonly #inputs: Input[] = [];

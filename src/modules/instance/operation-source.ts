@@ -28,6 +28,8 @@ export interface OperationRequest<Call extends ServerCall, Reply> {
 export interface OperationSource {
   readonly process: ProgramProcess;
   readonly module: ObservedModule;
+  /** The number of the current or latest turn. */
+  readonly turns: number;
   /** Ends the run after this turn. */
   fail(failure: ModuleFailed): void;
   /** Queues an input. `input` is plain data that determines what `act` does in the sandbox. */

@@ -2,8 +2,8 @@ import type { ModuleFailed, ProgramModule, UncaughtError } from '../../common/mo
 import type { LocalText } from '../../common/model/text.js';
 import { toModuleFailure } from '../../simulator/engine/participants/uncaught-failure.js';
 import type { Recorder } from '../../simulator/engine/recorder.js';
-import type { TraceEvent } from '../../simulator/trace/event.js';
 import { isUserLocation, locateError } from '../call-stack.js';
+import { isBaseline, isFault } from './disturbances.js';
 import type { ProgramProcess } from './operation-source.js';
 
 interface FailingProgram {
@@ -15,7 +15,7 @@ interface FailingProgram {
   exit(): void;
 }
 
-/** More crashes than this are a crash loop, in which a schedule would never end. */
+/** For a function, more crashes than this are a crash loop, in which a schedule would never end. */
 const maxCrashesPerFault = 3;
 
 const fixes = {
@@ -49,7 +49,9 @@ export function handleUncaught(instance: FailingProgram, error: unknown, isRejec
   const { process, module } = instance;
   const { recorder } = process.world;
   const uncaught = describeError(instance, error, isRejection);
-  if (!mayRestart(recorder)) {
+  const isRefused = process.world.postgresState !== 'up';
+  const isCrash = module.isEntry ? !isBaseline(instance) : isRefused || mayRestart(recorder);
+  if (!isCrash) {
     instance.fail(toModuleFailure([uncaught]));
     return;
   }
@@ -58,7 +60,7 @@ export function handleUncaught(instance: FailingProgram, error: unknown, isRejec
   const list = module.isEntry ? 'crashWarnings' : 'uncaughtErrors';
   module[list] ??= new Map();
   if (!module[list].has(uncaught.id)) module[list].set(uncaught.id, uncaught);
-  crashCounts.set(recorder, (crashCounts.get(recorder) ?? 0) + 1);
+  if (!isRefused) crashCounts.set(recorder, (crashCounts.get(recorder) ?? 0) + 1);
   crashedInstances.add(instance);
   instance.exit();
 }
@@ -80,16 +82,6 @@ function mayRestart(recorder: Recorder): boolean {
   // Each of these crashes is in the trace too.
   const faults = events.filter(isFault).length - crashes;
   return crashes < faults * maxCrashesPerFault;
-}
-
-/** A full disk or an unavailable topic is no error of the program. */
-const outageErrors = ['53100', 'NOT_ENOUGH_REPLICAS'];
-
-function isFault(event: TraceEvent): boolean {
-  if (event.kind === 'operation')
-    return event.fault !== null || event.client === 'no-reply' || outageErrors.includes(event.error?.code ?? '');
-  if (event.kind === 'membership-lost') return true;
-  return event.kind === 'session-ended' || (event.kind === 'process' && event.state !== 'started');
 }
 
 function describeError(instance: FailingProgram, error: unknown, isRejection: boolean): UncaughtError {

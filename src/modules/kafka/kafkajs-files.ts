@@ -1,4 +1,4 @@
-// What inbox-sim knows about the inside of kafkajs. It recognizes these files in a call stack, and replaces no method.
+// What inbox-sim knows about the inside of kafkajs. It recognizes these files in a call stack, and changes no method's behavior.
 
 /** The releases, without their patch number, for which the table below is tested. */
 export const testedVersions = ['1.15', '2.2'];
@@ -14,8 +14,8 @@ const paths = {
   network: ['src/network/'],
   /** Limits how long a request waits for an earlier one. */
   lock: ['src/utils/lock.js'],
-  /** Reads the clock to decide whether a heartbeat is due. */
-  heartbeat: ['src/consumer/consumerGroup.js'],
+  /** Reads the clock to decide whether a heartbeat is due, and gets the calls of `seek()`. */
+  group: ['src/consumer/consumerGroup.js'],
   logger: ['src/loggers/'],
 } as const;
 

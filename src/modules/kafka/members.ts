@@ -110,7 +110,7 @@ export class Members {
     if (!this.tested?.mustRejoin) return 0;
     const { file, functionName } = findDirectCaller();
     // The same file measures how long a join takes.
-    const isHeartbeat = isKafkajsFile(file, 'heartbeat') && !/join/i.test(functionName ?? '');
+    const isHeartbeat = isKafkajsFile(file, 'group') && !/join/i.test(functionName ?? '');
     return isHeartbeat ? this.tested.sessionTimeoutMs : 0;
   }
 

@@ -1,3 +1,5 @@
+import type { PartitionOffset } from '../../common/model/record.js';
+
 /** The client's side of an in-memory connection to the broker. Use both sides only inside the sandbox. */
 export interface KafkaPeer {
   /** Sends one reply, including its size. */
@@ -11,4 +13,9 @@ export interface KafkaConnection {
   receive(frame: Buffer): void;
   /** Call it when the client has closed the socket. */
   close(): void;
+}
+
+/** A call of `consumer.seek()`. */
+export interface Seek extends PartitionOffset {
+  readonly location: string | null;
 }

@@ -20,6 +20,7 @@ import type { PendingCall, ProgramInstance } from '../instance/instance.js';
 import { type Exchange, loseRequest, type RequestFailure, toFailure } from './exchange.js';
 import type { LastingFaults } from './lasting-faults.js';
 import type { Members } from './members.js';
+import type { Seek } from './peer.js';
 import { kafkaProblems } from './problems.js';
 
 interface Poll {
@@ -51,8 +52,10 @@ export class Polls {
   /** Whether the operation `fetch` has begun, and has no result yet. */
   isFetching = false;
   #polls: Poll[] = [];
-  /** The positions that the client has chosen, although its group had not committed the records before them. */
-  readonly #ownPositions: PartitionOffset[] = [];
+  /** The latest call of `seek()` for each partition. */
+  readonly #seeks = new Map<string, Seek>();
+  /** The seeks that have skipped records which the group had not committed. */
+  readonly #forwardSeeks: Seek[] = [];
 
   constructor(
     readonly instance: ProgramInstance,
@@ -70,9 +73,13 @@ export class Polls {
     return this.isFetching || this.#polls.some(({ exchange }) => exchange.channel.state === 'open');
   }
 
-  /** Whether the service seems to keep its offsets outside Kafka. */
-  get hasUncommittedSeek(): boolean {
-    return this.#ownPositions.some((position) => this.#isAheadOfGroup(position));
+  /** A seek past records that are still uncommitted. */
+  get uncommittedSeek(): Seek | undefined {
+    return this.#forwardSeeks.find((seek) => this.#isAheadOfGroup(seek));
+  }
+
+  noteSeek(seek: Seek): void {
+    this.#seeks.set(partitionName(seek), seek);
   }
 
   add(exchange: Exchange<'Fetch'>): void {
@@ -117,8 +124,9 @@ export class Polls {
       // The simulated consumer skips markers and aborted records, which the client never gets.
       const current = client.gapStart(partition, topic) ?? 0;
       if (!position || (position.offset === current && client.position(partition, topic) !== null)) continue;
+      const seek = this.#seeks.get(partitionName(position));
       if (position.offset < current) onRewind(position);
-      else if (this.#isAheadOfGroup(position)) this.#ownPositions.push(position);
+      else if (seek?.offset === position.offset && this.#isAheadOfGroup(seek)) this.#forwardSeeks.push(seek);
       consumer.seek(partition, position.offset, topic);
     }
   }

@@ -103,8 +103,8 @@ export function checkOtherGroups(
 export const kafkaProblems = {
   ownOffsets: (culprit: Culprit) =>
     fail('unsupported', culprit, {
-      en: 'seeks past records that its group has not committed, so it seems to keep its offsets outside Kafka. The invariants read the committed offsets, and cannot judge it. To test it, also commit each offset that it seeks to.',
-      ru: 'делает seek за записи, которые его группа не закоммитила: похоже, он хранит offset вне Kafka. Инварианты читают закоммиченные offset и не могут его оценить. Для проверки коммитьте и каждый offset, на который делаете seek.',
+      en: 'calls seek() past records that its group has not committed, as a service does that keeps its offsets outside Kafka. The invariants read the committed offsets, and cannot judge it. To test it, also commit each offset that it seeks to.',
+      ru: 'вызывает seek() за записи, которые его группа не закоммитила: так делают сервисы, хранящие offset вне Kafka. Инварианты читают закоммиченные offset и не могут его оценить. Для проверки коммитьте и каждый offset, на который делаете seek.',
     }),
   sharedGroup: (culprit: Culprit, group: string) =>
     failUnsupported(culprit, {

@@ -94,6 +94,7 @@ export class Producers {
   async produce(exchange: Exchange<'Produce'>, location: string | null): Promise<void> {
     const { instance } = this;
     const { acks, topicData } = exchange.body;
+    if (acks === 0 || acks === 1) instance.module.behaviors.add(`acks-${acks}`);
     const retryError = this.lastingFaults.expectsRetry && (await this.#refuseRetry(exchange));
     if (retryError) return exchange.fail(acks === 0 ? 'lost' : retryError);
     let lasting: { readonly failure: RequestFailure; readonly content: string } | null = null;

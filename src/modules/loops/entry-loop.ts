@@ -21,6 +21,7 @@ export class EntryLoop extends WorkLoop {
   constructor(instance: ProgramInstance, entry: EntryStart) {
     super(instance);
     instance.openKafka = (peer) => this.broker.connect(peer);
+    instance.noteSeek = (seek) => this.broker.polls.noteSeek(seek);
     instance.findClockLead = () => this.broker.members.findClockLead();
     this.start(
       () => entry.evaluate(),
@@ -79,8 +80,9 @@ export class EntryLoop extends WorkLoop {
   /** Otherwise Node would exit, and the service would be restarted. */
   get keepsNodeRunning(): boolean {
     const { timers, sessions, isListening } = this.instance;
-    // A broker closes an idle connection after 10 minutes.
-    const usesKafka = this.broker.polls.isWaiting || this.instance.calls.length > 0;
+    // A broker closes an idle connection after 10 minutes. Waiting for that is no way to recover from a restart of PostgreSQL.
+    const idlesOnKafka = this.hasSeenRestart && this.broker.isConnected;
+    const usesKafka = idlesOnKafka || this.broker.polls.isWaiting || this.instance.calls.length > 0;
     const hasTimer = timers.pending.some((timer) => timer.origin !== null && timer.hasRef());
     // A pool closes each idle session with a timer.
     const keepsSession = sessions.size > timers.pending.filter(({ origin }) => origin === null).length;

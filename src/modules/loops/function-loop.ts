@@ -8,6 +8,7 @@ import type { ClientResult } from '../../simulator/engine/operations/send-with-f
 import type { ModuleChoice } from '../../simulator/engine/participants/module-runtime.js';
 import type { ConsumedRecord, Request } from '../../simulator/programs/ports.js';
 import { requestTexts } from '../../simulator/programs/request.js';
+import { isBaseline } from '../instance/disturbances.js';
 import type { PendingCall, ProgramInstance } from '../instance/instance.js';
 import { problems } from '../problems/problems.js';
 import type { EndpointResponse, ProgramContext } from '../program-types.js';
@@ -18,6 +19,10 @@ import { UnreadReplies } from './unread-replies.js';
 import { type RunUntil, WorkLoop } from './work-loop.js';
 
 const serverErrorStatus = 500;
+
+function isProgrammingError(error: unknown): boolean {
+  return error instanceof TypeError || error instanceof ReferenceError;
+}
 
 /** Gives a user's function one record, request or poll at a time. */
 export class FunctionLoop extends WorkLoop {
@@ -100,12 +105,16 @@ export class FunctionLoop extends WorkLoop {
     this.hasPolled = true;
     this.instance.module.polls = true;
     this.beginUnit();
+    const startedAt = this.instance.now();
     this.call(
       'poll',
       () => this.#handle?.(),
       () => this.#endPoll(),
       (error) => {
-        if (!this.facts.hadError) this.instance.fail(problems.threw(this.instance.process.name, error));
+        // A client that was lost earlier rejects a query without sending it, and so does the timeout of a slow one.
+        const mayBeDisturbed = this.hasSeenError || this.instance.now() > startedAt;
+        const isReaction = mayBeDisturbed && !isBaseline(this.instance) && !isProgrammingError(error);
+        if (!this.facts.hadError && !isReaction) this.instance.fail(problems.threw(this.instance.process.name, error));
         this.#endPoll();
       },
     );
@@ -137,7 +146,7 @@ export class FunctionLoop extends WorkLoop {
     try {
       return await serve();
     } catch (error) {
-      if (!this.facts.hadError && (error instanceof TypeError || error instanceof ReferenceError)) throw error;
+      if (!this.facts.hadError && isProgrammingError(error)) throw error;
       return { status: serverErrorStatus };
     }
   }

@@ -5,6 +5,7 @@ import { serializationFailure } from '../../simulator/explore/free-run/failures.
 import type { Request } from '../../simulator/programs/ports.js';
 import type { WorkResult } from '../../simulator/programs/program.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
+import { isBaseline } from '../instance/disturbances.js';
 import { digest } from '../instance/input-history.js';
 import type { PendingCall, ProgramInstance } from '../instance/instance.js';
 import { problems } from '../problems/problems.js';
@@ -44,6 +45,8 @@ export abstract class WorkLoop {
   hasPolled = false;
   /** Whether any operation has failed since the start. */
   hasSeenError = false;
+  /** Whether a restart of PostgreSQL has hit it since the start. */
+  hasSeenRestart = false;
   /** How the latest unit of work ended. */
   result: WorkResult = 'idle';
   /** The number of consecutive polls that found work, or of an entry's attempts at the same records. */
@@ -56,6 +59,12 @@ export abstract class WorkLoop {
   constructor(readonly instance: ProgramInstance) {
     this.records = new HeldRecords(instance);
     this.busyLoop = new BusyLoopDetector(instance.process.world, instance.module.busySites);
+    instance.noteRestart = () => {
+      this.hasSeenRestart = true;
+      this.hasSeenError = true;
+      this.facts.hadFault = true;
+      this.facts.hadError = true;
+    };
   }
 
   /** Whether the program is a poller that has no function to call. */
@@ -145,7 +154,7 @@ export abstract class WorkLoop {
     const { name, spec, database } = instance.process;
     this.call(['start', spec.program, spec.topic, database.name], act, onValue, (error) => {
       // A service that cannot start exits, and is restarted.
-      if (this.hasSeenError) instance.exit();
+      if (this.hasSeenError || (instance.isEntry && !isBaseline(instance))) instance.exit();
       else instance.fail(problems.threw(name, error));
     });
   }

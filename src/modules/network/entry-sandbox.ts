@@ -1,5 +1,5 @@
 import type { ModuleFailed, ProgramModule } from '../../common/model/program-module.js';
-import type { KafkaConnection, KafkaPeer } from '../kafka/peer.js';
+import type { KafkaConnection, KafkaPeer, Seek } from '../kafka/peer.js';
 import type { SocketOwner } from '../postgres/socket.js';
 import type { Culprit } from '../problems/problems.js';
 import { type Patch, wrapFunction } from '../sandbox/patches.js';
@@ -13,6 +13,7 @@ export interface EntrySandbox extends Sandbox, SocketOwner {
   /** Whether a server would keep its Node process alive. */
   isListening: boolean;
   openKafka(peer: KafkaPeer): KafkaConnection;
+  noteSeek(seek: Seek): void;
   /** Runs `act` in a later turn. */
   post(input: unknown, act: () => void): void;
   fail(failure: ModuleFailed): void;

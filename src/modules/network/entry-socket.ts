@@ -1,4 +1,5 @@
 import { asksForReplication } from '../../servers/wire/postgres-framing/handshake.js';
+import { isCalledByDriver } from '../call-stack.js';
 import type { KafkaConnection } from '../kafka/peer.js';
 import { MemorySocket, type SocketHost, simulatedHost } from '../postgres/socket.js';
 import { type Culprit, problems } from '../problems/problems.js';
@@ -8,6 +9,7 @@ import { recognizeProtocol } from './first-bytes.js';
 import { SaslServer } from './sasl.js';
 
 const sizeBytes = 4;
+const defaultPostgresPort = 5432;
 const loopbackHost = /^(?:127\.0\.0\.1|::1)(?=:)/;
 
 /** The addresses at which each start has spoken Kafka. A client may connect there long before its next request. */
@@ -54,6 +56,11 @@ export class EntrySocket extends MemorySocket {
     if (typeof callback === 'function') this.once('connect', () => callback.call(this));
     this.#address = path ?? `${host ?? 'localhost'}:${port}`;
     this.connecting = true;
+    // No bytes show the protocol yet. Another driver gets the error of a server that is starting up instead.
+    if (this.owner.gate.state === 'down' && isCalledByDriver()) {
+      this.refuseConnection(port ?? defaultPostgresPort);
+      return this;
+    }
     this.#expectKnownProtocol(host === simulatedHost);
     process.nextTick(() => {
       this.connecting = false;

@@ -1,10 +1,13 @@
-// Tells a socket where each query comes from. By the time that a pool or a busy client writes a query, the stack no
+// Tells a socket where each query and each checkout comes from. By the time that a pool or a busy client writes a query, the stack no
 // longer has its caller.
 
 import type pg from 'pg';
-import { isUserLocation, locateCaller } from '../call-stack.js';
-import { type Patch, patchFunction, sharePatches, wrapFunction } from '../sandbox/patches.js';
+import { identifyUserCallers, isCalledByLibrary, isUserLocation, locateCaller } from '../call-stack.js';
+import { findRunningEntry } from '../network/entry-sandbox.js';
+import { type AnyFunction, Patch, patchFunction, sharePatches, wrapFunction } from '../sandbox/patches.js';
+import { running } from '../sandbox/sandbox.js';
 import { type Driver, listLoadedCopies, loadDriver, mainFile } from './driver-choice.js';
+import type { ProgramSession } from './session.js';
 import { MemorySocket, type QueryOrigin } from './socket.js';
 
 /** The origin of the `pool.query` call that is asking for a client, or that has just got one. */
@@ -39,6 +42,32 @@ export function locateCheckout(): string | null {
   return poolQuery ? poolQuery.location : locateCaller();
 }
 
+/** Adds no promise reaction before the program's own, because that could reorder its operations. */
+function checkOut(pool: pg.Pool, connect: AnyFunction, callback: AnyFunction | undefined): unknown {
+  const origin = poolQuery;
+  const entry = findRunningEntry();
+  entry?.checkouts.noteRequest(pool);
+  // `pool.query` releases its client itself.
+  const borrower =
+    entry && !origin
+      ? { location: locateCaller(), callers: identifyUserCallers(), isByLibrary: isCalledByLibrary() }
+      : null;
+  const track = (client: pg.PoolClient | undefined) => {
+    const socket = (client as Partial<pg.Client> | undefined)?.connection?.stream;
+    if (client && socket instanceof MemorySocket)
+      socket.owner.checkouts.track(pool, client, socket.host as ProgramSession, borrower);
+  };
+  if (!callback) {
+    const promise = connect();
+    promise.then(track, () => {});
+    return promise;
+  }
+  return connect((error: unknown, client: pg.PoolClient | undefined, release: unknown) => {
+    track(client);
+    return withPoolQuery(origin, () => callback(error, client, client?.release ?? release));
+  });
+}
+
 function createPatches({ Pool, Client }: Driver): Patch[] {
   return [
     patchFunction(Pool.prototype, 'query', (_sandbox, parameters, real) => {
@@ -46,15 +75,16 @@ function createPatches({ Pool, Client }: Driver): Patch[] {
       const result = withPoolQuery(origin, () => real(...parameters));
       return refineOrigin(origin, result);
     }),
-    patchFunction(Pool.prototype, 'connect', (_sandbox, [callback], real) => {
-      const origin = poolQuery;
-      return real(callback && ((...values: unknown[]) => withPoolQuery(origin, () => callback(...values))));
+    new Patch(Pool.prototype, 'connect', (original) => {
+      return function connect(this: pg.Pool, callback?: AnyFunction) {
+        return running.sandbox ? checkOut(this, original.bind(this), callback) : original.call(this, callback);
+      };
     }),
-    wrapFunction(Client.prototype, 'query', (_parameters, real, client: Partial<pg.Client>) => {
+    wrapFunction(Client.prototype, 'query', ([query], real, client: Partial<pg.Client>) => {
       const socket = client.connection?.stream;
       if (!(socket instanceof MemorySocket)) return real();
       const origin = poolQuery ?? { location: locateCaller() };
-      socket.queuedOrigins.push(origin);
+      socket.queuedQueries.push({ origin, text: typeof query === 'string' ? query : String(query?.text ?? '') });
       return refineOrigin(origin, real());
     }),
   ];

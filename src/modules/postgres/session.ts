@@ -25,6 +25,7 @@ export function nameSession(process: string, number: number): string {
 
 const dataException = '22000';
 const sessionStatePattern = /\blisten\b|advisory_lock/i;
+const asynchronousCommitPattern = /\bsynchronous_commit\W+(?:to\W+)?(?:off|false|no|0)\b/i;
 
 type Reply = HostReply<HostResult> & { readonly notices?: readonly SqlNotice[] | undefined };
 
@@ -71,10 +72,12 @@ export class ProgramSession implements SocketHost {
   hasFailedBegin = false;
   /** Where the program issued the latest statement. */
   location: string | null = null;
+  /** The turn in which the program got the latest reply. */
+  repliedInTurn = 0;
+  #pendingOperation: SqlOperation | null = null;
   #beginLocation: string | null = null;
   /** The statements so far, as long as they all belong to the opening of the session. */
   #openingStatements: Set<string> | null = new Set();
-  #isBusy = false;
   #isClosed = false;
 
   constructor(
@@ -88,6 +91,10 @@ export class ProgramSession implements SocketHost {
     return this.instance.process.database.name;
   }
 
+  get isEndingTransaction(): boolean {
+    return this.#pendingOperation === 'commit' || this.#pendingOperation === 'rollback';
+  }
+
   isOtherDatabase(name: string): boolean {
     const { databases } = this.instance.process.world.options.scenario;
     return name !== this.database && (name === 'postgres' || databases.some((database) => database.name === name));
@@ -99,20 +106,22 @@ export class ProgramSession implements SocketHost {
     const typed = { text: sentText, parameters, restoreFailure: (failure: SqlFailure) => failure };
     const shown = parameters.map(showParameter);
     const request = { name: operation, statement, parameters: shown, tracedParameters: [], source: null, typed };
-    this.#isBusy = true;
+    this.#pendingOperation = operation;
+    if (asynchronousCommitPattern.test(statement)) instance.module.behaviors.add('asynchronous-commit');
     this.isDedicated ||= sessionStatePattern.test(statement);
+    if (this.isDedicated) instance.module.behaviors.add('keeps-session');
     const reply = await instance.request({
       locate: () => ({ label, location: this.#locate(operation) }),
       content: [this.number, statement, parameters],
       summary: parameters.length > 0 ? `${statement} ${JSON.stringify(shown)}` : statement,
       opening: this.#classifyOpening(statement, isImplicit === true),
       createCall: () => {
-        const call = new ModuleSqlCall(instance.process.world, this.#connect(), request);
+        const call = new ModuleSqlCall(instance.process.world, this.connect(), request);
         if (this.applicationName && this.#mayReadName(statement)) call.applicationName = this.applicationName;
         return call;
       },
       toReply: (result, call): Reply => {
-        this.#isBusy = false;
+        this.#pendingOperation = null;
         this.transaction = call.transaction;
         this.hasFailedBegin = operation === 'begin' && result.kind !== 'value';
         if (this.#isClosed) this.close();
@@ -125,6 +134,7 @@ export class ProgramSession implements SocketHost {
         return { kind: 'lost' };
       },
     });
+    this.repliedInTurn = instance.turns;
     for (const notice of reply.notices ?? []) this.socket.send(encodeNotice(notice));
     return reply;
   }
@@ -132,7 +142,7 @@ export class ProgramSession implements SocketHost {
   abort(): Promise<void> {
     this.transaction = 'aborted';
     this.instance.defer(async () => {
-      const { lockWaits, session } = this.#connect();
+      const { lockWaits, session } = this.connect();
       lockWaits.addResumed((await session.raise(dataException)).resumed);
     });
     return Promise.resolve();
@@ -141,7 +151,7 @@ export class ProgramSession implements SocketHost {
   /** A statement that is already on its way still runs. */
   close(): void {
     this.#isClosed = true;
-    if (this.#isBusy) return;
+    if (this.#pendingOperation) return;
     this.instance.defer(async () => {
       this.onClosed();
       await this.connection?.disconnect();
@@ -151,7 +161,7 @@ export class ProgramSession implements SocketHost {
   /** Tells an idle client that the server has ended its session. */
   reportTermination(): void {
     const failure = this.connection?.killFailure;
-    if (!failure || this.#isBusy || this.#isClosed) return;
+    if (!failure || this.#pendingOperation || this.#isClosed) return;
     this.#isClosed = true;
     this.instance.post([this.number, failure.code], () => this.socket.hangUp(new WireError(failure, 'FATAL')));
   }
@@ -190,7 +200,8 @@ export class ProgramSession implements SocketHost {
     return this.transaction === 'none' && schema?.kind === 'custom' && mayReadApplicationName(schema.sql);
   }
 
-  #connect(): Connection {
+  /** The server's side exists from the first call on. */
+  connect(): Connection {
     const { world, name, database } = this.instance.process;
     const session = nameSession(name, this.number);
     this.connection ??= world.connect(database, name, session, database.driverSession(session));

@@ -11,6 +11,8 @@ import { requestType } from '../../servers/wire/postgres-framing/message-types.j
 import { encodeMessage, stringField } from '../../servers/wire/postgres-framing/messages.js';
 import { locateCaller } from '../call-stack.js';
 import { ProgramEnded } from '../sandbox/sandbox.js';
+import type { Checkouts } from './checkouts.js';
+import { type ConnectionGate, createRefusedError, createStartingError } from './connection-gate.js';
 import { isIgnoredSetting } from './ignored-options.js';
 import { type ProtocolPeer, ProtocolSession } from './protocol.js';
 
@@ -33,6 +35,8 @@ export interface SocketHost extends HostSession {
 }
 
 export interface SocketOwner {
+  readonly gate: ConnectionGate;
+  readonly checkouts: Checkouts;
   openSession(socket: MemorySocket): SocketHost;
   reportRealResource(resource: string): void;
   reportUnsupported(feature: string): void;
@@ -45,8 +49,8 @@ export interface SocketOwner {
 export class MemorySocket extends Duplex implements ProtocolPeer {
   /** Where the program issued the query that is running. */
   origin: QueryOrigin = { location: null };
-  /** Those of the queries that the client has not written yet, if it reports them. */
-  readonly queuedOrigins: QueryOrigin[] = [];
+  /** The queries that the client has not written yet, if it reports them. */
+  readonly queuedQueries: { readonly origin: QueryOrigin; readonly text: string }[] = [];
   /** Null until the client has connected. */
   host: SocketHost | null = null;
   #session: ProtocolSession | null = null;
@@ -61,13 +65,22 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     super();
   }
 
-  connect(_port: unknown, host: unknown): this {
+  get isOpen(): boolean {
+    return !this.#isClosed;
+  }
+
+  connect(port: unknown, host: unknown): this {
     if (host !== simulatedHost) {
       this.owner.reportRealResource('net.connect');
       throw new ProgramEnded();
     }
-    process.nextTick(() => this.emit('connect'));
+    if (this.owner.gate.state === 'down') this.refuseConnection(port);
+    else process.nextTick(() => this.emit('connect'));
     return this;
+  }
+
+  protected refuseConnection(port: unknown): void {
+    this.owner.gate.refuse(() => this.destroy(createRefusedError(port)));
   }
 
   setNoDelay(): this {
@@ -162,11 +175,19 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     }
     const type = messageType(message);
     if (type === requestType.terminate) return;
-    if (this.#isBetweenQueries) this.origin = this.queuedOrigins.shift() ?? { location: locateCaller() };
+    if (this.#isBetweenQueries) this.origin = this.#takeOrigin(message);
     this.#isBetweenQueries = type === requestType.query || type === requestType.sync;
     this.#enqueue(() =>
       present(this.#session, 'session').receive(type, new MessageBody(message.subarray(headerBytes))),
     );
+  }
+
+  /** A client drops a query whose timeout ends in its queue. The message for a prepared statement has no text. */
+  #takeOrigin(message: Buffer): QueryOrigin {
+    const { queuedQueries } = this;
+    const index = queuedQueries.length > 1 ? queuedQueries.findIndex(({ text }) => message.includes(text)) : 0;
+    const hasText = messageType(message) !== requestType.bind && index >= 0;
+    return queuedQueries.splice(0, hasText ? index + 1 : 1).at(-1)?.origin ?? { location: locateCaller() };
   }
 
   #start(body: MessageBody): void {
@@ -175,6 +196,10 @@ export class MemorySocket extends Duplex implements ProtocolPeer {
     const version = body.int32();
     if (version !== protocolVersion) {
       this.owner.reportUnsupported('SSLRequest, CancelRequest');
+      return;
+    }
+    if (this.owner.gate.state !== 'up') {
+      this.owner.gate.refuse(() => this.hangUp(createStartingError()));
       return;
     }
     const parameters = readParameters(body);

@@ -1,8 +1,10 @@
 import { recordName } from '../../common/model/record.js';
 import type { World } from '../../simulator/engine/world/world.js';
+import { isBaseline } from '../instance/disturbances.js';
 import type { Members } from '../kafka/members.js';
 import { checkOtherGroups, kafkaProblems } from '../kafka/problems.js';
 import type { WorkLoop } from '../loops/work-loop.js';
+import type { Checkout } from '../postgres/checkouts.js';
 import { getSocket } from '../postgres/pool.js';
 import type { ProgramSession } from '../postgres/session.js';
 import { problems } from '../problems/problems.js';
@@ -30,12 +32,15 @@ export function checkFinished(process: ModuleProcess, world: World): void {
   // A poller may sleep inside its function.
   const maySleep = work.role === 'poller' && (hasTimer || isListening || work.hasOwnLoop);
   const leak = findLeak(process, work);
+  const lostClient = instance.checkouts.listLeaks().findLast((checkout) => !isLibraryLeak(process, checkout));
+  if (lostClient) throw problems.leakedClient({ name, location: lostClient.location });
   // A loop that is still starting may hold its client on purpose.
   const mayKeepClient = work.isBusy && instance.timers.pending.some(movesClock);
   if (leak && !mayKeepClient) throw problems.leakedClient({ name, location: leak.location });
   const members = process.entryLoop?.broker.members;
   members?.checkSubscriptions();
   if (members) checkGroups(process, members, work);
+  if (process.module.setupChecks === 'once' && isBaseline(instance)) process.module.setupChecks = 'off';
   // The invariants judge a consumer that retries, has paused or has stopped.
   const isLeftToInvariants = members && (hasTimer || !members.tested);
   if (work.isBusy && !maySleep && !isLeftToInvariants)
@@ -46,21 +51,28 @@ export function checkFinished(process: ModuleProcess, world: World): void {
 
 function checkGroups(process: ModuleProcess, { hasSubscribed, otherGroups }: Members, work: WorkLoop): void {
   const { name, group } = process;
-  if (group && !hasSubscribed && !work.hasSeenError)
+  if (group && !hasSubscribed && !work.hasSeenError && isBaseline(work.instance))
     throw kafkaProblems.noConsumer({ name, location: null }, group.name, work.instance.log.lastLines);
-  if (process.entryLoop?.broker.polls.hasUncommittedSeek) throw kafkaProblems.ownOffsets({ name, location: null });
+  const seek = process.entryLoop?.broker.polls.uncommittedSeek;
+  if (seek) throw kafkaProblems.ownOffsets({ name, location: seek.location });
   const failure = checkOtherGroups(process, [...otherGroups]);
   if (failure) throw failure;
 }
 
-function findLeak({ module }: ModuleProcess, { context }: WorkLoop): { readonly location: string | null } | undefined {
+/** A function has finished its unit of work, so it may hold no client of the pool that it was given. */
+function findLeak(process: ModuleProcess, { context }: WorkLoop): { readonly location: string | null } | undefined {
   for (const [client, checkout] of context?.pool.checkedOut ?? []) {
-    const { isDedicated, hasFailedBegin } = getSocket(client).host as ProgramSession;
-    // Drizzle sends BEGIN before its `try`, and its users cannot change that.
-    if (hasFailedBegin && checkout.isByLibrary) module.leaksAfterFailedBegin = true;
-    else if (!isDedicated) return checkout;
+    const session = getSocket(client).host as ProgramSession;
+    if (!isLibraryLeak(process, { ...checkout, session }) && !session.isDedicated) return checkout;
   }
   return undefined;
+}
+
+/** Drizzle sends BEGIN before its `try`, and its users cannot change that. A pass lists it as an assumption. */
+function isLibraryLeak({ module }: ModuleProcess, { session, isByLibrary }: Pick<Checkout, 'session' | 'isByLibrary'>) {
+  const isExcused = session.hasFailedBegin && isByLibrary;
+  module.leaksAfterFailedBegin ||= isExcused;
+  return isExcused;
 }
 
 /**

@@ -23,7 +23,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   #reviewedUnit = 0;
   /** Whether `isIdle` was set for a loop that never sleeps. */
   #isHeld = false;
-  /** An entry's restarts since its last fault. They end a crash loop, which may never repeat a state. */
+  /** The restarts of an entry, or of a function that exits, since its last fault. They end a crash loop, which may never repeat a state. */
   #restarts = 0;
   /** What the last move did with its statement's implicit commit. */
   #split: 'none' | 'paused' | 'waiting' = 'none';
@@ -87,13 +87,14 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
       instance.timers.pending.map(({ id, dueAt }) => [id, dueAt]),
       work.fingerprint,
       timers.fingerprint,
+      current.slow?.fingerprint(instance.calls) ?? null,
       volatileState?.producer?.keylessPositions,
     ];
   }
 
   override restart(): void {
+    if (this.process.module.entry || this.process.hasExited) this.#restarts++;
     super.restart();
-    if (this.process.module.entry) this.#restarts++;
   }
 
   override shutDown(): Promise<void> {

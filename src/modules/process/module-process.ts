@@ -16,6 +16,7 @@ import { Process, type UnitRunResult } from '../../simulator/engine/participants
 import { isTimeout } from '../../simulator/explore/free-run/failures.js';
 import { touchedRows } from '../../simulator/explore/free-run/run-state.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
+import { isBaseline } from '../instance/disturbances.js';
 import { type PendingCall, ProgramInstance } from '../instance/instance.js';
 import { hasCrashed } from '../instance/uncaught.js';
 import { EntryLoop } from '../loops/entry-loop.js';
@@ -45,6 +46,7 @@ export class ModuleProcess extends Process {
   passTime: UnitProgress['passTime'] = null;
   #state: ModuleState | null = null;
   #unit = 0;
+  #hasExited = false;
 
   get module(): ObservedModule {
     return this.spec.module as ObservedModule;
@@ -88,10 +90,14 @@ export class ModuleProcess extends Process {
     return work?.failures.isStuck === true && !work.hasSeenError;
   }
 
+  override get hasExited(): boolean {
+    return this.#hasExited;
+  }
+
   /** The pending operations in the order in which they were issued, and then the start of the next unit of work. */
   get choices(): ModuleChoice[] {
     if (!this.#state) return [];
-    const { instance, work } = this.#state;
+    const { instance, work, slow } = this.#state;
     const calls = instance.calls.map((pending) => {
       const retriedFaults = work.findRetriedFaults(pending);
       return {
@@ -99,6 +105,7 @@ export class ModuleProcess extends Process {
         codeLine: pending.codeLine,
         ...(this.#isQueued(pending) && { isQueued: true }),
         ...(retriedFaults && { retriedFaults }),
+        ...(slow?.includes(pending) && { isSlow: true as const }),
         ...(pending.opening && { opening: pending.opening }),
       };
     });
@@ -121,6 +128,7 @@ export class ModuleProcess extends Process {
 
   override start(): void {
     super.start();
+    this.#hasExited = false;
     this.countUnit();
     const timers = new TimerActivity();
     const instance = new ProgramInstance(this, this.module, (timer) => timers.countFiring(timer));
@@ -136,6 +144,7 @@ export class ModuleProcess extends Process {
       waitingCalls: new Map(),
       hasTouchedRows: false,
       timeouts: 0,
+      slow: null,
       resume: null,
       onResumed: null,
       pausedBefore: null,
@@ -182,8 +191,9 @@ export class ModuleProcess extends Process {
     await state.work.settle();
     const { exitedAt } = state.instance;
     if (!exitedAt || state.instance.isStopping) return;
-    if (!state.work.hasSeenError && !hasCrashed(state.instance))
+    if (!state.work.hasSeenError && !hasCrashed(state.instance) && isBaseline(state.instance))
       throw problems.exited(exitedAt, state.instance.log.lastLines);
+    this.#hasExited = true;
     await this.end('crashed');
   }
 

@@ -6,6 +6,27 @@ import type { PendingCall, ProgramInstance } from '../instance/instance.js';
 import type { WorkLoop } from '../loops/work-loop.js';
 import { movesClock, type TimerActivity } from './timer-activity.js';
 
+/** The statements of one process that were pending when a timer fired early, and what has happened since; see `slow-statement.ts`. */
+export class SlowStatements {
+  /** The origins of the timers that have fired. */
+  readonly origins = new Set<string | null>();
+  /** The sites that timers have made send an operation. */
+  readonly sites = new Set<number | undefined>();
+  extensions = 0;
+
+  constructor(readonly calls: readonly PendingCall[]) {}
+
+  includes(call: PendingCall): boolean {
+    return this.extensions < limits.modules.slowStatement.extensions && this.calls.includes(call);
+  }
+
+  /** `pending` has the calls that the process has yet to send. */
+  fingerprint(pending: readonly PendingCall[]): unknown {
+    const slow = pending.filter((call) => this.includes(call)).map(({ state }) => state);
+    return slow.length > 0 ? [slow, [...this.origins], [...this.sites], this.extensions] : null;
+  }
+}
+
 /** Everything that a crash discards. */
 export interface ModuleState {
   readonly instance: ProgramInstance;
@@ -16,6 +37,8 @@ export interface ModuleState {
   hasTouchedRows: boolean;
   /** The lock waits that a timeout has ended. */
   timeouts: number;
+  /** Set once a timer has fired while operations were pending. */
+  slow: SlowStatements | null;
   /** Continues the `run` step that had to wait. */
   resume: (() => Promise<UnitRunResult>) | null;
   onResumed: ((end: UnitRunResult) => Promise<void>) | null;

@@ -14,6 +14,7 @@ import type { VirtualTimer } from '../sandbox/timers.js';
 import { checkFinished, checkGivenUp } from './leftovers.js';
 import { ModuleProcess } from './module-process.js';
 import { awaitsClock, findSessionTimeout, type ModuleState } from './module-state.js';
+import { beginSlowStatements, extendSlowStatement } from './slow-statement.js';
 import { digestStoredData, type Firings, movesClock } from './timer-activity.js';
 
 type Phase = keyof typeof limits.modules.timers;
@@ -57,6 +58,23 @@ export class WorldModules implements ModuleRuntime {
     await process?.settle();
     process?.entryLoop?.rebalance(effect);
     await process?.settle();
+  }
+
+  prepareForRestart(): void {
+    for (const { current } of this.#processes) {
+      for (const session of current?.instance.sessions.values() ?? []) {
+        session.connect();
+        current?.instance.noteRestart();
+      }
+    }
+  }
+
+  advanceEarly(milliseconds: number): Promise<void> {
+    return beginSlowStatements(milliseconds, this.world, this.#processes);
+  }
+
+  extendSlowStatement(onAdvance: (milliseconds: number) => void): Promise<boolean> {
+    return extendSlowStatement(this.world, this.#processes, onAdvance);
   }
 
   planTick(scope: TickScope): number | null {

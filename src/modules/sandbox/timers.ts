@@ -10,6 +10,7 @@ export class VirtualTimer {
   #isReferenced = true;
 
   readonly callback: () => void;
+  readonly setInTurn: number;
 
   constructor(
     readonly queue: TimerQueue,
@@ -20,6 +21,7 @@ export class VirtualTimer {
     /** Identifies the code that set the timer; null for the housekeeping of a connection pool. */
     readonly origin: string | null,
   ) {
+    this.setInTurn = queue.turn();
     // As in Node, the callback keeps the stores of `AsyncLocalStorage`.
     this.callback = AsyncResource.bind(() => callback.call(this), 'VirtualTimer');
   }
@@ -66,7 +68,10 @@ export class TimerQueue {
   readonly #cleared = new WeakSet<VirtualTimer>();
   #lastId = 0;
 
-  constructor(readonly now: () => Instant) {}
+  constructor(
+    readonly now: () => Instant,
+    readonly turn: () => number,
+  ) {}
 
   get lastId(): number {
     return this.#lastId;

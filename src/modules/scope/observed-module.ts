@@ -20,6 +20,7 @@ export class ObservedModule implements ProgramModule {
   readonly busySites = new Set<number>();
   readonly warnings: LocalText[] = [];
   readonly behaviors = new Set<ModuleBehavior>();
+  setupChecks?: NonNullable<ProgramModule['setupChecks']>;
   usesTimers = false;
   polls = false;
   leaksAfterFailedBegin = false;

@@ -42,6 +42,7 @@ export const stepExamples: Readonly<Record<string, string>> = {
   'add-partitions': steps('add-partitions: {topic: tickets, partitions: 3}'),
   'delete-records': steps('delete-records: {topic: tickets, partition: 0, before: end}'),
   broker: steps('broker: down', 'broker: up', 'broker: {fail-over: tickets}'),
+  postgres: steps('postgres: down', 'postgres: up'),
   check: steps('check: {tables: {history.inbox: []}}'),
   say: steps('say: The inbox is still empty.'),
   sql: writer + steps(insert),

@@ -104,6 +104,7 @@ class Recovery {
       await this.hooks?.afterAdvance(milliseconds);
     });
     if (hasProgressed) await this.#check();
+    for (const process of world.processes.values()) if (process.hasExited) await process.restart();
     if (findUnreadEvents(world.recorder.monitor.world).size === 0) return;
     // Only a restart redelivers a record that a consumer left uncommitted.
     for (const process of world.processes.values())

@@ -1,5 +1,6 @@
 import { platform } from '#platform';
 import { limits } from '../../common/base/limits.js';
+import { setSetupChecks } from '../../common/model/program-module.js';
 import { toCurrentName } from '../scenario/former-names.js';
 import type { Derivation } from '../scenario/generate/derivation.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
@@ -25,6 +26,8 @@ interface TokenPayload
   readonly needsModule?: true;
   /** Set for an entry since release 0.10.0, in which kafkajs no longer sees a test runner's `NODE_ENV`. */
   readonly realRetries?: true;
+  /** Set if the schedule was still allowed to blame a module's setup; see `ProgramModule.setupChecks`. */
+  readonly checksSetup?: true;
   /** Set if `processes` counts the instances of each inline program. */
   readonly byCode?: true;
   /** Set if the schedule belongs to a scenario that a condition derived. The other keys describe that scenario. */
@@ -52,6 +55,7 @@ export function encodeReplayToken(
     ...(recovery && { recovery }),
     ...(hasModule(scenario) && { needsModule: true }),
     ...(scenario.processes.some(({ module }) => module?.isEntry) && { realRetries: true }),
+    ...(scenario.processes.some(({ module }) => module?.setupChecks === 'once') && { checksSetup: true }),
     ...((hasInlineCode || hasModule(scenario)) && (processes > 1 || instances) && { byCode: true }),
     ...(origin && { origin: packOrigin(origin), ...packOpening(schedule) }),
   };
@@ -110,6 +114,7 @@ export function applyReplayToken(
   if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
   if (payload.needsModule && !hasModule(scenario)) return { problem: 'needs-module' };
   for (const { module } of scenario.processes) if (module) module.keepsTestRetries = !payload.realRetries;
+  if (!payload.checksSetup) setSetupChecks(scenario.processes, 'off');
   const { variant, processes, instances, partitions, violates, recovery } = payload;
   try {
     const base = {

@@ -2,17 +2,20 @@
 // passes an invariant that they violate.
 
 import { isCrash, type SearchFault, SHUTDOWN } from '../../common/model/fault.js';
+import { ModuleFailed } from '../../common/model/program-module.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { type Run, type RunOptions, runBranch } from '../engine/run.js';
 import { StepRefused } from '../engine/step-runner.js';
 import type { World } from '../engine/world/world.js';
 import { withBuiltInHandlers, withExternalHandlers } from '../scenario/external-handlers.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
+import type { Schedule } from '../scenario/generate/schedule.js';
 import { isSolvedByHandler } from '../scenario/handler-challenge.js';
 import type { Scenario, Step } from '../scenario/scenario.js';
 import { type Counterexample, toScenario } from './counterexample/counterexample.js';
 import { KafkaLosses } from './free-run/kafka-losses.js';
 import { prepareSetup, selectedBranch } from './free-run/setup.js';
+import { encodeReplayToken } from './replay.js';
 import type { FaultBound } from './search/bound.js';
 import { createTimeCheck, type LimitOptions, RunOverdue } from './search/search-limits.js';
 import type { ExternalHandlers } from './stateless/program-setup.js';
@@ -63,6 +66,10 @@ export async function checkWrittenSteps(
     return await findWrittenViolations(base, server, options);
   } catch (error) {
     if (error instanceof RunOverdue) return { violations: [], failsOtherwise: false };
+    if (error instanceof ModuleFailed) {
+      const token = encodeReplayToken(toWrittenBase(base), { schedule: toWrittenSchedule(base), violated: [] });
+      error.schedule = { token, faults: [] };
+    }
     throw error;
   }
 }
@@ -132,12 +139,14 @@ export function* untilAborted(steps: Iterable<Step>, signal: AbortSignal): Gener
   }
 }
 
+const lostConnection: readonly SearchFault[] = ['lost-request', 'lost-reply'];
+
 /** The faults that have the same effect as a step that controls a process. */
 const stepFaults: Partial<Record<Step['action'], readonly SearchFault[]>> = {
   crash: ['crash-before', 'crash-after'],
   restart: [SHUTDOWN],
   freeze: ['delay', 'late-reply'],
-  'kill-session': ['lost-request', 'lost-reply'],
+  'kill-session': lostConnection,
 };
 
 /** Yields the steps without the faults of other kinds, and without those past the maximum. */
@@ -153,8 +162,11 @@ export function* withoutExcludedFaults(world: World, { faults, maxFaults, crashe
     return true;
   };
   const spared = new Set<string>();
+  let admitsRestart = true;
   for (const step of world.options.branch.steps) {
     const process = 'actor' in step ? world.processes.get(step.actor) : undefined;
+    if (step.action === 'postgres' && step.state === 'down') admitsRestart = admit(lostConnection);
+    if (step.action === 'postgres' && !admitsRestart) continue;
     // The search keeps such a step of an actor. Restarting a crashed process is no fault.
     const kinds = process && process.state !== 'dead' ? stepFaults[step.action] : undefined;
     const followsExcludedCrash = step.action === 'restart' && spared.delete(step.actor);
@@ -175,6 +187,10 @@ export function toWrittenBase(base: BaseScenario): BaseScenario {
   return { source, scenario, branch, variant, processes: 1, asWritten: true };
 }
 
+function toWrittenSchedule(base: BaseScenario): Schedule {
+  return { steps: selectedBranch(base).steps.map((_, step) => ({ step })), without: {} };
+}
+
 /** Turns the written steps into a counterexample. */
 export async function toWrittenExample(
   base: BaseScenario,
@@ -183,7 +199,7 @@ export async function toWrittenExample(
 ): Promise<Counterexample | null> {
   const writtenBase = toWrittenBase(base);
   const { steps } = selectedBranch(base);
-  const schedule = { steps: steps.map((_, step) => ({ step })), without: {} };
+  const schedule = toWrittenSchedule(base);
   // A scenario that expects the violation needs steps that all run.
   const example =
     (programs.size === 0 ? await toScenario(writtenBase, schedule, server) : null) ??

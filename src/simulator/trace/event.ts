@@ -277,7 +277,7 @@ export interface RecordConcluded {
   readonly reason: string | null;
 }
 
-/** A `kill-session` step or a timeout ended a session. A lost connection emits no such event. */
+/** A step or a timeout ended a session. A lost connection emits no such event. */
 interface SessionEnded {
   readonly kind: 'session-ended';
   readonly actor: string;

@@ -18,7 +18,10 @@ async function startService(entry: LoadedEntry) {
   const fail = (error: unknown) => void failures.push(error);
   const start = entry.createStart({ SERVICE_DEFAULT: 'default' }, fail);
   const processEvents = new EventEmitter();
-  const timers = new TimerQueue(() => 0);
+  const timers = new TimerQueue(
+    () => 0,
+    () => 0,
+  );
   const sandbox: Partial<Sandbox> = {
     timers,
     processEvents,

@@ -26,6 +26,7 @@ import {
   nameWithSource,
   shutsDownOnlyModules,
   slowStepText,
+  stillSlowText,
 } from './modules.js';
 import { violatedInvariants } from './verdict.js';
 
@@ -117,6 +118,7 @@ export function summarizeSteps(
           : [],
       );
       if (isSlowStep(scheduled)) faults.push(slowStepText[language]);
+      if (scheduled && 'isExtension' in scheduled) faults.push(stillSlowText[language]);
       if (scheduled && 'evicted' in scheduled) faults.push(describeEviction(scheduled.evicted)[language]);
       if (scheduled && 'rejoins' in scheduled) faults.push(describeOrdinaryRebalance(scheduled.rejoins)[language]);
       const isImplicitBegin = scheduled && 'part' in scheduled && scheduled.part === 'begin';

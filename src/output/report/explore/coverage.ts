@@ -49,10 +49,8 @@ export function passCoverageTexts(exploration: CheckedExploration, wording: Word
   const gaps = describeGaps(exploration, texts);
   const hasResult = !exercisedNothing(coverage) && !coverage.ranNoWrite;
   const isExhaustive = complete && findDepthLimit(exploration) === undefined;
-  const suggestion =
-    isExhaustive && hasResult && listOpenConditions(exploration).length === 0
-      ? suggestOption(exploration, texts.options)
-      : null;
+  const isComplete = isExhaustive && listOpenConditions(exploration).length === 0;
+  const suggestion = hasResult && (isComplete ? suggestOption : suggestRacesWithFaults)(exploration, texts.options);
   return [
     ...untestedTexts(exploration, 'note', wording),
     ...(instances.length > 0 && !hasHeld(exploration, 'races') ? [texts.instances(instances.join(', '))] : []),
@@ -104,6 +102,15 @@ function cannotSeePendingWork({ coverage, scenario }: Exploration): boolean {
       ({ name, bindings }) => name === database && bindings?.some(({ role }) => role === 'source'),
     );
   return scenario.processes.some(({ program, database }) => program === 'poller' && !hasSourceTable(database));
+}
+
+/** The condition `races` injects no faults, and the ordinary search has one instance. */
+function suggestRacesWithFaults(exploration: CheckedExploration, options: Texts['options']): string | null {
+  const hasOneInstance = exploration.coverage.programs.some(
+    ({ isScalable, instances }) => isScalable && instances === 1,
+  );
+  const wereApart = hasOneInstance && hasHeld(exploration, 'races') && exploration.bound.maxFaults > 0;
+  return wereApart ? options.racesWithFaults : null;
 }
 
 /** Picks the change that is most likely to reveal a bug. */

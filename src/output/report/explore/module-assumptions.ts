@@ -101,6 +101,21 @@ const libraryLeak: LocalText = {
   ru: 'BEGIN падает слишком редко, чтобы исчерпать пул, хотя библиотека при этом не возвращает клиент',
 };
 
+const keptLeader = (acks: number): LocalText => ({
+  en: `the leader of a partition does not fail, so it is not tested that "acks: ${acks}" can lose a sent record`,
+  ru: `лидер партиции не падает, поэтому не проверено, что с "acks: ${acks}" отправленная запись может пропасть`,
+});
+
+const cleanShutdown: LocalText = {
+  en: 'PostgreSQL does not crash, so it is not tested that "synchronous_commit = off" can lose a commit',
+  ru: 'PostgreSQL не падает аварийно, поэтому не проверено, что с "synchronous_commit = off" коммит может пропасть',
+};
+
+const upDatabase: LocalText = {
+  en: 'PostgreSQL does not restart, so reconnecting is not tested; the condition "outages" tests it',
+  ru: 'PostgreSQL не перезапускается, поэтому переподключение не проверено; его проверяет условие "outages"',
+};
+
 /** A module reports no outcomes, so these invariants read its writes. */
 const inferredProgress: Partial<Record<InvariantName, LocalText>> = {
   'contiguous-checkpoint': {
@@ -148,12 +163,17 @@ function listAssumptions(exploration: CheckedExploration): Assumption[] {
     ...assume(consumers.length > 0, keptSession, hasShown('own-timer', consumers)),
     ...assume(startsEarliest, existingGroup),
     ...assume(hasEntry, noRequests, hasShown('listens')),
+    ...assume(hasShown('acks-0'), keptLeader(0)),
+    ...assume(hasShown('acks-1'), keptLeader(1)),
+    ...assume(hasShown('asynchronous-commit'), cleanShutdown),
+    ...assume(!hasHeld(exploration, 'outages'), upDatabase, hasShown('keeps-session')),
     ...assume(hasEntry, supervised, hasShown('exits')),
     ...assume(hasEntry && scenario.topics.length > 0, reliableHousekeeping, false),
     ...assume(hasEntry && scenario.topics.length > 0, limitedRetries, hasShown('outlasts-fault')),
     ...assume(usesTimers, idleTimers, hasShown('idle-timer')),
     ...assume(usesTimers, longTimers, hasShown('long-timer')),
-    ...assume(usesTimers, hasHeld(exploration, 'pauses') ? timersAfterPause : slowOperations, hasShown('own-timer')),
+    ...assume(usesTimers, slowOperations, hasShown('own-timer')),
+    ...assume(usesTimers && hasHeld(exploration, 'pauses'), timersAfterPause, hasShown('own-timer')),
     ...assume(
       handlers.some(({ module }) => module?.usesTimers),
       finalRestart,

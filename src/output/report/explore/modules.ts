@@ -24,6 +24,11 @@ export const routesHint: LocalText = {
   ru: 'Точка входа не получает HTTP-запросов; их обработчики проверяет "inbox-sim verify".',
 };
 
+export const stillSlowText: LocalText = {
+  en: 'The same statement is still in progress.',
+  ru: 'Тот же запрос всё ещё выполняется.',
+};
+
 export const slowStepText: LocalText = {
   en: 'The operations that are in progress take this long.',
   ru: 'Столько времени выполняются уже начатые операции.',

@@ -42,6 +42,7 @@ const headingRoles: Readonly<Record<StepBegan['action'], 'broker-action' | 'acti
   'add-partitions': 'broker-action',
   'delete-records': 'broker-action',
   broker: 'broker-action',
+  postgres: 'action',
   check: 'title',
   say: 'title',
   sql: 'title',

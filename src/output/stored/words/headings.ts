@@ -32,6 +32,7 @@ const headings: Readonly<Record<StepBegan['action'], (subject: StepSubject, step
   leave: () => 'leave the group',
   nack: ({ text }) => `gives ${text} up`,
   pause: (subject) => `pause ${describePartitions(subject) ?? 'all partitions'}`,
+  postgres: ({ text }) => `postgres ${text}`,
   produce: ({ event, count }) => (count === undefined ? `produce ${event}` : `produce ${count} events like ${event}`),
   rebalance: ({ group, text }) => `rebalance of group ${group}${text ? `, which ${text} does not notice` : ''}`,
   'recreate-slot': () => 'its slot is lost and made anew: it begins now',

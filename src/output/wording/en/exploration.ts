@@ -141,7 +141,7 @@ export const exploration = {
       processes: (count: number) => `use --processes ${count}`,
       advance: 'add an "advance" step, so that time passes between operations',
       faults: 'allow faults',
-      racesWithFaults: 'combine races and faults with --processes 2',
+      racesWithFaults: 'combine races and faults, which were tested apart, with --processes 2',
       request: (endpoint: string) => `send ${endpoint} a second request`,
       branch: (name: string) => `use --branch ${name}`,
       maxFaults: (count: number) => `use --max-faults ${count}`,

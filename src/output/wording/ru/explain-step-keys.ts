@@ -13,6 +13,8 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'steps.delete-records': 'Удаляет записи партиции до указанного offset.',
   'steps.broker':
     'Останавливает брокер ("down"), запускает его ("up"), заставляет отклонять записи или управляет репликацией.',
+  'steps.postgres':
+    'Останавливает PostgreSQL ("down"), начинает его запуск ("starting") или разрешает соединения ("up").',
   'steps.check': 'Проверяет текущее состояние таблиц, топиков и групп.',
   'steps.say': 'Печатает комментарий в отчёте.',
   'steps.sql':

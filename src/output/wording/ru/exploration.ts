@@ -137,7 +137,7 @@ export const exploration = {
       faults: 'разрешите сбои',
       request: (endpoint) => `отправьте в ${endpoint} второй запрос`,
       branch: (name) => `укажите --branch ${name}`,
-      racesWithFaults: 'совместите гонки со сбоями: --processes 2',
+      racesWithFaults: 'совместите гонки и сбои, которые проверены по отдельности: --processes 2',
       maxFaults: (count) => `укажите --max-faults ${count}`,
     },
   },

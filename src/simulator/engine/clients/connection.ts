@@ -50,6 +50,11 @@ const adminShutdown: Failure = {
   message: 'the server has ended the session',
 };
 
+export const serverShutdown: Failure = {
+  ...adminShutdown,
+  message: 'terminating connection due to administrator command',
+};
+
 /** One database connection, as the client and the server see it. */
 export class Connection {
   /** Set while the engine holds back the commit of an autocommit statement. A real session would not be idle then. */
@@ -77,6 +82,11 @@ export class Connection {
 
   get #termination(): SessionTermination | null {
     return 'termination' in this.#state ? this.#state.termination : null;
+  }
+
+  /** What follows the owner and a dot in `name`; empty for the owner's default session. */
+  get ownSessionName(): string {
+    return this.name.slice(this.owner.length + 1);
   }
 
   /** Whether the session has ended at the server. */

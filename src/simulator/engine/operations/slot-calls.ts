@@ -1,8 +1,13 @@
 import type { Arrival } from '../../../common/model/fault.js';
-import type { SlotOperation } from '../../../common/model/names.js';
+import type { PostgresState, SlotOperation } from '../../../common/model/names.js';
 import type { Slot, SlotStream, Slots } from '../world/slots.js';
 import { replicationDriver } from './client-library.js';
 import { type ClientLibrary, failureResult, type ServerCall, type ServerResult, successResult } from './server-call.js';
+
+interface SlotWorld {
+  readonly slots: Slots;
+  readonly postgresState: PostgresState;
+}
 
 /** A request on a replication connection. */
 abstract class SlotCall implements ServerCall {
@@ -11,7 +16,7 @@ abstract class SlotCall implements ServerCall {
   readonly client = replicationDriver;
 
   constructor(
-    readonly world: { readonly slots: Slots },
+    readonly world: SlotWorld,
     readonly owner: string,
     readonly stream: SlotStream,
   ) {}
@@ -19,7 +24,7 @@ abstract class SlotCall implements ServerCall {
   abstract execute(slot: Slot): ServerResult;
 
   isServerDown(): boolean {
-    return false;
+    return this.world.postgresState !== 'up';
   }
 
   async apply(): Promise<ServerResult> {
@@ -54,7 +59,7 @@ export class ReadChangesCall extends SlotCall {
   };
 
   constructor(
-    world: { readonly slots: Slots },
+    world: SlotWorld,
     owner: string,
     stream: SlotStream,
     readonly maxRows: number,
@@ -74,7 +79,7 @@ export class ConfirmCall extends SlotCall {
   readonly name = 'confirm';
 
   constructor(
-    world: { readonly slots: Slots },
+    world: SlotWorld,
     owner: string,
     stream: SlotStream,
     readonly position: number,

@@ -1,5 +1,5 @@
 import type { Arrival } from '../../../common/model/fault.js';
-import type { SqlOperation } from '../../../common/model/names.js';
+import type { PostgresState, SqlOperation } from '../../../common/model/names.js';
 import { closesSession, type SentSql, type SqlValue, textOffset } from '../../../common/model/sql.js';
 import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
 import { fitIntegers } from '../../programs/inline/parameters.js';
@@ -41,6 +41,7 @@ export function transactionRequest(name: 'begin' | 'commit' | 'rollback'): SqlRe
 }
 
 export interface SqlWorld extends OperationWorld {
+  readonly postgresState: PostgresState;
   readonly replication: Replication;
   readonly driverSessions: DriverSessions;
   /** Opens a connection and tracks it until its session ends. */
@@ -112,8 +113,9 @@ export class SqlCall implements ServerCall {
     );
   }
 
+  /** A session that the shutdown has ended gets that error instead. */
   isServerDown(): boolean {
-    return false;
+    return this.world.postgresState !== 'up' && !this.connection.sessionEnded;
   }
 
   async refuse(code: string): Promise<ServerResult> {

@@ -18,6 +18,8 @@ export interface ModuleChoice {
   readonly isPartial?: true;
   /** The faults that the service's own Kafka client retries, and that may therefore also last until it gives up. */
   readonly retriedFaults?: readonly FaultKind[];
+  /** Marks a statement that has outlasted a timer, and may outlast more. */
+  readonly isSlow?: true;
   /** Marks a statement that only sets up a new session. No other operation can tell when it ran. */
   readonly opening?: 'first' | 'later';
 }
@@ -47,6 +49,12 @@ export interface ModuleRuntime {
   settle(): Promise<void>;
   /** Makes an entry's consumer rejoin its group. Does nothing to another process. */
   rebalance(process: string, effect: RebalanceEffect): Promise<void>;
+  /** Call it right before PostgreSQL ends all sessions. */
+  prepareForRestart(): void;
+  /** Advances the clock although operations are pending, which makes the statements among them slow. */
+  advanceEarly(milliseconds: number): Promise<void>;
+  /** Lets the slow statement outlast more timers. Returns false if that brings nothing new. */
+  extendSlowStatement(onAdvance: (milliseconds: number) => void): Promise<boolean>;
   /** The time until the next timer in the scope; null if there is none. */
   planTick(scope: TickScope): number | null;
   /**

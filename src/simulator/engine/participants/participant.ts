@@ -122,6 +122,11 @@ export abstract class Participant<State extends Incarnation> {
     return !connection.inTransaction && !connection.sessionEnded;
   }
 
+  /** Whether it has opened a database session since its start. */
+  get hasConnected(): boolean {
+    return [...this.databases.keys()].some((session) => this.#incarnation?.connections.latest(session));
+  }
+
   /** Makes the server end a session. Returns false if the session is not open. */
   async killSession(session: string): Promise<boolean> {
     const connection = this.#incarnation?.connections.latest(session);

@@ -144,6 +144,11 @@ export class Process extends Participant<ProcessIncarnation> {
     return false;
   }
 
+  /** Whether a module has ended its own process, after which its supervisor restarts it. */
+  get hasExited(): boolean {
+    return false;
+  }
+
   /** Takes the notifications of one commit. Returns whether they end a `wait`. */
   receiveNotifications(connection: Connection, _notifications: readonly ChannelNotification[]): boolean {
     return this.incarnation?.wait.receive(connection) ?? false;

@@ -101,6 +101,11 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
     world.recordKafkaEvents();
   },
 
+  async postgres({ state }, { world }) {
+    if (state !== 'up') world.modules?.prepareForRestart();
+    await world.setPostgresState(state);
+  },
+
   async check({ state }, { world, checker }) {
     const canCheckAll = !state.violates || (await world.queryInvariants('step'));
     checker.checkState(canCheckAll ? state : { ...state, violates: null });

@@ -1,12 +1,13 @@
 import { present } from '../../../common/base/assert.js';
 import { type Instant, scenarioStart } from '../../../common/base/time.js';
+import type { PostgresState } from '../../../common/model/names.js';
 import { Broker } from '../../../servers/kafka/broker/broker.js';
 import { Network } from '../../../servers/kafka/network.js';
 import type { Database, DatabaseServer, Session } from '../../../servers/postgres/database.js';
 import type { ConfigValues, DatabaseSpec, GroupSpec, TopicSpec } from '../../scenario/setup.js';
 import type { Observation, ParticipantInfo, StepEnded, TraceEvent } from '../../trace/event.js';
 import { OBSERVATIONS } from '../../trace/world-event.js';
-import { Connection } from '../clients/connection.js';
+import { Connection, serverShutdown } from '../clients/connection.js';
 import { DriverSessions } from '../external-handler/driver-sessions.js';
 import type { ProcessWorld } from '../participants/process-ports.js';
 import type { Recorder } from '../recorder.js';
@@ -55,6 +56,7 @@ export class Servers implements ProcessWorld {
   readonly #connections = new Set<Connection>();
   #clock: Instant = scenarioStart;
   #idCount = 0;
+  #postgresState: PostgresState = 'up';
 
   protected constructor(setup: ServerSetup) {
     this.#setup = setup;
@@ -124,6 +126,24 @@ export class Servers implements ProcessWorld {
     const connection = new Connection(database, owner, name, this.lockWaits, session);
     this.#connections.add(connection);
     return connection;
+  }
+
+  get postgresState(): PostgresState {
+    return this.#postgresState;
+  }
+
+  /** Any state but `up` ends every session. Those that wait for a lock end first, or they would get it and commit. */
+  async setPostgresState(state: PostgresState): Promise<void> {
+    this.#postgresState = state;
+    if (state === 'up') return;
+    for (;;) {
+      const open = [...this.#connections].filter(({ sessionEnded }) => !sessionEnded);
+      const connection = open.find(({ blocked }) => blocked) ?? open[0];
+      if (!connection) return;
+      await connection.kill(serverShutdown);
+      this.lockWaits.recordResults();
+      this.recorder.emit({ kind: 'session-ended', actor: connection.owner, session: connection.ownSessionName });
+    }
   }
 
   /** The uncommitted changes of every open transaction. */

@@ -21,9 +21,7 @@ export async function fireTimeouts(world: OperationWorld, connections: Iterable<
     await connection.timeOut(timeout);
     lockWaits.recordResults();
     if (timeout.ends === 'statement') continue;
-    const { owner } = connection;
-    // The connection's name is the owner's, followed by a dot and the session name unless that is empty.
-    const name = connection.name.slice(owner.length + 1);
-    recorder.emit({ kind: 'session-ended', actor: owner, session: name, timeout: timeout.setting });
+    const { owner, ownSessionName } = connection;
+    recorder.emit({ kind: 'session-ended', actor: owner, session: ownSessionName, timeout: timeout.setting });
   }
 }

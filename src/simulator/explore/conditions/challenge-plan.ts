@@ -48,6 +48,7 @@ function toOverrides({ processes }: Scenario, { outages, backlog, replay, parts 
     (spec) => spec.program === 'poller' && editableIds.includes(`code:${declaredName(spec)}`),
   );
   return {
+    isChallenge: true,
     outages: outages.length > 0 ? outages : undefined,
     backlog: backlog ?? undefined,
     replay: replay ?? undefined,

@@ -15,6 +15,8 @@ import type { Workload } from './inputs.js';
 
 /** What a challenge's own keys set. Each one replaces what the planner would derive. */
 export interface PlanOverrides {
+  /** A challenge does not restart PostgreSQL, so that a module is graded like inline code. */
+  readonly isChallenge?: true;
   readonly outages?: readonly OutageTarget[] | undefined;
   readonly backlog?: Readonly<Record<string, string>> | undefined;
   readonly replay?: Readonly<Record<string, string>> | undefined;

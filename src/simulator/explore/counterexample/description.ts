@@ -63,6 +63,7 @@ const failureSteps: readonly Step['action'][] = ['crash', 'freeze', 'kill-sessio
 
 function describeFaults(step: Step, words: typeof en): string[] {
   if (failureSteps.includes(step.action) && 'actor' in step) return [`${step.action} ${step.actor}`];
+  if (step.action === 'postgres') return step.state === 'down' ? ['postgres down'] : [];
   if (step.action === 'rebalance')
     return [...new Set([...step.without, ...(step.interrupt ?? [])])].map((member) => `rebalance ${member}`);
   return step.faults.map(({ fault, operation, occurrence }) =>

@@ -8,14 +8,14 @@ import type { CrashPath } from '../free-run/work-log.js';
 import { encodeReplayToken } from '../replay.js';
 import { ScheduleRecorder } from './schedule-recorder.js';
 
-/** If `error` is a bug of a module, adds the schedule that led to it. Returns the same error. */
+/** If `error` is a failure of a module, adds the schedule that led to it. Returns the same error. */
 export async function withFailedSchedule(
   error: unknown,
   setup: RunSetup,
   moves: readonly Move[],
   server: DatabaseServer,
 ): Promise<unknown> {
-  if (!(error instanceof ModuleFailed) || error.kind !== 'defect' || moves.length === 0) return error;
+  if (!(error instanceof ModuleFailed) || error.schedule) return error;
   error.schedule = await recordSchedule(setup, moves, server);
   return error;
 }

@@ -12,7 +12,7 @@ import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/sche
 import type { Step } from '../../scenario/scenario.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import type { ModuleLoop, OrderedStep } from '../free-run/module-loop.js';
-import { createFault, type Move } from '../free-run/move.js';
+import { createFault, extendsSlowStatement, type Move } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import type { WorkLog } from '../free-run/work-log.js';
 import { type FinalCheckResult, finishAndCheck } from '../search/end-check.js';
@@ -77,6 +77,7 @@ export class ScheduleRecorder {
     const { actor, action, fault, codeLine, milliseconds } = move;
     const operation = [...allOperations, IMPLICIT_COMMIT].find((name) => name === action);
     const moduleLoop = run.moduleLoops.get(actor);
+    if (extendsSlowStatement(move)) return this.#takeExtension(move);
     if (action === 'tick') return this.#takeTick(move);
     if (fault === REBALANCE) return this.#takeRebalance(move);
     if (moduleLoop && fault !== SHUTDOWN && (operation || action === 'start'))
@@ -131,6 +132,14 @@ export class ScheduleRecorder {
       const step = { yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true } as const;
       if (milliseconds > 0) this.#add({ ...step, ...(move.isEarly && { isEarly: true }) });
       if (straggler && clock.pause?.isOver) this.#add({ yaml: `thaw: ${straggler}` });
+    });
+    this.#updateTurns();
+  }
+
+  async #takeExtension(move: Move): Promise<void> {
+    await this.run.take(move).finally(() => {
+      for (const milliseconds of this.run.clock.extension)
+        this.#add({ yaml: `advance: ${formatDuration(milliseconds)}`, isLateAdvance: true, isExtension: true });
     });
     this.#updateTurns();
   }

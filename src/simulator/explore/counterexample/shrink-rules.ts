@@ -17,7 +17,7 @@ export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
 export function mergeTicks({ scenario }: RunSetup, steps: readonly ScheduledStep[]): readonly ScheduledStep[] {
   if (!scenario.processes.some(({ module }) => module)) return steps;
   const readDuration = (step: ScheduledStep | undefined) =>
-    step && 'yaml' in step && step.isLateAdvance && !step.isEarly && !step.label
+    step && 'yaml' in step && step.isLateAdvance && !step.isEarly && !step.isExtension && !step.label
       ? parseDuration(step.yaml.replace('advance: ', ''))
       : null;
   const merged: ScheduledStep[] = [];

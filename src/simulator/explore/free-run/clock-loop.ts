@@ -16,6 +16,8 @@ import type { TimeDependence } from './time-use.js';
  * state that matters only as time passes, such as an offset's age.
  */
 export class ClockLoop {
+  /** The moves of the clock, in milliseconds, that have last extended a slow statement. */
+  extension: number[] = [];
   #advancesTaken = 0;
   #hasEnded = false;
   #time: TimeDependence;
@@ -85,16 +87,23 @@ export class ClockLoop {
     if (straggler) pause?.freeze(straggler);
     const scope = pause?.isOver ? 'working' : 'active';
     const milliseconds = this.world.modules?.planTick(isEarly ? 'any' : scope) ?? null;
-    if (milliseconds !== null) await this.advanceLate(milliseconds);
+    if (milliseconds !== null) await this.advanceLate(milliseconds, isEarly);
     else if (pause?.straggler) await pause.thaw();
     else this.#hasIdleTimers = true;
   }
 
-  async advanceLate(milliseconds: number): Promise<void> {
+  /** Returns false if that brings nothing new. */
+  async extendSlowStatement(): Promise<boolean> {
+    this.extension = [];
+    const modules = present(this.world.modules, 'modules');
+    return modules.extendSlowStatement((milliseconds) => this.extension.push(milliseconds));
+  }
+
+  async advanceLate(milliseconds: number, isEarly = false): Promise<void> {
     this.#hasIdleTimers = false;
     this.#hasAdvancedLate = true;
     this.#time = this.lateTime;
-    await this.world.advance(milliseconds);
+    await (isEarly ? this.world.modules?.advanceEarly(milliseconds) : this.world.advance(milliseconds));
   }
 
   end(): void {

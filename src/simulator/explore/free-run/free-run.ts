@@ -22,7 +22,7 @@ import { ErrorTracker } from './error-tracker.js';
 import { hasTrait } from './event-traits.js';
 import type { KafkaLosses } from './kafka-losses.js';
 import type { ExplorableModule, ModuleLoop } from './module-loop.js';
-import { clockName, type Move } from './move.js';
+import { clockName, extendsSlowStatement, type Move } from './move.js';
 import { ModulePause } from './pause.js';
 import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.js';
 import { ProcessLoop } from './process-loop.js';
@@ -233,6 +233,7 @@ export class FreeRun {
     else if (action === 'step') stepFaults = await this.#step(move, fault);
     else if (action === 'late-advance') await this.#advanceLate(present(move.milliseconds, 'duration'));
     else if (action === 'advance') await this.clock.advance();
+    else if (extendsSlowStatement(move)) await this.#extendSlowStatement();
     else if (action === 'tick') await this.clock.tick(move);
     else if (action === 'end') this.clock.end();
     else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
@@ -352,6 +353,10 @@ export class FreeRun {
   async #advanceLate(milliseconds: number): Promise<void> {
     await this.clock.advanceLate(milliseconds);
     for (const loop of this.#processLoops.values()) loop.retry();
+  }
+
+  async #extendSlowStatement(): Promise<void> {
+    if (!(await this.clock.extendSlowStatement())) throw new StepNotReady('no timer has anything new to do');
   }
 
   async #step(move: Move, fault: FaultKind | null): Promise<ScheduledFault[]> {

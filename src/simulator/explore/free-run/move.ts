@@ -21,6 +21,10 @@ export function isOptional({ action }: Move): boolean {
   return ['redeliver', 'end', 'late-advance', 'tick', 'stand-by'].includes(action);
 }
 
+export function extendsSlowStatement({ action, form }: Move): boolean {
+  return action === 'tick' && form === 'lasting';
+}
+
 /** An actor's step that faults can hit. */
 export interface StepFaultPoint {
   /** The index of the step in the original branch. */
@@ -36,7 +40,10 @@ export interface Move {
   readonly action: MoveAction;
   /** The fault injected into the operation, if any. */
   readonly fault: SearchFault | null;
-  /** The second form of a fault of an entry: it outlasts the client's retries, or it is an ordinary rebalance. */
+  /**
+   * The second form of a fault of an entry: it outlasts the client's retries, or it is an ordinary rebalance. A `lasting`
+   * tick extends a slow statement, which is no further fault.
+   */
   readonly form?: 'lasting' | 'ordinary';
   /** Present if the fault is in an actor's step. */
   readonly site?: StepFaultPoint;

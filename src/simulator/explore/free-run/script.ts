@@ -54,6 +54,7 @@ const stepTreatments: Readonly<Record<WorldStep, 'covered' | 'replaced' | 'unsup
   'add-partitions': 'unsupported',
   'delete-records': 'unsupported',
   broker: 'unsupported',
+  postgres: 'unsupported',
   check: 'replaced',
   say: 'covered',
 };

@@ -10,6 +10,7 @@ import { type FaultBound, type FaultsUsed, withFaults } from './bound.js';
 
 const tick: Move = { actor: clockName, action: 'tick', fault: null };
 const earlyTick: Move = { ...tick, isEarly: true };
+const lastingTick: Move = { ...tick, form: 'lasting' };
 
 const standBy = ({ name }: { readonly name: string }): Move => ({ actor: name, action: 'stand-by', fault: null });
 
@@ -34,6 +35,14 @@ function listStragglerTicks(
     const others = locals.slice(0, -1).toSpliced(index, 1);
     return others.some(({ state }) => state.awaitsTimer) ? { ...tick, straggler: name } : [];
   });
+}
+
+/** A slow statement may outlast more timers, once all other pending operations have run. */
+function mayExtendSlowStatement(locals: readonly { readonly state: LocalState }[]): boolean {
+  const pending = locals
+    .flatMap(({ state }) => state.choices ?? [])
+    .filter(({ action, isQueued }) => !isQueued && action !== 'fetch' && action !== 'start');
+  return pending.length === 1 && pending[0]?.isSlow === true;
 }
 
 function listStandbys(
@@ -172,7 +181,11 @@ export class EnabledMoves {
       return this.#withoutLastMovers(moves.filter(({ action }) => action !== 'advance'));
     if (moves.some(({ action }) => action !== 'advance')) {
       if (clock?.pause && faultsUsed.faults === 0) moves.push(...listStragglerTicks(participants, locals, moves));
-      const mayTickEarly = mayTick && !clock.pause && faultsUsed.faults < this.bound.maxFaults;
+      if (mayTick && mayExtendSlowStatement(locals)) moves.push(lastingTick);
+      const { faults, maxFaults } = this.bound;
+      // A search for rebalances would otherwise blame one for what a slow operation does.
+      const hasOtherFaults = faults.some((kind) => kind !== REBALANCE);
+      const mayTickEarly = mayTick && !clock.pause && hasOtherFaults && faultsUsed.faults < maxFaults;
       return this.#withoutLastMovers(mayTickEarly ? [...moves, earlyTick] : moves);
     }
     const mustPause = clock?.pause && clock.next === 'advance' && faultsUsed.faults > 0;

@@ -2,7 +2,7 @@
 // The usual order depends only on the enabled moves and the previous move, so it adds nothing to a state.
 
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
-import { clockName, type Move } from '../free-run/move.js';
+import { clockName, extendsSlowStatement, type Move } from '../free-run/move.js';
 import { countsAsFault } from './bound.js';
 
 /**
@@ -33,9 +33,10 @@ export function measureDepth(move: Move, usual: Move | undefined, previous: Move
   return (move.fault ? 1 : 0) + (isInOrder ? 0 : 1);
 }
 
-/** Such a move chooses who takes part, or how long the schedule is, but not an order. */
-function isSetting({ action, straggler }: Move): boolean {
-  return action === 'stand-by' || action === 'end' || straggler !== undefined;
+/** Such a move chooses who takes part, or how long the schedule or a fault is, but not an order. */
+function isSetting(move: Move): boolean {
+  const { action, straggler } = move;
+  return action === 'stand-by' || action === 'end' || straggler !== undefined || extendsSlowStatement(move);
 }
 
 /** A fault names no partition. */
@@ -47,5 +48,6 @@ function isSameOperation(move: Move, usual: Move): boolean {
 /** A pause may follow a fault, as in an outage. After time has passed in the middle of the work, anyone may go first. */
 function isFreeChoice({ action }: Move, previous: Move | null): boolean {
   if (action === 'advance') return Boolean(previous?.fault);
-  return previous?.action === 'advance' || previous?.isEarly === true;
+  if (!previous) return false;
+  return previous.action === 'advance' || previous.isEarly === true || extendsSlowStatement(previous);
 }

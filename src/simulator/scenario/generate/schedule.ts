@@ -42,6 +42,8 @@ export type ScheduledStep = {
       readonly isLateAdvance?: true;
       /** Marks time that passes while operations are pending. */
       readonly isEarly?: true;
+      /** Marks more time that passes while the same statement is pending. */
+      readonly isExtension?: true;
       /** Marks the `advance` of the condition `pauses`. */
       readonly isPause?: true;
       /** The process that the fault `rebalance` evicts. */

@@ -4,6 +4,7 @@ import type { Span } from '../../../common/model/diagnostic.js';
 import {
   ACTOR_STEPS,
   type ActorStep,
+  findWorldStep,
   OUTCOMES,
   RESERVED_WORDS,
   selectModifiers,
@@ -158,7 +159,7 @@ function foldRunKeys(keys: readonly StepKey[]): readonly StepKey[] {
 
 function readAction(key: Located<string>, node: Node, reader: Reader): ParsedAction | undefined {
   const span = spanOf(node);
-  const word = WORLD_STEPS.find((candidate) => candidate === key.value);
+  const word = findWorldStep(key.value, isScalar(node) && node.value);
   if (word !== undefined) {
     const args = worldStepType(word).grammar.read(node, reader);
     return args === undefined ? undefined : { kind: 'world', word, key, args, span };
@@ -182,10 +183,14 @@ function readAction(key: Located<string>, node: Node, reader: Reader): ParsedAct
 
 /** For editors: the step types and modifiers. Any other key is taken as the name of an actor. */
 function stepSchema(): JsonSchema {
-  const schemas = (words: readonly (WorldStep | ActorStep)[]) =>
+  const schemas = (words: readonly ActorStep[]) =>
     Object.fromEntries(words.map((word) => [word, stepType(word).grammar.schema]));
-  const modifiers = Object.fromEntries(
-    Object.entries(modifierRules).map(([name, { schema }]) => [
+  const keywordRules = [
+    ...WORLD_STEPS.map((word) => [word, stepType(word).grammar] as const),
+    ...Object.entries(modifierRules),
+  ];
+  const keywords = Object.fromEntries(
+    keywordRules.map(([name, { schema }]) => [
       name,
       RESERVED_WORDS.some((word) => word === name)
         ? schema
@@ -203,7 +208,7 @@ function stepSchema(): JsonSchema {
   ]);
   return {
     type: 'object',
-    properties: { ...schemas(WORLD_STEPS), ...modifiers, ...Object.fromEntries([...besideRun, ...useKeys]) },
+    properties: { ...keywords, ...Object.fromEntries([...besideRun, ...useKeys]) },
     additionalProperties: {
       description: 'An actor with one SQL statement, or with one operation.',
       oneOf: [

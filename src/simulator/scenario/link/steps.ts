@@ -123,6 +123,8 @@ export class StepLinker {
       return this.#reader.report('reserved-name', action.key.span, { name: action.key.value });
     }
     const key = { ...action.key, value: this.symbols.resolveName(action.key.value) };
+    if (key.value === 'postgres' && !this.symbols.isParticipant(key.value))
+      return this.#reader.wrongValue(action.span, 'postgres-state');
     if (action.kind === 'unknown') return this.#reportUnknownAction(key, action.operation, action.value);
     return this.#linkActorAction({ ...action, key }, modifiers, context);
   }

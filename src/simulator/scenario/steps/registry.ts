@@ -28,6 +28,7 @@ import { crash } from './world/crash.js';
 import { deleteRecords } from './world/delete-records.js';
 import { freeze } from './world/freeze.js';
 import { killSession } from './world/kill-session.js';
+import { postgres } from './world/postgres.js';
 import { rebalance } from './world/rebalance.js';
 import { recreateSlot } from './world/recreate-slot.js';
 import { replay } from './world/replay.js';
@@ -53,6 +54,7 @@ const worldStepTypes = {
   'add-partitions': addPartitions,
   'delete-records': deleteRecords,
   broker,
+  postgres,
   check,
   say,
 } satisfies Record<WorldStep, unknown>;

@@ -45,7 +45,7 @@ export function planBacklog(plan: PlanContext): ConditionPlan {
   return { kind: 'trials', trials, notes: [] };
 }
 
-async function listBacklogCopiers(runner: Runner): Promise<Copier[]> {
+export async function listBacklogCopiers(runner: Runner): Promise<Copier[]> {
   const { plan } = runner;
   const { backlog } = plan.overrides;
   if (backlog) return [createConfiguredCopier(plan, backlog)];

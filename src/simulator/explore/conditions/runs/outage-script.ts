@@ -110,7 +110,7 @@ function* makeAttempts(world: World, outage: Outage, names: readonly string[]): 
 }
 
 /** A module's backoff may have grown longer than the timers that a step waits for. */
-function* finishRetries(world: World, step: ScheduledStep & { readonly run: string }): Generator<ScriptAction> {
+export function* finishRetries(world: World, step: ScheduledStep & { readonly run: string }): Generator<ScriptAction> {
   const deadline = world.now() + limits.recovery.milliseconds;
   while (isInUnit(world, step.run) && world.now() < deadline) {
     yield step;

@@ -13,8 +13,10 @@ import { eventsOf } from '../../../trace/steps.js';
 import { toSteps, type Workload } from '../inputs.js';
 import type { ConditionPlan, PlanContext, TrialOutcome } from '../trial.js';
 import { listRejected, type Outage, writeOutageScript } from './outage-script.js';
+import { planRestarts } from './restarts.js';
 import { createRunTrial, type Runner } from './runner.js';
 import { type ScriptRun, toAdvance } from './script.js';
+import { planSingleErrors } from './single-errors.js';
 import { handleOneByOne } from './workers.js';
 import { listWrites, nameTarget, type Write, type WriteTarget } from './writes.js';
 
@@ -50,6 +52,7 @@ export function planOutages(plan: PlanContext): ConditionPlan {
       { id: 'fallbacks', tested: null, needs: ['faults'], isExtra: true, isOptional: true },
       tryFallbacks,
     ),
+    ...(plan.overrides.isChallenge ? [] : [...planSingleErrors(plan), ...planRestarts(plan)]),
   ];
   return { kind: 'trials', trials, notes: [] };
 }

@@ -99,7 +99,7 @@ export async function runScript(base: BaseScenario, script: Script, context: Tri
     const lost = run.invariants.filter((result) => result.verdict === 'violated' && losses.explains(result, run.world));
     return { script, run, taken, unavoidable: lost.map(({ name }) => name) };
   } catch (error) {
-    if (!(error instanceof ModuleFailed) || error.kind !== 'defect') throw error;
+    if (!(error instanceof ModuleFailed)) throw error;
     const { derived, schedule } = toSchedule(base, script, taken);
     error.schedule = { token: encodeReplayToken(derived, { schedule, violated: [] }), faults: [] };
     throw error;

@@ -112,3 +112,13 @@ export function* takeTurn(
     yield { run: step.run, order: [index + 1] };
   }
 }
+
+/** Gives the processes turns until a round makes no progress. The clock stands still. */
+export function* takeRounds(world: World, names: readonly string[]): Generator<ScriptAction> {
+  const { events } = world.recorder;
+  for (let round = 0; round < limits.conditions.unitsPerInput; round++) {
+    const firstEventIndex = events.length;
+    for (const run of names) yield* takeTurn(world, { run });
+    if (!events.slice(firstEventIndex).some(isProgress)) return;
+  }
+}

@@ -1,0 +1,55 @@
+// What a program sees when it connects while PostgreSQL is not up. The errors are those of a real server after
+// `pg_ctl stop -m fast`; `test/suites/conformance/postgres/restart.test.ts` compares them.
+
+import { limits } from '../../common/base/limits.js';
+import type { PostgresState } from '../../common/model/names.js';
+import { WireError } from '../../servers/wire/postgres/wire-error.js';
+import type { InputHistory } from '../instance/input-history.js';
+import type { OperationSource } from '../instance/operation-source.js';
+import type { TimerQueue } from '../sandbox/timers.js';
+
+/** The number on Linux, so that every machine gives the same error. */
+const refusedErrno = -111;
+const address = '127.0.0.1';
+const timerOrigin = 'refused connection';
+
+export function createRefusedError(port: unknown): Error {
+  const fields = { errno: refusedErrno, code: 'ECONNREFUSED', syscall: 'connect', address, port: Number(port) };
+  return Object.assign(new Error(`connect ECONNREFUSED ${address}:${port}`), fields);
+}
+
+export function createStartingError(): WireError {
+  const failure = { code: '57P03', constraint: null, position: null, message: 'the database system is starting up' };
+  return new WireError(failure, 'FATAL');
+}
+
+interface GateOwner extends Pick<OperationSource, 'process' | 'post'> {
+  readonly history: InputHistory;
+  readonly timers: TimerQueue;
+  noteRestart(): void;
+}
+
+/** Refuses the connections of one start of a program. Use it inside the sandbox. */
+export class ConnectionGate {
+  /** The refusals since the clock last moved. */
+  #recent = { clock: 0, count: 0 };
+
+  constructor(readonly owner: GateOwner) {}
+
+  get state(): PostgresState {
+    return this.owner.process.world.postgresState;
+  }
+
+  /** Runs `fail` in a later turn. A refusal takes no time, unless the program retries without a pause. */
+  refuse(fail: () => void): void {
+    const { owner } = this;
+    const { atOnce, milliseconds } = limits.modules.refusals;
+    const clock = owner.process.world.now();
+    if (this.#recent.clock !== clock) this.#recent = { clock, count: 0 };
+    const isDelayed = ++this.#recent.count > atOnce;
+    owner.history.addInput([this.state, isDelayed]);
+    owner.noteRestart();
+    if (isDelayed) owner.timers.add(fail, milliseconds, false, timerOrigin);
+    else owner.post('refused', fail);
+  }
+}
