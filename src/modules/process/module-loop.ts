@@ -77,7 +77,7 @@ export class FreeModuleLoop extends ProcessLoop implements ModuleLoop {
   override get fingerprint(): unknown {
     const { current, name, volatileState } = this.process;
     const outside = [this.#requests, this.isIdle, this.#restarts, this.replies.fingerprint(name, -1)];
-    if (!current) return outside;
+    if (!current) return [outside, this.process.hasExited];
     const { instance, work, timers, waitingCalls } = current;
     return [
       outside,

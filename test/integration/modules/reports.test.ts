@@ -130,7 +130,7 @@ test.each([
   const forTimer = ['a timer of more than', 'an operation that outlasts'];
   expect(printed).toEqual([...expected, ...forTimer].map((start) => expect.stringContaining(start)));
   expect(out).toContain('All assumptions: docs/reference/testing/assumptions.md');
-  expect(JSON.parse((await explore(service, yaml, '--format', 'json')).out).assumptions).toHaveLength(8);
+  expect(JSON.parse((await explore(service, yaml, '--format', 'json')).out).assumptions).toHaveLength(9);
 });
 
 describe('a backlog of rows that the schema inserts', { tags: 'slow' }, () => {

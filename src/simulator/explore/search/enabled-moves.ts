@@ -184,8 +184,8 @@ export class EnabledMoves {
       if (mayTick && mayExtendSlowStatement(locals)) moves.push(lastingTick);
       const { faults, maxFaults } = this.bound;
       // A search for rebalances would otherwise blame one for what a slow operation does.
-      const hasOtherFaults = faults.some((kind) => kind !== REBALANCE);
-      const mayTickEarly = mayTick && !clock.pause && hasOtherFaults && faultsUsed.faults < maxFaults;
+      const hasOnlyRebalances = faults.length === 1 && faults[0] === REBALANCE;
+      const mayTickEarly = mayTick && !clock.pause && !hasOnlyRebalances && faultsUsed.faults < maxFaults;
       return this.#withoutLastMovers(mayTickEarly ? [...moves, earlyTick] : moves);
     }
     const mustPause = clock?.pause && clock.next === 'advance' && faultsUsed.faults > 0;

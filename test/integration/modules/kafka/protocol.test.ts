@@ -65,7 +65,7 @@ describe('the consumer of an entry', () => {
 
   test('gets no verdict if it keeps its offsets outside Kafka', async () => {
     expect(await readRefusal(batch, consumer({ DESIGN: 'manual', SEEK: '2' }))).toMatchInlineSnapshot(
-      `"billing seeks past records that its group has not committed, so it seems to keep its offsets outside Kafka. The invariants read the committed offsets, and cannot judge it. To test it, also commit each offset that it seeks to."`,
+      `"billing (consumer.cjs:122) calls seek() past records that its group has not committed, as a service does that keeps its offsets outside Kafka. The invariants read the committed offsets, and cannot judge it. To test it, also commit each offset that it seeks to."`,
     );
   });
 

@@ -1,0 +1,133 @@
+import { describe, expect, test } from 'vitest';
+import { exploreScenario, type Poller, runScenario } from '../../../../src/index.js';
+import { withSlowRows } from '../../../support/slow.js';
+import { notes, runService } from '../network/service.js';
+import { jobs, judge, payments, surviving, withWorker } from './services.js';
+
+/** Without faults, only a restart can find these bugs. */
+const restartOnly = { faults: [] };
+
+const busyFlag = `
+  const pool = openPool();
+  let isBusy = false;
+  setInterval(async () => {
+    if (isBusy) return;
+    isBusy = true;
+    const client = await pool.connect().catch(ignore);
+    if (!client) return;
+    await finish(client).catch(ignore);
+    client.release();
+    isBusy = false;
+  }, 1000);`;
+
+const listener = (onEnd: string, afterListen = 'await work();') => `
+  const pool = openPool();
+  const work = () => finish(pool).catch(() => sleep(1000).then(work));
+  let starts = 0;
+  async function listen(isListening = true) {
+    const client = new pg.Client().on('error', ignore).on('notification', work);
+    client.on('end', () => { ${onEnd} });
+    try { await client.connect(); if (isListening) await client.query('LISTEN jobs'); } catch { return client.end(); }
+    ${afterListen}
+  }
+  await listen();`;
+
+const retries = (isRetried: string) => `
+  const pool = openPool();
+  for (let failures = 0; ; await sleep(1000)) {
+    const error = await finish(pool).then(ignore, (rejection) => rejection);
+    failures = error ? failures + 1 : 0;
+    if (error && !(${isRetried})) return;
+  }`;
+
+describe('the condition outages restarts PostgreSQL', () => {
+  withSlowRows(test, {
+    except: ['a flag that stays set', 'a listener that only logs', 'a listener that reconnects'],
+  }).each([
+    ['a flag that stays set', busyFlag, 'drained'],
+    ['a listener that only logs', listener(''), 'drained'],
+    ['a listener that reconnects', listener('setTimeout(listen, 5000);'), 'held'],
+    ['a listener that exits', listener('process.exit(1);'), 'held'],
+    ['a listener that reconnects without a pause', listener('listen();'), 'held'],
+    ['a listener that forgets LISTEN', listener('setTimeout(() => listen(false), 5000);'), 'drained'],
+    ['a listener that misses rows', listener('setTimeout(listen, 5000);', 'if (!starts++) await work();'), 'drained'],
+    ['a loop that gives up', retries('failures < 10'), 'drained'],
+    ['a loop that does not retry 57P03', retries("error.code !== '57P03'"), 'drained'],
+    ['a loop that retries', retries('true'), 'held'],
+    ['a loop that throws', 'for (const pool = new pg.Pool(); ; await sleep(1000)) await finish(pool);', 'held'],
+  ])('%s', async (_, code, verdict) => {
+    expect(await judge(code, surviving('outages', jobs), restartOnly)).toBe(verdict);
+  });
+
+  test('an idle Kafka connection keeps a dead listener running', { tags: 'slow' }, async () => {
+    const code = `
+      await new (require('kafkajs').Kafka)({ brokers: ['kafka.invalid:9092'], logLevel: 0 }).producer().connect();
+      ${listener('')}`;
+    const withoutServer = `server.close(); ${code}`;
+    expect(await judge(withoutServer, surviving('outages', jobs), restartOnly)).toBe('drained');
+  });
+
+  test('for a function too, and the saved counterexample fails in an ordinary run', async () => {
+    const worker: Poller = async ({ pool }) => {
+      const finish = () => pool.query('UPDATE jobs SET done = true WHERE NOT done');
+      const client = await pool.connect();
+      client.on('notification', finish);
+      await client.query('LISTEN jobs');
+      await finish();
+    };
+    const options = { programs: { worker }, ...restartOnly };
+    const { counterexample } = await exploreScenario({ yaml: surviving('outages', jobs) }, options);
+    const { trace } = await runScenario({ yaml: counterexample?.yaml ?? '' }, { programs: { worker } });
+    expect(trace.steps.map(({ action }) => action)).toEqual(['run', 'postgres', 'postgres', 'sql', 'drain']);
+    expect(trace.final.tables.app?.jobs?.map(({ done }) => done)).toEqual(['t', 'f']);
+  });
+
+  test('but not under inline code', async () => {
+    const yaml = surviving('outages', jobs).replace('instances: 1', 'code: UPDATE jobs SET done = true WHERE NOT done');
+    const { verdict, text } = await exploreScenario({ yaml });
+    expect([verdict, text.includes('restart of')]).toEqual(['held', false]);
+  });
+});
+
+test('a record that the client has moved past is lost with the next one', { tags: 'slow' }, async () => {
+  const code = `
+    const pool = openPool();
+    await consume({
+      eachBatchAutoResolve: false,
+      eachBatch: ({ batch, resolveOffset }) =>
+        Promise.all(batch.messages.map((message) => pay(pool, message).then(() => resolveOffset(message.offset)))),
+    });`;
+  const yaml = payments.replace('e1 } }', 'e1 } }, { value: { event_id: e2 } }');
+  expect(await judge(code, surviving('outages', yaml), restartOnly)).toBe('once-per-fact');
+});
+
+test('a service sees a refused connection, a server that is starting up, and then a session', async () => {
+  const code = `
+    const codes = [];
+    for (let attempt = 0; attempt < 3; attempt++) {
+      await sleep(1000);
+      codes.push(await notePool.query('SELECT 1').then(() => 'ok', (error) => error.code));
+    }
+    await note(codes);`;
+  const steps = ['down', 'starting', 'up'].map((state) => `  - postgres: ${state}\n  - advance: 1s\n`).join('');
+  const yaml = notes.replace('steps:\n', `steps:\n${steps}`);
+  expect(await runService(code, {}, yaml)).toEqual([['ECONNREFUSED', '57P03', 'ok']]);
+});
+
+test.each([
+  ['acks: 1', "await producer.send({ topic: 'orders', acks: 1, messages: [{ value: 'a' }] });"],
+  ['acks: 0', "await producer.send({ topic: 'orders', acks: 0, messages: [{ value: 'a' }] });"],
+  ['synchronous_commit = off', "await pool.query('SET synchronous_commit TO off');"],
+  ['outages', "await pool.query('LISTEN jobs');"],
+])('a pass says that it has not tested %s', async (subject, statement) => {
+  const code = `
+    const pool = openPool();
+    const producer = new (require('kafkajs').Kafka)({ brokers: ['kafka.invalid:9092'], logLevel: 0 }).producer();
+    await producer.connect();
+    ${statement}
+    await finish(pool);`;
+  const yaml = `${jobs}topics: { orders: { partitions: 1 } }\n`;
+  const { text } = await withWorker(code, (entries) => exploreScenario({ yaml }, { entries, faults: [] }));
+  const untested = [...text.replace(/\s+/g, ' ').matchAll(/is not tested[^"-]*"([^"]+)"/g)].map(([, name]) => name);
+  expect(untested).toEqual([subject]);
+});

@@ -1,0 +1,23 @@
+// Bug: after a lost connection, the ROLLBACK fails too, and the client is never released.
+
+const { consumeOrders, openPool, start } = require('../../shared/setup.cjs');
+
+// With one client, a single failure exhausts the pool.
+const pool = openPool({ max: 1 }).on('connect', (client) => client.on('error', () => {}));
+
+async function eachMessage({ message }) {
+  const order = JSON.parse(message.value);
+  const client = await pool.connect();
+  try {
+    await client.query('BEGIN');
+    await client.query('INSERT INTO payments VALUES ($1, $2) ON CONFLICT DO NOTHING', [order.event_id, order.amount]);
+    await client.query('COMMIT');
+    client.release();
+  } catch (error) {
+    await client.query('ROLLBACK');
+    client.release();
+    throw error;
+  }
+}
+
+start(() => consumeOrders({ eachMessage }));

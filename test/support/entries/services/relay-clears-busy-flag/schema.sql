@@ -1,0 +1,6 @@
+CREATE TABLE outbox (
+  id bigserial PRIMARY KEY,
+  event_id text NOT NULL UNIQUE,
+  amount integer NOT NULL,
+  sent boolean NOT NULL DEFAULT false
+);
