@@ -4,11 +4,14 @@ import { SourceMap } from 'node:module';
 import { compileFunction } from 'node:vm';
 import { findPackageName } from '../call-stack.js';
 import type { Transformed } from './compiler.js';
+import { redirectImports } from './dynamic-imports.js';
 import { loadErrors } from './load-error.js';
+import { loaderNames } from './loader-names.js';
 import { findEndOfHelpers, type StaticImport } from './module-syntax.js';
 import { findBuildFormat, findManifest, parseJson, readText } from './project-files.js';
 import { typeScriptFile } from './resolve.js';
 import { readSourceMap } from './source-maps.js';
+import { hasTopLevelAwait, parseOutput, tryParse } from './syntax-tree.js';
 import type { TransformedScript, Transformer } from './transform.js';
 
 /**
@@ -30,38 +33,25 @@ export interface CompiledFile {
   readonly maps: readonly SourceMap[];
 }
 
-/** As long as `import`, so that the columns stay the same. */
-const importName = '$mport';
-const moduleParameters = [importName, '$meta', '$imports', '$export'];
+const moduleParameters = [loaderNames.import, loaderNames.meta, loaderNames.imports, loaderNames.export];
 const parameters = [...moduleParameters, 'exports', 'require', 'module', '__filename', '__dirname'];
-
-const importCall = /(?<![\w$#]|[^.]\.)import(?=\s*\()/g;
-/** Hides an `import()` from the TypeScript compiler, as in `Function('path', 'return import(path)')`. */
-const hiddenImport = /(?:new )?\bFunction(?=\((?:['"]\w+['"],\s*)*['"`][^'"`]*\bimport\()/g;
-const hiddenImportStandIn = `((...parts) => eval(String(Function(...parts)).replace(/^|\\bimport(?=\\()/g, (word) => word ? '${importName}' : '0, ')))`;
-const moduleSyntax =
-  /import statement|token 'export'|import\.meta|await is only valid|'(?:exports|require|module|__filename|__dirname)' has already/;
 
 const scriptImportStyles = { commonjs: 'require', node: 'node', other: 'source' } as const;
 
-function findSyntaxError(code: string, names: readonly string[] = []): string {
-  try {
-    compileFunction(code, names);
-    return '';
-  } catch (error) {
-    return String(error);
+/** For a file that does not compile as CommonJS. If it is no valid module either, the format that reads further wins. */
+function isUndeclaredModule(source: string): boolean {
+  const asScript = tryParse(source, 'commonjs');
+  if (typeof asScript === 'number') {
+    const asModule = tryParse(source, 'module');
+    return typeof asModule !== 'number' || asModule > asScript;
   }
-}
-
-/** V8 tells a call from the same text in a string, a comment or a method name: only there it expects `import.meta`. */
-function redirectImports(source: string): string {
-  if (!source.includes('import')) return source;
-  const code = source.replace(hiddenImport, () => hiddenImportStandIn);
-  const marked = code.replace(importCall, 'import.meta');
-  if (marked === code || findSyntaxError(marked) === '') return code;
-  return code.replace(importCall, (word, index: number) =>
-    findSyntaxError(`${code.slice(0, index)}import.meta`).includes('import.meta') ? importName : word,
-  );
+  // It may only have declared a variable of CommonJS, such as `require`.
+  try {
+    compileFunction(source);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function compileCode(file: string, code: string, names: readonly string[], lineOffset = 0) {
@@ -76,7 +66,7 @@ function compileCode(file: string, code: string, names: readonly string[], lineO
 function describeCode(file: string, source: string, { code, maps }: Transformed) {
   const buildMap = findPackageName(file) === null ? readSourceMap(file, source) : null;
   const ownMaps = maps.map((map) => new SourceMap(JSON.parse(map)));
-  return { usesMeta: code.includes('$meta'), maps: buildMap ? [...ownMaps, buildMap] : ownMaps };
+  return { usesMeta: code.includes(loaderNames.meta), maps: buildMap ? [...ownMaps, buildMap] : ownMaps };
 }
 
 function compileCommonJs(file: string, source: string, code = source): CompiledFile {
@@ -96,24 +86,23 @@ function compileScript(
   script: TransformedScript,
   importStyle: ImportStyle,
 ): CompiledFile {
-  const { code, isStrict, namespace } = script;
+  const { code, prelude, isStrict, namespace } = script;
   // In a block, the file may declare its own `__dirname`.
-  const header = `${isStrict ? `'use strict'; ` : ''}{ ${namespace ? `$export(${namespace});` : ''}`;
+  const header = `${isStrict ? `'use strict'; ` : ''}{ ${prelude}${namespace ? `${loaderNames.export}(${namespace});` : ''}`;
   const run = compileCode(file, `${header}\n${code}\n}`, parameters, -1);
   return { ...describeCode(file, source, script), run, imports: null, importStyle, hasAwait: false };
 }
 
 function compileModule(file: string, source: string, transformer: Transformer, importStyle: ImportStyle): CompiledFile {
-  // esbuild would follow an inline map by itself.
-  const transformed = transformer.toModule(file, source.replace(/^\/\/[#@] sourceMappingURL=.*\s*$/m, ''));
-  const { code, imports, namespace } = transformed;
-  // A static block allows `await` only inside an async function.
-  const hasAwait = code.includes('await') && findSyntaxError(`(class { static {\n${code}\n} })`) !== '';
+  const transformed = transformer.toModule(file, source);
+  const { code, prelude, imports, namespace } = transformed;
+  const program = parseOutput(file, code);
+  const hasAwait = hasTopLevelAwait(program);
   // A cycle may call a hoisted function before the second step, and that function may need the helpers.
-  const end = findEndOfHelpers(code);
-  const firstStep = `yield $export(${namespace});`;
+  const end = findEndOfHelpers(program);
+  const firstStep = `yield ${loaderNames.export}(${namespace});`;
   const body = end > 0 ? `\n${code.slice(0, end)} ${firstStep}${code.slice(end)}` : `${firstStep}\n${code}`;
-  const generator = `${hasAwait ? 'async ' : ''}function* () { ${body}\n}`;
+  const generator = `${hasAwait ? 'async ' : ''}function* () { ${prelude}${body}\n}`;
   const names = typeScriptFile.test(file) ? parameters : moduleParameters;
   const run = compileCode(file, `'use strict'; return (${generator})();`, names, -1);
   return { ...describeCode(file, source, transformed), run, imports, importStyle, hasAwait };
@@ -144,7 +133,7 @@ export function compileFile(file: string, transformer: Transformer): CompiledFil
   try {
     return compileCommonJs(file, source);
   } catch (error) {
-    if (file.endsWith('.cjs') || !moduleSyntax.test(findSyntaxError(source, parameters))) throw error;
+    if (file.endsWith('.cjs') || !isUndeclaredModule(source)) throw error;
     return compileModule(file, source, transformer, 'source');
   }
 }

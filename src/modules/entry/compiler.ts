@@ -6,6 +6,7 @@ import type * as esbuild from 'esbuild';
 import { findPackageName } from '../call-stack.js';
 import { loadErrors } from './load-error.js';
 import { resolveAsNode } from './project-files.js';
+import { applyEdits, listTopLevelVariables, parseOutput, readName } from './syntax-tree.js';
 
 export interface Transformed {
   readonly code: string;
@@ -44,11 +45,19 @@ function loadCompiler(file: string, mainFile: string): typeof esbuild {
 }
 
 /** Without `esModuleInterop`, TypeScript lets a file call the `express` of `import * as express`. */
-function keepNamespacesCallable(code: string, warnings: readonly esbuild.Message[]): string {
-  const called = warnings.filter(({ id }) => id === 'call-import-namespace').map(({ text }) => text.split('"')[1]);
-  return code.replace(/^var (\S+) = __toESM\((require\(.*?\)).*/gm, (line, name: string, call: string) =>
-    called.includes(name) ? `var ${name} = ${call};` : line,
-  );
+function keepNamespacesCallable(file: string, code: string, warnings: readonly esbuild.Message[]): string {
+  const called = warnings.flatMap(({ id, location }) => {
+    if (id !== 'call-import-namespace' || !location) return [];
+    const { lineText, column, length } = location;
+    return Buffer.from(lineText).toString('utf8', column, column + length);
+  });
+  if (called.length === 0) return code;
+  const edits = listTopLevelVariables(parseOutput(file, code)).flatMap(({ id, init }) => {
+    if (!called.includes(readName(id)) || init?.type !== 'CallExpression') return [];
+    const [required] = readName(init.callee).startsWith('__toESM') ? init.arguments : [];
+    return required ? { start: init.start, end: init.end, text: code.slice(required.start, required.end) } : [];
+  });
+  return applyEdits(code, edits);
 }
 
 export class Compiler {
@@ -69,7 +78,7 @@ export class Compiler {
         sourcemap: findPackageName(file) === null,
         sourcesContent: false,
       });
-      return { code: keepNamespacesCallable(code, warnings), maps: map ? [map] : [] };
+      return { code: keepNamespacesCallable(file, code, warnings), maps: map ? [map] : [] };
     } catch (error) {
       const [message] = (error as Partial<esbuild.TransformFailure>).errors ?? [];
       if (!message) throw error;

@@ -1,47 +1,58 @@
 // Turns TypeScript and ES modules into function bodies. Node never frees a real ES module, so it cannot be reloaded.
 
+import type { Program } from 'acorn';
 import type * as esbuild from 'esbuild';
 import { Compiler, type Transformed } from './compiler.js';
 import { loadErrors } from './load-error.js';
+import { loaderNames } from './loader-names.js';
 import {
   type ExtractedModule,
   extractModule,
+  hasConvertedExports,
   type ImportWriter,
-  redeclare,
   type StaticImport,
 } from './module-syntax.js';
 import { findCompilerOptions } from './project-files.js';
 import { typeScriptFile } from './resolve.js';
+import { hasTopLevelAwait, listNodes, listTopLevelVariables, parseOutput, readName } from './syntax-tree.js';
 
 export interface TransformedModule extends Transformed {
-  /** The code names their namespaces `$imports.at0` and so on. */
+  /** See `ExtractedModule`. */
+  readonly prelude: string;
+  /** The code finds their namespaces in the properties `at0` and so on of `loaderNames.imports`. */
   readonly imports: readonly StaticImport[];
   /** An object literal with a getter for each export. */
   readonly namespace: string;
 }
 
 export interface TransformedScript extends Transformed {
+  /** See `ExtractedModule`. */
+  readonly prelude: string;
   readonly isStrict: boolean;
   /** An object literal with a getter for each export. Null if the code sets its exports itself. */
   readonly namespace: string | null;
 }
 
+interface Converted extends Transformed {
+  readonly program: Program;
+}
+
 const linkedImports: ImportWriter = {
-  name: (index) => `$imports.at${index}`,
+  name: (index) => `${loaderNames.imports}.at${index}`,
   replace: () => '',
 };
 
 /** Names the method of `TypeScriptImports` that does what tsc writes for the statement. */
 function chooseImportMethod({ exportsAll, names }: StaticImport): string {
   if (exportsAll) return 'exportAll';
-  if (!names.includes('default') && !names.includes('*')) return 'require';
+  if (!names.includes('default') && !names.includes(null)) return 'require';
   return names.every((name) => name === 'default') ? 'importDefault' : 'importAll';
 }
 
 const requiredImports: ImportWriter = {
-  name: (index) => `$import${index}`,
+  name: (index) => `${loaderNames.imports}${index}`,
   replace: (statement, index) =>
-    `const $import${index} = $imports.${chooseImportMethod(statement)}(${JSON.stringify(statement.specifier)});`,
+    `const ${requiredImports.name(index)} = ${loaderNames.imports}.${chooseImportMethod(statement)}(${JSON.stringify(statement.specifier)});`,
 };
 
 export class Transformer {
@@ -58,37 +69,46 @@ export class Transformer {
   toCommonJs(file: string, source: string, isBuiltByTsc: boolean): TransformedScript | null {
     const hoisted = this.#convertToCommonJs(file, source);
     if (!hoisted) return null;
-    const isStrict = hoisted.code.startsWith('"use strict";');
+    const { code, maps, program } = hoisted;
+    const isStrict = program.body.some((node) => 'directive' in node && node.directive === 'use strict');
     // tsc cannot build `import.meta` as CommonJS, so another tool runs this file.
-    if (!isBuiltByTsc || /\$meta\b/.test(hoisted.code)) return { ...hoisted, isStrict, namespace: null };
-    const hasExports = /^module\.exports = __toCommonJS\d*\(/m.test(hoisted.code);
+    if (!isBuiltByTsc || listNodes(program).some((node) => readName(node) === loaderNames.meta))
+      return { code, maps, prelude: '', isStrict, namespace: null };
+    const hasExports = hasConvertedExports(program);
     // As an ES module, a file that sets `module.exports` would be wrapped in a function.
     const converted = this.#convert(file, source, hasExports ? 'esm' : undefined);
-    const module = extractModule(converted.code, requiredImports);
     // tsc keeps an exported variable in `exports`, where a cycle finds it undefined.
-    const body = redeclare(module.body, [...module.exported.values()], 'var');
+    const module = extractModule(converted.code, converted.program, requiredImports, () => 'var');
     return {
-      ...this.#bindImports(file, { ...module, body }, converted),
+      ...this.#bindImports(file, module, converted),
+      prelude: module.prelude,
       isStrict: isStrict || hasExports || module.imports.length > 0,
       namespace: hasExports ? module.getters : null,
     };
   }
 
   toModule(file: string, source: string): TransformedModule {
-    const converted = this.#convert(file, source, 'esm');
-    const module = extractModule(converted.code, linkedImports);
+    const converted = this.#convertToModule(file, source);
     // esbuild adds a `var` for `export default`, but a cycle that reads it too early must get an error.
-    const local = module.exported.get('default');
-    const body = local && !source.includes(local) ? redeclare(module.body, [local], 'let') : module.body;
-    const bound = this.#bindImports(file, { ...module, body }, converted);
-    return { ...bound, imports: module.imports, namespace: module.getters };
+    const module = extractModule(converted.code, converted.program, linkedImports, (variable, name) =>
+      name === 'default' && !source.includes(variable) ? 'let' : null,
+    );
+    const { prelude, imports, getters } = module;
+    return { ...this.#bindImports(file, module, converted), prelude, imports, namespace: getters };
   }
 
-  #convertToCommonJs(file: string, source: string): Transformed | null {
+  /** esbuild takes a file that mentions `module` and exports nothing for CommonJS, and adds a default export. */
+  #convertToModule(file: string, source: string): Converted {
+    const converted = this.#convert(file, source, 'esm');
+    const isWrapped = converted.program.body.some(({ type }) => type === 'ExportDefaultDeclaration');
+    return isWrapped ? this.#convert(file, `${source}\nexport {};`, 'esm') : converted;
+  }
+
+  #convertToCommonJs(file: string, source: string): Converted | null {
     try {
       return this.#convert(file, source, 'cjs');
     } catch (error) {
-      if (/top-level await/i.test(String(error))) return null;
+      if (hasTopLevelAwait(this.#convert(file, source, undefined).program)) return null;
       throw error;
     }
   }
@@ -98,20 +118,22 @@ export class Transformer {
     return { code, maps: [...maps, ...converted.maps] };
   }
 
-  #convert(file: string, source: string, format: esbuild.Format | undefined): Transformed {
+  #convert(file: string, source: string, format: esbuild.Format | undefined): Converted {
     const isTypeScript = typeScriptFile.test(file);
     const compilerOptions = (isTypeScript && findCompilerOptions(file)) || {};
-    const result = this.#compiler.run(file, source.replace(/^#!.*/, ''), {
+    // esbuild would follow an inline map by itself, but it reads only the last such comment.
+    const ending = source.includes('sourceMappingURL=') ? '\n//# sourceMappingURL=none' : '';
+    const result = this.#compiler.run(file, source.replace(/^#!.*/, '') + ending, {
       ...(isTypeScript && { loader: file.endsWith('x') ? 'tsx' : 'ts' }),
       ...(format && { format }),
       target: `node${process.versions.node}`,
-      supported: { 'template-literal': false },
-      define: { 'import.meta': '$meta' },
+      define: { 'import.meta': loaderNames.meta },
       keepNames: true,
       tsconfigRaw: JSON.stringify({ compilerOptions }),
     });
-    if (compilerOptions.emitDecoratorMetadata && /^var __decorateClass = /m.test(result.code))
-      throw loadErrors.decoratorMetadata(file);
-    return result;
+    const program = parseOutput(file, result.code);
+    const hasDecorators = listTopLevelVariables(program).some(({ id }) => readName(id) === '__decorateClass');
+    if (compilerOptions.emitDecoratorMetadata && hasDecorators) throw loadErrors.decoratorMetadata(file);
+    return { ...result, program };
   }
 }

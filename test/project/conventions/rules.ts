@@ -221,6 +221,7 @@ export const translationRule: Rule = (sources) =>
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],
   pg: ['servers/postgres', 'servers/wire', 'modules', 'library'],
+  acorn: ['modules'],
   hysnappy: ['servers/wire'],
   lz4js: ['servers/wire'],
   zstddec: ['servers/wire'],

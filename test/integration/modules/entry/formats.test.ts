@@ -68,6 +68,37 @@ const nodeServices: Record<string, Files> = {
     'main.mjs': `import './early.mjs'; export function make() { const inner = () => 1; return inner.name; }`,
     'early.mjs': `import { make } from './main.mjs'; report(make());`,
   },
+  'names that are strings': {
+    'main.mjs': String.raw`import { "a-b" as dash, 'say "hi"; from' as self, "*" as star, "" as none, grow } from './it\'s.mjs';
+      import * as all from './all.mjs';
+      grow();
+      report(dash, self(), self${'``'}, star, none, Object.keys(all), all['x, y as z'], all['\\']['a-b']);
+      export { dash as 'from main' }; export function early() { return typeof self; }`,
+    "it's.mjs": `let count = 1; export const grow = () => count++; function self() { return typeof this; }
+      export { count as 'a-b', self as 'say "hi"; from', count as '*', count as '' };`,
+    'all.mjs': String.raw`export { 'a-b' as 'x, y as z' } from "./it's.mjs"; export * as '\\' from "./it's.mjs";
+      import { early } from './main.mjs'; report(early());`,
+  },
+  'text that looks like module syntax': {
+    'main.mjs': [
+      `import { sep } from 'path'; import old from './old.cjs';`,
+      'report(old, typeof sep, String.raw`\nexport { a };\nvar main_default;\n//# sourceMappingURL=a.map\n`);',
+      `report("new Function('path', 'return import(path)')", (await import /* late */ ('./old.cjs')).default);`,
+    ].join('\n'),
+    'old.cjs': `module.exports = ["Function('import(a)')", { import: () => 1 }. import()];
+      import // late
+      ('path').then(({ posix }) => module.exports.length = posix.sep.length + 1);`,
+  },
+  'variables with a dollar sign': {
+    'main.mjs': `import old from './old.cjs'; const $meta = 1; const $imports = 2; const $export = 3;
+      report($meta, $imports, $export, old, typeof import.meta.url);`,
+    'old.cjs':
+      'const { $meta, $export } = { $meta: 4, $export: 5 }; module.exports = [$meta, $export, typeof $imports];',
+  },
+  'an undeclared ES module that awaits an argument': { 'main.js': 'report(await 1);' },
+  'an ES module that looks for CommonJS': {
+    'main.mjs': `if (typeof module === 'object') module.exports = 1; else report(typeof exports);`,
+  },
   'a package that imports itself': {
     'main.js': `import { kind } from 'billing/util'; import old from './old.cjs'; report(kind, old);`,
     'package.json': JSON.stringify({
@@ -159,6 +190,8 @@ describe('the files of an entry', () => {
   test.each<[string, Files]>([
     ['main.js:2: syntax error:\n  Unexpected token', { 'main.js': '\nconst = 1;' }],
     ['bad.ts:3: syntax error:', { 'main.js': `try { require('./bad'); } catch {}`, 'bad.ts': '\n\nlet a: = 1;' }],
+    ['main.js:2: syntax error:\n  Expected identifier', { 'main.js': `import 'path';\nconst = 1;` }],
+    ['main.ts:1: syntax error:', { 'main.ts': 'let a "top-level await";' }],
     ['data.json: syntax error:', { 'main.js': `require('./data.json');`, 'data.json': '{' }],
     ['tsconfig.json: syntax error:', { 'main.ts': '', 'tsconfig.json': '{' }],
     ['db.js: cannot find "absent"', { 'main.js': `require('./db');`, 'db.js': `require('absent');` }],

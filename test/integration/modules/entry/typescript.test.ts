@@ -32,6 +32,19 @@ describe('a TypeScript entry', () => {
     expect(reports).toEqual(twice(expected));
   });
 
+  test.each([
+    'const envelope = { $meta: 1 };',
+    'const $meta = "import.meta"; // import.meta',
+    'const text = `\nmodule.exports = __toCommonJS(a);\nimport a from "b";\nvar __decorateClass = 1;\n`;',
+  ])('keeps its imports in place beside %j', async (code) => {
+    const reports = await startTwice({
+      'main.ts': `report('main'); import { 'a-b' as name } from './config'; ${code}\nreport(name);`,
+      'config.ts': `report('config'); const name = 'anna'; export { name as 'a-b' };`,
+      ...withOptions({ module: 'commonjs', emitDecoratorMetadata: true }),
+    });
+    expect(reports).toEqual(twice('main', 'config', 'anna'));
+  });
+
   test.each<[string, string]>([
     ['import.meta', `import { dirname } from 'path'; const __dirname = dirname(import.meta.filename);`],
     ['createRequire', `import { createRequire } from 'module'; const require = createRequire(import.meta.url);`],
