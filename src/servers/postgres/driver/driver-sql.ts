@@ -8,6 +8,7 @@ import { type Token, tokenize } from '../sql/lexer.js';
 import { identifier, literal } from '../sql/quote.js';
 import { isWord } from '../sql/split.js';
 import { checkDriverSql } from './driver-refusal.js';
+import { findOptionalColumns, predictAlteration, writeColumnLookup } from './optional-columns.js';
 import {
   findOptionalExtension,
   findOptionalIndex,
@@ -62,6 +63,15 @@ export class DriverSql {
       const lookup = await send({ kind: 'execute', ...optional.lookup });
       const isMissing = lookup.answer.kind === 'done' && lookup.answer.result.rows.length === 0;
       if (!isMissing) return mapResult(lookup, () => optional.result);
+    }
+    const added = refusal && findOptionalColumns(text);
+    if (added) {
+      const lookup = await send({ kind: 'execute', text: writeColumnLookup(added, this.tables), parameters: [] });
+      return mapResult(lookup, ({ rows }) => {
+        const result = predictAlteration(added, rows);
+        if (typeof result === 'string') throw new EngineRefusal('refused-sql', [session, result, refusal.code]);
+        return result;
+      });
     }
     if (refusal) throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
     if (this.schema === 'public') return send({ ...call, text });

@@ -88,6 +88,16 @@ test('a migration may find its table, but not change it', async () => {
   );
 });
 
+test('a migration may add a column that exists', async () => {
+  const migrate = (column: string) =>
+    runService(`const client = await notePool.connect();
+      client.on('notice', ({ message }) => note(message));
+      await client.query('SELECT 1; ALTER TABLE notes ADD COLUMN IF NOT EXISTS ${column} text');
+      client.release();`);
+  expect(await migrate('note')).toEqual(['column "note" of relation "notes" already exists, skipping']);
+  expect(await migrate('size')).toMatch(/\(main.cjs:3\) sent ALTER TABLE notes ADD COLUMN size,.*skip the migration/);
+});
+
 test.each([
   ['held', "INSERT INTO notes VALUES (1, 'a') ON CONFLICT DO NOTHING"],
   ['violated', "INSERT INTO notes (note) VALUES ('a')"],

@@ -68,6 +68,25 @@ const refusals = `BEGIN => BEGIN
   COMMIT => COMMIT
   SELECT event_id FROM inbox => x`;
 
+const refusedAlteration = (words: string) => `refused-sql: A, ALTER TABLE${words}, schema-change`;
+
+const optionalColumns = `ALTER TABLE inbox ADD COLUMN IF NOT EXISTS at timestamptz NOT NULL DEFAULT now(); => ALTER TABLE
+  alter table if exists only PUBLIC.Inbox add if not exists AT numeric(9, 2), ADD IF NOT EXISTS "event_id" int[] DEFAULT ARRAY[1, 2] => ALTER TABLE
+  ALTER TABLE "Shop"."Odd 'one'" * /* , */ ADD COLUMN IF NOT EXISTS "Size, cm" text DEFAULT ',' => ALTER TABLE
+  ALTER TABLE "Odd 'one'" ADD COLUMN IF NOT EXISTS "Size, cm" int => ALTER TABLE
+  ALTER TABLE IF EXISTS other ADD COLUMN IF NOT EXISTS a int => ALTER TABLE
+  ALTER TABLE IF EXISTS nowhere.inbox ADD COLUMN IF NOT EXISTS a int => ALTER TABLE
+  ALTER TABLE other ADD COLUMN IF NOT EXISTS a int => ${refusedAlteration(' other ADD COLUMN a')}
+  ALTER TABLE "Shop".inbox ADD IF NOT EXISTS at int => ${refusedAlteration(' Shop.inbox ADD COLUMN at')}
+  ALTER TABLE inbox ADD IF NOT EXISTS at int, ADD IF NOT EXISTS "At" int => ${refusedAlteration(' inbox ADD COLUMN At')}
+  ALTER TABLE IF EXISTS "Odd 'one'" ADD IF NOT EXISTS a int => ${refusedAlteration(" Odd 'one' ADD COLUMN a")}
+  ALTER TABLE inbox ADD IF NOT EXISTS at int, ALTER at SET NOT NULL => ${refusedAlteration('')}
+  ALTER TABLE inbox ADD COLUMN at int => ${refusedAlteration('')}
+  BEGIN => BEGIN
+  SELECT 1 / 0 => 22012
+  ALTER TABLE inbox ADD IF NOT EXISTS at int => 25P02
+  ROLLBACK => ROLLBACK`;
+
 export function describeDriverSql(server: ServerOf): void {
   describe('SQL sent by a driver', () => {
     it.each([false, true])('sets up and resets its own session (another session in between: %s)', async (isShared) => {
@@ -97,6 +116,11 @@ export function describeDriverSql(server: ServerOf): void {
       });
       expect(brief(await a.execute('SELECT set_config($1, $2, false)', ['search_path', 'public']))).toBe('public');
       await expectAnswers(a, 'TABLE inbox => SELECT 0');
+    });
+
+    it('may add a column only if that changes nothing', async () => {
+      const [a] = await twoDrivers(server(), `CREATE SCHEMA "Shop"; CREATE TABLE "Shop"."Odd 'one'" ("Size, cm" int)`);
+      await expectAnswers(a, optionalColumns);
     });
 
     it('is rejected as in a scenario, and the session continues', async () => {

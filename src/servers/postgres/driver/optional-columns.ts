@@ -1,0 +1,85 @@
+// `ALTER TABLE … ADD COLUMN IF NOT EXISTS` does nothing if the columns exist. PostgreSQL's catalog says whether they do.
+
+import type { Row, SqlNotice, SqlResult } from '../../../common/model/sql.js';
+import type { TableRows } from '../database.js';
+import { isName, nameAt } from '../sql/defined-tables.js';
+import type { Token } from '../sql/lexer.js';
+import { identifier, literal } from '../sql/quote.js';
+import { isOperator, isWord, splitStatements } from '../sql/split.js';
+
+export interface OptionalColumns {
+  /** The parts of the table's name, as written. */
+  readonly table: readonly string[];
+  /** Whether the statement is `ALTER TABLE IF EXISTS`. */
+  readonly isTableOptional: boolean;
+  readonly columns: readonly string[];
+}
+
+const hasWordsAt = (tokens: readonly Token[], start: number, words: readonly string[]) =>
+  words.every((word, index) => isWord(tokens[start + index], word));
+
+/** Returns null unless the text is one ALTER TABLE whose every action is `ADD [COLUMN] IF NOT EXISTS`. */
+export function findOptionalColumns(text: string): OptionalColumns | null {
+  const [statement, secondStatement] = splitStatements(text);
+  if (!statement || secondStatement || !hasWordsAt(statement.tokens, 0, ['alter', 'table'])) return null;
+  const isTableOptional = hasWordsAt(statement.tokens, 2, ['if', 'exists']);
+  const tokens = statement.tokens.slice(isTableOptional ? 4 : 2);
+  const nameStart = isWord(tokens[0], 'only') ? 1 : 0;
+  const nameEnd = nameAt(tokens, nameStart)?.nextIndex;
+  if (nameEnd === undefined) return null;
+  const actions = splitActions(tokens.slice(isOperator(tokens[nameEnd], '*') ? nameEnd + 1 : nameEnd));
+  const columns = actions.flatMap((action) => readOptionalColumn(action) ?? []);
+  const nameParts = tokens.slice(nameStart, nameEnd).filter(isName);
+  const table = nameParts.map(({ value }) => value);
+  return columns.length === actions.length ? { table, isTableOptional, columns } : null;
+}
+
+function splitActions(tokens: readonly Token[]): Token[][] {
+  const actions: Token[][] = [[]];
+  let depth = 0;
+  for (const token of tokens) {
+    if (isOperator(token, '(') || isOperator(token, '[')) depth++;
+    if (isOperator(token, ')') || isOperator(token, ']')) depth--;
+    if (depth === 0 && isOperator(token, ',')) actions.push([]);
+    else actions.at(-1)?.push(token);
+  }
+  return actions;
+}
+
+function readOptionalColumn(action: readonly Token[]): string | null {
+  const words = ['add', ...(isWord(action[1], 'column') ? ['column'] : []), 'if', 'not', 'exists'];
+  const [name, type] = action.slice(words.length);
+  return hasWordsAt(action, 0, words) && isName(name) && isName(type) ? name.value : null;
+}
+
+/** The query returns no row if the table is missing, and otherwise the first column that it lacks, or NULL. */
+export function writeColumnLookup({ table, columns }: OptionalColumns, tables: readonly TableRows[]): string {
+  // The session translates the schema in a literal, but only a cast finds a bare name outside the search path.
+  const name = literal(table.map(identifier).join('.'));
+  const isKnown = table.length === 1 && tables.some((known) => known.table === table[0]);
+  const relation = isKnown ? `${name}::regclass` : `pg_catalog.to_regclass(${name})`;
+  return `SELECT (
+      SELECT wanted FROM pg_catalog.unnest(ARRAY[${columns.map(literal).join(', ')}]::name[]) AS wanted
+      WHERE relkind NOT IN ('r', 'p') OR NOT EXISTS (
+        SELECT FROM pg_catalog.pg_attribute WHERE attrelid = ${relation} AND attname = wanted AND attnum > 0)
+      LIMIT 1)
+    FROM pg_catalog.pg_class WHERE oid = ${relation}`;
+}
+
+/** From the rows of the lookup: PostgreSQL's result if the statement does nothing, or else the words for its change. */
+export function predictAlteration(
+  { table, isTableOptional, columns }: OptionalColumns,
+  [row]: readonly Row[],
+): SqlResult | string {
+  const missing = row ? row[0] : columns[0];
+  const relation = `relation "${table.at(-1)}"`;
+  if (!row && isTableOptional) return skipAlteration('00000', [`${relation} does not exist`]);
+  if (missing) return `ALTER TABLE ${table.join('.')} ADD COLUMN ${missing}`;
+  const reasons = columns.map((column) => `column "${column}" of ${relation} already exists`);
+  return skipAlteration('42701', reasons);
+}
+
+function skipAlteration(code: string, reasons: readonly string[]): SqlResult {
+  const notices = reasons.map((reason): SqlNotice => ({ severity: 'NOTICE', code, message: `${reason}, skipping` }));
+  return { tag: 'ALTER TABLE', columns: [], rows: [], typedColumns: null, notices };
+}
