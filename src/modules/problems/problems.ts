@@ -5,6 +5,7 @@ import { findModule, ModuleFailed } from '../../common/model/program-module.js';
 import type { LocalText } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { locateError } from '../call-stack.js';
+import { adviseOnRefusedCall } from './refusal-advice.js';
 
 /** The process, and the place in its source if that is known. */
 export interface Culprit {
@@ -54,7 +55,6 @@ function failWithError(name: string, error: unknown, { en, ru }: LocalText): Mod
 
 const { operations: maxOperations, sessions: maxSessions } = limits.modules;
 
-const sleepAdvice: LocalText = { en: 'Use a timer instead.', ru: 'Используйте вместо этого таймер.' };
 const migrationAdvice: LocalText = {
   en: 'If it is part of a migration, put that SQL into the "schema" of the database, and turn the migration off.',
   ru: 'Если это часть миграции, перенесите её SQL в ключ "schema" базы и отключите миграцию.',
@@ -152,7 +152,7 @@ export const problems = {
     }),
   refusedSql(culprit: Culprit, words: string, code: string): ModuleFailed {
     const schemaAdvice = runsEntry(culprit) ? entryMigrationAdvice : migrationAdvice;
-    const advice = code === 'sleep' ? sleepAdvice : schemaAdvice;
+    const advice = adviseOnRefusedCall(words, code) ?? schemaAdvice;
     return failUnsupported(culprit, {
       en: `sent ${words}, which inbox-sim does not run for a program. ${advice.en}`,
       ru: `отправил ${words}, а программам inbox-sim этого не разрешает. ${advice.ru}`,

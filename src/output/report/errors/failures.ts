@@ -89,6 +89,7 @@ export function refusalSentence(
   const { reason } = refusal;
   const code = reason === 'refused-sql' ? REFUSAL_CODES.find((code) => code === refusalCode) : undefined;
   const sentence = failure.engine[reason](session, otherSession, code ? failure.refusals[code].why : '');
+  if (code === 'transaction-id') return `${sentence} ${failure.transactionIdAdvice(otherSession)}`;
   return refusal instanceof StartupRefusal && refusal.isMigration
     ? `${sentence} ${programReport.refusedAtStart}`
     : sentence;

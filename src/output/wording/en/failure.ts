@@ -1,5 +1,6 @@
 import type { StopReason } from '../../../simulator/trace/end-event.js';
 import { errorNote } from '../../stored/words/warnings.js';
+import { adviseOnTransactionId } from '../transaction-id-advice.js';
 import { engineRefusals, renamedSchema } from './engine-refusals.js';
 import { refusals } from './refusals.js';
 
@@ -39,6 +40,7 @@ export const failure = {
   afterTheSteps: 'after the steps',
   engine: engineRefusals,
   refusals,
+  transactionIdAdvice: (name: string) => adviseOnTransactionId(name).en,
   stopped,
   raise: (flag: string) => ` (${flag} raises the limit)`,
 };

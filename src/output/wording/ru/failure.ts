@@ -1,4 +1,5 @@
 import type * as en from '../en/failure.js';
+import { adviseOnTransactionId } from '../transaction-id-advice.js';
 import { engineRefusals, renamedSchema } from './engine-refusals.js';
 import { refusals } from './refusals.js';
 
@@ -23,6 +24,7 @@ export const failure = {
   stepLabel: (step) => `шаг ${step}`,
   engine: engineRefusals,
   refusals,
+  transactionIdAdvice: (name: string) => adviseOnTransactionId(name).ru,
   stopped: {
     'statement-time': (limit) => `запрос выполнялся дольше ${limit}`,
     'scenario-time': (limit) => `запросы сценария в сумме выполнялись дольше ${limit}`,
