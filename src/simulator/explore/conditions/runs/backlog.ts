@@ -8,7 +8,7 @@ import type { Workload } from '../inputs.js';
 import type { ConditionPlan, PlanContext, TrialOutcome } from '../trial.js';
 import { findBatchSize } from './batch-size.js';
 import { areCopiesAccepted, type Copier, createConfiguredCopier, listCopiers } from './copies.js';
-import { hasOnlyRowInputs, listRowCopiers } from './row-copies.js';
+import { findRowInputGap, hasOnlyRowInputs, listRowCopiers } from './row-copies.js';
 import { createRunTrial, type Runner } from './runner.js';
 import type { Script, ScriptRun } from './script.js';
 import { handleOneByOne, listUsefulWaits, listWorkers } from './workers.js';
@@ -30,12 +30,14 @@ export const describeBacklog = (count: number) => ({
   ru: `В этом прогоне сначала накопилась очередь (событий: ${count}).`,
 });
 
+const findBacklogGap = (workload: Workload) => findRowInputGap(workload) ?? findCopyGap(workload);
+
 export function planBacklog(plan: PlanContext): ConditionPlan {
   const { workload, overrides } = plan;
   const isConfigured = overrides.backlog !== undefined;
   if (!isConfigured && listWorkers(workload.scenario).length === 0)
     return { kind: 'not-applicable', why: texts.noWorker };
-  const gap = !isConfigured && !hasOnlyRowInputs(workload) && findCopyGap(workload);
+  const gap = !isConfigured && !hasOnlyRowInputs(workload) && findBacklogGap(workload);
   if (gap) return gap;
   const details = { tested: null, needs: [], isConfigured };
   const trials = [
@@ -61,7 +63,7 @@ async function tryShort(runner: Runner): Promise<TrialOutcome> {
     outcomes.push(outcome);
   }
   return (
-    outcomes.find(({ kind }) => kind === 'held') ?? outcomes[0] ?? present(findCopyGap(runner.plan.workload), 'gap')
+    outcomes.find(({ kind }) => kind === 'held') ?? outcomes[0] ?? present(findBacklogGap(runner.plan.workload), 'gap')
   );
 }
 

@@ -9,9 +9,11 @@ import type { World } from '../../../engine/world/world.js';
 import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
 import { varyValue } from '../identity.js';
 import { nameProducer, toSteps, type Workload } from '../inputs.js';
+import type { Gap } from '../trial.js';
 import type { Copier } from './copies.js';
 import type { Runner } from './runner.js';
 import { createWorld, toAdvance } from './script.js';
+import { listWorkers } from './workers.js';
 
 /** Gives all copies the same number of digits, so that they also sort in order as text. */
 const firstCopyNumber = 1000;
@@ -30,6 +32,26 @@ interface Column {
   readonly isUnique: boolean;
 }
 
+const exampleRole = 'roles: { source: { table: jobs, event: id, pending: { status: [new] } } }';
+
+const texts = {
+  noRole: {
+    en: `The scenario has no input to copy. If "schema" inserts the jobs, give their table the role "source" in its database, as in "${exampleRole}". Omit "pending" if finished jobs are deleted. Otherwise add a step with "request" or "produce".`,
+    ru: `В сценарии нет входных данных, которые можно скопировать. Если задачи вставляет "schema", задайте их таблице роль "source" в настройках базы, например "${exampleRole}". Если выполненные задачи удаляются, "pending" не нужен. Иначе добавьте шаг с "request" или "produce".`,
+  },
+  noRow: {
+    en: 'No table with the role "source" starts with a pending row to copy. Insert one in "schema", check "pending", or add a step with "request" or "produce".',
+    ru: 'В таблицах с ролью "source" изначально нет необработанной строки, которую можно скопировать. Вставьте её в "schema", проверьте "pending" или добавьте шаг с "request" или "produce".',
+  },
+};
+
+/** Call it if there is nothing to copy. Returns null unless the inputs could be rows, which only a poller reads. */
+export function findRowInputGap(workload: Workload): Gap | null {
+  const hasPoller = listWorkers(workload.scenario).some(({ consumer }) => !consumer);
+  if (workload.inputs.length > 0 || !hasPoller) return null;
+  return { kind: 'untested', why: hasOnlyRowInputs(workload) ? texts.noRow : texts.noRole };
+}
+
 /** Whether the only inputs can be initial rows. */
 export function hasOnlyRowInputs({ scenario, branch, inputs }: Workload): boolean {
   const { databases = scenario.databases } = branch;
@@ -44,7 +66,9 @@ export async function listRowCopiers({ plan, context }: Runner): Promise<Copier[
   const actor = nameProducer(workload.scenario);
   const copiers: Copier[] = [];
   for (const { database, table } of world.recorder.monitor.world.tablesOf('source')) {
-    const pending = [...table.rows()].filter((row) => table.isPending(row));
+    const { eventColumn, pendingColumns } = present(table.info.binding, 'role');
+    // A queue whose worker deletes the finished rows needs no column for them.
+    const pending = [...table.rows()].filter((row) => !pendingColumns?.length || table.isPending(row));
     const original = pending.at(-1);
     if (!original) continue;
     const { schema } = present(
@@ -52,7 +76,6 @@ export async function listRowCopiers({ plan, context }: Runner): Promise<Copier[
       'database',
     );
     const tableName = quoteTable(table.info.name, schema.kind === 'custom' ? schema.sql : '');
-    const { eventColumn } = present(table.info.binding, 'role');
     const columns = await describeColumns(world, database, tableName);
     const row = new Map(table.info.columns.map((name, index) => [name, original.values[index] ?? null]));
     const toStep = (index: number) =>
