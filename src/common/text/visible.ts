@@ -18,6 +18,16 @@ export function escapeControlChars(text: string): string {
   });
 }
 
+/** Puts a user's value in quotes if it is empty or only spaces, and would leave a gap in a sentence. */
+export function quoteBlank(value: string): string {
+  return value.trim() === '' ? JSON.stringify(value) : value;
+}
+
+/** Like {@link quoteBlank}, for the values in a list such as `sku=tea, order_id=`. */
+export function quoteBlankFields(fields: string): string {
+  return fields.replace(/(?<=(?:^|, )[\w.]+=) *(?=, |$)/g, quoteBlank);
+}
+
 /** Quotes one argument for a POSIX shell on every platform. For a command that we print, use `quoteArgument`. */
 export function quoteForPosix(name: string): string {
   const shown = escapeControlChars(name);

@@ -5,7 +5,7 @@ import { excerpt } from '../../common/text/excerpt.js';
 import { packItems, wrapHanging, wrapParagraph } from '../../common/text/layout.js';
 import { type ColorLevel, createPalette, type Palette } from '../../common/text/paint.js';
 import { type GridRow, renderTextTable } from '../../common/text/table.js';
-import { escapeControlChars } from '../../common/text/visible.js';
+import { escapeControlChars, quoteBlank } from '../../common/text/visible.js';
 import type { RunReportWording } from '../wording/en/run-report.js';
 import { type Wording, wordings } from '../wording/wordings.js';
 
@@ -99,7 +99,7 @@ export class Formatter {
 
   /** Names a record by its event id, or by its partition and offset if it has none. */
   record(record: PartitionRef & { readonly offset: number; readonly event?: string | null }): string {
-    return record.event ?? recordText(record, this.language);
+    return quoteBlank(record.event ?? recordText(record, this.language));
   }
 
   truncate(text: string): string {
@@ -108,6 +108,11 @@ export class Formatter {
 
   value(value: string | null): string {
     return value === null ? 'NULL' : escapeControlChars(excerpt(value, limits.report.valueChars, this.wording));
+  }
+
+  /** Like `value`, for a place outside a table, where an empty value would leave a gap. */
+  inlineValue(value: string | null): string {
+    return quoteBlank(this.value(value));
   }
 }
 

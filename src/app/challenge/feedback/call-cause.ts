@@ -1,5 +1,6 @@
 // Explains why an external service applied a call twice, or ignored one.
 
+import { quoteBlank } from '../../../common/text/visible.js';
 import { explainRedelivery, isSameRecord } from './duplicate-cause.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, isApplied, type Pass } from './passes.js';
@@ -66,7 +67,7 @@ function explainKeys(narrator: Narrator, first: Call, second: Call): string[] {
     (line) => line.sentAt < second.line.sentAt && suppliesValue(line, second.line.instruction),
   );
   return [
-    call.otherKey(narrator.mention(second.line), first.key, second.key),
+    call.otherKey(narrator.mention(second.line), quoteBlank(first.key), quoteBlank(second.key)),
     ...(source ? [call.keySource(narrator.mention(source))] : []),
   ];
 }
@@ -77,5 +78,7 @@ export function explainIgnoredCall(narrator: Narrator, line: ExecutedLine): stri
   if (result?.kind !== 'effect' || !result.isRepeat) return [];
   const earlierCall = listAppliedCalls(narrator, narrator.passes).find(({ key }) => key === result.key);
   const otherEvent = earlierCall?.line.operation.values?.[0];
-  return otherEvent ? [narrator.texts.call.sharedKey(narrator.mention(line), result.key ?? '', otherEvent)] : [];
+  return otherEvent
+    ? [narrator.texts.call.sharedKey(narrator.mention(line), quoteBlank(result.key ?? ''), otherEvent)]
+    : [];
 }

@@ -66,7 +66,7 @@ function explainLostRace(narrator: Narrator, pass: Pass, rival: Write): string[]
   const race = ranInBoth
     ? [describeRace(narrator.mention(read), narrator.mention(rival.line)), describeEventWrite(narrator, rival)]
     : describeStaleRead(narrator, pass, staleRead ?? { read, change: rival });
-  return [...race, texts.forEvent(pass.record?.event ?? '', describeResult(narrator, emptyWrite))];
+  return [...race, texts.forEvent(narrator.nameEvent(pass), describeResult(narrator, emptyWrite))];
 }
 
 /** Tells what a pass that left the copy unchanged did instead. */
@@ -74,7 +74,7 @@ function describeAttempt(narrator: Narrator, pass: Pass): string[] {
   const emptyWrites = pass.lines.filter((line) => rowCount(line) === 0 && !isQuery(line));
   const lines = emptyWrites.length > 0 ? emptyWrites : pass.decisions.slice(-1).map(({ tested }) => tested);
   const clauses = lines.filter((line) => !ignoresTables(line)).map((line) => describeResult(narrator, line));
-  return clauses.length > 0 ? [narrator.texts.forEvent(pass.record?.event ?? '', narrator.texts.list(clauses))] : [];
+  return clauses.length > 0 ? [narrator.texts.forEvent(narrator.nameEvent(pass), narrator.texts.list(clauses))] : [];
 }
 
 function explainOverwrite(narrator: Narrator, write: Write, described: readonly (Write | undefined)[]): string[] {

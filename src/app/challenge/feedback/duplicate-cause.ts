@@ -158,14 +158,14 @@ export function explainRace(narrator: Narrator, first: Write, second: Write): st
 /** Explains why the code ran for the same event again. */
 export function explainRedelivery(narrator: Narrator, first: Pass, second: Pass): string {
   const { texts } = narrator;
-  const event = first.record?.event ?? narrator.event;
+  const event = narrator.nameEvent(first);
   const failure = findFailure(first);
   const hasFailed = failure && failure.endedAt < second.startedAt;
   if (hasFailed && first.process.role === 'poller')
     return texts.repeatedDelivery.nextPoll(narrator.describeFailure(failure), event);
   if (!first.record || !second.record) return texts.repeatedDelivery.handled(event);
   if (!isSameRecord(first, second)) {
-    const newId = second.record.event === first.record.event ? null : second.record.event;
+    const newId = [null, first.record.event].includes(second.record.event) ? null : narrator.nameEvent(second);
     return texts.repeatedDelivery.duplicate(event, second.clock - first.clock, newId);
   }
   if (hasFailed) return texts.repeatedDelivery.afterFailure(narrator.describeFailure(failure), event);

@@ -1,5 +1,6 @@
 // Finds the two bugs that leave the tables correct: a lock wait that never ends, and a relay that never stops sending.
 
+import { quoteBlank } from '../../../common/text/visible.js';
 import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { hasTrait, type Instruction } from '../../../simulator/programs/inline/code.js';
@@ -81,7 +82,7 @@ export function findEndlessSend({ trace }: Run, passes: readonly Pass[]): Endles
       listSends(lastPoll).find((line) => sendsEventOf(line, previousPoll)) ??
       listSends(lastBusyPoll).find(repeatsOverTime);
     if (!lastBusyPoll || !send) continue;
-    const event = eventOf(send) ?? '';
+    const event = quoteBlank(eventOf(send) ?? '');
     return {
       process: lastBusyPoll.process,
       describe: (texts) => texts.endlessSend(actorName, event),

@@ -1,6 +1,7 @@
 // Reduces the violations of a run, which often describe the same problem, to one harm: what happened to which event.
 
 import type { Row } from '../../../common/model/sql.js';
+import { quoteBlank, quoteBlankFields } from '../../../common/text/visible.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { type FieldReader, parseFields, valuesText } from '../../../simulator/invariants/data/fields.js';
 import type { Evidence } from '../../../simulator/invariants/invariant.js';
@@ -68,6 +69,11 @@ function rankHarm(harm: Harm, losses: readonly LossMessage[]): number {
   if (authorsRank >= 0) return authorsRank;
   if (evidence?.code === 'query-found-rows') return losses.length + defaultRanks.customInvariant;
   return losses.length + (kind ? defaultRanks.knownKind : defaultRanks.unknownKind);
+}
+
+/** The id of the affected event, or else its key, as a sentence shows it. Empty if neither is known. */
+export function nameAffectedEvent({ events: [event, otherEvent], key }: Harm): string {
+  return event !== undefined && otherEvent === undefined ? quoteBlank(event) : quoteBlankFields(key);
 }
 
 function findTable({ world }: Run, name: string) {

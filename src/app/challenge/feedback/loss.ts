@@ -2,6 +2,7 @@
 
 import { declaredName, listDeclared } from '../../../common/model/instance-name.js';
 import { type LocalText, toOneLine } from '../../../common/model/text.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import { describeImpact } from '../../../output/report/challenge/ending.js';
 import type { Formatter } from '../../../output/report/formatter.js';
 import { localText, sentence } from '../../../output/report/picture/local-text.js';
@@ -14,7 +15,7 @@ import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { explainCause, explainHowItGotStuck } from './cause.js';
 import { findEndlessSend, findEndlessWait } from './endless-work.js';
-import { affectedRows, findHarm, type Harm, isLossFor } from './harm.js';
+import { affectedRows, findHarm, type Harm, isLossFor, nameAffectedEvent } from './harm.js';
 import { describeModuleFaults } from './module.js';
 import { Narrator } from './narrator.js';
 import { listOutboxTables } from './outbox.js';
@@ -154,7 +155,7 @@ export function findResponsible(candidates: readonly CodeProcess[], harm: Harm, 
 }
 
 function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Formatter): string {
-  const { invariant, kind, evidence, table, events, key, fields } = harm;
+  const { invariant, kind, evidence, table, fields } = harm;
   const { language } = format;
   const texts = feedbackWordings[language].what;
   if (!evidence) return describeImpact(run, format) ?? '';
@@ -167,11 +168,11 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   const { times, value } = feedbackWordings[templateLanguage].what;
   const lookUp = (name: string) => {
     const fieldValue = name === 'times' && kind === 'duplicated' ? times(count) : fields(name);
-    return fieldValue && value(fieldValue);
+    return typeof fieldValue === 'string' ? value(quoteBlank(fieldValue)) : null;
   };
   const authorsSentence = template && fillIn(template, lookUp);
   if (authorsSentence) return toOneLine(authorsSentence);
-  const event = events.length === 1 ? events[0] : key;
+  const event = nameAffectedEvent(harm);
   if (event && code === 'row-pending') return texts.pending(event, table);
   if (event && code === 'offset-behind' && !kind) return texts.offsetBehind(event);
   if (event && kind === 'missing' && invariantTraits(invariant)?.reportsLostEvents) return texts.lost(event);

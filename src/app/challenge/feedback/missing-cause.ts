@@ -1,6 +1,7 @@
 // Explains why an event was never written to a table, or never sent.
 
 import type { RowChange } from '../../../common/model/sql.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import { hasTrait, type Instruction } from '../../../simulator/programs/inline/code.js';
 import { receivedResponse } from '../../../simulator/trace/step-facts.js';
 import { explainIgnoredCall } from './call-cause.js';
@@ -232,7 +233,8 @@ function explainStaleCondition(narrator: Narrator, pass: Pass, line: ExecutedLin
 /** Returns clauses if the check mistook the event for an earlier one, because both have the same parameter values. */
 function explainSharedKey(narrator: Narrator, { record }: Pass, check: ExecutedLine): string[] {
   const { sharedKey } = narrator.texts;
-  const valuesOf = ({ operation }: ExecutedLine) => operation.sql?.values.map((value) => value ?? 'NULL').join(', ');
+  const valuesOf = ({ operation }: ExecutedLine) =>
+    operation.sql?.values.map((value) => quoteBlank(value ?? 'NULL')).join(', ');
   const values = valuesOf(check);
   const isSameCheck = (line: ExecutedLine) =>
     line.instruction === check.instruction &&
@@ -270,7 +272,7 @@ function explainRollback(narrator: Narrator, { lines }: Pass, line: ExecutedLine
 export function describeSend(narrator: Narrator, line: ExecutedLine): string[] {
   const { trace } = narrator.run;
   const appended = trace.slice(0, line.endedAt).findLast((event) => event.kind === 'record-appended');
-  return appended ? [narrator.texts.sent(narrator.mention(line), appended.record.value ?? '')] : [];
+  return appended ? [narrator.texts.sent(narrator.mention(line), quoteBlank(appended.record.value ?? 'NULL'))] : [];
 }
 
 /** The first value of a `send` is the event id. */

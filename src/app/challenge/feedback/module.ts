@@ -3,6 +3,7 @@
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { isModulePoller } from '../../../common/model/program-module.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import { operationName } from '../../../output/report/narration/reply.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -28,8 +29,9 @@ export function explainRepeatedSend({ trace }: Run, { processes }: Scenario): Lo
   const repeated = sends.find((send) => sends.filter(({ subject }) => subject === send.subject).length > maxSends);
   if (!repeated) return null;
   const sender = `${repeated.actor} (${repeated.source})`;
+  const event = quoteBlank(String(repeated.subject));
   return {
-    en: `${sender} keeps sending ${repeated.subject} again, although nothing has failed.`,
-    ru: `${sender} отправляет ${repeated.subject} снова и снова, хотя сбоев не было.`,
+    en: `${sender} keeps sending ${event} again, although nothing has failed.`,
+    ru: `${sender} отправляет ${event} снова и снова, хотя сбоев не было.`,
   };
 }

@@ -1,10 +1,11 @@
 import { effectOnRequest, isCrash, isLoss } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
 import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Instruction } from '../../../simulator/programs/inline/code.js';
-import { type Harm, isAffectedRow } from './harm.js';
+import { type Harm, isAffectedRow, nameAffectedEvent } from './harm.js';
 import type { CodeProcess, ExecutedLine, Pass } from './passes.js';
 import { listWrites, type Write } from './writes.js';
 
@@ -27,9 +28,14 @@ export class Narrator {
     readonly mentioned: Set<Instruction>,
   ) {
     this.texts = feedbackWordings[language].why;
-    this.event = (harm.events.length === 1 ? harm.events[0] : harm.key) || this.texts.theEvent;
+    this.event = nameAffectedEvent(harm) || this.texts.theEvent;
     this.passes = allPasses.filter((pass) => pass.process === process);
     this.attempts = this.passes.filter((pass) => this.#handlesEvent(pass));
+  }
+
+  /** The name of the event that a pass handled, or else that of the affected one. */
+  nameEvent({ record }: Pass): string {
+    return quoteBlank(record?.event ?? this.event);
   }
 
   /** Narrows the explanation to one event, if the violation itself names none or several. */

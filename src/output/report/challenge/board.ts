@@ -51,7 +51,7 @@ function renderCell(process: BoardProcess, line: number, width: number, { langua
 
 function tableLines({ name, rows, uncommitted }: BoardTable, format: Formatter): string[] {
   const words = scheduleWordings[format.language];
-  const formatRow = (row: Row) => `(${row.map((value) => format.value(value)).join(', ')})`;
+  const formatRow = (row: Row) => `(${row.map((value) => format.inlineValue(value)).join(', ')})`;
   return [
     ...format.item(`${name}: ${rows.map(formatRow).join(' ') || words.noRows}`, 0).map(format.paint.heading),
     ...uncommitted

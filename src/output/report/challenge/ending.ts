@@ -85,7 +85,7 @@ export function describeMissedGoal(run: Run, baseline: Run, format: Formatter): 
     if (!faultFreeTable || contentOf(faultFreeTable) === contentOf(table)) continue;
     const duplicate = findDuplicateRow(table);
     if (duplicate && !findDuplicateRow(faultFreeTable))
-      return repeatedRow(table.name, duplicate.map((value) => format.value(value)).join(', '));
+      return repeatedRow(table.name, duplicate.map((value) => format.inlineValue(value)).join(', '));
     return otherTableDiffers(table.name, table.table.size, faultFreeTable.table.size);
   }
   return sameTables;

@@ -4,14 +4,14 @@ import type { OperationDone } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
-import { operationName } from '../narration/reply.js';
+import { operationName, subjectText } from '../narration/reply.js';
 import { sqlText } from '../narration/sql.js';
 
 export function operationLabel(operation: OperationDone, format: Formatter): string {
   const { operations } = challengeWordings[format.language].moves;
-  const { actor, name, sql, subject, result } = operation;
+  const { actor, name, sql, result } = operation;
   if (name === 'fetch') return operations.fetch(actor, formatFetchedRecords(operation, format));
-  if (name === 'produce') return operations.produce(actor, subject ?? '');
+  if (name === 'produce') return operations.produce(actor, subjectText(operation));
   if (name === 'begin') return operations.begin(actor);
   if (name === 'commit') return operations.commit(actor);
   if (result?.kind === 'offset') return operations.offset(actor, String(result.offset));

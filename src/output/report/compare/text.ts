@@ -171,7 +171,7 @@ function endLines(
   const [left = [], right = []] = sides.map((side, sideIndex) => {
     const rows = differingEntries
       .flatMap((pair) => pair[side] ?? [])
-      .map(({ label, text }) => `${labelText(label, format)} (${format.value(text)})`);
+      .map(({ label, text }) => `${labelText(label, format)} (${format.inlineValue(text)})`);
     const stateLines = storeSummaries.flat().length > 0 ? (storeSummaries[sideIndex] ?? []) : rows;
     return [...labeledList(words.finalState, stateLines, narrowFormat), ...verdictLines(runs[side], narrowFormat)];
   });

@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { durationText } from '../../../common/text/duration.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
+import { escapeControlChars, quoteBlank } from '../../../common/text/visible.js';
 import { isProgress } from '../../../simulator/engine/recovery.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
@@ -85,7 +85,12 @@ function describeUnit(operations: readonly OperationDone[]): string {
   // A module's own loop is a single unit of work.
   const shown = operations.some(({ source }) => source) ? operations.slice(0, limits.report.drainUnits) : operations;
   const names = shown.map((operation) =>
-    [nameWithSource(operation), ...fetchedRecords(operation).flatMap(({ event }) => event ?? [])].join(' '),
+    [
+      nameWithSource(operation),
+      ...fetchedRecords(operation)
+        .flatMap(({ event }) => event ?? [])
+        .map(quoteBlank),
+    ].join(' '),
   );
   const ellipsis = shown.length < operations.length ? ', …' : '';
   return escapeControlChars(`${operations[0]?.actor}: ${names.join(', ')}${ellipsis}`);

@@ -1,9 +1,11 @@
 import type { Run } from '../../../simulator/engine/run.js';
+import { readableEvidence } from '../../wording/readable-evidence.js';
 import { wordings } from '../../wording/wordings.js';
 
 /** Returns details of unexpected violations that `runScenario()` cannot include in `problems`, one note per line. */
 export function evidenceNotes(runs: readonly Run[], file: string): string {
-  const { evidence: sentences, atEnd } = wordings.en;
+  const { atEnd } = wordings.en;
+  const sentences = readableEvidence('en', { keepsBlanks: true });
   return runs
     .flatMap(({ branch, invariants }) =>
       invariants.flatMap(({ name, announced: expectsViolation, evidence, furtherEvidence }) => {

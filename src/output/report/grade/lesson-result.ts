@@ -4,7 +4,7 @@ import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import type { Language } from '../../../common/model/text.js';
 import { excerpt } from '../../../common/text/excerpt.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
+import { escapeControlChars, quoteBlank } from '../../../common/text/visible.js';
 import type { CheckedInvariant } from '../../../simulator/engine/run.js';
 import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import type { Failure, LessonGrade } from '../../../simulator/grade/grade.js';
@@ -143,7 +143,10 @@ function reasonLines(failure: Failure, lang: Language): string[] {
   const { code, args, shownArgs } = present(invariant.evidence[0], 'evidence');
   const shorten = (text = '') => excerpt(text, limits.report.passageChars, wording);
   if (code !== 'row-differs') return [words.violated(invariant.name, shorten(wording.evidence[code](args, shownArgs)))];
-  return [words.rowDiffers(args.event ?? '', args.table ?? ''), ...rowDifference(shownArgs ?? {}).map(shorten)];
+  return [
+    words.rowDiffers(quoteBlank(args.event ?? ''), args.table ?? ''),
+    ...rowDifference(shownArgs ?? {}).map(shorten),
+  ];
 }
 
 function addedFaultLines({ variation, run }: Failure, lang: Language): string[] {

@@ -82,5 +82,5 @@ export function describeWait({ client, result }: OperationDone, { language }: Fo
 export function describeKey({ result }: OperationDone, format: Formatter): string {
   if (result?.kind !== 'effect' || result.key === undefined) return '';
   const { key, knownKey } = texts[format.language];
-  return (result.isRepeat ? knownKey : key)(format.value(result.key));
+  return (result.isRepeat ? knownKey : key)(format.inlineValue(result.key));
 }

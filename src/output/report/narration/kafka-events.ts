@@ -1,6 +1,7 @@
 // Converts Kafka transaction, pause, compaction and replication events to moments.
 
 import { TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import type { ClockAdvanced, OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
 import type { PauseChanged } from '../../../simulator/trace/group-event.js';
 import { inSyncBrokers, type LogCompacted, type ReplicasChanged } from '../../../simulator/trace/log-event.js';
@@ -58,7 +59,11 @@ export function markerMoment(event: MarkerAppended, { world }: StepContext): Mom
 /** Describes a record flushed at the end of a transaction. Such a record has no operation of its own in the step. */
 export function flushMoment(event: RecordAppended, { world }: StepContext): Moment {
   return kafkaMoment(event, brokerId, 'offset', 'plain', (words, format) =>
-    words.flushed(event.event, event.record.offset, partitionNote(event.record, world, format)),
+    words.flushed(
+      event.event === null ? null : quoteBlank(event.event),
+      event.record.offset,
+      partitionNote(event.record, world, format),
+    ),
   );
 }
 

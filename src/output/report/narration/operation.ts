@@ -27,6 +27,7 @@ import {
   operationKeyword,
   operationName,
   replyText,
+  subjectText,
   summarizeReply,
 } from './reply.js';
 import { describeBothViews, isOneWay } from './sides.js';
@@ -42,7 +43,7 @@ const commandSentences: Record<CommandOperation, (request: Request, format: Form
 export function operationMoment(request: Request, context: StepContext, causedMoments: readonly Moment[]): Moment {
   const { began, sentOperations, operationsInUnit, abortedBefore } = context;
   const { operation, world, session } = request;
-  const { actor, name, subject, sql } = operation;
+  const { actor, name, sql } = operation;
   return {
     kind: 'operation',
     event: operation,
@@ -51,7 +52,7 @@ export function operationMoment(request: Request, context: StepContext, causedMo
     label: () => shortLabel(operation),
     sentences: (format) => {
       if (isCommandOperation(name)) return [commandSentences[name](request, format)];
-      if (isOneWay(operation)) return [format.wording.moments.actions.produceOneWay(session, subject ?? '')];
+      if (isOneWay(operation)) return [format.wording.moments.actions.produceOneWay(session, subjectText(operation))];
       return [requestSentence(request, format)];
     },
     brief: (format) => {
@@ -109,7 +110,7 @@ export function operationBrief(
   }
   if (operation.result?.kind === 'effect' && operation.result.isRepeat)
     return [
-      { text: `effect ${operation.subject}: ${describeKey(operation, format)}`, tone: 'plain', lacksActor: true },
+      { text: `effect ${subjectText(operation)}: ${describeKey(operation, format)}`, tone: 'plain', lacksActor: true },
     ];
   const text = values ? `${values}: ${replyText(operation, world, format)}` : successBrief(operation, world, format);
   return [{ text, tone: 'done', lacksActor: true }];
@@ -190,7 +191,8 @@ function responseSentence({ operation: { client, subject }, session }: Request, 
 function successSentence(request: Request, format: Formatter): string {
   const { actions } = format.wording.moments;
   const { operation, session } = request;
-  const { name, subject } = operation;
+  const { name } = operation;
+  const subject = subjectText(operation);
   const reply = summarizeReply(request, format);
   const transactionCall = TRANSACTION_OPERATIONS.find((operation) => operation === name);
   if (transactionCall === 'send-offsets') return format.wording.kafka.actions[transactionCall](session, reply);
@@ -203,11 +205,11 @@ function successSentence(request: Request, format: Formatter): string {
   if (name === 'leave') return actions.leave(session);
   if (name === 'fetch') return actions.fetch(session, reply);
   if (name === 'effect') {
-    const call = actions.effect(session, subject?.endsWith(reply) ? subject : `${subject} ${reply}`);
+    const call = actions.effect(session, subject.endsWith(reply) ? subject : `${subject} ${reply}`);
     return [call, describeKey(operation, format)].filter(Boolean).join('; ');
   }
   if (reply === '') return actions.run(session, fullName(request));
-  if (name === 'produce') return actions.produce(session, subject ?? '', reply);
+  if (name === 'produce') return actions.produce(session, subject, reply);
   if (name === 'commit-offset') return actions.commitOffset(session, reply);
   return `${actions.run(session, fullName(request))} → ${reply}`;
 }

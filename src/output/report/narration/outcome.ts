@@ -29,7 +29,7 @@ export function outcomeMoment(
       return { text: wording.programReport.answersUnknown(process, reason ?? ''), tone: 'warning' };
     if (outcome === 'unknown') return { text: words.returnsUnknown(process, describeError(format)), tone: 'warning' };
     if (outcome === 'rejected' && !isScriptedActor) return { text: words.rejects(process, reason), tone: 'warning' };
-    const text = `${isScriptedActor && record.event ? `${record.event} ` : ''}${words.outcome[outcome]}`;
+    const text = `${isScriptedActor && record.event !== null ? `${format.record(record)} ` : ''}${words.outcome[outcome]}`;
     return { text, tone: 'done', lacksActor: true };
   };
   return {

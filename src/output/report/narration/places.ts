@@ -3,6 +3,7 @@
 import { limits } from '../../../common/base/limits.js';
 import type { PartitionRef, PhraseForm } from '../../../common/model/place-text.js';
 import type { PartitionOffset } from '../../../common/model/record.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Formatter } from '../formatter.js';
 
@@ -36,9 +37,10 @@ export function transactionNote(place: PartitionOffset, world: WorldState, { wor
 /** Describes a record's content: its event, or a tombstone for its key. Returns null if it is neither. */
 export function describeRecordContent(place: PartitionOffset, world: WorldState, format: Formatter): string | null {
   const stored = world.stored(place);
-  if (!stored || stored.event !== null) return stored?.event ?? null;
+  if (!stored) return null;
+  if (stored.event !== null) return quoteBlank(stored.event);
   const { key, value } = stored.record;
-  return value === null && key !== null ? format.wording.kafka.tombstone(format.value(key)) : null;
+  return value === null && key !== null ? format.wording.kafka.tombstone(format.inlineValue(key)) : null;
 }
 
 /** Lists records without their partition, which the surrounding sentence already names. */

@@ -2,6 +2,7 @@ import { effectOnRequest } from '../../../common/model/fault.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { isLocalCall } from '../../../common/model/names.js';
 import { parseRowCount, type Row } from '../../../common/model/sql.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
@@ -39,10 +40,22 @@ export function operationName(operation: OperationDone): string {
   return sessionLabel(operation) + plainName(operation);
 }
 
-function plainName({ name, sql, subject, result }: OperationDone): string {
-  if (result?.kind === 'effect' && result.key !== undefined) return `${name} ${subject} (key: ${result.key})`;
+/** The event that an operation sends, or its call or response. Empty if it has none. */
+export function subjectText({ name, subject, values: [event] = [] }: OperationDone): string {
+  if (subject === null) return '';
+  // The subject of a call ends with its event.
+  if (name === 'effect' && typeof event === 'string')
+    return subject.slice(0, subject.length - event.length) + quoteBlank(event);
+  return quoteBlank(subject);
+}
+
+function plainName(operation: OperationDone): string {
+  const { name, sql, result } = operation;
+  const subject = subjectText(operation);
+  if (result?.kind === 'effect' && result.key !== undefined)
+    return `${name} ${subject} (key: ${quoteBlank(result.key)})`;
   const showsSubject = name === 'produce' || name === 'effect' || name === 'respond';
-  if (showsSubject && subject !== null) return `${name} ${subject}`;
+  if (showsSubject && subject) return `${name} ${subject}`;
   return name === 'sql' && sql ? statementName(sql.text) : name;
 }
 
@@ -59,7 +72,10 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
     reply.offset(record.offset) + partitionNote(record, world, format) + transactionNote(record, world, format);
   if (name === 'fetch') {
     const describeRecord = (record: RecordRef) =>
-      format.words.recordAt(record.event ?? describeRecordContent(record, world, format), position(record));
+      format.words.recordAt(
+        record.event === null ? describeRecordContent(record, world, format) : format.record(record),
+        position(record),
+      );
     return truncatedList(fetchedRecords(operation), describeRecord, format) || emptyFetchText(operation, world, format);
   }
   switch (result?.kind) {
@@ -72,7 +88,7 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
     case 'changes':
       return result.transactions === 0 ? reply.nothingNew : reply.changes(result.transactions);
     case 'effect':
-      return operation.values?.[0] ?? '';
+      return typeof operation.values?.[0] === 'string' ? quoteBlank(operation.values[0]) : '';
     case 'position':
       return reply.confirmed(result.position);
     case 'sql':
@@ -130,9 +146,9 @@ function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: 
   if (columns.length === 0) return count === 1 ? '' : words.rows(count);
   // List the rows of a program's query by id, if there is an id column.
   const idColumn = columns.indexOf(columns.includes('event_id') ? 'event_id' : 'id');
-  const formatRow = (row: Row) => `(${row.map((value) => format.value(value)).join(', ')})`;
+  const formatRow = (row: Row) => `(${row.map((value) => format.inlineValue(value)).join(', ')})`;
   if (idColumn < 0) return `${words.rows(count)} ${truncatedList(rows, formatRow, format)}`;
-  return truncatedList(rows, (row) => format.value(row[idColumn] ?? null), format);
+  return truncatedList(rows, (row) => format.inlineValue(row[idColumn] ?? null), format);
 }
 
 /** The error code, followed by its condition name and constraint if known. */

@@ -106,7 +106,8 @@ function buildRoutine(steps: readonly StepEvents[]): Routine {
   return {
     firstStep,
     lastStep: firstStep + steps.length - 1,
-    heading: ({ words }) => words.routine(actor ?? '', record?.event ?? null, facts),
+    heading: (format) =>
+      format.words.routine(actor ?? '', record && record.event !== null ? format.record(record) : null, facts),
   };
 }
 

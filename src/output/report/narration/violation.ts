@@ -2,6 +2,7 @@
 
 import { present } from '../../../common/base/assert.js';
 import { formatLocation } from '../../../common/model/place-text.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import type { CodeTrace } from '../../../simulator/engine/listings/trace-code.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { invariantTraits } from '../../../simulator/invariants/registry.js';
@@ -109,7 +110,7 @@ export function describeViolation(
   const { code, args, shownArgs } = evidence;
   if (invariantTraits(invariant)?.reportsLostEvents && code !== 'lost-tombstone' && code !== 'lost-part') {
     const { event = '-', record = '' } = args;
-    return words.isLost(event === '-' ? formatLocation(record, language, 'inside') : event);
+    return words.isLost(event === '-' ? formatLocation(record, language, 'inside') : quoteBlank(event));
   }
   if (code === 'rows-of-one-event') return wording.evidence[code]({ ...args, count: String(Math.max(2, rows.length)) });
   return wording.evidence[code](args, shownArgs);

@@ -112,7 +112,9 @@ export function returnedRows({ result, subject, client }: OperationDone): LocalT
     .slice(0, limits.report.records)
     .map((row) =>
       localText((format) =>
-        format.truncate(row.map((value, index) => `${result.columns[index]} = ${format.value(value)}`).join(', ')),
+        format.truncate(
+          row.map((value, index) => `${result.columns[index]} = ${format.inlineValue(value)}`).join(', '),
+        ),
       ),
     );
   const omitted = result.rows.length - rows.length;

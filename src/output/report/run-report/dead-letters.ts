@@ -1,4 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { deadLetteredRecords } from '../../../simulator/trace/dead-lettered-records.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
@@ -12,7 +13,7 @@ export function deadLetterTexts(world: WorldState, format: Formatter): string[] 
   const texts = deadLetters
     .slice(0, limits.report.evidence)
     .map(({ group, event, record, copy }) =>
-      format.truncate(words.deadLettered(group, event ?? format.record(record), format.record(copy))),
+      format.truncate(words.deadLettered(group, quoteBlank(event ?? format.record(record)), format.record(copy))),
     );
   return deadLetters.length > texts.length
     ? [...texts, wording.furtherItems(deadLetters.length - texts.length)]
@@ -28,7 +29,7 @@ export function deadLetterAdvice({ invariants, world }: Run, { words }: Formatte
     if (code !== 'lost-behind-offset' || topic === undefined || group?.deadLetter) return [];
     const isInGroupTopic = group && topicsOf(group).includes(topic);
     if (isInGroupTopic) return [];
-    return words.maybeDeadLettered(event, topic, name);
+    return words.maybeDeadLettered(quoteBlank(event), topic, name);
   });
   return advice.slice(0, 1);
 }

@@ -88,7 +88,7 @@ function tableFacts(
     facts.set(`table ${name}`, format.words.size(name, table.size));
     const [row] = table.size === 1 ? table.rows() : [];
     for (const [index, column] of table.info.columns.entries()) {
-      const value = format.value(row?.values[index] ?? null);
+      const value = format.inlineValue(row?.values[index] ?? null);
       if (row && updatedColumnNames.has(`${table.info.name}.${column}`) && value.length <= maxValueLength)
         facts.set(`column ${name} ${column}`, `${name}.${column} = ${value}`);
     }

@@ -6,7 +6,7 @@
  */
 import { limits } from '../../../common/base/limits.js';
 import { widthOf } from '../../../common/text/layout.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
+import { escapeControlChars, quoteBlank } from '../../../common/text/visible.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import {
   offsetOfEntry,
@@ -143,7 +143,7 @@ function cellsAround(log: PartitionState, focusOffset: number, step: number, for
 function describeEntry(entry: StoredRecord | StoredMarker, { wording: { kafka } }: Formatter): string {
   if (!('record' in entry)) return kafka.marker(entry.outcome);
   const { event, record, transaction } = entry;
-  const name = shorten(event ?? record.key ?? record.value ?? 'NULL', maxNameColumns);
+  const name = shorten(quoteBlank(event ?? record.key ?? record.value ?? 'NULL'), maxNameColumns);
   const tombstone = record.value === null && record.key !== null ? ` ${kafka.tombstoneCell}` : '';
   const state = transaction?.state ?? 'committed';
   return name + tombstone + (state === 'committed' ? '' : kafka.transactionNote[state]);

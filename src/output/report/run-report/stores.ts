@@ -225,7 +225,7 @@ function updateNote(
   const notes = columns.flatMap((column, index) => {
     const [first, second] = updates.filter(({ before, after }) => before?.[index] !== after?.[index]);
     if (!first) return [];
-    const change = [first.before, first.after].map((row) => format.value(row?.[index] ?? null)).join(' → ');
+    const change = [first.before, first.after].map((row) => format.inlineValue(row?.[index] ?? null)).join(' → ');
     const showsValues = !second && change.length <= maxChangeLength;
     return [showsValues ? `${column} ${change}` : column];
   });

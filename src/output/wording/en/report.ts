@@ -2,6 +2,7 @@ import type { FaultKind } from '../../../common/model/fault.js';
 import type { InvariantVerdict, Operation } from '../../../common/model/names.js';
 import { formatLocation } from '../../../common/model/place-text.js';
 import type { Language } from '../../../common/model/text.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import type { RunVerdict } from '../../../simulator/engine/run.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import type { StepSkipped } from '../../../simulator/trace/skip-event.js';
@@ -108,7 +109,7 @@ export const en = {
   /** `found` is an error code. */
   unexpectedError: (found: string) => `no error expected, found ${found}`,
   unmet: (subject: string, expected: string, found: string) =>
-    `${formatLocation(subject, 'en', 'alone')}: expected ${expected}, found ${found}`,
+    `${formatLocation(subject, 'en', 'alone')}: expected ${quoteBlank(expected)}, found ${quoteBlank(found)}`,
   unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
     `line ${line}: the fault ${kind} of step ${step} never triggered: no ${operation} number ${occurrence} was sent`,
   skippedStep: (line: string, step: number, reason: StepSkipped['why']) => {

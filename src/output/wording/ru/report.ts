@@ -1,4 +1,5 @@
 import { formatLocation } from '../../../common/model/place-text.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import type { en } from '../en/report.js';
 import { programFailureText } from '../program-failure.js';
 import { readableEvidence } from '../readable-evidence.js';
@@ -90,7 +91,7 @@ export const ru = {
   subjects,
   unexpectedError: (found) => `ошибки не ожидалось, получено ${found}`,
   unmet: (subject, expected, found) =>
-    `${formatLocation(subject, 'ru', 'alone')}: ожидалось ${expected}, получено ${found}`,
+    `${formatLocation(subject, 'ru', 'alone')}: ожидалось ${quoteBlank(expected)}, получено ${quoteBlank(found)}`,
   unfired: (line, step, operation, kind, occurrence) =>
     `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
   skippedStep: (line, step, reason) => {

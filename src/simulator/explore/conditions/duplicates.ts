@@ -1,6 +1,7 @@
 // A producer or a client sends an input again: at once, after the other inputs, or because its request failed.
 
 import type { LocalText } from '../../../common/model/text.js';
+import { quoteBlank } from '../../../common/text/visible.js';
 import { findCopyGap } from './gaps.js';
 import { identify } from './identity.js';
 import { type Input, repeatOf, toSteps, type Workload } from './inputs.js';
@@ -21,7 +22,8 @@ const texts = {
 };
 
 export function describeRepeat(workload: Workload, input: Input): LocalText {
-  const id = identify(workload, input);
+  const identity = identify(workload, input);
+  const id = identity === null ? null : quoteBlank(identity);
   if ('record' in input) return { en: `The producer sent ${id} twice.`, ru: `Продюсер отправил событие ${id} дважды.` };
   const name = id === null ? '' : ` ${id}`;
   return { en: `The client sent its request${name} twice.`, ru: `Клиент отправил запрос${name} дважды.` };

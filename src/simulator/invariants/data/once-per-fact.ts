@@ -27,15 +27,15 @@ export const factTexts = {
   example: 'invariants:\n  - once-per-fact: { table: shop.payments, fact: order_id }',
   evidence: {
     'rows-of-one-fact': ({ table, fact, count, events }) => ({
-      en: `${table} has ${count} rows for ${fact}${events ? ` (events: ${events})` : ''}.`,
+      en: `${table} has ${count} rows for ${fact}${eventsInEnglish(events)}.`,
       ru: `Строка с ${fact} попала в таблицу ${table} ${timesInRussian(count)}${eventsInRussian(events)}.`,
     }),
     'calls-for-one-fact': ({ effect, fact, count, events }) => ({
-      en: `${effect} was called ${count} times for ${fact} (events: ${events}).`,
+      en: `${effect} was called ${count} times for ${fact}${eventsInEnglish(events)}.`,
       ru: `Вызов ${effect} для ${fact} выполнен ${timesInRussian(count)}${eventsInRussian(events)}.`,
     }),
     'fact-without-row': ({ table, fact, topic, events }) => ({
-      en: `${fact} is in topic ${topic} (events: ${events}), but has no row in table ${table}.`,
+      en: `${fact} is in topic ${topic}${eventsInEnglish(events)}, but has no row in table ${table}.`,
       ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а в таблице ${table} такой строки нет.`,
     }),
     'response-without-row': ({ table, fact, endpoint }) => ({
@@ -47,7 +47,7 @@ export const factTexts = {
       ru: `В запросе к ${endpoint} нет значения ${names}.`,
     }),
     'fact-without-call': ({ effect, fact, topic, events }) => ({
-      en: `${fact} is in topic ${topic} (events: ${events}), but ${effect} was never called for it.`,
+      en: `${fact} is in topic ${topic}${eventsInEnglish(events)}, but ${effect} was never called for it.`,
       ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а вызова ${effect} так и не было.`,
     }),
     'records-of-one-fact': ({ output, fact, count }) => ({
@@ -55,7 +55,7 @@ export const factTexts = {
       ru: `Запись с ${fact} закоммичена в топик ${output} ${timesInRussian(count)}.`,
     }),
     'fact-without-record': ({ output, fact, topic, events }) => ({
-      en: `${fact} is in topic ${topic} (events: ${events}), but has no committed record in topic ${output}.`,
+      en: `${fact} is in topic ${topic}${eventsInEnglish(events)}, but has no committed record in topic ${output}.`,
       ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а в топике ${output} такой закоммиченной записи нет.`,
     }),
     'fact-of-aborted': ({ fact, topic }) => ({
@@ -84,6 +84,10 @@ export const factTexts = {
     }),
   },
 } satisfies DataInvariantTexts;
+
+function eventsInEnglish(events = ''): string {
+  return events && ` (events: ${events})`;
+}
 
 function eventsInRussian(events = ''): string {
   if (events === '') return '';

@@ -1,3 +1,4 @@
+import { quoteBlank } from '../../../common/text/visible.js';
 import type { Located } from '../../../common/yaml/reader.js';
 import type { Read } from '../../../common/yaml/rules.js';
 import { templateText, withValues } from '../../../common/yaml/template.js';
@@ -41,7 +42,9 @@ const maxListedIds = 3;
 export function sentEventsText(step: StepEvents): string {
   const { event = '', count, values } = step.began.subject;
   const queued = eventsOf(step.events, 'record-queued').map((record) => record.event);
-  const ids = [...queued, ...operationsSentByStep(step).map(({ subject }) => subject)].filter((id) => id !== null);
+  const ids = [...queued, ...operationsSentByStep(step).map(({ subject }) => subject)]
+    .filter((id) => id !== null)
+    .map(quoteBlank);
   if (count !== undefined || ids.length === 0) {
     // If the key's expression has no value, only the topic before it is shown.
     const [firstWord = ''] = event.split(' ');

@@ -4,6 +4,7 @@ import { limits } from '../../../../common/base/limits.js';
 import { IMPLICIT_COMMIT, NEXT_LINE, type Operation } from '../../../../common/model/names.js';
 import { type OperationSite, siteText } from '../../../../common/model/operation-site.js';
 import type { LocalText } from '../../../../common/model/text.js';
+import { quoteBlank } from '../../../../common/text/visible.js';
 import {
   type Entry,
   entries,
@@ -118,10 +119,11 @@ export const run = defineWorldStep({
     }
     const records = fetchedRecords(fetch);
     if (records.length > 1)
-      return withPause(describeBatch(records.map(({ event, offset }) => event ?? `offset ${offset}`)));
+      return withPause(describeBatch(records.map(({ event, offset }) => quoteBlank(event ?? `offset ${offset}`))));
     const [record] = records;
     if (!record) return { en: 'finds nothing to read', ru: 'не находит новых записей' };
-    const { event, offset } = record;
+    const { offset } = record;
+    const event = record.event === null ? null : quoteBlank(record.event);
     return event === null
       ? withPause({ en: `reads offset ${offset}`, ru: `читает offset ${offset}` })
       : withPause({ en: `reads ${event} at offset ${offset}`, ru: `читает ${event}, offset ${offset}` });
