@@ -140,6 +140,11 @@ export class ModuleFailed extends Error {
   ) {
     super(text.en, options);
   }
+
+  /** Returns the failure to report. Call it after the run has ended, because it may start further runs to add details. */
+  async complete(): Promise<ModuleFailed> {
+    return this;
+  }
 }
 
 /** An uncaught exception or an unhandled rejection. */

@@ -8,7 +8,8 @@ import { findDirectCaller } from '../call-stack.js';
 import type { ProgramInstance } from '../instance/instance.js';
 import type { Channel, Exchange } from './exchange.js';
 import { isKafkajsFile } from './kafkajs-files.js';
-import { checkSubscriptions, kafkaProblems } from './problems.js';
+import { checkSubscriptions } from './missing-setup.js';
+import { kafkaProblems } from './problems.js';
 
 export interface Member {
   readonly id: string;
@@ -48,7 +49,7 @@ export class Members {
    * @throws ModuleFailed if the scenario lacks a group or a topic.
    */
   checkSubscriptions(): void {
-    const failure = checkSubscriptions(this.instance.process, this.#unchecked);
+    const failure = checkSubscriptions(this.instance.process, this.#unchecked, this.hasSubscribed);
     this.#unchecked.clear();
     if (failure) throw failure;
   }

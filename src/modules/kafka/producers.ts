@@ -16,7 +16,7 @@ import type { ProgramInstance } from '../instance/instance.js';
 import type { HeldRecords } from '../loops/records.js';
 import { type Exchange, loseRequest, type RequestFailure, toFailure } from './exchange.js';
 import type { LastingFaults } from './lasting-faults.js';
-import { checkSentTopic } from './problems.js';
+import { checkSentTopic } from './missing-setup.js';
 
 const maxUnpackedBytes = 64 * 1024 * 1024;
 const noOffset = -1;
@@ -101,11 +101,12 @@ export class Producers {
     const beginLastingFault = () => lasting && this.lastingFaults.begin('produce', lasting.failure, lasting.content);
     const responses = [];
     for (const { name: topic, partitionData } of topicData) {
-      const problem = checkSentTopic(instance.process, location, topic);
-      if (problem) return instance.fail(problem);
       const partitionResponses = [];
       for (const { index: partition, records } of partitionData) {
         const batch = await this.#decode(records);
+        const first = toLogRecord(topic, partition, batch, present(batch.records[0], 'record of a batch'));
+        const problem = checkSentTopic(instance.process, location, first);
+        if (problem) return instance.fail(problem);
         const { failure, baseOffset, lasts } = await this.#send({ topic, partition, acks, batch }, location);
         if (failure && lasts) lasting ??= { failure, content: listContents(topic, batch)[0] ?? '' };
         // Without acks, a broker can report an error only by closing the connection.

@@ -114,7 +114,10 @@ type Handler<A extends ApiName> = (exchange: Exchange<A>, broker: ServiceBroker)
 const handlers: { readonly [A in ApiName]?: Handler<A> } = {
   ApiVersions: (exchange) => exchange.reply({ apiKeys }),
   // The scenario decides how many partitions a topic has.
-  CreateTopics: (exchange) => exchange.fail('TOPIC_ALREADY_EXISTS'),
+  CreateTopics(exchange, { instance }) {
+    for (const { name } of exchange.body.topics) instance.module.createdTopics.add(name);
+    exchange.fail('TOPIC_ALREADY_EXISTS');
+  },
   Fetch: (exchange, { polls }) => polls.add(exchange),
   FindCoordinator(exchange, { instance }) {
     if (exchange.body.keyType === coordinatorTypes.group) exchange.reply(brokerNode);

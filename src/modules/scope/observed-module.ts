@@ -21,6 +21,8 @@ export class ObservedModule implements ProgramModule {
   readonly warnings: LocalText[] = [];
   readonly behaviors = new Set<ModuleBehavior>();
   setupChecks?: NonNullable<ProgramModule['setupChecks']>;
+  /** The topics that it has asked Kafka to create. */
+  createdTopics = new Set<string>();
   usesTimers = false;
   polls = false;
   leaksAfterFailedBegin = false;
@@ -52,6 +54,13 @@ export class ObservedModule implements ProgramModule {
     if (typeof this.program !== 'function') return () => {};
     this.#inspection ??= new ProgramInspection(this.program);
     return this.#inspection.enterTurn(start);
+  }
+
+  /** A copy for runs that the user does not see. It shares only `createdTopics`, and must not be closed. */
+  copyQuietly(): ObservedModule {
+    const copy: ObservedModule = Reflect.construct(this.constructor, [this.name, this.program, true]);
+    copy.createdTopics = this.createdTopics;
+    return copy;
   }
 
   findChangedState(): ChangedState | undefined {

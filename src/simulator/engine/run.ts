@@ -1,5 +1,5 @@
 import type { InvariantVerdict } from '../../common/model/names.js';
-import type { LoggedError, UncaughtError } from '../../common/model/program-module.js';
+import { type LoggedError, ModuleFailed, type UncaughtError } from '../../common/model/program-module.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
 import type { ErrorSite } from '../../servers/postgres/error-site.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
@@ -131,14 +131,9 @@ export async function runBranch(
     comparesByType: Boolean(scenario.challenge),
   });
   const runner = new StepRunner(world, checker);
-  const completion = await runToCompletion(
-    scenario,
-    branch,
-    world,
-    runner,
-    chooseSteps(world),
-    onLastStepEnded,
-  ).finally(() => world.close());
+  const completion = await runToCompletion(scenario, branch, world, runner, chooseSteps(world), onLastStepEnded)
+    .finally(() => world.close())
+    .catch(completeFailure);
   const isComplete = completion !== 'stopped';
   if (isComplete) {
     recorder.emit(world.describeEnd());
@@ -224,6 +219,10 @@ async function runToCompletion(
     runner.stop(error);
     return 'stopped';
   }
+}
+
+async function completeFailure(error: unknown): Promise<never> {
+  throw error instanceof ModuleFailed ? await error.complete() : error;
 }
 
 function reportUncaught({ uncaughtErrors: errors }: Recorder): Pick<Run, 'verdict' | 'uncaughtErrors'> | null {

@@ -66,8 +66,8 @@ test('one message names every group that the scenario lacks', async () => {
     await consumer.run({ eachMessage: async () => {} });
     await note(groupId);
   }`;
-  expect(await runService(code)).toMatchInlineSnapshot(
-    `"worker reads orders, refunds in the groups "a", "b". The scenario needs: topics: refunds: { partitions: 1 } groups: a: { topic: orders, reset: earliest } b: { topic: refunds, reset: earliest }"`,
+  expect(String(await runService(code)).replace(/=\S*service\//g, '=')).toMatchInlineSnapshot(
+    `"worker reads orders, refunds in the groups "a", "b", but the scenario does not say so. Merge these lines into the scenario. Where a name exists, update it and keep its other keys: topics: refunds: { partitions: 1 } groups: a: { topic: orders, reset: earliest } b: { topic: refunds, reset: earliest } processes: worker-consumer: { program: handler, database: app, group: a } worker-consumer2: { program: handler, database: app, group: b } Give each new process a step, such as "run: worker-consumer", and pass --entry worker-consumer=main.cjs --entry worker-consumer2=main.cjs"`,
   );
 });
 

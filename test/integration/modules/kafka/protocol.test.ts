@@ -79,20 +79,25 @@ describe('the consumer of an entry', () => {
   test('gets the lines for a process that runs its other group', async () => {
     const yaml = batch.replace('groups:', 'groups:\n  audit: { topic: orders }');
     expect(await readRefusal(yaml, consumer({ SECOND_GROUP: 'audit' }))).toMatchInlineSnapshot(`
-      "billing also has a consumer in the group "audit", whose records no process reads. Add a process for each group, with the same file as its --entry:
+      "billing also has a consumer in the group "audit", whose records no process reads.
+      Merge these lines into the scenario. Where a name exists, update it and keep its other keys:
         processes:
-          billing-consumer: { program: handler, database: shop, group: audit }"
+          billing-consumer: { program: handler, database: shop, group: audit }
+      Give each new process a step, such as "run: billing-consumer", and pass --entry billing-consumer=test/integration/modules/kafka/consumer.cjs"
     `);
   });
 
   test('gets the lines for a missing topic and group', async () => {
     expect(await readRefusal(batch, consumer({ TOPIC: 'shop.paid', GROUP: 'pay' }))).toMatchInlineSnapshot(`
-      "billing reads shop.paid in the group "pay". The scenario needs:
+      "billing reads shop.paid in the group "pay", but the scenario does not say so.
+      Merge these lines into the scenario. Where a name exists, update it and keep its other keys:
         topics:
           shop.paid: { partitions: 1 }
         groups:
           pay: { topic: shop.paid, reset: earliest }
-      To test this consumer, also give the process "group: pay"."
+        processes:
+          billing: { program: handler, database: shop, group: pay }
+      Remove the group "billing", which the service did not join."
     `);
   });
 
@@ -127,7 +132,8 @@ describe('the producer of an entry', () => {
 
   test('gets the lines for a missing topic', async () => {
     expect(await readRefusal(outbox, relay({ TOPIC: 'paid' }))).toMatchInlineSnapshot(`
-      "relay (relay.cjs:37) sends to the topic "paid", which the scenario lacks. Add:
+      "relay (relay.cjs:37) sends to the topic "paid", which the scenario lacks.
+      Merge these lines into the scenario. Where a name exists, update it and keep its other keys:
         topics:
           paid: { partitions: 1 }"
     `);

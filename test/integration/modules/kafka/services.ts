@@ -13,6 +13,7 @@ function prepare(file: string, variables: Variables): string {
 }
 
 export const consumer = (variables: Variables = {}): Entries => ({ billing: prepare('consumer.cjs', variables) });
+export const shop = (variables: Variables = {}): Entries => ({ billing: prepare('shop.cjs', variables) });
 export const relay = (variables: Variables = {}): Entries => ({ relay: prepare('relay.cjs', variables) });
 
 /** Both payments are in one partition, so they arrive as one batch. */
