@@ -1,5 +1,5 @@
 import type { FileLine } from '../common/model/file-line.js';
-import { ModuleFailed } from '../common/model/program-module.js';
+import { isReplayable, ModuleFailed } from '../common/model/program-module.js';
 import type { Language } from '../common/model/text.js';
 import { diagnosticSentence } from '../output/report/errors/diagnostics.js';
 import {
@@ -42,20 +42,24 @@ export function explainError(error: unknown, file: string, lang: Language, inclu
   return error;
 }
 
-/** Explains a failure of a module in a search, with the way to repeat it. Returns any other error unchanged. */
-export function explainModuleFailure(
+/** Explains a failure of a module outside a search. Returns any other error unchanged. */
+export function explainModuleFailure(error: unknown, lang: Language): unknown {
+  return error instanceof ModuleFailed ? new ModuleStopped(error.text[lang], error) : error;
+}
+
+/** Explains an error that has stopped the search of a module, with the way to repeat it. Returns any other unchanged. */
+export function explainStoppedSearch(
   error: unknown,
+  file: string,
   lang: Language,
-  toReplay: ((token: string) => string) | null,
+  toReplay: (token: string) => string,
 ): unknown {
-  if (!(error instanceof ModuleFailed)) return error;
-  const { text, schedule } = error;
-  const lines = [
-    text[lang],
-    ...describeEarlierFaults(schedule?.faults ?? [], lang),
-    ...(schedule && toReplay ? [`${wordings[lang].exploration.replay} ${toReplay(schedule.token)}`] : []),
-  ];
-  return new ModuleStopped(lines.join('\n'), error);
+  if (!isReplayable(error) || !error.schedule) return explainModuleFailure(error, lang);
+  const { faults, token } = error.schedule;
+  const explained = explainError(error, file, lang) as Error;
+  const replay = `${wordings[lang].exploration.replay} ${toReplay(token)}`;
+  const message = [explained.message, ...describeEarlierFaults(faults, lang), replay].join('\n');
+  return error instanceof ModuleFailed ? new ModuleStopped(message, error) : new UsageError(message, { cause: error });
 }
 
 /** The line that ends a partly printed report after an error from {@link explainError}; null if there is none. */

@@ -136,8 +136,11 @@ async function withOriginalLineNumbers<T>(search: Promise<T>, base: BaseScenario
   } catch (error) {
     if (error instanceof AddedPartitionUsed)
       throw new UsageError(cliMessages().addedPartitionNotExplored(base.scenario.id));
-    if (error instanceof InvalidSqlFound)
-      throw new InvalidSqlFound(error.found, withBranchCode(base.scenario, selectedBranch(base)));
+    if (error instanceof InvalidSqlFound) {
+      const original = new InvalidSqlFound(error.found, withBranchCode(base.scenario, selectedBranch(base)));
+      original.schedule = error.schedule;
+      throw original;
+    }
     if (error instanceof ScenarioFailed)
       await runBranch(base.scenario, selectedBranch(base), server, { variant: base.variant ?? undefined });
     throw error;

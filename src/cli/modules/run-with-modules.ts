@@ -65,7 +65,7 @@ export async function runWithModules(
       return exitCode;
     });
   } catch (error) {
-    throw explainModuleFailure(error, currentLanguage(), null);
+    throw explainModuleFailure(error, currentLanguage());
   } finally {
     process.removeListener('exit', divertFinalLogs).prependListener('exit', divertFinalLogs);
     await watchdog?.terminate();

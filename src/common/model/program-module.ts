@@ -126,11 +126,25 @@ export function findModule(process: string, program: string): ProgramModule | un
   return lookUp(process, program);
 }
 
+/** The schedule in which a search met an error. */
+export interface FailedSchedule {
+  readonly token: string;
+  readonly faults: readonly string[];
+}
+
+/** An error in a module's code that ends a search. The search fills in `schedule`. */
+export interface ReplayableError extends Error {
+  schedule: FailedSchedule | null;
+}
+
+export function isReplayable(error: unknown): error is ReplayableError {
+  return error instanceof Error && 'schedule' in error;
+}
+
 /** A module did something that cannot be simulated, or that would end or hang a real process. */
-export class ModuleFailed extends Error {
+export class ModuleFailed extends Error implements ReplayableError {
   override readonly name = 'ModuleFailed';
-  /** The schedule in which a search met the failure. */
-  schedule: { readonly token: string; readonly faults: readonly string[] } | null = null;
+  schedule: FailedSchedule | null = null;
 
   constructor(
     readonly text: LocalText,

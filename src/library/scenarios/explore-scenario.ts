@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { explainError, explainModuleFailure } from '../../app/error-texts.js';
+import { explainError, explainStoppedSearch } from '../../app/error-texts.js';
 import { ModuleStopped } from '../../app/errors.js';
 import { baseToExplore } from '../../app/explore.js';
 import { exploreBounds } from '../../app/explore-defaults.js';
@@ -83,7 +83,7 @@ async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<
   const result = await withServer(withoutScenarioTimeout(options), (server, signal) =>
     searchSchedules(base, server, { ...options, programs: new Map(), faults, signal }).catch((error: unknown) => {
       throw explainError(
-        explainModuleFailure(error, 'en', (token) => toReplayCall(token, options)),
+        explainStoppedSearch(error, name, 'en', (token) => toReplayCall(token, options)),
         name,
         'en',
       );

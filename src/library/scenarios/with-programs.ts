@@ -40,7 +40,7 @@ export async function withPrograms<T>(
     ([process, file]) => [process, typeof file === 'string' ? file : platform.files.urlToPath(file)] as const,
   );
   const services = await loadEntries(entries, Object.keys(programs), entryError).catch((error: unknown) => {
-    throw toScenarioError(explainModuleFailure(error, 'en', null));
+    throw toScenarioError(explainModuleFailure(error, 'en'));
   });
   return withModules({ ...programs, ...services }, isQuiet, () =>
     withScenario(source, options, (loaded) => {

@@ -1,11 +1,14 @@
 import { relative } from 'node:path';
 import { currentLanguage } from '../../app/cli-messages.js';
 import { UsageError } from '../../app/errors.js';
+import type { FailedSchedule, ReplayableError } from '../../common/model/program-module.js';
 import type { LocalText } from '../../common/model/text.js';
 import { escapeMultiline } from '../../common/text/visible.js';
 
 /** A file of the service cannot be found or compiled. `loadEntry` throws it, and so may a later run. */
-export class EntryLoadError extends UsageError {
+export class EntryLoadError extends UsageError implements ReplayableError {
+  schedule: FailedSchedule | null = null;
+
   constructor(readonly text: LocalText) {
     super(escapeMultiline(text[currentLanguage()]));
   }

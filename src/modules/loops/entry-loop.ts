@@ -80,8 +80,8 @@ export class EntryLoop extends WorkLoop {
   /** Otherwise Node would exit, and the service would be restarted. */
   get keepsNodeRunning(): boolean {
     const { timers, sessions, isListening } = this.instance;
-    // A broker closes an idle connection after 10 minutes. Waiting for that is no way to recover from a restart of PostgreSQL.
-    const idlesOnKafka = this.hasSeenRestart && this.broker.isConnected;
+    // A broker closes an idle connection after 10 minutes. That is too late for a relay to recover from a restart of PostgreSQL.
+    const idlesOnKafka = this.hasOwnLoop && this.hasSeenRestart && this.broker.isConnected;
     const usesKafka = idlesOnKafka || this.broker.polls.isWaiting || this.instance.calls.length > 0;
     const hasTimer = timers.pending.some((timer) => timer.origin !== null && timer.hasRef());
     // A pool closes each idle session with a timer.

@@ -63,7 +63,9 @@ class Search {
     };
     const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
     const hasNewTraits = watchSqlTraits(setup.scenario);
-    const explorer = await Explorer.open(setup, cachingServer, options.bound);
+    const explorer = await Explorer.open(setup, cachingServer, options.bound).catch(async (error: unknown) => {
+      throw await withFailedSchedule(error, setup, [], server);
+    });
     return new Search(base, server, cachingServer, explorer, limiter, hasNewTraits);
   }
 

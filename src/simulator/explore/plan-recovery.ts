@@ -1,4 +1,5 @@
 import { limits } from '../../common/base/limits.js';
+import { ModuleFailed } from '../../common/model/program-module.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { mayRecover } from '../engine/recovery.js';
 import { runBranch } from '../engine/run.js';
@@ -55,7 +56,7 @@ async function findWaitingQueries(
     });
   } catch (error) {
     // A query that works at the end may fail earlier. The search reports any other error itself.
-    if (error instanceof ScenarioFailed || error instanceof StepRefused || error instanceof RunOverdue) return [];
+    if ([ScenarioFailed, StepRefused, RunOverdue, ModuleFailed].some((type) => error instanceof type)) return [];
     throw error;
   }
 }

@@ -18,10 +18,11 @@ test.concurrent.for(serviceNames)('%s', async (name, { expect, signal }) => {
   console.log(result.text);
   expect(result.verdict, 'verify must reach a verdict').not.toBe('inconclusive');
   const bugs = result.bugs
-    .filter((bug) => bug.severity === 'failed')
+    .filter((bug) => bug.severity === 'failed' || bug.code === 'needs-restart')
     .map((bug) => ({ code: bug.code, schedules: bug.schedules.toSorted() }))
     .sort((one, other) => JSON.stringify(one).localeCompare(JSON.stringify(other), 'en'));
-  expect(bugs.length > 0, 'a failure must come from a schedule').toBe(result.verdict === 'failed');
+  const hasFailure = result.bugs.some(({ severity }) => severity === 'failed');
+  expect(hasFailure, 'a failure must come from a schedule').toBe(result.verdict === 'failed');
   const findings: Findings = { sources, verdict: result.verdict, bugs };
   writeFileSync(findingsFile(name), `${JSON.stringify(findings, null, 2)}\n`);
 });

@@ -14,7 +14,8 @@ describe.for(serviceNames)('the stored findings of %s', (name) => {
   test('confirm the label in its first line', () => {
     const hasPlantedBug = readFileSync(serviceFile(name, 'index.cjs'), 'utf8').startsWith('// Bug:');
     const { verdict, bugs } = readFindings(name);
-    expect(verdict).toBe(hasPlantedBug ? 'failed' : 'passed');
+    expect(bugs.length > 0).toBe(hasPlantedBug);
+    expect(verdict).toBe(bugs.some(({ code }) => code !== 'needs-restart') ? 'failed' : 'passed');
     for (const { code } of bugs) expect(invariantByCode).toHaveProperty([code]);
   });
 });

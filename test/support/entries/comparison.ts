@@ -19,6 +19,7 @@ export const invariantByCode: Readonly<Record<string, string>> = {
   // In these services, half-done work is a row without its event, or an event whose order has no row.
   'half-done': 'no-lost-event',
   doubled: 'one-row-per-event',
+  'needs-restart': 'drained',
 };
 
 export function findDisagreements(
@@ -44,6 +45,12 @@ export function expectCurrentFindings(name: string): void {
   expect(readFindings(name).sources, advice).toBe(hashSources(name));
 }
 
+/** The search stops at a leaked client, whereas `verify` sees the stall that follows. */
+function toStall(error: Error): Pick<ExplorationResult, 'verdict' | 'violated' | 'text'> {
+  if (!error.message.includes('leaked a client')) throw error;
+  return { verdict: 'violated', violated: ['drained'], text: error.message };
+}
+
 export async function expectAgreement(name: string, { signal }: TestContext, depth?: number): Promise<void> {
   expectCurrentFindings(name);
   const result = await exploreScenario(serviceFile(name, 'scenario.yaml'), {
@@ -51,6 +58,6 @@ export async function expectAgreement(name: string, { signal }: TestContext, dep
     thorough: true,
     depth,
     signal,
-  });
+  }).catch(toStall);
   expect(findDisagreements(readFindings(name), result, searchOnlyReasons[name]), result.text).toEqual([]);
 }

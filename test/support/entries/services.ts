@@ -11,7 +11,7 @@ export interface Findings {
   /** The {@link hashSources} of the files that were verified. */
   readonly sources: string;
   readonly verdict: VerificationResult['verdict'];
-  /** The confirmed bugs, without warnings. */
+  /** The confirmed bugs. Of the warnings, only a stall counts, because the search fails it. */
   readonly bugs: readonly Pick<Bug, 'code' | 'schedules'>[];
 }
 

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { cliMessages } from '../../../app/cli-messages.js';
-import { explainModuleFailure } from '../../../app/error-texts.js';
+import { explainStoppedSearch } from '../../../app/error-texts.js';
 import { UsageError } from '../../../app/errors.js';
 import { baseToExplore } from '../../../app/explore.js';
 import { formatDuration } from '../../../common/base/time.js';
@@ -132,7 +132,7 @@ async function exploreVariant(
     onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
   })
     .catch((error: unknown) => {
-      throw explainModuleFailure(error, lang, toCommand);
+      throw explainStoppedSearch(error, file.name, lang, toCommand);
     })
     .finally(() => status.end());
   const { counterexample, errors } = result.exploration;

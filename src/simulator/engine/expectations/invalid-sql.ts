@@ -2,6 +2,7 @@
 
 import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { isSqlOperation } from '../../../common/model/names.js';
+import type { FailedSchedule, ReplayableError } from '../../../common/model/program-module.js';
 import { textOffset } from '../../../common/model/sql.js';
 import { findStatement, parseCode, toCodeOffset } from '../../programs/inline/code.js';
 import type { CodeRole } from '../../programs/inline/commands.js';
@@ -19,7 +20,8 @@ export interface InvalidStatement {
 }
 
 /** Invalid SQL stopped a search. */
-export class InvalidSqlFound extends ScenarioFailed {
+export class InvalidSqlFound extends ScenarioFailed implements ReplayableError {
+  schedule: FailedSchedule | null = null;
   readonly mayBeDataError: boolean;
 
   constructor(

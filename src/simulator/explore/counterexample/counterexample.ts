@@ -1,5 +1,6 @@
 import { assert } from '../../../common/base/assert.js';
 import { IMPLICIT_COMMIT, type Outcome } from '../../../common/model/names.js';
+import { ModuleFailed } from '../../../common/model/program-module.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { findStepOperations, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
 import { type Run, runVerdict } from '../../engine/run.js';
@@ -221,7 +222,7 @@ function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDro
 
 /**
  * Loads and runs a generated scenario. Returns null if it is invalid (for example, it uses a removed definition), and
- * `refused` if a step is rejected.
+ * `refused` if a step is rejected or a module stops the run.
  */
 async function loadAndRun(
   text: string,
@@ -234,7 +235,7 @@ async function loadAndRun(
   try {
     return await runGenerated(scenario, serverFor(scenario), time);
   } catch (error) {
-    if (error instanceof StepRefused) return 'refused';
+    if (error instanceof StepRefused || error instanceof ModuleFailed) return 'refused';
     throw error;
   }
 }

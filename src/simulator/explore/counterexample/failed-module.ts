@@ -1,4 +1,9 @@
-import { listUncaughtErrors, ModuleFailed, type UncaughtError } from '../../../common/model/program-module.js';
+import {
+  type FailedSchedule,
+  isReplayable,
+  listUncaughtErrors,
+  type UncaughtError,
+} from '../../../common/model/program-module.js';
 import { type DatabaseServer, LimitExceeded } from '../../../servers/postgres/database.js';
 import { SetupStopped } from '../../engine/scenario-failed.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
@@ -15,7 +20,8 @@ export async function withFailedSchedule(
   moves: readonly Move[],
   server: DatabaseServer,
 ): Promise<unknown> {
-  if (!(error instanceof ModuleFailed) || error.schedule) return error;
+  const hasModule = setup.scenario.processes.some(({ module }) => module);
+  if (!hasModule || !isReplayable(error) || error.schedule) return error;
   error.schedule = await recordSchedule(setup, moves, server);
   return error;
 }
@@ -23,7 +29,7 @@ export async function withFailedSchedule(
 export interface UncaughtExample {
   readonly error: UncaughtError;
   /** Null if the error occurred outside the search, as in the scenario's own steps, or if a limit prevents a rerun. */
-  readonly schedule: ModuleFailed['schedule'];
+  readonly schedule: FailedSchedule | null;
 }
 
 /** Every uncaught error that has crashed one of the scenario's modules. */
@@ -45,14 +51,15 @@ export async function listUncaughtExamples(
 }
 
 async function recordSchedule(setup: RunSetup, moves: readonly Move[], server: DatabaseServer) {
-  const recorder = new ScheduleRecorder(await startRun(setup, server));
+  let recorder: ScheduleRecorder | undefined;
   try {
+    recorder = new ScheduleRecorder(await startRun(setup, server));
     for (const move of moves) await recorder.take(move);
   } catch (repeatedError) {
-    if (!(repeatedError instanceof ModuleFailed)) throw repeatedError;
+    if (!isReplayable(repeatedError)) throw repeatedError;
   }
   return {
-    token: encodeReplayToken(setup.base, { schedule: { steps: recorder.steps(), without: {} }, violated: [] }),
+    token: encodeReplayToken(setup.base, { schedule: { steps: recorder?.steps() ?? [], without: {} }, violated: [] }),
     faults: moves.flatMap(({ actor, action, fault }) => (fault ? `${fault} (${actor}: ${action})` : [])),
   };
 }

@@ -94,7 +94,11 @@ describe('the pool of an entry', () => {
 
 test.each([
   ['BEGIN on the pool', "await pool.query('BEGIN');\n await finish(pool); await pool.query('COMMIT');", [3]],
-  ['a release without ROLLBACK', "await client.query('BEGIN');\n client.release(); await pool.query('ROLLBACK');", [4]],
+  [
+    'a release without ROLLBACK',
+    "await client.query('BEGIN');\n client.release(); await sleep(1); await pool.query('ROLLBACK');",
+    [4],
+  ],
   ['a ROLLBACK that nobody awaits', "await client.query('BEGIN'); client.query('ROLLBACK'); client.release();", []],
   ['a discarded client', "await client.query('BEGIN'); client.release(true);", []],
 ])('the warning about an open transaction, for %s', async (_, statements, lines) => {

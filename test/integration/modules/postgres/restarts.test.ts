@@ -1,6 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { exploreScenario, type Poller, runScenario } from '../../../../src/index.js';
+import { exploreScenario } from '../../../../src/index.js';
+import { cli, inFolder } from '../../../support/cli.js';
 import { withSlowRows } from '../../../support/slow.js';
+import { writeFiles } from '../../../support/write-files.js';
 import { notes, runService } from '../network/service.js';
 import { jobs, judge, payments, surviving, withWorker } from './services.js';
 
@@ -67,23 +71,30 @@ describe('the condition outages restarts PostgreSQL', () => {
     expect(await judge(withoutServer, surviving('outages', jobs), restartOnly)).toBe('drained');
   });
 
-  test('for a function too, and the saved counterexample fails in an ordinary run', async () => {
-    const worker: Poller = async ({ pool }) => {
-      const finish = () => pool.query('UPDATE jobs SET done = true WHERE NOT done');
-      const client = await pool.connect();
-      client.on('notification', finish);
-      await client.query('LISTEN jobs');
-      await finish();
-    };
-    const options = { programs: { worker }, ...restartOnly };
-    const { counterexample } = await exploreScenario({ yaml: surviving('outages', jobs) }, options);
-    const { trace } = await runScenario({ yaml: counterexample?.yaml ?? '' }, { programs: { worker } });
-    expect(trace.steps.map(({ action }) => action)).toEqual(['run', 'postgres', 'postgres', 'sql', 'drain']);
-    expect(trace.final.tables.app?.jobs?.map(({ done }) => done)).toEqual(['t', 'f']);
-  });
+  test('for a function too, and the saved counterexample fails in an ordinary run', () =>
+    inFolder(async (cwd) => {
+      const worker = `export async function worker({ pool }) {
+        const finish = () => pool.query('UPDATE jobs SET done = true WHERE NOT done');
+        const client = await pool.connect();
+        await client.on('notification', finish).query('LISTEN jobs');
+        await finish();
+      }`;
+      writeFiles(cwd, { 'jobs.yaml': surviving('outages', jobs), 'worker.mjs': worker });
+      const run = (command: string) => cli([...command.split(' '), '--module', 'worker.mjs'], { cwd });
+      expect((await run('explore jobs.yaml --faults none --save saved.yaml')).code).toBe(1);
+      expect(readFileSync(join(cwd, 'saved.yaml'), 'utf8').match(/postgres: \w+/g)).toEqual([
+        'postgres: down',
+        'postgres: up',
+      ]);
+      // The file expects its violation.
+      expect(await run('run saved.yaml')).toMatchObject({ code: 0, out: expect.stringContaining('j1-copy1000') });
+    }));
 
   test('but not under inline code', async () => {
-    const yaml = surviving('outages', jobs).replace('instances: 1', 'code: UPDATE jobs SET done = true WHERE NOT done');
+    const yaml = surviving('outages', jobs).replace(
+      'database: app',
+      'database: app, code: UPDATE jobs SET done = true WHERE NOT done',
+    );
     const { verdict, text } = await exploreScenario({ yaml });
     expect([verdict, text.includes('restart of')]).toEqual(['held', false]);
   });
@@ -105,7 +116,7 @@ test('a service sees a refused connection, a server that is starting up, and the
   const code = `
     const codes = [];
     for (let attempt = 0; attempt < 3; attempt++) {
-      await sleep(1000);
+      await new Promise((resolve) => setTimeout(resolve, 1000));
       codes.push(await notePool.query('SELECT 1').then(() => 'ok', (error) => error.code));
     }
     await note(codes);`;

@@ -13,7 +13,7 @@ databases:
       INSERT INTO jobs VALUES ('j1');
     roles: { source: { table: jobs, pending: { done: false } } }
 processes:
-  worker: { program: poller, database: app, instances: 1 }
+  worker: { program: poller, database: app }
 invariants: [drained]
 steps:
   - run: { process: worker, until: idle }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { exploreScenario, runScenario } from '../../../../src/index.js';
 import { withSlowRows } from '../../../support/slow.js';
-import { jobs, judge, payments, surviving } from './services.js';
+import { jobs, judge, payments, surviving, withWorker } from './services.js';
 
 const stores = 'const pool = openPool(); const eachMessage = ({ message }) => pay(pool, message);';
 
@@ -21,18 +22,18 @@ const leader = `
   if (!(await client.query('SELECT pg_try_advisory_lock(1) AS won')).rows[0].won) process.exit(1);
   for (;; await sleep(1000)) await finish(client);`;
 
-const seeks = (when: string) => `${stores}
+const seeksAfterError = `${stores}
   const consumer = openConsumer();
+  const hasFailed = await pool.query('TABLE inbox').then(() => false, () => true);
   await consume({ autoCommit: false, eachMessage: async ({ topic, partition, message }) => {
-    const isStored = await eachMessage({ message }).then(() => true, () => false);
-    if (${when}) consumer.seek({ topic, partition, offset: '2' });
-    else if (message.offset === '0') await consumer.commitOffsets([{ topic, partition, offset: '2' }]);
-  } }, consumer);`;
+    await eachMessage({ message });
+    await consumer.commitOffsets([{ topic, partition, offset: '1' }]);
+  } }, consumer);
+  if (hasFailed) consumer.seek({ topic: 'orders', partition: 0, offset: '1' });`;
 
 const httpAfterError = `${stores}
   await consume({ eachMessage: (record) => eachMessage(record).catch(() => fetch('http://alerts.invalid')) });`;
 
-const twoPayments = payments.replace('e1 } }', 'e1 } }, { value: { event_id: e2 } }');
 const exited = 'worker (main.cjs:1) ended its own process';
 const neverSubscribed = 'worker never subscribed to a topic in the group "billing"';
 
@@ -51,20 +52,14 @@ withSlowRows(test, {
   ['a watchdog in a replay', watchdog('process.exit(1)'), surviving('replay', payments), { faults: [] }, 'held'],
   ['a watchdog in a pause', watchdog('process.exit(1)'), surviving('pauses', payments), { faults: [] }, 'held'],
   ['a watchdog that throws', watchdog('throw new Error()'), surviving('pauses', payments), { faults: [] }, 'held'],
-  [
-    'a subscription at the first start only',
-    firstStartOnly,
-    payments,
-    { faults: ['crash-after'] },
-    'drained,once-per-fact',
-  ],
-  ['a standby that exits', leader, surviving('races', jobs.replace(', instances: 1', '')), { faults: [] }, 'held'],
+  ['a subscription at the first start only', firstStartOnly, payments, { faults: ['crash-after'] }, 'drained'],
+  ['a standby that exits', leader, surviving('races', jobs), { faults: [] }, 'held'],
   [
     'a seek after an error',
-    seeks('!isStored'),
-    twoPayments,
+    seeksAfterError,
+    payments,
     { faults: ['error'] },
-    'worker (main.cjs:5) calls seek() past records that its group has not committed',
+    'worker (main.cjs:8) calls seek() past records that its group has not committed',
   ],
   [
     'real I/O after an error',
@@ -76,3 +71,16 @@ withSlowRows(test, {
 ] as const)('%s', async (_, code, yaml, options, verdict) => {
   expect(await judge(code, yaml, options)).toBe(verdict);
 });
+
+test.each([
+  ['invalid SQL', "pool.query('SELECT missing')", '42703'],
+  ['a missing package', "require('missing-package')", 'missing-package'],
+])('%s after a fault stops the search with a token', (_, reaction, expected) =>
+  withWorker(`const pool = openPool(); await finish(pool).catch(() => ${reaction});`, async (entries) => {
+    const toMessage = ({ message }: Error) => message;
+    const message = await exploreScenario({ yaml: jobs }, { entries, faults: ['error'] }).then(String, toMessage);
+    const [, replay = ''] = /Faults before that: error \(worker: sql\)\.\n.*replay: '(.+)'/.exec(message) ?? [];
+    const replayed = await runScenario({ yaml: jobs }, { entries, replay }).then(({ text }) => text, toMessage);
+    expect(replayed).toContain(expected);
+  }),
+);

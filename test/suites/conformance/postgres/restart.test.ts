@@ -15,7 +15,7 @@ async function observe(connectionString: string, seen: Observations) {
   const note = (name: string, text: string) => {
     seen[name] = [...(seen[name] ?? []), text];
   };
-  const noteError = (name: string) => (error: Error & Partial<pg.DatabaseError & NodeJS.ErrnoException>) => {
+  const noteError = (name: string) => (error: Error & Partial<Record<'severity' | 'code' | 'syscall', string>>) => {
     const parts = [error.severity, error.code, error.syscall, error.message.replace(/:\d+$/, '')];
     note(name, parts.filter(Boolean).join(' '));
   };

@@ -3,7 +3,7 @@
 
 import { assert, present } from '../../../../common/base/assert.js';
 import { formatDuration } from '../../../../common/base/time.js';
-import { ModuleFailed } from '../../../../common/model/program-module.js';
+import { isReplayable } from '../../../../common/model/program-module.js';
 import type { DatabaseServer } from '../../../../servers/postgres/database.js';
 import { Recorder } from '../../../engine/recorder.js';
 import { type Run, runBranch } from '../../../engine/run.js';
@@ -99,7 +99,7 @@ export async function runScript(base: BaseScenario, script: Script, context: Tri
     const lost = run.invariants.filter((result) => result.verdict === 'violated' && losses.explains(result, run.world));
     return { script, run, taken, unavoidable: lost.map(({ name }) => name) };
   } catch (error) {
-    if (!(error instanceof ModuleFailed)) throw error;
+    if (!isReplayable(error)) throw error;
     const { derived, schedule } = toSchedule(base, script, taken);
     error.schedule = { token: encodeReplayToken(derived, { schedule, violated: [] }), faults: [] };
     throw error;
