@@ -50,6 +50,7 @@ test('a pass names its assumptions', () =>
       [
         'a module gets each reply before the next operation runs',
         'an instance of a module gets one record or request at a time',
+        'PostgreSQL does not restart, so reconnecting is not tested; the condition "outages" tests it',
       ],
     ]);
   }));

@@ -147,6 +147,7 @@ steps:
       last-stable-offset: { v: { 0: 0 } }
       high-watermark: { v: { 0: 1 } }
       replicas: { v: { 0: { leader: 1, in-sync: [1, 3], log-end: { 2: 0 } } } }
+  - postgres: down
 branches:
   first:
     title: { en: The first end, ru: Первый конец }

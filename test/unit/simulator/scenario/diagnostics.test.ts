@@ -273,7 +273,7 @@ const cases: Case[] = [
     'unknown-key',
     'publisher: {produce: e1}',
     'publisher: produce',
-    '14:5 error unknown-key: "publisher" is not an actor or a step type; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
+    '14:5 error unknown-key: "publisher" is not an actor or a step type; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, postgres, check, say, p',
   ],
   [
     'unknown-key',
@@ -309,7 +309,7 @@ const cases: Case[] = [
     'unknown-key',
     'publisher: {produce: e1}',
     'publisher: {seek: {partition: 1, offset: 0}}',
-    '14:5 error unknown-key: "publisher" is not an actor or a step type; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
+    '14:5 error unknown-key: "publisher" is not an actor or a step type; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, postgres, check, say, p',
   ],
   [
     'unknown-name',
