@@ -37,7 +37,7 @@ let gracefulStop: AbortController | null = null;
 
 /**
  * Lets a command print partial results when it is interrupted. After this call, the first SIGINT, SIGTERM or SIGHUP
- * only aborts the returned AbortSignal, with the exit code as its reason. The second one ends the process.
+ * only aborts the returned AbortSignal, with the exit code as its reason. A later one ends the process.
  */
 export function interruptSignal(): AbortSignal {
   gracefulStop ??= new AbortController();
@@ -95,8 +95,23 @@ export function raiseSigint(): void {
   if (hasSignalHandlers) process.kill(process.pid, 'SIGINT');
 }
 
+/** A wrapper such as `timeout` or `npx` signals both the command and its group. */
+const repeatMilliseconds = 500;
+
+let ignoresRepeats = false;
+
+function ignoreRepeats(): void {
+  ignoresRepeats = true;
+  nodeHost.setTimer(repeatMilliseconds, async () => {
+    // If the process was busy, a repeat that came in time is still pending.
+    await nodeHost.nextTurn();
+    ignoresRepeats = false;
+  });
+}
+
 function handleSignal(signal: string, code: number): void {
-  if (ignoresCtrlC && signal === 'SIGINT') return;
+  if (ignoresRepeats || (ignoresCtrlC && signal === 'SIGINT')) return;
+  ignoreRepeats();
   if (gracefulStop && !gracefulStop.signal.aborted) gracefulStop.abort(code);
   else void cleanUpAndExit(code);
 }

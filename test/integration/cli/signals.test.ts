@@ -48,7 +48,9 @@ test('a signal ends the program while it reads a large file', { tags: 'slow' }, 
 /** Runs code in a process that handles signals as the program does. */
 function withHandlers(text: string): Promise<CliResult> {
   const file = new URL('../../../out/cli/interrupt.js', import.meta.url);
-  return script(`import { watchInterrupts, withoutSignalHandlers } from '${file.href}'; watchInterrupts(); ${text}`);
+  return script(
+    `import { interruptSignal, watchInterrupts, withoutSignalHandlers } from '${file.href}'; watchInterrupts(); ${text}`,
+  );
 }
 
 const signalled = "process.kill(process.pid, 'SIGTERM');";
@@ -59,4 +61,15 @@ test('the OS terminates synchronous work, and the program handles a signal that 
   const [before, during] = await Promise.all([busy(signalled, ''), busy('', signalled)]);
   expect(before).toEqual({ code: 143, signal: null, out: '', err: '' });
   expect(during).toEqual({ code: null, signal: 'SIGTERM', out: '', err: '' });
+});
+
+test('a repeated signal is the same request, and a later one exits at once', async () => {
+  const wait = (milliseconds: number) => `await new Promise((resolve) => setTimeout(resolve, ${milliseconds}));`;
+  const busy = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 700);';
+  const result = await withHandlers(`const signal = interruptSignal(); setInterval(() => {}, 1000);
+    signal.onabort = () => { ${signalled} ${busy} };
+    ${signalled} await new Promise((resolve) => signal.addEventListener('abort', resolve));
+    ${wait(100)} console.log('reported', signal.reason);
+    ${signalled} ${wait(60_000)} console.log('not ended'); process.exit(0);`);
+  expect(result).toEqual({ code: 143, signal: null, out: 'reported 143\n', err: '' });
 });

@@ -48,7 +48,7 @@ export async function gradeClass(
   const inputs = scenarioInputPaths(loaded);
   const { solutions, skipped } = await withoutSignalHandlers(() => findClassFiles(paths, inputs, lang));
   const signal = interruptSignal();
-  const exitCode = withReportOutput(command, [...inputs, ...solutions], async (output) => {
+  return withReportOutput(command, [...inputs, ...solutions], async (output) => {
     const texts = courseMessages().results;
     for (const path of skipped)
       writeStderr(`${texts.skipped(escapeControlChars(path), solutionMessages.notYaml[lang])}\n`);
@@ -78,11 +78,6 @@ export async function gradeClass(
     if (ungraded.length > 0) writeStderr(`${solutionMessages.interrupted(graded.length, records.length)[lang]}\n`);
     return signal.aborted ? (signal.reason as number) : classExitCode(records);
   });
-  // A second signal ends the process, and a wrapper such as `timeout` sends each signal twice.
-  onInterrupt(async () => {
-    await exitCode;
-  });
-  return exitCode;
 }
 
 /** After an interrupt, returns the grades that were finished before it. */
