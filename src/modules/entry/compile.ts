@@ -3,6 +3,7 @@
 import { SourceMap } from 'node:module';
 import { compileFunction } from 'node:vm';
 import { findPackageName } from '../call-stack.js';
+import { isKafkajsFile } from '../kafka/kafkajs-files.js';
 import type { Transformed } from './compiler.js';
 import { redirectImports } from './dynamic-imports.js';
 import { loadErrors } from './load-error.js';
@@ -23,7 +24,7 @@ import type { TransformedScript, Transformer } from './transform.js';
 export type ImportStyle = 'node' | 'source' | 'require';
 
 export interface CompiledFile {
-  /** Takes `parameters`. For an ES module, it returns a generator: one step defines the exports, the next runs the code. */
+  /** Takes `parameters`, and then `clientDate`. For an ES module, it returns a generator: one step defines the exports, the next runs the code. */
   readonly run: ReturnType<typeof compileFunction>;
   /** Null for CommonJS. */
   readonly imports: readonly StaticImport[] | null;
@@ -70,7 +71,7 @@ function describeCode(file: string, source: string, { code, maps }: Transformed)
 }
 
 function compileCommonJs(file: string, source: string, code = source): CompiledFile {
-  const run = compileCode(file, code, parameters);
+  const run = compileCode(file, code, isKafkajsFile(file, 'any') ? [...parameters, 'Date'] : parameters);
   return {
     ...describeCode(file, source, { code, maps: [] }),
     run,

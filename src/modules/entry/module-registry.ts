@@ -2,6 +2,7 @@
 
 import Module from 'node:module';
 import { pathToFileURL } from 'node:url';
+import { clientDate } from '../kafka/client-date.js';
 import { watchSeeks } from '../kafka/seeks.js';
 import { patchLoadedFile } from '../postgres/query-origins.js';
 import { replaceLogTransport } from '../sandbox/log-file-patches.js';
@@ -177,7 +178,19 @@ export class ModuleRegistry {
     const { exports, require } = module;
     const load = (specifier: unknown) => this.#importDynamically(specifier, file);
     const meta = usesMeta && this.#createMeta(file);
-    return run.call(exports, load, meta, imports, onExports, exports, require, module, file.path, file.folder);
+    return run.call(
+      exports,
+      load,
+      meta,
+      imports,
+      onExports,
+      exports,
+      require,
+      module,
+      file.path,
+      file.folder,
+      clientDate,
+    );
   }
 
   #createMeta(file: ServiceFile) {

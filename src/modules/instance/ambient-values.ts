@@ -2,6 +2,7 @@ import { seededRandom } from '../../common/base/random.js';
 import type { Instant } from '../../common/base/time.js';
 import type { ModuleBehavior } from '../../common/model/program-module.js';
 import { findDirectCaller, isCalledByClient, isCalledByLibrary } from '../call-stack.js';
+import { isClientReadingClock } from '../kafka/client-date.js';
 import { isKafkajsFile } from '../kafka/kafkajs-files.js';
 import type { AmbientSource, InputHistory } from './input-history.js';
 
@@ -48,7 +49,7 @@ export class AmbientValues {
 
   readClock(): Instant {
     const { module, history } = this.owner;
-    const isNews = !module.behaviors.has('reads-clock') && !history.isKnownTurn;
+    const isNews = !isClientReadingClock() && !module.behaviors.has('reads-clock') && !history.isKnownTurn;
     if (isNews && !isCalledByClient()) module.behaviors.add('reads-clock');
     this.#noteReader('Date.now()');
     if (!this.#isClockInput) history.addRead('Date.now()');
