@@ -1,6 +1,5 @@
 // Tests the conditions of `survives` together with the ordinary search. Only a search that needs them loads this file.
 
-import { limits } from '../common/base/limits.js';
 import { findInstanceSpec } from '../common/model/instance-name.js';
 import { listUncaughtErrors, ModuleFailed, setSetupChecks } from '../common/model/program-module.js';
 import { type Condition, listConditions } from '../common/model/survives.js';
@@ -14,20 +13,20 @@ import {
   type ConditionResult,
   type DepthChooser,
 } from '../simulator/explore/conditions/checklist.js';
+import type { TrialDelegate, TrialDepths } from '../simulator/explore/conditions/delegation.js';
 import { readWorkload } from '../simulator/explore/conditions/inputs.js';
 import { listPartitionPins } from '../simulator/explore/conditions/partition-split.js';
-import type { TrialBound } from '../simulator/explore/conditions/trial.js';
-import type { TrialDepths } from '../simulator/explore/conditions/trial-log.js';
+import { planConditions } from '../simulator/explore/conditions/plan.js';
+import { listViolated } from '../simulator/explore/conditions/search-trial.js';
 import { checkTies } from '../simulator/explore/counterexample/clock-ties.js';
 import { listUncaughtExamples } from '../simulator/explore/counterexample/failed-module.js';
-import type { Exploration, Progress } from '../simulator/explore/exploration.js';
-import { WorkLog } from '../simulator/explore/free-run/work-log.js';
+import type { Exploration, ExploreOptions, Progress } from '../simulator/explore/exploration.js';
+import { type FinishedWork, WorkLog } from '../simulator/explore/free-run/work-log.js';
 import { encodeReplayToken } from '../simulator/explore/replay.js';
-import type { StatelessOptions } from '../simulator/explore/stateless/explore-stateless.js';
-import type { ExternalHandlers } from '../simulator/explore/stateless/program-setup.js';
 import { reviewUntestedLines } from '../simulator/explore/untested-lines.js';
 import { hasOnlyClientTimers } from '../simulator/scenario/clock-use.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
+import { createTrialSearch, type TrialSearchOptions } from './trial-search.js';
 
 /** `number` counts from 1 to `count` within the condition. */
 export interface TrialProgress {
@@ -36,11 +35,9 @@ export interface TrialProgress {
   readonly count: number;
 }
 
-export interface ConditionOptions
-  extends Pick<StatelessOptions, 'programs' | 'maxDepth' | 'shouldStop' | 'isOverdue' | 'endsAtLimit'> {
+export interface ConditionOptions extends TrialSearchOptions, Pick<ExploreOptions, 'maxDepth'> {
   readonly thorough?: boolean | undefined;
-  readonly signal: AbortSignal;
-  readonly search: (base: BaseScenario, server: DatabaseServer, options: StatelessOptions) => Promise<Exploration>;
+  readonly delegate?: TrialDelegate | undefined;
   /** Whether `search` goes in order of depth. */
   readonly isOrdered: boolean;
   /** Called without a trial when the ordinary search goes on. */
@@ -57,6 +54,7 @@ const needsOwnCode: LocalText = { en: 'Not available with --program.', ru: 'Не
 
 const unlimited = Number.POSITIVE_INFINITY;
 const firstDepths: TrialDepths = { search: 1, control: 2 };
+const unorderedDepths: TrialDepths = { search: unlimited, control: unlimited };
 const needsNoDepth: LocalText = {
   en: 'Your code has no timers and reads no clock, so this search went no deeper; --depth overrides that.',
   ru: 'Ваш код не ставит таймеров и не читает часы, поэтому перебор не пошёл глубже; глубину задаёт --depth.',
@@ -67,44 +65,62 @@ const needsNoDepth: LocalText = {
  * `searchOrdinary` runs or continues that search, up to a depth.
  */
 export async function exploreWithConditions(
-  searchOrdinary: (maxDepth: number) => Promise<Exploration>,
+  searchOrdinary: (maxDepth: number, onStart?: ExploreOptions['onStart']) => Promise<Exploration>,
   server: DatabaseServer,
   options: ConditionOptions,
 ): Promise<CheckedExploration> {
-  const { maxDepth = unlimited, isOrdered } = options;
-  let ordinary = await searchOrdinary(isOrdered ? 1 : unlimited);
+  const { maxDepth = unlimited, isOrdered, delegate } = options;
+  const chooseFirstDepths = () => (isOrdered ? firstDepths : unorderedDepths);
+  let ordinary = await searchOrdinary(chooseFirstDepths().search, (base) =>
+    delegate?.preview(() => previewTrials(base, listRequested(base, options), chooseFirstDepths(), delegate)),
+  );
   const checklist = new ChecklistRun(ordinary, server, options);
-  if (!isOrdered)
-    return checklist.describe(
-      ordinary,
-      await checklist.check(ordinary, () => ({ search: unlimited, control: unlimited })),
-    );
-  let results = await checklist.check(ordinary, () => firstDepths);
+  let results = await checklist.check(ordinary, chooseFirstDepths);
+  if (!isOrdered) return checklist.describe(ordinary, results);
   const mayGoDeeper = ordinary.deepen || results.some(({ depth }) => depth === 1);
   if (maxDepth > 1 && mayGoDeeper && options.onFirstDepth)
     options.onFirstDepth(await checklist.describe(ordinary, results));
+  // A deeper control may excuse a failure.
+  const shallow = { search: 1, control: maxDepth + 1 };
+  let skipsPauses = false;
+  const chooseLastDepths: DepthChooser = (condition, hasFailure) => {
+    if (condition !== 'pauses') return hasFailure ? shallow : { ...shallow, search: maxDepth };
+    const { scenario, branch } = readWorkload(ordinary.base);
+    skipsPauses = !hasFailure && maxDepth === unlimited && hasOnlyClientTimers(scenario, branch);
+    return hasFailure || skipsPauses ? shallow : { ...shallow, search: maxDepth };
+  };
+  const hasFailure = () => results.some(({ failure }) => failure) || checklist.listOrdinaryErrors(ordinary).length > 0;
   if (maxDepth > 1 && ordinary.deepen) {
+    if (!hasFailure() && listViolated(ordinary).length === 0) checklist.announce(chooseLastDepths);
     options.onTrial(undefined);
     ordinary = await searchOrdinary(maxDepth);
   }
-  // A deeper control may excuse a failure.
-  const shallow = { search: 1, control: maxDepth + 1 };
   results = await checklist.check(ordinary, () => shallow);
-  if (results.some(({ failure }) => failure) || checklist.listOrdinaryErrors(ordinary).length > 0)
-    return checklist.describe(ordinary, results);
-  let skipsPauses = false;
-  results = await checklist.check(ordinary, (condition, hasFailure) => {
-    if (hasFailure) return shallow;
-    const { scenario, branch } = readWorkload(ordinary.base);
-    const isSkipped = condition === 'pauses' && maxDepth === unlimited && hasOnlyClientTimers(scenario, branch);
-    skipsPauses ||= isSkipped;
-    return isSkipped ? shallow : { ...shallow, search: maxDepth };
-  });
+  if (hasFailure()) return checklist.describe(ordinary, results);
+  skipsPauses = false;
+  results = await checklist.check(ordinary, chooseLastDepths);
   const explain = (result: ConditionResult) =>
     skipsPauses && result.condition === 'pauses' && result.depth === 1
       ? { ...result, notes: [...result.notes, needsNoDepth] }
       : result;
   return checklist.describe(ordinary, results.map(explain));
+}
+
+function listRequested({ scenario }: BaseScenario, { thorough }: ConditionOptions): readonly Condition[] {
+  return listConditions(thorough ? ['all'] : (scenario.survives ?? []));
+}
+
+/** Lets workers start on the conditions during the ordinary search. */
+function previewTrials(
+  base: BaseScenario,
+  conditions: readonly Condition[],
+  depths: TrialDepths,
+  delegate: TrialDelegate,
+): void {
+  const requests = [...planConditions(base, conditions)].flatMap(([condition, plan]) =>
+    plan.kind === 'trials' ? plan.trials.map(({ id }) => ({ condition, id, depths })) : [],
+  );
+  delegate.openPlan(base, conditions).expect(requests);
 }
 
 class ChecklistRun {
@@ -122,21 +138,24 @@ class ChecklistRun {
     readonly server: DatabaseServer,
     readonly options: ConditionOptions,
   ) {
-    const { thorough, signal, programs, shouldStop, onTrial } = options;
-    const { survives = [], processes } = ordinary.base.scenario;
-    this.#requested = listConditions(thorough ? ['all'] : survives);
+    const { signal, programs, shouldStop, onTrial, delegate } = options;
+    const { processes } = ordinary.base.scenario;
+    this.#requested = listRequested(ordinary.base, options);
     this.#testable = this.#requested.filter(
       (condition) => programs.size === 0 || externalConditions.includes(condition),
     );
     setSetupChecks(processes, 'off');
     this.#firstErrors = listUncaughtErrors(processes).map(({ id }) => id);
     this.#work = new WorkLog(ordinary.scenario);
-    const onWork = (work: WorkLog) => this.#work.merge(work, (name) => findInstanceSpec(name, processes)?.name ?? name);
+    const onWork = (work: FinishedWork) =>
+      this.#work.merge(work, (name) => findInstanceSpec(name, processes)?.name ?? name);
+    const search = createTrialSearch(ordinary, server, options);
     this.#checker = new ConditionChecker(ordinary.base, this.#testable, {
       server,
       signal,
-      search: async (base, bound, earlier) => {
-        const exploration = await searchTrial(base, bound, earlier, ordinary, server, options);
+      delegate,
+      search: async (base, bound, continuation) => {
+        const exploration = await search(base, bound, continuation);
         onWork(exploration.work);
         return exploration;
       },
@@ -151,6 +170,10 @@ class ChecklistRun {
 
   listOrdinaryErrors({ crashPaths }: Exploration): string[] {
     return [...new Set([...this.#firstErrors, ...crashPaths.keys()])];
+  }
+
+  announce(chooseDepths: DepthChooser): void {
+    this.#checker.announce(chooseDepths);
   }
 
   async check(ordinary: Exploration, chooseDepths: DepthChooser): Promise<ConditionResult[]> {
@@ -229,44 +252,4 @@ function withCondition(error: ModuleFailed, exclusion: Exclusion): ModuleFailed 
   const named = new ModuleFailed({ en: describe('en'), ru: describe('ru') }, error.kind, { cause: error.cause });
   named.schedule = error.schedule;
   return named;
-}
-
-/** Stays within the user's bound, and ends a few schedules after the first violation. */
-function searchTrial(
-  base: BaseScenario,
-  { maxDepth, isControl, ...trialBound }: TrialBound,
-  earlier: Exploration | undefined,
-  ordinary: Exploration,
-  server: DatabaseServer,
-  { search, signal, programs, shouldStop, isOverdue, endsAtLimit = false }: ConditionOptions,
-): Promise<Exploration> {
-  const { faults, crashes } = ordinary.bound;
-  const maxFaults = Math.min(trialBound.maxFaults, ordinary.bound.maxFaults);
-  let lastSchedule: number | undefined;
-  const searchOptions: StatelessOptions = {
-    maxDepth,
-    bound: { faults, ...trialBound, maxFaults, crashes: Math.min(crashes, maxFaults) },
-    programs: assignPrograms(base, ordinary.base, programs),
-    signal,
-    isOverdue,
-    endsAtLimit,
-    ignoresErrors: true,
-    avoidsTies: !isControl,
-    shouldStop: async (progress) => {
-      const { foundViolation, executedSchedules } = progress;
-      if (foundViolation) lastSchedule ??= executedSchedules + limits.grading.schedulesAfterViolation;
-      return (await shouldStop(progress)) || (lastSchedule !== undefined && executedSchedules >= lastSchedule);
-    },
-  };
-  return earlier?.deepen?.(searchOptions) ?? search(base, server, searchOptions);
-}
-
-/** An added instance runs the same external handler as its original. */
-function assignPrograms(derived: BaseScenario, original: BaseScenario, programs: ExternalHandlers): ExternalHandlers {
-  return new Map(
-    derived.scenario.processes.flatMap(({ name }) => {
-      const program = programs.get(findInstanceSpec(name, original.scenario.processes)?.name ?? name);
-      return program ? [[name, program] as const] : [];
-    }),
-  );
 }

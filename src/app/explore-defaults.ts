@@ -13,6 +13,7 @@ export const exploreBounds = {
   faults: 9,
   depth: [1, 99],
   processes: [1, 8],
+  workers: [1, 64],
   samples: 1_000_000,
   seed: 999_999_999,
 } as const;

@@ -11,7 +11,7 @@ import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.js
 import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
 import { checkTies } from '../simulator/explore/counterexample/clock-ties.js';
-import type { Exploration } from '../simulator/explore/exploration.js';
+import type { Exploration, ExploreOptions } from '../simulator/explore/exploration.js';
 import { AddedPartitionUsed, selectedBranch } from '../simulator/explore/free-run/setup.js';
 import { findMissingEventIds, mayLackEventIds } from '../simulator/explore/missing-event-ids.js';
 import type { FaultBound } from '../simulator/explore/search/bound.js';
@@ -84,8 +84,8 @@ export async function searchScenario(
   setSetupChecks(base.scenario.processes, 'once');
   const written = await runWrittenSteps(base, server, writtenOptions);
   let earlier: Exploration | undefined;
-  const searchOrdinary = async (maxDepth: number | undefined) => {
-    const options = { ...searchOptions, maxDepth, avoidsTies: true };
+  const searchOrdinary = async (maxDepth: number | undefined, onStart?: ExploreOptions['onStart']) => {
+    const options = { ...searchOptions, maxDepth, onStart, avoidsTies: true };
     earlier = await (earlier?.deepen?.(options) ?? conditions.search(base, server, options));
     const exploration = { ...earlier, written };
     const needsExample = violatedInvariants(exploration).length > 0 && violatedInSchedules(exploration).length === 0;

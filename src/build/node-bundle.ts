@@ -31,12 +31,13 @@ const commonOptions = {
 } satisfies BuildOptions;
 
 export async function writeNodeBundle(): Promise<void> {
-  const entryPoints = ['src/cli/main.ts', 'src/index.ts', 'src/servers.ts'];
+  const entryPoints = ['src/cli/main.ts', 'src/index.ts', 'src/servers.ts', 'src/library/workers/trial-worker.ts'];
   // Each `import()` becomes a chunk, so a command loads only its own code.
   const { metafile } = await build({ ...commonOptions, entryPoints, splitting: true });
   const scripts = new Set(findScripts(metafile));
   const names = new Set(entryPoints.map((path) => posix.basename(path)));
   for (const script of scripts) {
+    if (entryPoints.includes(script)) continue;
     const name = posix.basename(script);
     assert(!names.has(name), `two entry points of the bundle are called ${name}`);
     names.add(name);

@@ -2,10 +2,10 @@ import { cliMessages } from '../app/cli-messages.js';
 import { type EngineOptions, openEngine, type PostgresEngine } from '../app/engine.js';
 import { UsageError } from '../app/errors.js';
 import { present } from '../common/base/assert.js';
+import { postponeOptimization } from '../common/platform/node/compiler-flags.js';
 import { localServer } from '../library/local-postgres/option.js';
 import { onInterrupt } from './interrupt.js';
 import { writeStderr } from './stderr.js';
-import { postponeOptimization } from './wasm-tiering.js';
 
 /** Starts PostgreSQL in the background. The caller must close the engine if it is a server. */
 export function startEngine(flags: EngineOptions): Promise<PostgresEngine> {

@@ -289,6 +289,7 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
       new Option('--sample <n>', help.explore.sample).argParser(integerUpTo(exploreBounds.samples)).conflicts('budget'),
     )
     .option('--seed <n>', help.explore.seed, integerUpTo(exploreBounds.seed), 1)
+    .option('--workers <n>', help.explore.workers, (text) => parseInteger(text, exploreBounds.workers))
     .option('--save <file>', help.explore.save)
     .addOption(
       new Option('--format <format>', help.shared.format).choices(['text', 'json', 'markdown']).default('text'),

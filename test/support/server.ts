@@ -1,4 +1,4 @@
-import { postponeOptimization } from '../../src/cli/wasm-tiering.js';
+import { postponeOptimization } from '../../src/common/platform/node/compiler-flags.js';
 import { nodeHost } from '../../src/common/platform/node/host.js';
 import { type PgliteOptions, PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.js';
 import type { EngineLimits } from '../../src/servers/postgres/watchdog.js';

@@ -1,7 +1,4 @@
-import { existsSync } from 'node:fs';
 import { url as inspectorUrl } from 'node:inspector';
-import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { currentLanguage } from '../../app/cli-messages.js';
 import { explainModuleFailure } from '../../app/error-texts.js';
@@ -11,10 +8,11 @@ import { readScenario } from '../../app/scenario-files.js';
 import { limits } from '../../common/base/limits.js';
 import { formatDuration } from '../../common/base/time.js';
 import type { LocalText } from '../../common/model/text.js';
-import { escapeControlChars, escapeMultiline } from '../../common/text/visible.js';
+import { escapeMultiline } from '../../common/text/visible.js';
 import type { Programs } from '../../modules/program-types.js';
 import { divertLogs } from '../../modules/sandbox/log-patches.js';
-import { patchBuiltInModules, patchGlobals, turnCounter } from '../../modules/sandbox/turn.js';
+import { patchBuiltInModules, turnCounter } from '../../modules/sandbox/turn.js';
+import { importPrograms } from '../../modules/scope/import-programs.js';
 import { listCurrentModules, listUnusedPrograms, withModules } from '../../modules/scope/loaded-module.js';
 import { checkEntriesUsed, loadEntries, type NamedEntry } from '../../modules/scope/named-entries.js';
 import { describeCrashWarning, listCrashWarnings } from '../../output/report/findings/crash-warnings.js';
@@ -30,9 +28,6 @@ export interface ModuleCommand {
   /** Whether its report includes the crashes of entries. Otherwise they go to standard error. */
   readonly reportsCrashes?: boolean;
 }
-
-const typeScriptFile = /\.[cm]?tsx?$/;
-const typeScriptErrors = /UNKNOWN_FILE_EXTENSION|TYPESCRIPT|TYPE_STRIPPING/;
 
 function usageError(text: LocalText): UsageError {
   return new UsageError(`--module: ${escapeMultiline(text[currentLanguage()])}`);
@@ -50,7 +45,7 @@ export async function runWithModules(
 ): Promise<number> {
   const watchdog = startWatchdog();
   try {
-    const programs = await withoutSignalHandlers(() => importPrograms(paths));
+    const programs = await withoutSignalHandlers(() => importPrograms(paths, usageError));
     const services = await withoutSignalHandlers(() => loadEntries(entries, Object.keys(programs), entryError));
     const checkUsed = () => {
       checkEntriesUsed(entries, entryError);
@@ -92,42 +87,6 @@ function checkExportsUsed(programs: Programs): void {
     en: `no export has the name of a handler, an endpoint or a poller; the exported functions are: ${exported || 'none'}`,
     ru: `ни один экспорт не называется так же, как процесс handler, endpoint или poller; экспортированы функции: ${exported || 'ни одной'}`,
   });
-}
-
-async function importPrograms(paths: readonly string[]): Promise<Programs> {
-  process.setSourceMapsEnabled(true);
-  const reverts = [patchBuiltInModules(), patchGlobals(), divertLogs()];
-  const entries: [string, unknown][] = [];
-  try {
-    for (const path of paths) {
-      const { default: defaultExport, ...namedExports } = await importFile(path);
-      // Node does not detect every export of a CommonJS module.
-      entries.push(...Object.entries({ ...Object(defaultExport), ...namedExports }));
-    }
-  } finally {
-    for (const revert of reverts.reverse()) revert();
-  }
-  return Object.fromEntries(entries.filter(([, value]) => typeof value === 'function')) as Programs;
-}
-
-async function importFile(path: string): Promise<Record<string, unknown>> {
-  const name = escapeControlChars(path);
-  if (!existsSync(path)) throw usageError({ en: `there is no file ${name}`, ru: `файла ${name} нет` });
-  try {
-    return await import(pathToFileURL(resolve(path)).href);
-  } catch (error) {
-    const { code = '' } = Object(error) as { readonly code?: string };
-    if (!typeScriptFile.test(path) || !typeScriptErrors.test(code))
-      throw usageError({
-        en: `cannot import ${name}:\n  ${error}`,
-        ru: `не удалось импортировать ${name}:\n  ${error}`,
-      });
-    const loader = 'NODE_OPTIONS="--import tsx"';
-    throw usageError({
-      en: `Node ${process.versions.node} cannot import the TypeScript in ${name}. Compile it and pass the .js file, or install tsx and set ${loader}. Node 22.18 and later import TypeScript that has only erasable syntax.`,
-      ru: `Node ${process.versions.node} не может импортировать TypeScript из ${name}. Скомпилируйте его и передайте файл .js или установите tsx и задайте ${loader}. Node 22.18 и новее импортируют TypeScript, из которого достаточно стереть типы.`,
-    });
-  }
 }
 
 /** Returns null under a debugger, where a breakpoint looks like an endless loop. */

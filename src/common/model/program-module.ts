@@ -94,6 +94,11 @@ export function setSetupChecks(
   for (const { module } of processes) if (module) module.setupChecks = checks;
 }
 
+/** The number of different statements that the modules have sent so far. */
+export function countStatements(processes: readonly { readonly module?: ProgramModule | undefined }[]): number {
+  return processes.reduce((sum, { module }) => sum + (module?.statements.size ?? 0), 0);
+}
+
 export function isEntryConsumer(process: {
   readonly consumer: unknown;
   readonly module?: ProgramModule | undefined;

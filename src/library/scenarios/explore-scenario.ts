@@ -27,11 +27,12 @@ import {
 import { pathArgument, suggestCommand } from '../suggest-command.js';
 import type { ExplorationResult, ExploreOptions } from '../types/exploration.js';
 import type { ScenarioSource } from '../types/scenario.js';
+import { findWorkerObstacle } from '../workers/worker-count.js';
 import { scenarioChecks } from './run-scenario.js';
 import { withServer } from './scenario-server.js';
 import { inlineName } from './scenario-source.js';
 import { searchSchedules } from './search-schedules.js';
-import { withPrograms } from './with-programs.js';
+import { listEntries, withPrograms } from './with-programs.js';
 
 const checks: OptionChecks<ExploreOptions> = {
   variant: scenarioChecks.variant,
@@ -46,6 +47,7 @@ const checks: OptionChecks<ExploreOptions> = {
     { schedules: integerCheck(1, 999_999_999) },
     { milliseconds: integerCheck(...limitRanges.scenarioTimeout) },
   ),
+  workers: integerCheck(...exploreBounds.workers),
   statementTimeout: scenarioChecks.statementTimeout,
   memoryLimit: scenarioChecks.memoryLimit,
   postgres: scenarioChecks.postgres,
@@ -61,6 +63,8 @@ export async function checkAndExplore(source: ScenarioSource, options: ExploreOp
     throw new RangeError(`crashes must be at most maxFaults (${maxFaults}), because a crash counts as a fault`);
   if (options.depth !== undefined && options.postgres !== undefined)
     throw new TypeError('depth cannot be used with postgres, because that search has no order of depth');
+  if ((options.workers ?? 1) > 1 && options.programs)
+    throw new TypeError('workers cannot be used with programs, because a function cannot be sent to another process');
   // A search answers most queries from its cache, so it would block the caller's timers.
   enableYielding(platform.host);
   return withPrograms(source, options, true, async (loaded) => {
@@ -80,14 +84,20 @@ async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<
   const { name, target } = loaded.file;
   const base = baseToExplore(loaded, { ...options, processes: options.processes ?? 1 });
   const faults = options.faults && SEARCH_FAULTS.filter((kind) => options.faults?.includes(kind));
+  const entries = listEntries(options);
+  const obstacle = findWorkerObstacle({ hasOwnCode: entries.length > 0, postgres: options.postgres });
+  const count = obstacle ? 1 : (options.workers ?? 1);
+  const workerSettings = { count, file: loaded.file, modules: [], entries, limits: options };
   const result = await withServer(withoutScenarioTimeout(options), (server, signal) =>
-    searchSchedules(base, server, { ...options, programs: new Map(), faults, signal }).catch((error: unknown) => {
-      throw explainError(
-        explainStoppedSearch(error, name, 'en', (token) => toReplayCall(token, options)),
-        name,
-        'en',
-      );
-    }),
+    searchSchedules(base, server, { ...options, programs: new Map(), faults, signal, workerSettings }).catch(
+      (error: unknown) => {
+        throw explainError(
+          explainStoppedSearch(error, name, 'en', (token) => toReplayCall(token, options)),
+          name,
+          'en',
+        );
+      },
+    ),
   );
   const toReplay = ({ token }: { readonly token: string | null }) => {
     if (token === null) return null;

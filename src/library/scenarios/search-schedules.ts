@@ -20,6 +20,7 @@ import type { ExternalHandlers } from '../../simulator/explore/stateless/program
 import { type ChosenBound, toWrittenBase } from '../../simulator/explore/written-steps.js';
 import type { BugPatternKind } from '../../simulator/grade/bug-patterns.js';
 import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
+import type { SearchWorkers, WorkerSettings } from '../workers/search-workers.js';
 
 export interface SearchSettings extends ChosenBound {
   /** Set if the search runs on a real server, which cannot restore a saved state. */
@@ -33,6 +34,8 @@ export interface SearchSettings extends ChosenBound {
   /** The number of random schedules to run instead of a systematic search. */
   readonly sample?: number;
   readonly seed?: number;
+  /** Runs the trials of the conditions on several processes. */
+  readonly workerSettings?: WorkerSettings | undefined;
   /** Aborting ends the search with a partial result. */
   readonly signal: AbortSignal;
   readonly onProgress?: (progress: Progress, milliseconds: number, budget: Budget, trial?: TrialProgress) => void;
@@ -55,6 +58,14 @@ function watchDeadline(deadline: number, signal: AbortSignal): () => boolean {
   };
 }
 
+async function openWorkers(settings: SearchSettings): Promise<SearchWorkers | undefined> {
+  const { workerSettings, budget = defaultBudget, signal } = settings;
+  if (!workerSettings || workerSettings.count === 1) return undefined;
+  const { SearchWorkers } = await import('../workers/search-workers.js');
+  const maxSchedules = 'schedules' in budget ? budget.schedules : Number.POSITIVE_INFINITY;
+  return new SearchWorkers(workerSettings, { bound: resolveBound(settings), maxSchedules }, signal);
+}
+
 /** Explores one variant within its budget. */
 export async function searchSchedules(
   base: BaseScenario,
@@ -67,10 +78,12 @@ export async function searchSchedules(
   const fallbackBudget = isStateless ? defaultStatelessBudget : defaultBudget;
   const budget = sampleSize === undefined ? (settings.budget ?? fallbackBudget) : { schedules: sampleSize };
   const startedAt = nodeHost.milliseconds();
+  const workers = await openWorkers(settings);
   let trial: TrialProgress | undefined;
   const stopAt = (limit: Budget) => async (progress: Progress) => {
     onProgress?.(progress, nodeHost.milliseconds() - startedAt, limit, trial);
     await yieldIfDue();
+    workers?.poll();
     if (signal.aborted) return true;
     return 'schedules' in limit
       ? progress.executedSchedules >= limit.schedules
@@ -98,7 +111,7 @@ export async function searchSchedules(
     onShorten,
   };
   const { faults, maxFaults, crashes, thorough, depth: maxDepth, onFirstDepth } = settings;
-  const exploration = await searchScenario(base, server, {
+  const searching = searchScenario(base, server, {
     ordinary: options,
     written: { chosen: { faults, maxFaults, crashes }, programs, signal, isOverdue },
     conditions: {
@@ -113,8 +126,10 @@ export async function searchSchedules(
         trial = next;
       },
       onFirstDepth,
+      delegate: workers?.scheduler,
     },
   });
+  const exploration = await (workers?.finish(searching) ?? searching);
   const { counterexample, checklist } = exploration;
   const encode = (example: Counterexample) =>
     encodeReplayToken(example.isWritten ? toWrittenBase(base) : exploration.base, example, programs.size > 0);

@@ -3,6 +3,7 @@ import { explainModuleFailure } from '../../app/error-texts.js';
 import type { LoadedScenario, WarningOptions } from '../../app/load.js';
 import type { LocalText } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
+import type { NamedEntry } from '../../modules/scope/named-entries.js';
 import { type Check, isFileUrl, isObject, wrongType } from '../arguments.js';
 import { ScenarioError } from '../types/errors.js';
 import type { ScenarioOptions, ScenarioSource } from '../types/scenario.js';
@@ -25,6 +26,13 @@ export const checkEntries: Check = (value, name) => {
 
 const entryError = (problem: LocalText) => new ScenarioError(`entries: ${problem.en}`);
 
+export function listEntries({ entries = {} }: Pick<ScenarioOptions, 'entries'>): NamedEntry[] {
+  return Object.entries(entries).map(([process, file]) => [
+    process,
+    typeof file === 'string' ? file : platform.files.urlToPath(file),
+  ]);
+}
+
 /** Like {@link withScenario}, with the options `programs` and `entries`. */
 export async function withPrograms<T>(
   source: ScenarioSource,
@@ -36,9 +44,7 @@ export async function withPrograms<T>(
   const { programs = {} } = options;
   const { listSeenProcesses, listUnusedPrograms, withModules } = await import('../../modules/scope/loaded-module.js');
   const { checkEntriesUsed, loadEntries } = await import('../../modules/scope/named-entries.js');
-  const entries = Object.entries(options.entries ?? {}).map(
-    ([process, file]) => [process, typeof file === 'string' ? file : platform.files.urlToPath(file)] as const,
-  );
+  const entries = listEntries(options);
   const services = await loadEntries(entries, Object.keys(programs), entryError).catch((error: unknown) => {
     throw toScenarioError(explainModuleFailure(error, 'en'));
   });

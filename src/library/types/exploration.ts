@@ -30,6 +30,11 @@ export interface ExploreOptions
    * number of schedules applies to each search, and a duration to all of them together.
    */
   readonly budget?: { readonly schedules: number } | { readonly milliseconds: number } | undefined;
+  /**
+   * How many processes may test the conditions of `entries`, including the caller's. A finished search gives the same
+   * result with any number. Default: 1, because test runners are parallel already. Not available with `programs`.
+   */
+  readonly workers?: number | undefined;
 }
 
 /** Except for `verdict`, `violated`, `text` and `notes`, the properties come from `inbox-sim explore --format json`. */

@@ -12,6 +12,7 @@ import { listWriteSites, type WriteSite } from './write-sites.js';
 export class ProgramInspection {
   readonly findChangedState: () => ChangedState;
   readonly #inspector = new Inspector();
+  readonly #writes: WriteSite[];
   readonly #unusedWrites = new Set<WriteSite>();
   readonly #setups: TurnSetup[] = [];
   #turn: { readonly start: object; readonly cleanups: (() => void)[] } | null = null;
@@ -26,6 +27,11 @@ export class ProgramInspection {
       const markUsed = () => this.#turn !== null && this.#unusedWrites.delete(site);
       if (this.#inspector.watch(site.position, '', markUsed)) this.#unusedWrites.add(site);
     }
+    this.#writes = [...this.#unusedWrites];
+  }
+
+  get usedWrites(): SourceSite[] {
+    return this.#writes.filter((site) => !this.#unusedWrites.has(site)).map((site) => site.describe());
   }
 
   get unusedWrites(): SourceSite[] {

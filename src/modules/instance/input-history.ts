@@ -9,12 +9,33 @@ interface Reaction {
   readonly summary: string;
 }
 
+export type Reactions = ReadonlyMap<string, Reaction | AmbientSource>;
+
 /** What all runs of a program have done. */
 export class ReactionLog {
   /** By history id: the source that the program read next, or else how its turn ended. */
   readonly next = new Map<string, Reaction | AmbientSource>();
   /** By digest. Many histories share a reaction, whose summary may be long. */
   readonly distinct = new Map<string, Reaction>();
+
+  /** Whether the runs of another process have reacted differently to the same inputs. */
+  contradicts(others: Reactions): boolean {
+    for (const [id, other] of others) {
+      const own = this.next.get(id);
+      if (typeof own === 'object' && typeof other === 'object' && own.digest !== other.digest) return true;
+    }
+    return false;
+  }
+
+  /** Leaves out the sources, because a library may read one only the first time in each process. */
+  add(others: Reactions): void {
+    for (const [id, other] of others) {
+      if (typeof other !== 'object' || this.next.has(id)) continue;
+      const reaction = this.distinct.get(other.digest) ?? other;
+      this.distinct.set(reaction.digest, reaction);
+      this.next.set(id, reaction);
+    }
+  }
 }
 
 const digestChars = 22;

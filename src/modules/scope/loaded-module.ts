@@ -66,11 +66,15 @@ export function listUnusedPrograms(): string[] {
   return listCurrentModules().flatMap(({ name, isUsed }) => (isUsed ? [] : name));
 }
 
-/** Every scenario that `work` loads runs these programs. With `isQuiet`, their `console` output is dropped. */
+/**
+ * Every scenario that `work` loads runs these programs. With `isQuiet`, their `console` output is dropped. With
+ * `keepsEntries`, the entries can be used again afterwards.
+ */
 export async function withModules<T>(
   programs: Readonly<Record<string, ObservedModule['program']>>,
   isQuiet: boolean,
   work: () => Promise<T>,
+  { keepsEntries = false } = {},
 ): Promise<T> {
   const entries = Object.entries(programs).map(
     ([name, program]) => [name, new LoadedModule(name, program, isQuiet)] as const,
@@ -82,7 +86,10 @@ export async function withModules<T>(
   try {
     return await currentScope.run({ modules: new Map(entries), seenProcesses: new Map() }, work);
   } finally {
-    for (const [, module] of entries) module.close();
+    for (const [, module] of entries) {
+      module.close();
+      if (!keepsEntries) module.entry?.close();
+    }
     stopTracking();
     revert();
     if (--openScopes === 0) stopFollowingPromises();

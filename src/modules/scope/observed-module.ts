@@ -1,4 +1,10 @@
-import type { ModuleBehavior, ProgramModule, SourceSite } from '../../common/model/program-module.js';
+import {
+  labelSite,
+  type ModuleBehavior,
+  type ProgramModule,
+  type SourceSite,
+  type UncaughtError,
+} from '../../common/model/program-module.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { LoadedEntry } from '../entry/loaded-entry.js';
 import { locateFunction } from '../inspection/function-source.js';
@@ -20,6 +26,8 @@ export class ObservedModule implements ProgramModule {
   readonly busySites = new Set<number>();
   readonly warnings: LocalText[] = [];
   readonly behaviors = new Set<ModuleBehavior>();
+  uncaughtErrors?: Map<string, UncaughtError>;
+  crashWarnings?: Map<string, UncaughtError>;
   setupChecks?: NonNullable<ProgramModule['setupChecks']>;
   /** The topics that it has asked Kafka to create. */
   createdTopics = new Set<string>();
@@ -30,6 +38,7 @@ export class ObservedModule implements ProgramModule {
   isUsed = false;
   readonly #facts = new Map<string, StatementFacts>();
   readonly #siteNumbers = new Map<string, number>();
+  readonly #writesUsedElsewhere = new Set<string>();
   #inspection: ProgramInspection | null = null;
 
   constructor(
@@ -46,7 +55,16 @@ export class ObservedModule implements ProgramModule {
   }
 
   get unusedWrites(): readonly SourceSite[] {
-    return this.#inspection?.unusedWrites ?? [];
+    return this.#inspection?.unusedWrites.filter((site) => !this.#writesUsedElsewhere.has(labelSite(site))) ?? [];
+  }
+
+  /** The writes in its source that the runs in this process have reached. */
+  get usedWrites(): readonly SourceSite[] {
+    return this.#inspection?.usedWrites ?? [];
+  }
+
+  markUsedElsewhere(write: SourceSite): void {
+    this.#writesUsedElsewhere.add(labelSite(write));
   }
 
   /** See `Sandbox.enterTurn`. */
@@ -69,7 +87,6 @@ export class ObservedModule implements ProgramModule {
 
   close(): void {
     this.#inspection?.close();
-    this.entry?.close();
   }
 
   warn(warning: LocalText): void {

@@ -45,6 +45,8 @@ export interface ExploreOptions extends LimitOptions {
    * The search then goes on, and its result does not depend on this option.
    */
   readonly onFirstCounterexample?: ((soFar: Exploration) => void | Promise<void>) | undefined;
+  /** Called before the first schedule, with what will be {@link Exploration.base}. */
+  readonly onStart?: ((base: BaseScenario) => void) | undefined;
   /** Called when the search has ended and a violating schedule is about to be shortened. */
   readonly onShorten?: () => void;
   /** Called with the state graph when the search has ended. */

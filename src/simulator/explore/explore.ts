@@ -61,6 +61,7 @@ class Search {
       tracksErrors: !options.ignoresErrors,
       checkTime: limiter.checkTime,
     };
+    options.onStart?.(setup.base);
     const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
     const hasNewTraits = watchSqlTraits(setup.scenario);
     const explorer = await Explorer.open(setup, cachingServer, options.bound).catch(async (error: unknown) => {

@@ -1,7 +1,8 @@
 // How many schedules run at a time.
 
-import { availableParallelism, cpus, freemem, totalmem } from 'node:os';
+import { availableParallelism, cpus } from 'node:os';
 import { performance } from 'node:perf_hooks';
+import { readFreeBytes } from '../../common/platform/node/machine.js';
 import type { Baseline } from '../baseline/baseline.js';
 import { databaseCount } from '../model/database-names.js';
 import type { ConcurrencyLimits, RunQueue } from './run-queue.js';
@@ -24,7 +25,6 @@ const sampleMilliseconds = 250;
 const sampleWeight = 0.25;
 const spareSessionsPerDatabase = 4;
 const workingSchedulesPerCore = { withReuse: 2, withoutReuse: 6 };
-const usableShareOfMemoryLimit = 0.75;
 
 /**
  * Derives the limits from CPU cores, free memory and database connections. With instance reuse, fewer schedules are
@@ -49,12 +49,6 @@ export function computeConcurrencyLimits(
   const live = Math.max(1, Math.floor(Math.min(wantedLive, limitByConnections)));
   const workingPerCore = reusesInstances ? workingSchedulesPerCore.withReuse : workingSchedulesPerCore.withoutReuse;
   return { live, working: workers ?? workingPerCore * cores, starting: cores };
-}
-
-/** macOS and containers count reclaimable cache as used memory, so a fixed share is assumed to be free there. */
-function readFreeBytes(): number {
-  const free = Math.max(freemem(), process.platform === 'darwin' ? totalmem() / 4 : 0);
-  return Math.min(free, usableShareOfMemoryLimit * (process.constrainedMemory() || Number.POSITIVE_INFINITY));
 }
 
 /** Raises concurrency while the CPU is idle, and lowers it while this process is busy or memory is short. */

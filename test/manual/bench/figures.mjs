@@ -81,6 +81,13 @@ export const measurements = [
   },
   {
     file: 'verdicts.mjs',
+    run: 'exploreWorkers',
+    needs: 'workers',
+    seconds: 180,
+    figures: [time('workers-timer', 0.65), time('workers-consumer', 0.65), time('workers-short', 1.05)],
+  },
+  {
+    file: 'verdicts.mjs',
     run: 'exploreThorough',
     needs: 'thorough',
     seconds: 60,

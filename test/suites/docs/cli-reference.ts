@@ -28,7 +28,8 @@ const wordings = {
     sharedOptionsAnchor: 'shared-options',
     sharedExitCodes: 'Shared exit codes',
     seeGuide: 'See the [guide]',
-    signals: 'The code is 143 after SIGTERM, and 129 after SIGHUP.',
+    signals:
+      'The code is 143 after SIGTERM, and 129 after SIGHUP. Signals within 500 ms of the first count as one; a later one ends the command at once.',
     sameExitCodes: 'The exit codes are the same as for',
   },
   ru: {
@@ -40,7 +41,8 @@ const wordings = {
     sharedOptionsAnchor: 'общие-флаги',
     sharedExitCodes: 'Общие коды выхода',
     seeGuide: 'См. [руководство]',
-    signals: 'После SIGTERM код выхода — 143, после SIGHUP — 129.',
+    signals:
+      'После SIGTERM код выхода — 143, после SIGHUP — 129. Сигналы в течение 500 мс после первого считаются одним, а более поздний сразу завершает команду.',
     sameExitCodes: 'Коды выхода — как у',
   },
 };

@@ -11,6 +11,7 @@ export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, Pro
   readonly postgres?: string;
   readonly thorough?: boolean;
   readonly depth?: number;
+  readonly workers?: number;
   readonly variant?: string;
   readonly against?: string;
   readonly branch?: string;

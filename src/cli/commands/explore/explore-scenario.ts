@@ -38,6 +38,7 @@ import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import type { ExploreFlags } from './explore-flags.js';
 import { progressText, trialProgressText } from './progress-text.js';
+import { chooseWorkers } from './workers.js';
 
 /** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
 export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {
@@ -99,11 +100,13 @@ async function exploreAndReport(
 }
 
 async function exploreVariant(
-  { file, flags, lang }: ScenarioCommand<ExploreFlags>,
+  command: ScenarioCommand<ExploreFlags>,
   base: BaseScenario,
   programs: ExternalHandlers,
   server: DatabaseServer,
 ): Promise<ExplorationWithToken> {
+  const { file, flags, lang } = command;
+  const notes: string[] = [];
   const status = new StatusLine({ silenceMilliseconds: 0 });
   onInterrupt(() => status.end());
   const describeStderr = () => ({ ...detectDisplay(process.stderr, process.env, false), lang });
@@ -123,6 +126,7 @@ async function exploreVariant(
     ...flags,
     programs,
     signal: interruptSignal(),
+    workerSettings: chooseWorkers(command, (note) => notes.push(note[lang])),
     onProgress: (progress, milliseconds, budget, trial) =>
       status.update(() =>
         trial ? trialProgressText(trial, progress, lang) : progressText(progress, milliseconds, budget, lang),
@@ -135,6 +139,7 @@ async function exploreVariant(
       throw explainStoppedSearch(error, file.name, lang, toCommand);
     })
     .finally(() => status.end());
+  for (const note of notes) writeStderr(`inbox-sim: ${note}\n`);
   const { counterexample, errors } = result.exploration;
   const suggestReplay = (example: Counterexample, token: string | null | undefined) =>
     suggestRunCommand(`${quoteArgument(file.target)} --replay ${token}`, example, flags);

@@ -86,7 +86,10 @@ export function listNotes(result: CheckedCondition, wording: Wording): string[] 
 }
 
 /** Why a condition did not finish; null if it did, or if only the budget or the user stopped it. */
-export function describeObstacle({ unfinished }: CheckedCondition, wording: Wording): string | null {
+export function describeObstacle(
+  { unfinished }: Pick<CheckedCondition, 'unfinished'>,
+  wording: Wording,
+): string | null {
   const { outcome, endless, conditions } = wording.exploration;
   const { exploration, run } = unfinished ?? {};
   const limit = exploration?.exceededLimit ?? (run && eventsOf(run.trace, 'run-stopped')[0]);

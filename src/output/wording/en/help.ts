@@ -85,6 +85,8 @@ export const help = {
       'stop after this many schedules or this much time (default: 10000 schedules, or one minute with --program or --postgres)',
     sample: 'try this many random schedules instead of all',
     seed: 'seed for the random schedules',
+    workers:
+      'number of processes that test the conditions of --entry or --module (default: based on CPU cores and memory; 1 with --module)',
     save: 'save the shortest failing schedule as a scenario',
   },
   play: {

@@ -4,10 +4,11 @@ import { CONDITIONS, type Condition, listConditions, type SurvivesItem } from '.
 import type { LocalText } from '../../../common/model/text.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Exploration } from '../exploration.js';
+import type { DelegatedPlan, TrialDelegate, TrialDepths, TrialRequest } from './delegation.js';
 import { planConditions } from './plan.js';
 import { listViolated } from './search-trial.js';
-import type { ConditionPlan, Prerequisite, TrialFailure, TrialOutcome } from './trial.js';
-import { type DeepeningContext, type TrialDepths, TrialLog } from './trial-log.js';
+import type { ConditionPlan, Prerequisite, Trial, TrialFailure, TrialOutcome } from './trial.js';
+import { type DeepeningContext, TrialLog } from './trial-log.js';
 
 export interface ConditionResult {
   readonly condition: Condition;
@@ -30,6 +31,7 @@ export interface ConditionResult {
 export interface ChecklistContext extends DeepeningContext {
   /** Called before each trial. */
   onTrial?(condition: Condition, number: number, count: number): void;
+  readonly delegate?: TrialDelegate | undefined;
 }
 
 /** `hasFailure` says whether the ordinary search or an earlier condition has failed. */
@@ -46,6 +48,7 @@ const fixOthersFirst: LocalText = {
 export class ConditionChecker {
   readonly #plans: ReadonlyMap<Condition, ConditionPlan>;
   readonly #log: TrialLog;
+  readonly #delegated: DelegatedPlan | undefined;
   readonly #untestable = new Set<Condition>();
 
   /** `base` is that of the ordinary search. */
@@ -55,7 +58,8 @@ export class ConditionChecker {
     readonly context: ChecklistContext,
   ) {
     this.#plans = planConditions(base, listConditions(survives));
-    this.#log = new TrialLog(context);
+    this.#delegated = context.delegate?.openPlan(base, listConditions(survives));
+    this.#log = new TrialLog(base, context);
     for (const [condition, { kind }] of this.#plans) if (kind === 'untested') this.#untestable.add(condition);
   }
 
@@ -64,20 +68,20 @@ export class ConditionChecker {
     return this.#untestable.has(condition);
   }
 
+  /** Lets workers start on the trials that `check` will reach if nothing fails. */
+  announce(chooseDepths: DepthChooser): void {
+    this.#delegated?.expect(this.#listRequests(null, new Set(), chooseDepths));
+  }
+
   /** `ordinary` is the search of the scenario as it is written. */
   async check(ordinary: Exploration, chooseDepths: DepthChooser): Promise<ConditionResult[]> {
     const failed = new Set<Prerequisite>(listViolated(ordinary).length > 0 ? ['faults'] : []);
     const failsAnyway = failed.size > 0 && ordinary.counterexample?.faults === 0;
     const results: ConditionResult[] = [];
     for (const [condition, plan] of this.#plans) {
-      const isBlocked = failsAnyway && plan.kind === 'trials';
-      const usablePlan: ConditionPlan = isBlocked ? { kind: 'untested', why: fixOthersFirst } : plan;
-      const summary = await this.#checkCondition(
-        condition,
-        usablePlan,
-        failed,
-        chooseDepths(condition, failed.size > 0),
-      );
+      const isPointless = failsAnyway && plan.kind === 'trials';
+      const usablePlan: ConditionPlan = isPointless ? { kind: 'untested', why: fixOthersFirst } : plan;
+      const summary = await this.#checkCondition(condition, usablePlan, failed, chooseDepths);
       if (summary.status === 'failed') failed.add(condition);
       if (summary.status === 'untested' && !summary.isBlocked) this.#untestable.add(condition);
       results.push({ condition, isListed: this.survives.includes(condition), ...summary });
@@ -89,9 +93,10 @@ export class ConditionChecker {
     condition: Condition,
     plan: ConditionPlan,
     failed: ReadonlySet<Prerequisite>,
-    depths: TrialDepths,
+    chooseDepths: DepthChooser,
   ): Promise<Summary> {
     if (plan.kind !== 'trials') return { status: plan.kind, tested: [], notes: [plan.why], ...markBlocked([plan.why]) };
+    const depths = chooseDepths(condition, failed.size > 0);
     const tested: LocalText[] = [];
     const notes = [...plan.notes];
     const gaps: LocalText[] = [];
@@ -99,12 +104,17 @@ export class ConditionChecker {
     let unfinished: Summary['unfinished'];
     let hasHeld = false;
     for (const [index, trial] of plan.trials.entries()) {
-      if (trial.needs.some((prerequisite) => failed.has(prerequisite))) {
+      if (isBlocked(trial, failed)) {
         gaps.push(fixOthersFirst);
         continue;
       }
-      const onStart = () => this.context.onTrial?.(condition, index + 1, plan.trials.length);
-      const { outcome, depth } = await this.#log.perform(trial, depths, onStart);
+      const start = () => {
+        this.context.onTrial?.(condition, index + 1, plan.trials.length);
+        if (!this.#log.mayDelegate(trial, depths)) return undefined;
+        const request = { condition, id: trial.id, depths };
+        return this.#delegated?.claim(request, this.#listRequests(trial, failed, chooseDepths));
+      };
+      const { outcome, depth } = await this.#log.perform(trial, depths, start);
       if (outcome.kind === 'failed') return { status: 'failed', tested: [], notes: [], failure: outcome.failure };
       if (depth !== undefined) reachedDepths.push(depth);
       if (outcome.kind === 'held') {
@@ -124,6 +134,23 @@ export class ConditionChecker {
     if (gaps.length > 0) return { status: 'untested', ...details, ...markBlocked(gaps) };
     return { status: hasHeld ? 'held' : 'not-applicable', ...details };
   }
+
+  /** The trials after `current` that a worker could perform. */
+  #listRequests(current: Trial | null, failed: ReadonlySet<Prerequisite>, chooseDepths: DepthChooser): TrialRequest[] {
+    const planned = [...this.#plans].flatMap(([condition, plan]) => {
+      if (plan.kind !== 'trials') return [];
+      const depths = chooseDepths(condition, failed.size > 0);
+      return plan.trials.map((trial) => ({ condition, trial, depths }));
+    });
+    return planned
+      .slice(planned.findIndex(({ trial }) => trial === current) + 1)
+      .filter(({ trial, depths }) => !isBlocked(trial, failed) && this.#log.mayDelegate(trial, depths))
+      .map(({ condition, trial, depths }) => ({ condition, id: trial.id, depths }));
+  }
+}
+
+function isBlocked({ needs }: Trial, failed: ReadonlySet<Prerequisite>): boolean {
+  return needs.some((prerequisite) => failed.has(prerequisite));
 }
 
 function markBlocked(gaps: readonly LocalText[]): Pick<Summary, 'isBlocked'> {

@@ -1,15 +1,11 @@
 // A trial may be performed several times, each time with deeper searches. They continue where they had stopped.
 
+import { countStatements } from '../../../common/model/program-module.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Exploration } from '../exploration.js';
+import type { ClaimedTrial, SearchRequest, TrialDepths } from './delegation.js';
 import { listViolated } from './search-trial.js';
 import type { Trial, TrialBound, TrialContext, TrialOutcome } from './trial.js';
-
-export interface TrialDepths {
-  readonly search: number;
-  /** See `TrialBound.isControl`. */
-  readonly control: number;
-}
 
 export interface TrialResult {
   readonly outcome: TrialOutcome;
@@ -17,60 +13,138 @@ export interface TrialResult {
   readonly depth?: number;
 }
 
-export interface DeepeningContext extends Omit<TrialContext, 'search'> {
-  /** Continues `earlier`, if it is given. */
-  search(base: BaseScenario, bound: TrialBound, earlier?: Exploration): Promise<Exploration>;
+export interface SearchContinuation {
+  /** The search to continue. */
+  readonly earlier: Exploration | undefined;
+  /** Polled during the search. True ends it, because its result is no longer needed. */
+  readonly isObsolete: () => boolean;
 }
 
-interface Entry extends TrialResult {
+export interface DeepeningContext extends Omit<TrialContext, 'search'> {
+  search(base: BaseScenario, bound: TrialBound, continuation: SearchContinuation): Promise<Exploration>;
+}
+
+export interface Attempt {
+  readonly outcome: TrialOutcome;
   /** The depths at which its searches stopped; infinite if they could go no deeper. */
   readonly limits: TrialDepths;
+  readonly searches: readonly SearchRequest[];
 }
+
+interface Entry extends TrialResult, Pick<Attempt, 'limits'> {}
+
+interface StoredSearch {
+  readonly exploration: Exploration;
+  /** How many statements the modules had sent when it began. A new one may change which times a recovery tries. */
+  readonly statementCount: number;
+}
+
+const unlimited = Number.POSITIVE_INFINITY;
 
 export class TrialLog {
   readonly #entries = new Map<Trial, Entry>();
-  readonly #searches = new Map<string, Exploration>();
+  readonly #searches = new Map<string, StoredSearch>();
 
-  constructor(readonly context: DeepeningContext) {}
+  constructor(
+    readonly base: BaseScenario,
+    readonly context: DeepeningContext,
+  ) {}
 
-  /** Calls `onStart` unless the earlier result stands. */
-  async perform(trial: Trial, depths: TrialDepths, onStart: () => void): Promise<TrialResult> {
+  /** Whether the trial has to be performed, and has not shown a violation at a lower depth. */
+  mayDelegate(trial: Trial, depths: TrialDepths): boolean {
     const earlier = this.#entries.get(trial);
-    if (earlier && earlier.limits.search >= depths.search && earlier.limits.control >= depths.control) return earlier;
-    onStart();
-    if (!(await this.context.shouldContinue())) {
-      if (earlier?.outcome.kind === 'failed') return earlier;
-      return { outcome: { kind: 'incomplete' }, depth: earlier?.depth ?? 0 };
-    }
-    const limits = { search: Number.POSITIVE_INFINITY, control: Number.POSITIVE_INFINITY };
-    const search = async (base: BaseScenario, bound: TrialBound) => {
-      const kind = bound.isControl ? 'control' : 'search';
-      const maxDepth = Math.min(depths[kind], bound.maxDepth ?? Number.POSITIVE_INFINITY);
-      const exploration = await this.#search(base, { ...bound, maxDepth });
-      if (mayDeepen(exploration) && maxDepth !== bound.maxDepth) limits[kind] = maxDepth;
-      return exploration;
-    };
-    const outcome = await trial.perform({ ...this.context, search });
+    return !earlier || (!reaches(earlier, depths) && !('failure' in earlier.outcome));
+  }
+
+  /** Calls `start` unless the earlier result stands. */
+  async perform(trial: Trial, depths: TrialDepths, start: () => ClaimedTrial | undefined): Promise<TrialResult> {
+    const earlier = this.#entries.get(trial);
+    if (earlier && reaches(earlier, depths)) return earlier;
+    const attempt = await this.#attemptOrAdopt(trial, depths, start());
     // A deeper control that could not finish does not refute the failure.
-    if (outcome.kind === 'incomplete' && earlier?.outcome.kind === 'failed') return earlier;
+    const isUnfinished = !attempt || attempt.outcome.kind === 'incomplete';
+    if (isUnfinished && earlier?.outcome.kind === 'failed') return earlier;
+    if (!attempt) return { outcome: { kind: 'incomplete' }, depth: earlier?.depth ?? 0 };
+    const { outcome, limits } = attempt;
     // A trial may have several searches, so only its earlier result says what all of them have finished.
-    const depth = outcome.kind === 'incomplete' ? (earlier?.depth ?? 0) : limits.search;
+    const depth = isUnfinished ? (earlier?.depth ?? 0) : limits.search;
     const entry = { outcome, limits, ...(Number.isFinite(depth) && { depth }) };
     this.#entries.set(trial, entry);
     return entry;
   }
 
-  async #search(base: BaseScenario, bound: TrialBound): Promise<Exploration> {
-    const { maxFaults, runsLast, faults, maxDepth = Number.POSITIVE_INFINITY } = bound;
-    const key = JSON.stringify([base.source, base.origin?.derivation, maxFaults, runsLast, faults]);
-    const earlier = this.#searches.get(key);
-    if (earlier && (!mayDeepen(earlier) || (earlier.depth ?? 0) >= maxDepth)) return earlier;
-    const exploration = await this.context.search(base, bound, earlier);
+  /** Performs the trial, without an entry in the log. */
+  async attempt(trial: Trial, depths: TrialDepths, isObsolete = () => false): Promise<Attempt> {
+    const limits = { search: unlimited, control: unlimited };
+    const searches: SearchRequest[] = [];
+    const search = async (base: BaseScenario, bound: TrialBound) => {
+      const kind = bound.isControl ? 'control' : 'search';
+      const maxDepth = Math.min(depths[kind], bound.maxDepth ?? unlimited);
+      const request = { key: identifySearch(base, bound), maxDepth };
+      searches.push(request);
+      const exploration = await this.#search(base, bound, request, isObsolete);
+      if (mayDeepen(exploration) && maxDepth !== bound.maxDepth) limits[kind] = maxDepth;
+      return exploration;
+    };
+    const shouldContinue = async () => (await this.context.shouldContinue()) && !isObsolete();
+    return { outcome: await trial.perform({ ...this.context, search, shouldContinue }), limits, searches };
+  }
+
+  /**
+   * Never waits for a worker, which may be slow or come back without a result. Both perform the trial, and the first result
+   * counts. Returns null if the search has been stopped.
+   */
+  async #attemptOrAdopt(trial: Trial, depths: TrialDepths, claim: ClaimedTrial | undefined): Promise<Attempt | null> {
+    const stored = this.#listUsableSearches();
+    const findResult = () => {
+      const result = claim?.findResult();
+      // A stored search may have gone deeper than the worker's.
+      return result?.searches.some(({ key, maxDepth }) => answers(stored.get(key), maxDepth)) ? null : result;
+    };
+    const isObsolete = () => Boolean(findResult());
+    const mayStart = (await this.context.shouldContinue()) && !isObsolete();
+    const own = mayStart ? await this.attempt(trial, depths, isObsolete) : null;
+    if (own && own.outcome.kind !== 'incomplete') return own;
+    const result = findResult();
+    if (!claim || !result) return own;
+    claim.adoptFacts();
+    this.context.onWork?.(result.work);
+    return result;
+  }
+
+  #listUsableSearches(): Map<string, Exploration> {
+    const current = countStatements(this.base.scenario.processes);
+    const usable = [...this.#searches].filter(([, { statementCount }]) => statementCount === current);
+    return new Map(usable.map(([key, { exploration }]) => [key, exploration]));
+  }
+
+  async #search(
+    base: BaseScenario,
+    bound: TrialBound,
+    { key, maxDepth }: SearchRequest,
+    isObsolete: () => boolean,
+  ): Promise<Exploration> {
+    const earlier = this.#listUsableSearches().get(key);
+    if (earlier && answers(earlier, maxDepth)) return earlier;
+    this.#searches.delete(key);
+    const statementCount = countStatements(this.base.scenario.processes);
+    const exploration = await this.context.search(base, { ...bound, maxDepth }, { earlier, isObsolete });
     if (exploration.complete || exploration.deepen || listViolated(exploration).length > 0)
-      this.#searches.set(key, exploration);
-    else this.#searches.delete(key);
+      this.#searches.set(key, { exploration, statementCount });
     return exploration;
   }
+}
+
+function identifySearch({ source, origin }: BaseScenario, { maxFaults, runsLast, faults }: TrialBound): string {
+  return JSON.stringify([source, origin?.derivation, maxFaults, runsLast, faults]);
+}
+
+function reaches({ limits }: Entry, depths: TrialDepths): boolean {
+  return limits.search >= depths.search && limits.control >= depths.control;
+}
+
+function answers(stored: Exploration | undefined, maxDepth: number): boolean {
+  return stored !== undefined && (!mayDeepen(stored) || (stored.depth ?? 0) >= maxDepth);
 }
 
 /** One violation is enough. */

@@ -10,7 +10,7 @@ import type { OutageTarget } from '../../scenario/challenge.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
 import type { Exploration } from '../exploration.js';
-import type { WorkLog } from '../free-run/work-log.js';
+import type { FinishedWork } from '../free-run/work-log.js';
 import type { Workload } from './inputs.js';
 
 /** What a challenge's own keys set. Each one replaces what the planner would derive. */
@@ -55,7 +55,7 @@ export interface TrialContext {
   /** Called after each single run. */
   onRun?(run: Run): void;
   /** Gets the code that each single run has reached. */
-  onWork?(work: WorkLog): void;
+  onWork?(work: FinishedWork): void;
   /** Called for each excused failure, even if the trial goes on with other inputs and holds. */
   onExcused?(failure: TrialFailure): void;
 }

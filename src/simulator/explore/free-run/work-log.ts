@@ -44,6 +44,8 @@ export interface CrashPath {
   readonly moves: readonly Move[];
 }
 
+export type FinishedWork = Pick<WorkLog, 'inSchedules' | 'inRecovery'>;
+
 export class WorkLog {
   readonly inSchedules = new Set<string>();
   readonly inRecovery = new Set<string>();
@@ -80,7 +82,7 @@ export class WorkLog {
   }
 
   /** Adds the work of another scenario with the same code. `findProcess` maps its processes to ours. */
-  merge(other: WorkLog, findProcess = (name: string) => name): void {
+  merge(other: FinishedWork, findProcess = (name: string) => name): void {
     for (const phase of ['inSchedules', 'inRecovery'] as const)
       for (const work of other[phase]) {
         const [verb, program = '', ...rest] = work.split(' ');

@@ -1,3 +1,4 @@
+import { countStatements } from '../../../common/model/program-module.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ExplorableModule } from '../free-run/module-loop.js';
 import { hasIndependentDatabases } from './database-parts.js';
@@ -5,7 +6,6 @@ import { findSqlTraits } from './sql-traits.js';
 
 /** Returns a function that says whether the SQL that modules have sent since then changes what the caches may assume. */
 export function watchSqlTraits(scenario: Scenario): () => boolean {
-  const countStatements = () => scenario.processes.reduce((sum, { module }) => sum + (module?.statements.size ?? 0), 0);
   const describeTraits = () => JSON.stringify([findSqlTraits(scenario), hasIndependentDatabases(scenario)]);
   const countBusySites = () =>
     scenario.processes.reduce(
@@ -14,11 +14,11 @@ export function watchSqlTraits(scenario: Scenario): () => boolean {
     );
   const busySiteCount = countBusySites();
   const initialTraits = describeTraits();
-  let statementCount = countStatements();
+  let statementCount = countStatements(scenario.processes);
   let hasChanged = false;
   return () => {
-    if (statementCount !== countStatements()) hasChanged ||= describeTraits() !== initialTraits;
-    statementCount = countStatements();
+    if (statementCount !== countStatements(scenario.processes)) hasChanged ||= describeTraits() !== initialTraits;
+    statementCount = countStatements(scenario.processes);
     return hasChanged || countBusySites() !== busySiteCount;
   };
 }

@@ -1,11 +1,14 @@
-// More instances, faults, fault kinds or depth must never turn a violation into a complete pass.
+// More instances, faults, fault kinds or depth must never turn a violation into a complete pass. More workers must change
+// nothing.
 
 import { describe, expect, test } from 'vitest';
 import { mutateCode } from '../../../../src/app/challenge/mutants/mutations.js';
 import { seededRandom } from '../../../../src/common/base/random.js';
 import { type ExploreOptions, exploreScenario, type Handler, ScenarioError } from '../../../../src/index.js';
+import { serviceFile, serviceNames } from '../../../support/entries/services.js';
 import { designs } from '../../../support/modules/designs.js';
 import { search, violated } from '../../../support/modules/scenarios.js';
+import { withWorkersAhead } from '../../../support/modules/workers.js';
 
 const insert = 'INSERT INTO stored VALUES (:event_id) ON CONFLICT DO NOTHING';
 
@@ -130,3 +133,27 @@ test.for(Object.entries({ ...designs, store }))(
     expect(searchedCount).not.toBe(0);
   },
 );
+
+test('any number of workers gives the same result for a service', {
+  tags: 'slow',
+  timeout: casesPerDesign * 300_000,
+}, async () => {
+  const random = seededRandom(Number(process.env.INBOX_SIM_SEED ?? 1));
+  const names = [...serviceNames];
+  let adoptedTotal = 0;
+  for (let count = 0; count < casesPerDesign && names.length > 0; count++) {
+    const [name = ''] = names.splice(random(names.length), 1);
+    const entries = { service: serviceFile(name, 'index.cjs') };
+    const options: ExploreOptions = { entries, thorough: true, depth: 1 + random(2), faults: ['crash-after'] };
+    const searchWith = (workers: number) =>
+      exploreScenario(serviceFile(name, 'scenario.yaml'), { ...options, workers }).catch(String);
+    const workers = 2 + random(2);
+    const { result, adoptedCount } = await withWorkersAhead(
+      () => searchWith(workers),
+      () => random(2) === 0,
+    );
+    expect(result, name).toEqual(await searchWith(1));
+    adoptedTotal += adoptedCount;
+  }
+  expect(adoptedTotal).not.toBe(0);
+});

@@ -1,0 +1,54 @@
+import { limits } from '../common/base/limits.js';
+import { findInstanceSpec } from '../common/model/instance-name.js';
+import type { DatabaseServer } from '../servers/postgres/database.js';
+import type { DeepeningContext } from '../simulator/explore/conditions/trial-log.js';
+import type { Exploration } from '../simulator/explore/exploration.js';
+import type { StatelessOptions } from '../simulator/explore/stateless/explore-stateless.js';
+import type { ExternalHandlers } from '../simulator/explore/stateless/program-setup.js';
+import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
+
+export interface TrialSearchOptions
+  extends Pick<StatelessOptions, 'programs' | 'shouldStop' | 'isOverdue' | 'endsAtLimit'> {
+  readonly signal: AbortSignal;
+  readonly search: (base: BaseScenario, server: DatabaseServer, options: StatelessOptions) => Promise<Exploration>;
+}
+
+/** The search of a trial stays within the bound of the ordinary one, and ends a few schedules after the first violation. */
+export function createTrialSearch(
+  ordinary: Pick<Exploration, 'base' | 'bound'>,
+  server: DatabaseServer,
+  { search, signal, programs, shouldStop, isOverdue, endsAtLimit = false }: TrialSearchOptions,
+): DeepeningContext['search'] {
+  const { faults, crashes } = ordinary.bound;
+  return (base, { maxDepth, isControl, ...trialBound }, { earlier, isObsolete }) => {
+    const maxFaults = Math.min(trialBound.maxFaults, ordinary.bound.maxFaults);
+    let lastSchedule = Number.POSITIVE_INFINITY;
+    const searchOptions: StatelessOptions = {
+      maxDepth,
+      bound: { faults, ...trialBound, maxFaults, crashes: Math.min(crashes, maxFaults) },
+      programs: assignPrograms(base, ordinary.base, programs),
+      signal,
+      isOverdue,
+      endsAtLimit,
+      ignoresErrors: true,
+      avoidsTies: !isControl,
+      shouldStop: async (progress) => {
+        const { foundViolation, executedSchedules } = progress;
+        if (foundViolation)
+          lastSchedule = Math.min(lastSchedule, executedSchedules + limits.grading.schedulesAfterViolation);
+        return (await shouldStop(progress)) || executedSchedules >= lastSchedule || isObsolete();
+      },
+    };
+    return earlier?.deepen?.(searchOptions) ?? search(base, server, searchOptions);
+  };
+}
+
+/** An added instance runs the same external handler as its original. */
+function assignPrograms(derived: BaseScenario, original: BaseScenario, programs: ExternalHandlers): ExternalHandlers {
+  return new Map(
+    derived.scenario.processes.flatMap(({ name }) => {
+      const program = programs.get(findInstanceSpec(name, original.scenario.processes)?.name ?? name);
+      return program ? [[name, program] as const] : [];
+    }),
+  );
+}

@@ -1,0 +1,61 @@
+// What the main process of a search and its workers send each other.
+
+import type { LimitOptions } from '../../app/limits.js';
+import type { ScenarioFile } from '../../app/scenario-files.js';
+import type { Condition } from '../../common/model/survives.js';
+import { digest, type Reactions } from '../../modules/instance/input-history.js';
+import type { ModuleFacts } from '../../modules/scope/module-facts.js';
+import type { NamedEntry } from '../../modules/scope/named-entries.js';
+import type { DelegatedResult, TrialRequest } from '../../simulator/explore/conditions/delegation.js';
+import type { FaultBound } from '../../simulator/explore/search/bound.js';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+
+/** The files of a search. A worker loads them itself. */
+export interface SearchFiles {
+  readonly file: ScenarioFile;
+  readonly modules: readonly string[];
+  readonly entries: readonly NamedEntry[];
+}
+
+export interface WorkerSetup extends SearchFiles {
+  readonly limits: LimitOptions;
+  readonly bound: FaultBound;
+  /** The budget of each search, if it is a number of schedules. The main process watches a time budget. */
+  readonly maxSchedules: number;
+}
+
+/** Everything from which the trials were derived. A list of facts has one item for each module. */
+export interface PlanDescription extends Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'recovery'> {
+  /** Shows a worker that a file has changed since the search began. */
+  readonly scenarioDigest: string;
+  readonly conditions: readonly Condition[];
+  readonly facts: readonly ModuleFacts[];
+}
+
+export interface TrialJob {
+  readonly plan: PlanDescription;
+  readonly trial: TrialRequest;
+  readonly facts: readonly ModuleFacts[];
+}
+
+export interface JobResult {
+  readonly trial: DelegatedResult;
+  readonly modules: readonly { readonly facts: ModuleFacts; readonly reactions: Reactions }[];
+}
+
+export type ToWorker =
+  | { readonly kind: 'setup'; readonly setup: WorkerSetup }
+  | { readonly kind: 'job'; readonly job: TrialJob }
+  /** The job ends soon, without a result. */
+  | { readonly kind: 'cancel' };
+
+export type FromWorker =
+  | { readonly kind: 'ready' }
+  | { readonly kind: 'memory'; readonly bytes: number }
+  /** Null leaves the trial to the main process. */
+  | { readonly kind: 'done'; readonly result: JobResult | null };
+
+export function digestScenario(scenario: Scenario): string {
+  return digest(JSON.stringify(scenario, (_, value) => (typeof value === 'bigint' ? String(value) : value)));
+}

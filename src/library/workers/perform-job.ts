@@ -1,0 +1,101 @@
+// One trial in a worker. It starts from nothing but its job, so its result does not depend on the worker's earlier ones.
+
+import { loadFile } from '../../app/load.js';
+import { createTrialSearch } from '../../app/trial-search.js';
+import { present } from '../../common/base/assert.js';
+import { yieldIfDue } from '../../common/base/event-loop.js';
+import { listUncaughtErrors, setSetupChecks } from '../../common/model/program-module.js';
+import { listCurrentModules } from '../../modules/scope/loaded-module.js';
+import { addFacts, type ModuleFacts, readFacts } from '../../modules/scope/module-facts.js';
+import { describeObstacle } from '../../output/report/explore/checklist.js';
+import { wordings } from '../../output/wording/wordings.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { DelegatedResult } from '../../simulator/explore/conditions/delegation.js';
+import { planConditions } from '../../simulator/explore/conditions/plan.js';
+import type { TrialOutcome } from '../../simulator/explore/conditions/trial.js';
+import { type DeepeningContext, TrialLog } from '../../simulator/explore/conditions/trial-log.js';
+import { explore } from '../../simulator/explore/explore.js';
+import type { FinishedWork } from '../../simulator/explore/free-run/work-log.js';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
+import { digestScenario, type JobResult, type TrialJob, type WorkerSetup } from './messages.js';
+
+/** Call it with modules that have not run yet. Returns null for a trial that the main process has to perform. */
+export async function performJob(
+  { plan, trial: request, facts }: TrialJob,
+  setup: WorkerSetup,
+  server: DatabaseServer,
+  stop: AbortController,
+): Promise<JobResult | null> {
+  const { scenarioDigest, conditions, facts: planFacts, ...target } = plan;
+  const { scenario } = loadFile(setup.file, 'en');
+  if (digestScenario(scenario) !== scenarioDigest) return null;
+  const base = { ...target, source: setup.file.text, scenario };
+  setSetupChecks(scenario.processes, 'off');
+  learn(planFacts);
+  const planned = planConditions(base, conditions).get(request.condition);
+  const trial = planned?.kind === 'trials' && planned.trials.find(({ id }) => id === request.id);
+  if (!trial) return null;
+  learn(facts);
+  const errorCount = listUncaughtErrors(scenario.processes).length;
+  const work: FinishedWork = { inSchedules: new Set(), inRecovery: new Set() };
+  const log = new TrialLog(base, createContext(base, setup, server, stop, work));
+  const attempt = await log.attempt(trial, request.depths);
+  const outcome = toPlainOutcome(attempt.outcome);
+  if (!outcome || stop.signal.aborted || listUncaughtErrors(scenario.processes).length > errorCount) return null;
+  return {
+    trial: { ...attempt, outcome, work },
+    modules: listCurrentModules().map((module) => ({ facts: readFacts(module), reactions: module.reactions.next })),
+  };
+}
+
+function learn(facts: readonly ModuleFacts[]): void {
+  for (const [index, module] of listCurrentModules().entries()) addFacts(module, present(facts[index], 'facts'));
+}
+
+/** The first violation ends the job, even if a control might excuse it. */
+function createContext(
+  base: BaseScenario,
+  { bound, maxSchedules }: WorkerSetup,
+  server: DatabaseServer,
+  stop: AbortController,
+  work: FinishedWork,
+): DeepeningContext {
+  const { signal } = stop;
+  const shouldContinue = async () => {
+    await yieldIfDue();
+    return !signal.aborted;
+  };
+  const search = createTrialSearch({ base, bound }, server, {
+    search: explore,
+    signal,
+    programs: new Map(),
+    endsAtLimit: true,
+    isOverdue: () => signal.aborted,
+    shouldStop: async ({ foundViolation, executedSchedules }) => {
+      if (foundViolation) stop.abort();
+      return !(await shouldContinue()) || executedSchedules >= maxSchedules;
+    },
+  });
+  const onWork = (done: FinishedWork) => {
+    for (const phase of ['inSchedules', 'inRecovery'] as const) for (const piece of done[phase]) work[phase].add(piece);
+  };
+  return {
+    server,
+    signal,
+    shouldContinue,
+    onWork,
+    onExcused: () => stop.abort(),
+    search: async (derived, trialBound, continuation) => {
+      const exploration = await search(derived, trialBound, continuation);
+      onWork(exploration.work);
+      return exploration;
+    },
+  };
+}
+
+/** Returns null if the report needs the runs behind the outcome. */
+function toPlainOutcome(outcome: TrialOutcome): DelegatedResult['outcome'] | null {
+  if (outcome.kind === 'failed' || outcome.kind === 'excused') return null;
+  if (outcome.kind !== 'incomplete') return outcome;
+  return describeObstacle({ unfinished: outcome }, wordings.en) === null ? { kind: 'incomplete' } : null;
+}

@@ -1,0 +1,51 @@
+// Imports the files that `--module` names.
+
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { LocalText } from '../../common/model/text.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import type { Programs } from '../program-types.js';
+import { divertLogs } from '../sandbox/log-patches.js';
+import { patchBuiltInModules, patchGlobals } from '../sandbox/turn.js';
+
+type ToError = (problem: LocalText) => Error;
+
+const typeScriptFile = /\.[cm]?tsx?$/;
+const typeScriptErrors = /UNKNOWN_FILE_EXTENSION|TYPESCRIPT|TYPE_STRIPPING/;
+
+export async function importPrograms(paths: readonly string[], toError: ToError): Promise<Programs> {
+  process.setSourceMapsEnabled(true);
+  const reverts = [patchBuiltInModules(), patchGlobals(), divertLogs()];
+  const entries: [string, unknown][] = [];
+  try {
+    for (const path of paths) {
+      const { default: defaultExport, ...namedExports } = await importFile(path, toError);
+      // Node does not detect every export of a CommonJS module.
+      entries.push(...Object.entries({ ...Object(defaultExport), ...namedExports }));
+    }
+  } finally {
+    for (const revert of reverts.reverse()) revert();
+  }
+  return Object.fromEntries(entries.filter(([, value]) => typeof value === 'function')) as Programs;
+}
+
+async function importFile(path: string, toError: ToError): Promise<Record<string, unknown>> {
+  const name = escapeControlChars(path);
+  if (!existsSync(path)) throw toError({ en: `there is no file ${name}`, ru: `файла ${name} нет` });
+  try {
+    return await import(pathToFileURL(resolve(path)).href);
+  } catch (error) {
+    const { code = '' } = Object(error) as { readonly code?: string };
+    if (!typeScriptFile.test(path) || !typeScriptErrors.test(code))
+      throw toError({
+        en: `cannot import ${name}:\n  ${error}`,
+        ru: `не удалось импортировать ${name}:\n  ${error}`,
+      });
+    const loader = 'NODE_OPTIONS="--import tsx"';
+    throw toError({
+      en: `Node ${process.versions.node} cannot import the TypeScript in ${name}. Compile it and pass the .js file, or install tsx and set ${loader}. Node 22.18 and later import TypeScript that has only erasable syntax.`,
+      ru: `Node ${process.versions.node} не может импортировать TypeScript из ${name}. Скомпилируйте его и передайте файл .js или установите tsx и задайте ${loader}. Node 22.18 и новее импортируют TypeScript, из которого достаточно стереть типы.`,
+    });
+  }
+}
