@@ -7,11 +7,11 @@ import type { Picture } from '../../output/picture/picture.js';
 import { describeMissedGoal } from '../../output/report/challenge/ending.js';
 import { localText } from '../../output/report/picture/local-text.js';
 import { buildPicture } from '../../output/report/picture/picture.js';
-import type { Culprit } from '../../output/wording/challenge-culprit.js';
+import type { LossAdvice } from '../../output/wording/challenge-culprit.js';
 import { runBranch } from '../../simulator/engine/run.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import type { Loss } from '../challenge/culprit/screening.js';
-import { canFindCulprit, findCulprit } from '../challenge/culprit/search.js';
+import { canFindCulprit, findAdvice } from '../challenge/culprit/search.js';
 import { applyPartTexts, type PartTexts } from '../challenge/edited-challenge.js';
 import { scoreMoves } from '../challenge/moves.js';
 import { attackAndDiagnose, type DiagnosedResult } from '../diagnosis/verdict.js';
@@ -118,10 +118,10 @@ export async function attackCode(
 export async function findFaultyLine(
   { source, texts, loss }: FixAttempt & { readonly loss: Loss },
   { lang, signal, engine, onProgress }: PlaygroundContext<number>,
-): Promise<Culprit | null> {
+): Promise<LossAdvice | null> {
   const loaded = loadSource(source, lang);
   const { server } = await engine({ withoutScenarioTimeout: true });
-  return withExplainedErrors(findCulprit(loaded, texts, loss, server, { signal, onProgress }), loaded);
+  return withExplainedErrors(findAdvice(loaded, texts, loss, server, { signal, onProgress }), loaded);
 }
 
 async function runAndDraw(

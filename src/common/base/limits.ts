@@ -225,10 +225,10 @@ export const limits = {
   },
   /** The search for the faulty line of a losing solution. */
   culprit: {
-    /** The edits that are tried on single runs. */
-    candidates: 60,
-    /** Those of them that may be graded in full. */
-    gradedCandidates: 6,
+    /** For each round of the search: the edits that are tried on single runs, and those that may be graded in full. */
+    namedLines: { tried: 30, graded: 3 },
+    anyLine: { tried: 60, graded: 6 },
+    keys: { tried: 20, graded: 2 },
     /** A longer part is not edited, because the number of its moves is quadratic. */
     instructions: 60,
   },

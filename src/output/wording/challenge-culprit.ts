@@ -16,7 +16,36 @@ export interface Culprit {
   readonly correctedLine: string | null;
 }
 
-export function listCulpritLines({ part, line, lastLine }: Culprit): { part: string; line: number }[] {
+export interface PartLine {
+  readonly part: string;
+  readonly line: number;
+}
+
+export type LineResult = 'finds' | 'finds-nothing' | 'writes' | 'writes-nothing' | 'waits' | 'rejected' | 'fails';
+
+/** How a culprit bears on an explanation that names other lines. */
+export interface CulpritLink {
+  /** The first statement of the failing run whose result changes with the edit. */
+  readonly change: (PartLine & { readonly result: LineResult; readonly newResult: LineResult }) | null;
+}
+
+/** What the search after a loss has found. */
+export type LossAdvice =
+  | { readonly kind: 'culprit'; readonly culprit: Culprit; readonly link: CulpritLink | null }
+  /** `missing` names one thing that the author's solution does, and this one does not. */
+  | { readonly kind: 'no-line'; readonly missing: LocalText | null };
+
+/** Whether the reader can see the numbers of a part's lines. A solution file may lack a part. */
+export type Numbering = (part: string) => boolean;
+
+/** The lines that an editor marks besides the culprit: those that the advice names, or else those of the explanation. */
+export function listLinkedLines(advice: LossAdvice | null, explained: readonly PartLine[]): readonly PartLine[] {
+  if (advice?.kind !== 'culprit') return explained;
+  if (!advice.link) return [];
+  return advice.link.change ? [advice.link.change] : explained;
+}
+
+export function listCulpritLines({ part, line, lastLine }: Culprit): PartLine[] {
   return Array.from({ length: lastLine - line + 1 }, (_, index) => ({ part, line: line + index }));
 }
 
@@ -24,26 +53,61 @@ export function isGap({ edit }: Culprit): boolean {
   return edit === 'add-before' || edit === 'add-after';
 }
 
-/** Returns a sentence without its final punctuation. */
-export function describeCulprit({ part, edit, line, lastLine }: Culprit): LocalText {
+function describePart(part: string): LocalText {
   const owner = part.slice(part.indexOf(':') + 1);
-  const where = part.startsWith('schema:')
+  return part.startsWith('schema:')
     ? { en: `in the tables of ${owner}`, ru: `в таблицах ${owner}` }
     : { en: `in the code of ${owner}`, ru: `в коде ${owner}` };
-  const lines =
+}
+
+/** Returns a sentence without its final punctuation. Without `isNumbered`, the caller must quote the line below it. */
+export function describeCulprit({ part, edit, line, lastLine }: Culprit, isNumbered = true): LocalText {
+  const where = describePart(part);
+  const numbered =
     line === lastLine
       ? { en: `line ${line}`, ru: `строку ${line}` }
       : { en: `lines ${line}–${lastLine}`, ru: `строки ${line}–${lastLine}` };
+  const lines = isNumbered ? numbered : { en: 'this line', ru: 'эту строку' };
+  const added = { en: 'Adding a line here', ru: 'добавить здесь строку' };
   const action = {
     change: { en: `Changing ${lines.en}`, ru: `изменить ${lines.ru}` },
     move: { en: `Moving ${lines.en}`, ru: `перенести ${lines.ru}` },
     remove: { en: `Removing ${lines.en}`, ru: `удалить ${lines.ru}` },
-    'add-before': { en: `Adding a line before line ${line}`, ru: `добавить строку перед строкой ${line}` },
-    'add-after': { en: `Adding a line after line ${line}`, ru: `добавить строку после строки ${line}` },
+    'add-before': isNumbered
+      ? { en: `Adding a line before line ${line}`, ru: `добавить строку перед строкой ${line}` }
+      : added,
+    'add-after': isNumbered
+      ? { en: `Adding a line after line ${line}`, ru: `добавить строку после строки ${line}` }
+      : added,
   }[edit];
   return {
     en: `${action.en} ${where.en} is enough to win`,
     ru: `Для победы достаточно ${action.ru} ${where.ru}`,
+  };
+}
+
+const resultTexts: Readonly<Record<LineResult, LocalText>> = {
+  finds: { en: 'finds a row', ru: 'находит строку' },
+  'finds-nothing': { en: 'finds no row', ru: 'ничего не находит' },
+  writes: { en: 'writes a row', ru: 'записывает строку' },
+  'writes-nothing': { en: 'writes nothing', ru: 'ничего не записывает' },
+  waits: { en: 'waits for a lock', ru: 'ждёт блокировку' },
+  rejected: { en: 'is rejected as a duplicate', ru: 'отклоняется как дубль' },
+  fails: { en: 'fails', ru: 'завершается ошибкой' },
+};
+
+export function describeLink({ change }: CulpritLink, numbering: Numbering = () => true): LocalText {
+  if (!change)
+    return {
+      en: 'The explanation says where the failure shows. This edit prevents it, and those lines can stay as they are.',
+      ru: 'В объяснении сказано, где ошибка проявилась. Эта правка её предотвращает, а те строки можно не менять.',
+    };
+  const { part, line, result, newResult } = change;
+  const where = describePart(part);
+  const place = numbering(part) ? { en: `line ${line}`, ru: `строка ${line}` } : { en: 'a statement', ru: 'запрос' };
+  return {
+    en: `In the failing run, ${place.en} ${where.en} ${resultTexts[result].en}. With this edit, it ${resultTexts[newResult].en}.`,
+    ru: `В проигранном прогоне ${place.ru} ${where.ru} ${resultTexts[result].ru}, а с этой правкой ${resultTexts[newResult].ru}.`,
   };
 }
 
@@ -60,6 +124,18 @@ export const culpritTexts = {
     en: 'No single faulty line was found. The fix may take several lines.',
     ru: 'Одну строку с ошибкой найти не удалось. Возможно, нужно исправить несколько.',
   },
+  hintInMenu: (item: string): LocalText => ({
+    en: `For a next step, choose "${item}".`,
+    ru: `Чтобы узнать следующий шаг, выберите «${item}».`,
+  }),
+  hintInGame: {
+    en: 'For a hint, open the challenge without --solution, and choose it in the menu:',
+    ru: 'Чтобы получить подсказку, откройте задачу без --solution и выберите её в меню:',
+  },
+  starterLines: (process: string): LocalText => ({
+    en: `These are lines of the starter code of ${process}, which is not in your file.`,
+    ru: `Это строки исходного кода ${process}: в вашем файле его нет.`,
+  }),
   watchRun: {
     en: 'To see this run with its tables after each step:',
     ru: 'Чтобы посмотреть этот прогон с таблицами после каждого шага:',

@@ -19,22 +19,26 @@ export interface Candidate {
   readonly part: ChallengePart;
   /** The part's edited text. It may have the author's words, so it must never be shown. */
   readonly text: string;
+  readonly kind: Edit['kind'];
   /** What the student is told if this candidate wins. */
   toCulprit(): Culprit;
 }
 
 interface RankedCandidate extends Candidate {
-  readonly kind: Edit['kind'];
   /** How much closer it is to the author's solution. */
   readonly gain: number;
   /** For a change, the share of the instruction that stays. */
   readonly keptShare: number;
 }
 
-const editKinds = ['borrow', 'change', 'move', 'add', 'remove'] as const;
+const editKinds = ['borrow', 'change', 'move', 'add', 'remove', 'key'] as const;
 
-/** Yields distinct candidates that parse, with the likely ones first. */
-export function* listCandidates(scenario: Scenario, texts: PartTexts): Generator<Candidate> {
+/** Yields the distinct candidates that `isWanted` accepts and that parse, with the likely ones first. */
+export function* listCandidates(
+  scenario: Scenario,
+  texts: PartTexts,
+  isWanted = (_candidate: Candidate) => true,
+): Generator<Candidate> {
   const { parts } = present(scenario.challenge, 'challenge');
   const textOf = ({ id, start }: ChallengePart) => normalizeTypography(texts[id] ?? start);
   const ranked = parts.flatMap((part) => listPartCandidates(part, textOf(part)));
@@ -42,7 +46,7 @@ export function* listCandidates(scenario: Scenario, texts: PartTexts): Generator
   for (const candidate of [...listCorrections(scenario, texts), ...orderCandidates(ranked)]) {
     const { part, text } = candidate;
     const key = `${part.id} ${toKey(text)}`;
-    if (seen.has(key)) continue;
+    if (seen.has(key) || !isWanted(candidate)) continue;
     seen.add(key);
     if (!findPartError(part, text, scenario)) yield candidate;
   }
@@ -112,6 +116,6 @@ function listCorrections(scenario: Scenario, texts: PartTexts): Candidate[] {
       clause: { column, word },
       correctedLine,
     };
-    return { part, text: lines.with(line - 1, correctedLine).join('\n'), toCulprit: () => culprit };
+    return { part, kind: 'change', text: lines.with(line - 1, correctedLine).join('\n'), toCulprit: () => culprit };
   });
 }

@@ -3,12 +3,16 @@
 import { present } from '../../../common/base/assert.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { Line } from '../mutants/lines.js';
-import { listVariants } from './variants.js';
+import { sectionStart } from '../mutants/mutations.js';
+import { listNewKeys, listVariants } from './variants.js';
 import { joinDifferences, listDifferences, locateWords, measureSimilarity, splitWords, type Word } from './words.js';
 
-/** `at` and `to` are indexes of instructions. `borrow` is a change that takes words from the author's solution. */
+/**
+ * `at` and `to` are indexes of instructions. `borrow` is a change that takes words from the author's solution, and `key`
+ * one that makes something unique.
+ */
 export type Edit =
-  | { readonly kind: 'change' | 'borrow' | 'add'; readonly at: number; readonly text: string }
+  | { readonly kind: 'change' | 'borrow' | 'key' | 'add'; readonly at: number; readonly text: string }
   | { readonly kind: 'move'; readonly at: number; readonly to: number }
   | { readonly kind: 'remove'; readonly at: number };
 
@@ -21,6 +25,7 @@ export function applyEdit(lines: readonly Line[], edit: Edit): string[] {
   switch (edit.kind) {
     case 'change':
     case 'borrow':
+    case 'key':
       return texts.with(edit.at, edit.text);
     case 'add':
       return texts.toSpliced(edit.at, 0, edit.text);
@@ -35,9 +40,13 @@ export function applyEdit(lines: readonly Line[], edit: Edit): string[] {
 export function listEdits(lines: readonly Line[], target: readonly Line[], kind: ChallengePart['kind']): Edit[] {
   // An empty text has no line to point at.
   if (lines.length === 0) return [];
-  const changes = lines.flatMap((line, at) => [
+  const firstSection = lines.findIndex(({ text }) => sectionStart.test(text));
+  const changes = lines.flatMap((line, at): Edit[] => [
     ...target.flatMap(({ text }) => borrowWords(line.text, text)).map((text): Edit => ({ kind: 'borrow', at, text })),
     ...listVariants(line, kind, [...target, ...lines]).map((text): Edit => ({ kind: 'change', at, text })),
+    ...(kind === 'schema' ? listNewKeys(line) : []).map((text): Edit => ({ kind: 'key', at, text })),
+    // Without it, an error section ends as if the work were done.
+    ...(firstSection >= 0 && at > firstSection ? [{ kind: 'change', at, text: 'fail' } as const] : []),
   ]);
   const gaps = kind === 'code' ? [...lines.keys(), lines.length] : [lines.length];
   return [

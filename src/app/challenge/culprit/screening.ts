@@ -16,6 +16,11 @@ import { findErrorStop } from '../undecided.js';
 
 export type Loss = AttackResult & { readonly kind: 'lost' };
 
+export interface TrialRun {
+  readonly scenario: Scenario;
+  readonly run: Run;
+}
+
 /** The run that a solution lost, which can be repeated with other code. */
 export class FailingSchedule {
   readonly #scenario: Scenario;
@@ -27,17 +32,25 @@ export class FailingSchedule {
     this.#scenario = loadFile({ ...loaded.file, text: loss.source }, 'en').scenario;
   }
 
-  /** False if the schedule does not fit the texts, for example because it names an operation that they lack. */
-  async rejects(texts: PartTexts, server: DatabaseServer): Promise<boolean> {
+  /** Null if the schedule does not fit the texts, for example because it names an operation that they lack. */
+  async repeat(texts: PartTexts, server: DatabaseServer): Promise<TrialRun | null> {
     const { loaded, loss } = this;
     const parsed = parseFile({ ...loaded.file, text: withBlocks(loss.source, this.#listBlocks(texts)) });
-    if (parsed.kind !== 'scenario') return false;
-    const { branches } = parsed.scenario;
-    const branch = present(branches.find(({ name }) => name === loss.branch) ?? branches[0], 'branch');
-    const run = await tryRun(parsed.scenario, branch, server);
+    if (parsed.kind !== 'scenario') return null;
+    const { scenario } = parsed;
+    const branch = present(
+      scenario.branches.find(({ name }) => name === loss.branch) ?? scenario.branches[0],
+      'branch',
+    );
+    const run = await tryRun(scenario, branch, server);
+    return run && { scenario, run };
+  }
+
+  async rejects(texts: PartTexts, server: DatabaseServer): Promise<boolean> {
+    const repeated = await this.repeat(texts, server);
     // The expectations describe the code that lost, so only the invariants count.
-    const violated = run?.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
-    return violated.some(({ name }) => loss.violations.some(({ invariant }) => invariant === name));
+    const violated = repeated?.run.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
+    return violated.some(({ name }) => this.loss.violations.some(({ invariant }) => invariant === name));
   }
 
   #listBlocks(texts: PartTexts) {
@@ -75,6 +88,21 @@ export async function failsBranch(loaded: LoadedScenario, texts: PartTexts, serv
     if (error instanceof StudentCodeError) return true;
     throw error;
   }
+}
+
+/** The runs of the branches as they are written, without those that cannot finish. */
+export async function runBranches(
+  loaded: LoadedScenario,
+  texts: PartTexts,
+  server: DatabaseServer,
+): Promise<TrialRun[]> {
+  const { scenario } = applyPartTexts(loaded, texts);
+  const runs: TrialRun[] = [];
+  for (const branch of scenario.branches) {
+    const run = await tryRun(scenario, branch, server);
+    if (run) runs.push({ scenario, run });
+  }
+  return runs;
 }
 
 /** Returns null if the run cannot start or finish. */

@@ -1,8 +1,15 @@
-// Finds the faulty line of a losing solution by experiment: if an edit of one line wins, that line is the culprit.
+// Finds the faulty line of a losing solution by experiment: if an edit of one line wins, that line is the culprit. If none
+// does, it looks for something that the author's solution does and this one lacks.
 
 import { platform } from '#platform';
 import { limits } from '../../../common/base/limits.js';
-import type { Culprit } from '../../../output/wording/challenge-culprit.js';
+import {
+  type Culprit,
+  isGap,
+  type LossAdvice,
+  listCulpritLines,
+  type PartLine,
+} from '../../../output/wording/challenge-culprit.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { LoadedScenario } from '../../load.js';
@@ -10,7 +17,9 @@ import { attack } from '../attack.js';
 import type { AttackOptions } from '../attack-record.js';
 import type { PartTexts } from '../edited-challenge.js';
 import { normalizeTypography } from '../typography.js';
-import { listCandidates } from './candidates.js';
+import { type Candidate, listCandidates } from './candidates.js';
+import { linkToExplanation } from './link.js';
+import { findMissingPiece } from './missing-piece.js';
 import { FailingSchedule, failsBranch, type Loss } from './screening.js';
 import { toKey } from './words.js';
 
@@ -28,36 +37,70 @@ export function canFindCulprit({ challenge, processes }: Scenario, texts: PartTe
   );
 }
 
-/** Returns null if no candidate wins, or if `signal` stops the search. Only counts bound the work, never a clock. */
-export async function findCulprit(
+/** Null if `signal` stops the search, or if it does not apply. Only counts bound the work, never a clock. */
+export async function findAdvice(
   loaded: LoadedScenario,
   texts: PartTexts,
   loss: Loss,
   server: DatabaseServer,
   options: SearchOptions = {},
-): Promise<Culprit | null> {
+): Promise<LossAdvice | null> {
   if (!canFindCulprit(loaded.scenario, texts)) return null;
-  const schedules = [new FailingSchedule(loaded, loss)];
+  const schedule = new FailingSchedule(loaded, loss);
+  const winner = await findWinningEdit(schedule, texts, server, options);
+  if (options.signal?.aborted) return null;
+  if (!winner) return { kind: 'no-line', missing: await findMissingPiece(schedule, texts, server) };
+  const culprit = winner.toCulprit();
+  const edited = { ...texts, [winner.part.id]: winner.text };
+  const link = isNamed(culprit, loss) ? null : await linkToExplanation(culprit, schedule, texts, edited, server);
+  return { kind: 'culprit', culprit, link };
+}
+
+/** A missing line is not among those that an explanation names. */
+function isNamed(culprit: Culprit, { lines }: Loss): boolean {
+  const isInExplanation = ({ part, line }: PartLine) =>
+    lines.some((named) => named.part === part && named.line === line);
+  return !isGap(culprit) && listCulpritLines(culprit).some(isInExplanation);
+}
+
+/** Each round has its own budget, so none of them can crowd out another. */
+async function findWinningEdit(
+  schedule: FailingSchedule,
+  texts: PartTexts,
+  server: DatabaseServer,
+  options: SearchOptions,
+): Promise<Candidate | null> {
+  const { loaded, loss } = schedule;
+  const schedules = [schedule];
   const isRejected = async (edited: PartTexts) => {
-    for (const schedule of schedules)
-      if (options.signal?.aborted || (await schedule.rejects(edited, server))) return true;
+    for (const failing of schedules)
+      if (options.signal?.aborted || (await failing.rejects(edited, server))) return true;
     return failsBranch(loaded, edited, server);
   };
-  let candidateCount = 0;
-  let gradedCount = 0;
-  const onProgress = () => options.onProgress?.(candidateCount);
-  for (const candidate of listCandidates(loaded.scenario, texts)) {
-    await platform.host.nextTurn();
-    const isSpent = candidateCount === limits.culprit.candidates || gradedCount === limits.culprit.gradedCandidates;
-    if (isSpent || options.signal?.aborted) break;
-    candidateCount++;
-    onProgress();
-    const edited = { ...texts, [candidate.part.id]: candidate.text };
-    if (await isRejected(edited)) continue;
-    gradedCount++;
-    const result = await attack(loaded, edited, server, { ...options, onProgress });
-    if (result.kind === 'won') return candidate.toCulprit();
-    if (result.kind === 'lost') schedules.push(new FailingSchedule(loaded, result));
+  const rounds = [
+    { ...limits.culprit.namedLines, isWanted: (candidate: Candidate) => isNamed(candidate.toCulprit(), loss) },
+    { ...limits.culprit.anyLine, isWanted: ({ kind }: Candidate) => kind !== 'key' },
+    { ...limits.culprit.keys, isWanted: ({ kind }: Candidate) => kind === 'key' },
+  ];
+  const triedTexts = new Set<string>();
+  const onProgress = () => options.onProgress?.(triedTexts.size);
+  for (const { tried, graded, isWanted } of rounds) {
+    const lastCount = triedTexts.size + tried;
+    let gradedCount = 0;
+    for (const candidate of listCandidates(loaded.scenario, texts, isWanted)) {
+      await platform.host.nextTurn();
+      if (triedTexts.size === lastCount || gradedCount === graded || options.signal?.aborted) break;
+      const key = `${candidate.part.id} ${toKey(candidate.text)}`;
+      if (triedTexts.has(key)) continue;
+      triedTexts.add(key);
+      onProgress();
+      const edited = { ...texts, [candidate.part.id]: candidate.text };
+      if (await isRejected(edited)) continue;
+      gradedCount++;
+      const result = await attack(loaded, edited, server, { ...options, onProgress });
+      if (result.kind === 'won') return candidate;
+      if (result.kind === 'lost') schedules.push(new FailingSchedule(loaded, result));
+    }
   }
   return null;
 }

@@ -3,6 +3,7 @@
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { Line } from '../mutants/lines.js';
 import { errorSections, mutateLine, parameterPattern, sectionStart } from '../mutants/mutations.js';
+import { splitWords } from './words.js';
 
 /** Match `a, ` and `, b` in `UNIQUE (a, b)`. */
 const leadingKeyColumn = /(?<=(?:PRIMARY KEY|UNIQUE) ?\([\w, ]*)\b\w+ ?, ?/gi;
@@ -35,4 +36,21 @@ export function listVariants(line: Line, kind: ChallengePart['kind'], context: r
     ...replace(conditionStart, addedFilters),
     ...replace(parameterPattern, collect(parameterPattern)),
   ];
+}
+
+/** Makes an index unique, or one column of a table. The author's solution may have other tables, so it cannot lend its key. */
+export function listNewKeys({ text }: Line): string[] {
+  const words = splitWords(text);
+  const insertAt = (position: number) => `${text.slice(0, position)} UNIQUE${text.slice(position)}`;
+  const [create, object] = words;
+  if (create?.value !== 'create') return [];
+  if (object?.value === 'index') return [insertAt(create.end)];
+  if (object?.value !== 'table') return [];
+  let depth = 0;
+  const columnEnds = words.filter(({ value }) => {
+    if (value === '(') depth++;
+    else if (value === ')') return --depth === 0;
+    return value === ',' && depth === 1;
+  });
+  return columnEnds.slice(0, maxChoices).map(({ start }) => insertAt(start));
 }

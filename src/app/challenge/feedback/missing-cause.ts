@@ -6,6 +6,7 @@ import { hasTrait, type Instruction } from '../../../simulator/programs/inline/c
 import { receivedResponse } from '../../../simulator/trace/step-facts.js';
 import { explainIgnoredCall } from './call-cause.js';
 import type { Narrator } from './narrator.js';
+import { explainUnselectedRow } from './outbox.js';
 import { type ExecutedLine, isApplied, type Pass, rowCount } from './passes.js';
 import { findStaleRead } from './related-writes.js';
 import { describeResult, describeStaleRead, describeWrite, explainOrigin, findOrigin } from './row-cause.js';
@@ -37,6 +38,8 @@ export function explainMissing(narrator: Narrator, work: MissingWork): string[] 
   );
   if (lastWrite?.change.kind === 'delete')
     return [texts.deleted(narrator.mention(lastWrite.line), event, lastWrite.change.table)];
+  const unselected = lastWrite && work.maySend && explainUnselectedRow(narrator, lastWrite);
+  if (unselected) return unselected;
   const failedPass = attempts.find((pass) => findFailure(pass)?.operation.fault) ?? attempts.findLast(findFailure);
   const failure = failedPass && findFailure(failedPass);
   if (!failedPass || !failure) {
@@ -79,17 +82,25 @@ function explainInterruption(narrator: Narrator, failedPass: Pass, failure: Exec
     failedPass,
     (line) => earlierLines.includes(line) && !isSuperseded(line, earlierLines),
   );
-  const continuationClauses = describeContinuation(
-    describeEffects(failedPass, ({ sentAt }) => sentAt > failure.sentAt),
+  const isLater = ({ sentAt }: ExecutedLine) => sentAt > failure.sentAt;
+  const laterEffects = describeEffects(failedPass, isLater);
+  const section = process.code.errorSections.find(({ body }) =>
+    failedPass.lines.some((line) => isLater(line) && flatten(body).includes(line.instruction)),
   );
+  const isHandled = section !== undefined && laterEffects.length > 0;
+  const continuationClauses = isHandled
+    ? [texts.handled(nameSection(section.error), laterEffects)]
+    : describeContinuation(laterEffects);
+  // A fault can hit any line. If a section then acts on it, that section is to blame.
+  const faultNarrator = isHandled && failure.operation.fault ? narrator.withoutMarks() : narrator;
   const interruption = describeEffect(narrator, failedPass, failure)
     ? texts.unacknowledged(effectsBefore, failure.operation.client === 'crashed' ? failedPass.actor : null)
-    : texts.interrupted(effectsBefore, narrator.describeFailure(failure));
+    : texts.interrupted(effectsBefore, faultNarrator.describeFailure(failure));
   const retry = attempts.find(
     (pass) => pass !== failedPass && (pass.lines.find(isStatement)?.endedAt ?? 0) > failure.endedAt,
   );
   if (retry) return [interruption, ...continuationClauses, ...explainSkippedWork(narrator, retry, work, texts.onRetry)];
-  const sentences = [addConsequence(narrator, interruption, failedPass, failure, work), ...continuationClauses];
+  const sentences = [addConsequence(faultNarrator, interruption, failedPass, failure, work), ...continuationClauses];
   const peer = attempts.find(({ actor }) => actor !== failedPass.actor);
   if (!peer) return [...sentences, texts.noRetry[process.role](event)];
   const skipped = explainSkippedWork(narrator, peer, work, (clause) => texts.meanwhile(peer.actor, clause));
@@ -99,6 +110,9 @@ function explainInterruption(narrator: Narrator, failedPass: Pass, failure: Exec
     ...describeContinuation(describeEffects(peer, ({ instruction }) => instruction.kind === 'commit-offset')),
   ];
 }
+
+const nameSection = (error: string | readonly string[]) =>
+  typeof error === 'string' ? error : `error ${error.join(', ')}`;
 
 /** Whether a later line changed every row of this commit again. */
 function isSuperseded({ changes, sentAt }: ExecutedLine, lines: readonly ExecutedLine[]): boolean {

@@ -1,8 +1,10 @@
 import type { Run } from '../../../simulator/engine/run.js';
 import { listInstructions } from '../../../simulator/programs/inline/code.js';
 import type { CodeRole } from '../../../simulator/programs/inline/commands.js';
+import type { Narrator } from './narrator.js';
 import type { Pass } from './passes.js';
-import { listWrites, sqlWords, targetsTable, writesTo } from './writes.js';
+import { describeWrite } from './row-cause.js';
+import { isQuery, listWrites, sqlWords, targetsTable, type Write, writesTo } from './writes.js';
 
 /**
  * Names the outbox tables of a database. If the student creates the tables, they have no roles. An outbox is then a table
@@ -24,4 +26,16 @@ export function listOutboxTables(database: string, { world }: Run, passes: reado
     pollerCode.some((instruction) => writesTo(instruction, table) || targetsTable(instruction, table, 'delete')),
   );
   return tablesChangedByPoller.length > 0 ? tablesChangedByPoller : sharedTables;
+}
+
+/** Returns null unless a poller queried the table after this row was committed, and never got the row's event. */
+export function explainUnselectedRow(narrator: Narrator, write: Write): string[] | null {
+  const polls = narrator.allPasses.filter(({ process }) => process.role === 'poller' && process !== narrator.process);
+  const lines = polls.flatMap((pass) => pass.lines.map((line) => ({ line, poller: pass.process.name })));
+  const query = lines.find(
+    ({ line }) =>
+      isQuery(line) && line.sentAt > write.commit.endedAt && sqlWords(line.instruction).includes(write.change.table),
+  );
+  if (!query || lines.some(({ line }) => narrator.carriesEvent(line))) return null;
+  return [narrator.texts.neverPolled(describeWrite(narrator, write), query.poller)];
 }

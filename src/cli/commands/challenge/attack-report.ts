@@ -7,6 +7,7 @@ import { numberedLines, partLines } from '../../../output/report/challenge/parts
 import { shortTimelineLines } from '../../../output/report/challenge/short-timeline.js';
 import type { Formatter } from '../../../output/report/formatter.js';
 import { conditionTexts } from '../../../output/wording/challenge-conditions.js';
+import { culpritTexts, type Numbering } from '../../../output/wording/challenge-culprit.js';
 import { runBranch } from '../../../simulator/engine/run.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Draft } from './draft.js';
@@ -24,12 +25,13 @@ export async function showAttack(
   challenge: FixChallenge,
   draft: Draft,
   context: GameContext,
+  numbering: Numbering = () => true,
 ): Promise<void> {
   const { screen, loaded } = context;
   const { format } = screen;
   const { paint, language } = format;
   const texts = screen.texts.attack;
-  if (result.kind === 'lost') await showLoss(result, challenge, draft, context);
+  if (result.kind === 'lost') await showLoss(result, challenge, draft, context, numbering);
   else if (result.kind === 'undecided')
     screen.show([...summarizeSetback(result, screen), ...quoteLines(result, challenge, draft, format)]);
   else if (result.kind === 'won')
@@ -90,6 +92,7 @@ async function showLoss(
   challenge: FixChallenge,
   draft: Draft,
   { screen, loaded, server }: GameContext,
+  numbering: Numbering,
 ): Promise<void> {
   const { format } = screen;
   const { lost, otherInput } = screen.texts.attack;
@@ -98,14 +101,19 @@ async function showLoss(
   // `violates` describes the starter code, so it does not apply here.
   const branchToRun = { ...branch, end: { ...branch.end, violates: null } };
   const run = await runBranch(scenario, branchToRun, await server(), { withPicture: true });
+  const unnumbered = challenge.parts.filter(({ id }) => !numbering(id) && blamedLines(loss, id).length > 0);
+  const notes = [
+    ...unnumbered.map(({ of: process }) => culpritTexts.starterLines(process)[format.language]),
+    ...(loss.isOtherInput ? [otherInput] : []),
+  ];
   const heading = loss.condition ? conditionTexts.lost[format.language] : lost(loss.faults);
-  screen.show([format.paint.heading(heading), ...shortTimelineLines(scenario, run, 'start', format)]);
-  screen.show(finalTableLines(run, format));
   screen.show([
     ...summarizeSetback(loss, screen),
     ...quoteLines(loss, challenge, draft, format),
-    ...(loss.isOtherInput ? format.prose(otherInput, 2).map(format.paint.quiet) : []),
+    ...notes.flatMap((note) => format.prose(note, 2)).map(format.paint.quiet),
   ]);
+  screen.show([format.paint.heading(heading), ...shortTimelineLines(scenario, run, 'start', format)]);
+  screen.show(finalTableLines(run, format));
 }
 
 /** Omits a line that a hint quotes. */

@@ -1,14 +1,19 @@
-import { canFindCulprit, findCulprit } from '../../../app/challenge/culprit/search.js';
+import { canFindCulprit, findAdvice } from '../../../app/challenge/culprit/search.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { pathArgument } from '../../../library/suggest-command.js';
-import { culpritLines } from '../../../output/report/challenge/culprit.js';
-import { type Culprit, culpritTexts } from '../../../output/wording/challenge-culprit.js';
+import { adviceLines } from '../../../output/report/challenge/culprit.js';
+import { culpritTexts, type LossAdvice, type Numbering } from '../../../output/wording/challenge-culprit.js';
 import { hasStatusLine, StatusLine } from '../../terminal/status-line.js';
 import type { Loss } from './attack-report.js';
 import type { GameContext } from './game.js';
 
 const savedRunName = 'failing-run.yaml';
+
+/** Whether the search has run, and has found nothing to tell the student. */
+export function needsHint(advice: LossAdvice | null): boolean {
+  return advice?.kind === 'no-line' && advice.missing === null;
+}
 
 /** Looks for the faulty line of one loss, and renders what follows the verdict. */
 export class CulpritSearch {
@@ -21,12 +26,13 @@ export class CulpritSearch {
     private readonly context: GameContext,
     private readonly texts: PartTexts,
     private readonly loss: Loss,
+    private readonly numbering: Numbering = () => true,
   ) {
     this.isPossible = canFindCulprit(context.loaded.scenario, texts);
   }
 
   /** Prints the buffered verdict first, and shows progress on stderr. */
-  async runWithProgress(): Promise<Culprit | null> {
+  async runWithProgress(): Promise<LossAdvice | null> {
     const { screen, loaded } = this.context;
     if (!this.isPossible) return null;
     await screen.flush();
@@ -42,12 +48,12 @@ export class CulpritSearch {
   }
 
   /** Uses the server until it ends, or until {@link stop} resolves. */
-  startInBackground(onEnd: (culprit: Culprit | null) => void): void {
+  startInBackground(onEnd: (advice: LossAdvice | null) => void): void {
     const { screen, loaded } = this.context;
     screen.say(culpritTexts.searching[loaded.lang], screen.format.paint.quiet);
     screen.expectNotice();
-    this.#background = this.#find().then((culprit) => {
-      if (!this.#controller.signal.aborted) onEnd(culprit);
+    this.#background = this.#find().then((advice) => {
+      if (!this.#controller.signal.aborted) onEnd(advice);
     });
     // `stop` reports the error.
     this.#background.catch(() => {});
@@ -63,11 +69,11 @@ export class CulpritSearch {
     return this.#background;
   }
 
-  render(culprit: Culprit | null): string[] {
+  render(advice: LossAdvice | null): string[] {
     const { screen, loaded } = this.context;
     const textOf = (part: string) =>
       this.texts[part] ?? loaded.scenario.challenge?.parts.find(({ id }) => id === part)?.start ?? '';
-    return this.isPossible ? culpritLines(culprit, textOf, screen.format) : [];
+    return advice ? adviceLines(advice, textOf, this.numbering, screen.format) : [];
   }
 
   /** The commands that show the failing run, if the verdict names no line. `solutionPath` is null for modules. */
@@ -86,9 +92,9 @@ export class CulpritSearch {
     ];
   }
 
-  async #find(): Promise<Culprit | null> {
+  async #find(): Promise<LossAdvice | null> {
     const { loaded, server, openServer } = this.context;
-    return findCulprit(loaded, this.texts, this.loss, await server(), {
+    return findAdvice(loaded, this.texts, this.loss, await server(), {
       signal: this.#controller.signal,
       openServer,
       onProgress: (count) => {

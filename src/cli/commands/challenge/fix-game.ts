@@ -8,7 +8,7 @@ import { listDeclared } from '../../../common/model/instance-name.js';
 import { describeFoldedGoal, describeGoal } from '../../../output/report/challenge/conditions.js';
 import { meaningLines, reminderLines } from '../../../output/report/challenge/keywords.js';
 import { goalLines, partLines, wrapGoal } from '../../../output/report/challenge/parts.js';
-import { type Culprit, listCulpritLines } from '../../../output/wording/challenge-culprit.js';
+import { type LossAdvice, listCulpritLines, listLinkedLines } from '../../../output/wording/challenge-culprit.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import { attackWithProgress } from './attack-progress.js';
@@ -20,7 +20,7 @@ import {
   showViolations,
   summarizeSetback,
 } from './attack-report.js';
-import { CulpritSearch } from './culprit-search.js';
+import { CulpritSearch, needsHint } from './culprit-search.js';
 import { Draft } from './draft.js';
 import { CodeEditor, type EditTask } from './editor/code-editor.js';
 import { configuredEditor, editInFile } from './editor/external-editor.js';
@@ -195,16 +195,21 @@ export class FixGame implements Game {
     const { screen, loaded, isInteractive } = this.context;
     const search = new CulpritSearch(this.context, this.#draft.texts, loss);
     this.#search = search;
-    const conclude = (culprit: Culprit | null) => {
-      if (culprit) {
-        this.#blame = { lines: listCulpritLines(culprit) };
-        this.#findings.unshift(search.render(culprit));
+    const conclude = (advice: LossAdvice | null) => {
+      const lines = search.render(advice);
+      if (advice && !needsHint(advice)) {
+        const culpritLines = advice.kind === 'culprit' ? listCulpritLines(advice.culprit) : [];
+        this.#blame = { lines: [...culpritLines, ...listLinkedLines(advice, loss.lines)] };
+        this.#findings.unshift(lines);
         this.#editor?.redraw();
       }
-      const commands = culprit ? [] : search.renderCommands('saveAndWatchRun', solutionFileName(loaded.scenario.id));
-      return [...search.render(culprit), ...commands];
+      const commands =
+        advice?.kind === 'culprit'
+          ? []
+          : search.renderCommands('saveAndWatchRun', solutionFileName(loaded.scenario.id));
+      return [...lines, ...(needsHint(advice) ? this.#hints.pointerLines() : []), ...commands];
     };
-    if (isInteractive && search.isPossible) search.startInBackground((culprit) => screen.notify(conclude(culprit)));
+    if (isInteractive && search.isPossible) search.startInBackground((advice) => screen.notify(conclude(advice)));
     else screen.show(conclude(await search.runWithProgress()));
   }
 

@@ -1,3 +1,4 @@
+import { culpritTexts } from '../../../output/wording/challenge-culprit.js';
 import type { Challenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import type { Action, Screen } from './screen.js';
@@ -20,6 +21,14 @@ export class Hints {
       .map((hint, index) => format.prose(texts.hint(index + 1, hint[format.language]), 0).map(format.paint.question))
       .slice(Math.max(0, this.#shownCount - count), this.#shownCount)
       .flat();
+  }
+
+  /** Says how to open the next hint; empty if none is left. */
+  pointerLines(): string[] {
+    const { format, texts } = this.screen;
+    const { length } = this.challenge.hints;
+    if (this.#shownCount === length) return [];
+    return format.prose(culpritTexts.hintInMenu(texts.menu.hint(this.#shownCount + 1, length))[format.language], 0);
   }
 
   /** The next hint or the solution; nothing if the solution is withheld. */

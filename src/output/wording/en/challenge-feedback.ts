@@ -208,6 +208,8 @@ export const challengeFeedback = {
     soRolledBack: (failure: string, line: number) => `${failure}, so line ${line} was rolled back`,
     meanwhile: (actor: string, clause: string) => `meanwhile, in ${actor}, ${clause}`,
     continued: (effects: readonly string[]) => `after that, ${formatList(effects)}`,
+    handled: (errorKind: string, effects: readonly string[]) =>
+      `the section "on ${errorKind}" handled that error: ${formatList(effects)}`,
     continuedAnyway: (effects: readonly string[]) => `${formatList(effects)} anyway`,
     noRetry: {
       handler: (event: string) => `Kafka never redelivered ${event}`,
@@ -235,6 +237,7 @@ export const challengeFeedback = {
       `line ${line} changed the ${table} row of ${event}, although it was never sent`,
     deletedUnsent: (line: number, event: string, table: string) =>
       `line ${line} deleted ${event} from ${table}, although it was never sent`,
+    neverPolled: (write: string, poller: string) => `${write}, but ${poller} never selected that row`,
     neverSelected: (line: number, event: string, higherId: string | null) =>
       higherId
         ? `the higher id ${higherId} was sent first, and line ${line} never returned ${event}`

@@ -202,6 +202,7 @@ export const challengeFeedback: FeedbackWording = {
     soRolledBack: (failure, line) => `${failure}, поэтому результат строки ${line} откатился`,
     meanwhile: (actor, clause) => `тем временем у ${actor} ${clause}`,
     continued: (effects) => `после этого ${effects.join(', а ')}`,
+    handled: (errorKind, effects) => `эту ошибку обработал блок «on ${errorKind}»: ${effects.join(', а ')}`,
     continuedAnyway: (effects) => `при этом ${effects.join(', а ')}`,
     noRetry: {
       handler: (event) => `повторно событие ${event} уже не пришло`,
@@ -229,6 +230,7 @@ export const challengeFeedback: FeedbackWording = {
       `строка ${line} изменила ${event} в ${table}, хотя в Kafka это событие не ушло`,
     deletedUnsent: (line, event, table) =>
       `строка ${line} удалила ${event} из ${table}, хотя в Kafka это событие не ушло`,
+    neverPolled: (write, poller) => `${write}, но ${poller} так и не выбрал эту строку`,
     neverSelected: (line, event, higherId) =>
       `${higherId ? `сначала ушло событие ${higherId}, у которого id больше, а ` : ''}запрос в строке ${line} так и не вернул ${event}`,
   },

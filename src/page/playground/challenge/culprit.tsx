@@ -1,5 +1,10 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { type Culprit, culpritTexts, describeCulprit } from '../../../output/wording/challenge-culprit.js';
+import {
+  culpritTexts,
+  describeCulprit,
+  describeLink,
+  type LossAdvice,
+} from '../../../output/wording/challenge-culprit.js';
 import { Correction } from './code-hints.js';
 import type { AttackResult } from './use-attack.js';
 import type { Game } from './use-challenge.js';
@@ -7,7 +12,7 @@ import type { Game } from './use-challenge.js';
 interface CulpritSearch {
   readonly result: AttackResult;
   readonly state: 'searching' | 'finished' | 'failed';
-  readonly culprit: Culprit | null;
+  readonly advice: LossAdvice | null;
 }
 
 /** Searches after a loss. An edit or another attack stops the search. Returns null if there is nothing to show. */
@@ -19,31 +24,42 @@ export function useCulprit({ client, source, lang }: Game, result: AttackResult 
     if (!isNeeded || result?.end.kind !== 'lost') return;
     const controller = new AbortController();
     const { signal } = controller;
-    const finish = (state: CulpritSearch['state'], culprit: Culprit | null) => {
-      if (!signal.aborted) setLatest({ result, state, culprit });
+    const finish = (state: CulpritSearch['state'], advice: LossAdvice | null) => {
+      if (!signal.aborted) setLatest({ result, state, advice });
     };
     client.call('findFaultyLine', { source, texts: result.texts, loss: result.end }, { lang, signal }).then(
-      (culprit) => finish('finished', culprit),
+      (advice) => finish('finished', advice),
       // The verdict stands, and the engine's status reports a failure of PostgreSQL.
       () => finish('failed', null),
     );
     return () => controller.abort();
   }, [result, isNeeded]);
-  if (result && isNeeded) return { result, state: 'searching', culprit: null } satisfies CulpritSearch;
+  if (result && isNeeded) return { result, state: 'searching', advice: null } satisfies CulpritSearch;
   return ended?.state === 'finished' ? ended : null;
 }
 
-export function CulpritNotice({ game: { lang }, search }: { game: Game; search: CulpritSearch }) {
-  const { state, culprit } = search;
-  if (!culprit)
+export function CulpritNotice({ game, search: { state, advice } }: { game: Game; search: CulpritSearch }) {
+  const { lang, challenge, work, words } = game;
+  if (state === 'searching')
     return (
-      <p class="playground-hint challenge-culprit" data-culprit={state === 'searching' ? state : 'none'}>
-        {culpritTexts[state === 'searching' ? state : 'notFound'][lang]}
+      <p class="playground-hint challenge-culprit" data-culprit={state}>
+        {culpritTexts.searching[lang]}
       </p>
     );
+  if (advice?.kind !== 'culprit') {
+    const hintCount = challenge.hints.length;
+    const pointer = work.hints < hintCount && culpritTexts.hintInMenu(words.hint(work.hints + 1, hintCount))[lang];
+    return (
+      <p class="challenge-culprit" data-culprit="none">
+        {culpritTexts.notFound[lang]} {advice?.missing ? <b>{advice.missing[lang]}</b> : pointer}
+      </p>
+    );
+  }
+  const { culprit, link } = advice;
   return (
     <p class="challenge-culprit" data-culprit={culprit.edit}>
       <b>{describeCulprit(culprit)[lang]}.</b>
+      {link && ` ${describeLink(link)[lang]}`}
       <Correction line={culprit.correctedLine} lang={lang} />
     </p>
   );

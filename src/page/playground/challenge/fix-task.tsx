@@ -1,6 +1,7 @@
 import { discardsEdits } from '../../../app/challenge/discarded-edits.js';
 import { formatFixSolution } from '../../../app/challenge/solution-format.js';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
+import { listLinkedLines } from '../../../output/wording/challenge-culprit.js';
 import { pathLinks } from '../../course/lesson-page.js';
 import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
 import { HintNotice, useLiveHints } from './code-hints.js';
@@ -29,8 +30,10 @@ export function FixTask({ game }: { game: Game }) {
     return isTextUnchanged ? codeError : null;
   };
   const search = useCulprit(game, result, isOutdated);
-  const culprit = isOutdated ? null : search?.culprit;
-  const faultyLines = result && 'lines' in result.end && !isOutdated && !culprit ? result.end.lines : [];
+  const advice = isOutdated ? null : (search?.advice ?? null);
+  const culprit = advice?.kind === 'culprit' ? advice.culprit : null;
+  const explainedLines = result && 'lines' in result.end && !isOutdated ? result.end.lines : [];
+  const faultyLines = listLinkedLines(advice, explainedLines);
   const isErrorInEditor = editableParts.some(({ id }) => codeError?.part === id);
   const replaceTexts = (texts: ChallengeWork['texts']) => {
     attack.cancel();

@@ -13,7 +13,7 @@ export interface TrialResult {
   readonly depth?: number;
 }
 
-export interface SearchContinuation {
+interface SearchContinuation {
   /** The search to continue. */
   readonly earlier: Exploration | undefined;
   /** Polled during the search. True ends it, because its result is no longer needed. */

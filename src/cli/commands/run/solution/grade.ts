@@ -19,6 +19,8 @@ export interface Grade {
 
 export interface CulpritReport {
   readonly record: CulpritRecord | null;
+  /** Without a culprit, one thing that the solution lacks. */
+  readonly missing: string | null;
   readonly lines: readonly string[];
   /** How to see the run of a loss that has no explanation. */
   renderCommands(solutionPath: string | null): readonly string[];

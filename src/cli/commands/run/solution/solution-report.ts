@@ -22,7 +22,7 @@ export async function renderGradeJson(
     version: 1,
     challenge: scenario.id,
     ...record,
-    ...(report && { culprit: report.record }),
+    ...(report && { culprit: report.record, missing: report.missing }),
   };
   return `${toEscapedJson(document, 2)}\n`;
 }

@@ -20,7 +20,7 @@ const inbox = (columns: string) => `CREATE TABLE payments (event_id text);\nCREA
 
 /** What the student would see if `fixed` won. It must be within the budget. */
 function render(texts: PartTexts, fixed: string): string {
-  const candidates = [...listCandidates(scenario, texts)].slice(0, limits.culprit.candidates);
+  const candidates = [...listCandidates(scenario, texts)].slice(0, limits.culprit.anyLine.tried);
   const culprit = candidates.find(({ text }) => toKey(text) === toKey(fixed))!.toCulprit();
   const display = { ...detectDisplay(process.stdout, {}, true), columns: 80, tables: 'changed' as const };
   const [en, ru] = (['en', 'ru'] as const).map((lang) =>

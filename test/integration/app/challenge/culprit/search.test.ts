@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { attack } from '../../../../../src/app/challenge/attack.js';
 import { FailingSchedule, type Loss } from '../../../../../src/app/challenge/culprit/screening.js';
-import { findCulprit } from '../../../../../src/app/challenge/culprit/search.js';
+import { findAdvice } from '../../../../../src/app/challenge/culprit/search.js';
 import { loadFile } from '../../../../../src/app/load.js';
 import { readScenario } from '../../../../../src/app/scenario-files.js';
 import { culpritTexts } from '../../../../../src/output/wording/challenge-culprit.js';
@@ -39,8 +39,8 @@ test('the JSON names a line, and offers a correction, only if that edit wins', a
   };
   const results: Record<string, unknown> = {};
   for (const [name, solution] of Object.entries(solutions)) {
-    const { result, hints, culprit } = JSON.parse(await grade(solution, ['--format', 'json']));
-    results[name] = { result, hints, culprit };
+    const { result, hints, culprit, missing } = JSON.parse(await grade(solution, ['--format', 'json']));
+    results[name] = { result, hints, culprit, missing };
   }
   expect(results).toMatchSnapshot();
 });
@@ -50,7 +50,8 @@ test('a loss without a cause ends with its faulty line, or else with the command
     /once-per-fact.*/,
     '{ name: paid, message: Nothing was paid., sql: SELECT 1 WHERE NOT EXISTS (SELECT FROM payments) }',
   );
-  const readEnding = async (...lines: string[]) => (await grade(toFile(...lines), [], challenge)).split('✗').at(-1);
+  const readEnding = async (...lines: string[]) =>
+    (await grade(toFile(...lines), [], challenge)).replace(/The code fails.*?Empty: payments\n\n/s, '');
   expect([await readEnding('SELECT 1', 'commit offset'), await readEnding('commit offset')]).toMatchSnapshot();
 });
 
@@ -67,7 +68,7 @@ test('a stopped search claims nothing', async () => {
   const loss = (await attack(loaded, texts, server)) as Loss;
   const controller = new AbortController();
   const options = { signal: controller.signal, onProgress: () => controller.abort() };
-  expect(await findCulprit(loaded, texts, loss, server, options)).toBeNull();
+  expect(await findAdvice(loaded, texts, loss, server, options)).toBeNull();
 });
 
 test('a terminal adds the culprit below the verdict, and marks its line in the editor', () =>

@@ -1,0 +1,116 @@
+// What one process did in some runs, in terms that do not depend on how its code is written.
+
+import { declaredName, findDeclared, findInstanceSpec } from '../../../common/model/instance-name.js';
+import type { RowChange } from '../../../common/model/sql.js';
+import type { Action } from '../../../output/wording/challenge-missing.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import {
+  type ExecutedLine,
+  isApplied,
+  listCodeProcesses,
+  type Pass,
+  rowCount,
+  tracePasses,
+} from '../feedback/passes.js';
+import { targetsTable } from '../feedback/writes.js';
+import type { TrialRun } from './screening.js';
+
+/** The actions of one line. Only a commit has several. */
+type Moment = readonly Action[];
+
+export const uniqueViolation = '23505';
+
+export const isSameAction = (one: Action, other: Action) => one.kind === other.kind && one.name === other.name;
+
+/** The key under `processes` in the challenge. A failing run may have added instances. */
+export function findOwner(instance: string, { processes }: Scenario): string {
+  const spec = findInstanceSpec(instance, processes);
+  return spec ? declaredName(spec) : instance;
+}
+
+export class Conduct {
+  readonly #passesByRun: readonly (readonly Pass[])[];
+  /** For each pass, what it made visible to others, in order. */
+  readonly #timelines: readonly (readonly Moment[])[];
+  /** The tables of the process's database. */
+  readonly tables: readonly string[];
+
+  constructor(process: string, runs: readonly TrialRun[], challenge: Scenario) {
+    this.#passesByRun = runs.map(({ scenario, run }) =>
+      tracePasses(run.trace, listCodeProcesses(scenario)).filter(
+        ({ actor, lines }) => findOwner(actor, challenge) === process && lines.length > 0,
+      ),
+    );
+    this.#timelines = this.#passes.map(({ lines }) => lines.map(listActions).filter((moment) => moment.length > 0));
+    const database = findDeclared(process, challenge.processes)?.database ?? '';
+    this.tables = [...(runs[0]?.run.world.databases.get(database)?.keys() ?? [])];
+  }
+
+  get #passes(): Pass[] {
+    return this.#passesByRun.flat();
+  }
+
+  get hasRun(): boolean {
+    return this.#passes.length > 0;
+  }
+
+  /** Each one once, in the order in which they first occur. */
+  get actions(): Action[] {
+    const all = this.#timelines.flat(2);
+    return all.filter((action, index) => all.findIndex((other) => isSameAction(action, other)) === index);
+  }
+
+  does(action: Action): boolean {
+    return this.actions.some((own) => isSameAction(own, action));
+  }
+
+  listChangeKinds(table: string): RowChange['kind'][] {
+    const changes = this.#passes.flatMap(({ lines }) => lines.flatMap((line) => line.changes));
+    return [...new Set(changes.filter((change) => change.table === table).map(({ kind }) => kind))];
+  }
+
+  /** How the first `one` of a pass relates to its first `other`, in the passes that have both. */
+  listOrders(one: Action, other: Action): Set<'before' | 'together' | 'after'> {
+    const orders = this.#timelines.flatMap((moments) => {
+      const locate = (action: Action) => moments.findIndex((moment) => moment.some((own) => isSameAction(own, action)));
+      const first = locate(one);
+      const second = locate(other);
+      if (first < 0 || second < 0) return [];
+      if (first === second) return 'together' as const;
+      return first < second ? ('before' as const) : ('after' as const);
+    });
+    return new Set(orders);
+  }
+
+  /** Whether a unique key has kept an INSERT from adding a row. */
+  isRejectedBy(table: string): boolean {
+    const isRejected = (line: ExecutedLine) =>
+      line.operation.error?.code === uniqueViolation ||
+      (rowCount(line) === 0 && /conflict/i.test(line.operation.sql?.text ?? ''));
+    return this.#passes.some(({ lines }) =>
+      lines.some((line) => targetsTable(line.instruction, table, 'insert') && isRejected(line)),
+    );
+  }
+
+  /** An event for which two passes of one run have each inserted a row into the table. */
+  findRepeatedInsert(table: string): string | undefined {
+    const inserts = ({ changes }: ExecutedLine) =>
+      changes.some((change) => change.table === table && change.kind === 'insert');
+    for (const passes of this.#passesByRun) {
+      const events = passes.flatMap(({ record, lines }) => (lines.some(inserts) ? (record?.event ?? []) : []));
+      const repeated = events.find((event, index) => events.indexOf(event) < index);
+      if (repeated !== undefined) return repeated;
+    }
+    return undefined;
+  }
+}
+
+function listActions(line: ExecutedLine): Action[] {
+  const { instruction, changes } = line;
+  const tables = [...new Set(changes.map(({ table }) => table))];
+  if (tables.length > 0) return tables.map((name) => ({ kind: 'write', name }));
+  if (!isApplied(line)) return [];
+  if (instruction.kind === 'effect') return [{ kind: 'effect', name: instruction.name }];
+  const { kind } = instruction;
+  return kind === 'send' || kind === 'commit-offset' || kind === 'wait' ? [{ kind, name: '' }] : [];
+}
