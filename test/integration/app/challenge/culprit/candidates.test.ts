@@ -9,7 +9,7 @@ import { loadFile } from '../../../../../src/app/load.js';
 import { readScenario } from '../../../../../src/app/scenario-files.js';
 import { detectDisplay } from '../../../../../src/cli/terminal/terminal.js';
 import { limits } from '../../../../../src/common/base/limits.js';
-import { culpritLines } from '../../../../../src/output/report/challenge/culprit.js';
+import { adviceLines } from '../../../../../src/output/report/challenge/culprit.js';
 import { Formatter } from '../../../../../src/output/report/formatter.js';
 import { billing, charge, usual } from '../solutions.js';
 
@@ -24,7 +24,12 @@ function render(texts: PartTexts, fixed: string): string {
   const culprit = candidates.find(({ text }) => toKey(text) === toKey(fixed))!.toCulprit();
   const display = { ...detectDisplay(process.stdout, {}, true), columns: 80, tables: 'changed' as const };
   const [en, ru] = (['en', 'ru'] as const).map((lang) =>
-    culpritLines(culprit, (part) => texts[part]!, new Formatter(lang, display)),
+    adviceLines(
+      { kind: 'culprit', culprit, link: null },
+      (part) => texts[part]!,
+      () => true,
+      new Formatter(lang, display),
+    ),
   );
   return ['', ru![0], ...en!, ''].join('\n');
 }
