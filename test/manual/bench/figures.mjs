@@ -83,9 +83,10 @@ export const measurements = [
     file: 'verdicts.mjs',
     run: 'exploreWorkers',
     needs: 'workers',
-    seconds: 180,
-    figures: [time('workers-timer', 0.65), time('workers-consumer', 0.65), time('workers-short', 1.05)],
+    seconds: 70,
+    figures: [time('workers-consumer', 0.65), time('workers-short', 1.05)],
   },
+  { file: 'verdicts.mjs', run: 'exploreTimerWorkers', needs: 'workers', seconds: 100, figures: [time('workers-timer', 0.65)] },
   {
     file: 'verdicts.mjs',
     run: 'exploreThorough',

@@ -75,28 +75,30 @@ export function exploreDepth({ repeat }) {
 }
 
 /** Two workers against one. Both must print the same report. */
+async function compareWorkers(scenario, entry, ...flags) {
+  const search = (workers) =>
+    measureCommand(['explore', scenario, '--entry', entry, '--depth', '1', '--workers', workers, ...flags]);
+  const two = await search('2');
+  const one = await search('1');
+  if (two.printed !== one.printed) throw new Error(`${scenario}: the reports differ`);
+  return [two.milliseconds, one.milliseconds];
+}
+
+export function exploreTimerWorkers({ repeat }) {
+  const entry = `sink=${pathOf('slow-timer/index.mjs')}`;
+  return repeat(async () => ({
+    'workers-timer': await compareWorkers(pathOf('slow-timer/readings.yaml'), entry, '--thorough'),
+  }));
+}
+
 export function exploreWorkers({ repeat }) {
-  const consumer = [pathOf('depth/billing.yaml'), '--entry', `billing=${pathOf('entry/main.cjs')}`, '--thorough'];
-  const timer = [pathOf('slow-timer/readings.yaml'), '--entry', `sink=${pathOf('slow-timer/index.mjs')}`, '--thorough'];
-  const commands = {
-    'workers-timer': timer,
-    'workers-consumer': consumer,
-    'workers-short': [
-      writeInput(`${readFileSync(consumer[0], 'utf8')}\nsurvives: [duplicates]\n`),
-      ...consumer.slice(1, 3),
-    ],
-  };
-  return repeat(async () => {
-    const pair = {};
-    for (const [name, args] of Object.entries(commands)) {
-      const search = (workers) => measureCommand(['explore', ...args, '--depth', '1', '--workers', workers]);
-      const two = await search('2');
-      const one = await search('1');
-      if (two.printed !== one.printed) throw new Error(`${name}: the reports differ`);
-      pair[name] = [two.milliseconds, one.milliseconds];
-    }
-    return pair;
-  });
+  const entry = `billing=${pathOf('entry/main.cjs')}`;
+  const scenario = pathOf('depth/billing.yaml');
+  const shortScenario = writeInput(`${readFileSync(scenario, 'utf8')}survives: [duplicates]\n`);
+  return repeat(async () => ({
+    'workers-consumer': await compareWorkers(scenario, entry, '--thorough'),
+    'workers-short': await compareWorkers(shortScenario, entry),
+  }));
 }
 
 /** The correct textbook designs: their total, and the one with the highest ratio. */

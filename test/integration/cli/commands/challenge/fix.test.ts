@@ -21,7 +21,7 @@ withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
         const loss = await student.pick(attack.start);
         expect(loss).toContain(attack.lost(1));
         expect(oneLine(loss)).toMatch(
-          /INSERT INTO inbox VALUES \('order-.'\).* ✗ .* event_id .* ✗ .*(?:never paid|неоплаченным).* ▶ 3 COMMIT/,
+          /✗ .*(?:never paid|неоплаченным).* ▶ 3 COMMIT .*INSERT INTO inbox VALUES \('order-.'\).* ✗ .* event_id /,
         );
         expect(loss).not.toContain('every-order-is-paid-once');
         expect(oneLine(await student.pick(attack.violations))).toMatch(

@@ -65,6 +65,7 @@ test('a loss names the lines of the file', { tags: 'slow', timeout: 60_000 }, as
         5,
       ],
       "message": "Boris paid twice for order-2.",
+      "missing": null,
       "reason": "Line 5 never reached the server, so order-2 was redelivered. Nothing stopped line 4 from writing to payments again.",
       "result": "lost",
       "violations": [
