@@ -54,10 +54,12 @@ describe('node-postgres', () => {
     expect(await search(charges, { billing: createHandler(true) })).toEqual(violated(1, counter));
   });
 
-  test('the report names the lines of the source', async () => {
+  test('the report names the lines of the source, and the results of their statements', async () => {
     const options = { programs: { billing: createHandler(true) }, faults: ['lost-request'] } as const;
     const { text } = await exploreScenario({ yaml: charges }, options);
-    expect(text).toContain('UPDATE accounts (search.test.ts:36)');
+    expect(text.replace(/\s+/g, ' ')).toContain(
+      'INSERT INTO inbox (search.test.ts:35) → 1 row, UPDATE accounts (search.test.ts:36) → 1 row',
+    );
     expect(text).toMatch(/search\.test\.ts:35 INSERT/);
   });
 

@@ -28,6 +28,7 @@ import {
   slowStepText,
   stillSlowText,
 } from './modules.js';
+import { createResultDescriber } from './statement-results.js';
 import { violatedInvariants } from './verdict.js';
 
 /** One step of a counterexample. */
@@ -67,12 +68,14 @@ function hasCrash({ trace }: Counterexample['run'], steps: Counterexample['sched
 
 /** Summarizes the schedule's steps. Omits those that the engine appends, such as the drain. */
 export function summarizeSteps(
-  { run, scenario, schedule }: Counterexample,
+  counterexample: Counterexample,
   { callSites: sites, codeSites }: Exploration,
   wording: Wording,
   language: Language,
   isSingleRun = false,
 ): StepSummary[] {
+  const { run, scenario, schedule } = counterexample;
+  const describeResult = createResultDescriber(counterexample, language);
   const sentOperations = eventsOf(run.trace, 'operation').filter(({ arrived }) => !arrived);
   // Number a repeated operation, such as a second commit, the same way as `matrix.ts` does.
   const nameOf = (operation: OperationDone) => {
@@ -89,11 +92,12 @@ export function summarizeSteps(
     );
   };
   const listOperations = (operations: readonly OperationDone[]) => {
-    if (!isSingleRun) return operations.map(nameOf).join(', ');
+    if (!isSingleRun) return operations.map((operation) => nameOf(operation) + describeResult(operation)).join(', ');
     // An outage causes errors without a fault, and one step may work through a whole backlog.
+    const describeError = ({ error }: OperationDone) => (error ? ` (✗ ${error.code})` : '');
     const names = operations
       .slice(0, maxOperations)
-      .map((operation) => nameOf(operation) + (operation.error ? ` (✗ ${operation.error.code})` : ''));
+      .map((operation) => nameOf(operation) + (describeError(operation) || describeResult(operation)));
     return [...names, ...(operations.length > maxOperations ? ['…'] : [])].join(', ');
   };
   const describeShutdown = (name: string) =>

@@ -10,6 +10,7 @@ import { measureRecovery } from '../../../simulator/trace/recovery-events.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Wording } from '../../wording/wordings.js';
 import { describeModuleDrain, listUnrestarted, nameWithSource } from './modules.js';
+import { createResultDescriber, type ResultDescriber } from './statement-results.js';
 
 const continuedText = { en: 'Then the running processes continue.', ru: 'Потом живые процессы продолжают работу.' };
 
@@ -35,11 +36,9 @@ export function restartsEveryProcess({ run: { trace }, scenario }: Counterexampl
 }
 
 /** For each phase after the steps of a counterexample: a sentence, and then the units of work that change something. */
-export function drainTexts(
-  { run: { trace }, scenario }: Counterexample,
-  { exploration }: Wording,
-  language: Language,
-): string[][] {
+export function drainTexts(counterexample: Counterexample, { exploration }: Wording, language: Language): string[][] {
+  const { scenario } = counterexample;
+  const { trace } = counterexample.run;
   const { drain, before, after } = splitDrain(trace);
   if (drain.length === 0) return [];
   const milliseconds = measureRecovery(trace);
@@ -47,8 +46,9 @@ export function drainTexts(
   const sleepers = eventsOf(drain, 'still-asleep').map(({ actor }) => actor);
   const usualText = duration === null ? exploration.drained : exploration.recovered(duration);
   const restartText = describeModuleDrain(listUnrestarted(scenario, drain), duration)?.[language] ?? usualText;
+  const describeResult = createResultDescriber(counterexample, language);
   const describePhase = (sentence: string, events: readonly TraceEvent[]) => {
-    const units = listEffectiveUnits(events).map(describeUnit);
+    const units = listEffectiveUnits(events).map((unit) => describeUnit(unit, describeResult));
     const omittedCount = units.length - limits.report.drainUnits;
     return [
       sentence,
@@ -81,12 +81,12 @@ function listEffectiveUnits(events: readonly TraceEvent[]): OperationDone[][] {
   return [...effective];
 }
 
-function describeUnit(operations: readonly OperationDone[]): string {
+function describeUnit(operations: readonly OperationDone[], describeResult: ResultDescriber): string {
   // A module's own loop is a single unit of work.
   const shown = operations.some(({ source }) => source) ? operations.slice(0, limits.report.drainUnits) : operations;
   const names = shown.map((operation) =>
     [
-      nameWithSource(operation),
+      nameWithSource(operation) + describeResult(operation),
       ...fetchedRecords(operation)
         .flatMap(({ event }) => event ?? [])
         .map(quoteBlank),

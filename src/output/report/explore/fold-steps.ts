@@ -2,6 +2,7 @@
 
 import type { Wording } from '../../wording/wordings.js';
 import type { StepSummary } from './counterexample.js';
+import { maskRowCounts } from './statement-results.js';
 
 const cycleLengths = [1, 2, 3, 4, 5, 6];
 const minRepeats = 3;
@@ -10,7 +11,7 @@ const wordWithDigit = /\S*\d\S*/g;
 /** Keeps the first round of steps that repeat with other numbers, and replaces the later rounds with one line. */
 export function foldSteps(steps: readonly StepSummary[], { exploration }: Wording): StepSummary[] {
   const shapes = steps.map(({ heading, operations, faults }) =>
-    [heading.replaceAll(wordWithDigit, '#'), operations, ...faults].join('\n'),
+    [heading.replaceAll(wordWithDigit, '#'), maskRowCounts(operations), ...faults].join('\n'),
   );
   const numbered = steps.map((step, index) => ({ ...step, number: index + 1 }));
   const folded: StepSummary[] = [];

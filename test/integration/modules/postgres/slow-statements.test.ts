@@ -46,6 +46,6 @@ test('the statements after one that was dropped keep their lines', async () => {
   );
   expect(counterexample?.faults).toBe(1);
   expect(text.replace(/\s+/g, ' ')).toContain(
-    'begin (main.cjs:8), INSERT INTO inbox (main.cjs:9), commit (main.cjs:11)',
+    'begin (main.cjs:8), INSERT INTO inbox (main.cjs:9) → no row, commit (main.cjs:11)',
   );
 });

@@ -10,3 +10,9 @@ test.each([
   const steps = headings.split(' ').map((heading) => ({ heading, operations: '', faults: [] }));
   expect(foldSteps(steps, wordings.en).map(({ number, heading }) => `${number} ${heading}`)).toEqual(expected);
 });
+
+test('folds steps that differ only in a row count, but keeps a statement that matched no row', () => {
+  const results = ['1 row', '2 rows', '3 rows', '4 rows', 'no row'];
+  const steps = results.map((result) => ({ heading: 'run', operations: `SELECT → ${result}, commit`, faults: [] }));
+  expect(foldSteps(steps, wordings.en).map(({ number }) => number)).toEqual([1, 2, 5]);
+});
