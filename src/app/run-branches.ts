@@ -48,7 +48,12 @@ export async function runSupportedBranches(
 }
 
 /** PostgreSQL's messages for unexpected errors, and notes on unfinished rebalances; empty if there are none. */
-export function renderStoredNotes({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
+export function renderStoredNotes(loaded: LoadedScenario, runs: readonly Run[]): string {
+  const withServerMessages = (run: Run) => ({ ...run, notes: run.notes.map(({ missingValue, ...note }) => note) });
+  return renderErrorNotes(loaded, runs.map(withServerMessages));
+}
+
+function renderErrorNotes({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
   const notes = runs.flatMap((run) =>
     run.notes.map((note) => ({ ...note, included: includedStatement(run, note.step, file.name) })),
   );
@@ -56,9 +61,9 @@ export function renderStoredNotes({ file, lang }: LoadedScenario, runs: readonly
   return errors + rebalancingNotes(runs, file.name, wordings[lang]);
 }
 
-/** {@link renderStoredNotes}, followed by advice whose wording may change. */
+/** Like {@link renderStoredNotes}, but with causes and advice whose wording may change. */
 export function renderNotes(loaded: LoadedScenario, runs: readonly Run[]): string {
   const hints = runs.flatMap((run) => run.hints ?? []);
   const lines = hints.map((hint) => `${loaded.file.name}:${hint.line}: ${hintText(hint, wordings[loaded.lang])}\n`);
-  return renderStoredNotes(loaded, runs) + [...new Set(lines)].join('');
+  return renderErrorNotes(loaded, runs) + [...new Set(lines)].join('');
 }

@@ -2,6 +2,7 @@ import { limits } from '../../common/base/limits.js';
 import type { Language } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
+import { describeSqlError } from '../../output/report/errors/sql-error.js';
 import { runFindings } from '../../output/stored/problems/run-findings.js';
 import { wordings } from '../../output/wording/wordings.js';
 import type { Run } from '../../simulator/engine/run.js';
@@ -51,8 +52,9 @@ function collectFindings(runs: readonly Run[]): Finding[] {
 }
 
 function sqlErrors({ notes }: Run): Finding[] {
-  return notes.map(({ line, message, statement, position }) => {
-    const sentence = (lang: Language) => escapeControlChars(wordings[lang].failure.postgresSays(message));
+  return notes.map((note) => {
+    const { line, statement, position } = note;
+    const sentence = (lang: Language) => escapeControlChars(describeSqlError(note, wordings[lang]));
     return {
       severity: 'error',
       message: { en: sentence('en'), ru: sentence('ru') },

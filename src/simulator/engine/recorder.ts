@@ -7,6 +7,7 @@ import type { CustomInvariantInfo } from '../invariants/custom-invariant.js';
 import type { DataInvariantSpec } from '../invariants/data/spec.js';
 import { InvariantMonitor } from '../invariants/registry.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
+import type { MissingValue } from '../trace/missing-value.js';
 import { type GroupInfo, topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { SessionLog } from './session-log.js';
@@ -24,6 +25,8 @@ export interface ErrorNote {
   readonly statement: string | null;
   /** The position of the error in the statement, in characters from 1. */
   readonly position: number | null;
+  /** The real cause of a syntax error. Reports show it instead of `message`, which only stored results keep. */
+  readonly missingValue?: MissingValue | null;
 }
 
 /** Advice for the scenario's author. Unlike an {@link ErrorNote}, it is not part of a stored result. */

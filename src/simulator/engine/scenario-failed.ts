@@ -1,8 +1,9 @@
 import type { EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
+import type { MissingValue } from '../trace/missing-value.js';
 
 /** A problem in a scenario, which src/output/report formats as text. `message` comes from PostgreSQL. */
 export type ScenarioProblem =
-  | { readonly kind: 'postgres'; readonly message: string }
+  | { readonly kind: 'postgres'; readonly message: string; readonly missingValue?: MissingValue | null }
   /** The definition contains unsupported SQL, quoted in `words`. */
   | { readonly kind: 'refused'; readonly words: string }
   | { readonly kind: 'extension-in-use'; readonly extension: string; readonly schema: string }

@@ -187,7 +187,7 @@ export class StepRunner {
       const operations = findStepOperations(step, events, plan.operationIds);
       // An external handler deals with errors itself, including when a `thaw` or `kill-session` step resumes it.
       if (!isExternalHandler) checkStep(this.checker, canCheckAll ? step : withoutViolates(step), events, operations);
-      recorder.notes.push(...errorNotes(step, number, operations, recorder.serverMessages));
+      recorder.notes.push(...errorNotes(step, number, operations, recorder));
     }
     this.#openSteps = this.#openSteps.filter((open) => !isFinished(open));
   }
@@ -232,7 +232,7 @@ export class StepRunner {
   #checkSql(): void {
     const { recorder, options } = this.world;
     const events = recorder.events.slice(this.#firstEventIndex);
-    for (const { operation, code, message } of findInvalidSql(events, this.world, options.branch.steps)) {
+    for (const { operation, code, message, missingValue } of findInvalidSql(events, this.world, options.branch.steps)) {
       const key = `${operation.actor} ${code} ${operation.sql?.text}`;
       const isReported = (event: TraceEvent) =>
         event.kind === 'expectation' && !event.met && event.found.includes(code);
@@ -246,7 +246,7 @@ export class StepRunner {
       const expectation = { line, subject: 'error', expected: ['-'], found: [code], met: false };
       recorder.emit({ kind: 'expectation', ...expectation, isInvalidSql: true });
       if (mayBeDataError(operation, options.scenario)) recorder.hints.push({ kind: 'data-error', line, code });
-      const note = { step: this.#stepNumber, line, message, statement: null, position: null };
+      const note = { step: this.#stepNumber, line, message, statement: null, position: null, missingValue };
       const earlierIndex = recorder.notes.findIndex((other) => other.step === note.step && other.message === message);
       if (earlierIndex < 0) recorder.notes.push(note);
       else if (codeLine !== null) recorder.notes[earlierIndex] = note;

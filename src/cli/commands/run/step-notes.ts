@@ -9,6 +9,7 @@ import type { Step } from '../../../simulator/scenario/scenario.js';
 import type { ManualRun } from '../../../simulator/stepping/manual-run.js';
 import type { Stop } from '../../../simulator/stepping/stops.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { findMissingValue } from '../../../simulator/trace/missing-value.js';
 import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 
 /** One line for each fault of the step that has not fired before `stop`. */
@@ -31,6 +32,8 @@ export function stepNotes({ run, messages }: ManualRun, stepNumber: number, lang
   const events = groupBySteps(run.trace).find(({ began }) => began.step === stepNumber)?.events ?? [];
   const errors = eventsOf(events, 'operation')
     .filter(({ name, client, fault }) => client === 'error' && fault?.kind !== 'error' && isSqlOperation(name))
+    // The step itself names a missing value.
+    .filter((operation) => !findMissingValue(operation, events))
     .flatMap(({ id }) => messages.get(id) ?? []);
   return [...new Set(errors.map(wordings[lang].failure.postgresSays)), ...unfiredFaults(events)];
 }

@@ -17,6 +17,7 @@ import { StepRefused } from '../../../simulator/engine/step-runner.js';
 import { stopText } from '../../stored/problems/stop.js';
 import type { Wording } from '../../wording/wordings.js';
 import { locationPrefix } from './included-location.js';
+import { describeSqlError } from './sql-error.js';
 
 const frameIndent = '  ';
 const frameColumns = 80;
@@ -38,10 +39,11 @@ export function scenarioFailedText(
   ].join('\n');
 }
 
-export function problemText(problem: ScenarioProblem, { failure }: Wording): string {
+export function problemText(problem: ScenarioProblem, wording: Wording): string {
+  const { failure } = wording;
   switch (problem.kind) {
     case 'postgres':
-      return failure.postgresSays(problem.message);
+      return describeSqlError(problem, wording);
     case 'refused':
       return failure.refused(problem.words);
     case 'changes-something':
@@ -107,13 +109,14 @@ export function abortText(error: StepRefused | ScenarioFailed, file: string, wor
 export function notesText(
   notes: readonly (ErrorNote & { readonly included?: FileLine | undefined })[],
   file: string,
-  { failure }: Wording,
+  wording: Wording,
 ): string {
   return notes
-    .flatMap(({ step, line, message, statement, position, included }) => {
+    .flatMap((note) => {
+      const { step, line, statement, position, included } = note;
       const located = statement === null ? null : { text: statement, position };
       return [
-        `${file}:${line}: ${failure.stepLabel(step)}: ${locationPrefix(included)}${escapeControlChars(failure.postgresSays(message))}`,
+        `${file}:${line}: ${wording.failure.stepLabel(step)}: ${locationPrefix(included)}${escapeControlChars(describeSqlError(note, wording))}`,
         ...(position === null ? [] : frameLines(located)),
       ];
     })

@@ -8,6 +8,7 @@ import { type Problem, problemsOf } from '../../stored/problems/problems.js';
 import { invariantFindings, type RunFinding } from '../../stored/problems/run-findings.js';
 import type { Wording } from '../../wording/wordings.js';
 import { includedStatement, locationPrefix } from '../errors/included-location.js';
+import { describeSqlError } from '../errors/sql-error.js';
 
 /** A finding of one run, with the facts that link it to a cause. */
 export interface Symptom extends Omit<RunFinding, 'code'> {
@@ -81,10 +82,11 @@ function findStep({ event, line, unmetInStep }: Problem, steps: Steps): number {
   return unmetInStep?.step ?? Infinity;
 }
 
-function sqlErrors(run: Run, file: string, steps: Steps, { failure }: Wording): Symptom[] {
+function sqlErrors(run: Run, file: string, steps: Steps, wording: Wording): Symptom[] {
   const { trace, notes } = run;
   const codesByStep = errorCodesByStep(trace);
-  return notes.map(({ step, line, message }, index) => {
+  return notes.map((note, index) => {
+    const { step, line, message, missingValue } = note;
     const codes = codesByStep.get(step);
     // A step with `each` may have two notes: the error, and then the aborted transaction.
     const isFirstOfTwoNotes = notes[index + 1]?.step === step;
@@ -97,9 +99,9 @@ function sqlErrors(run: Run, file: string, steps: Steps, { failure }: Wording): 
       code: 'postgres',
       included,
       line,
-      text: `${failure.stepLabel(step)}: ${locationPrefix(included)}${toOneLine(failure.postgresSays(message))}`,
+      text: `${wording.failure.stepLabel(step)}: ${locationPrefix(included)}${toOneLine(describeSqlError(note, wording))}`,
       kind: code === inFailedTransactionCode && stepStart?.action !== 'run' ? 'aborted' : 'sql-error',
-      key: isKeyedByMessage ? message : `${location} ${code}`,
+      key: isKeyedByMessage ? (missingValue?.name ?? message) : `${location} ${code}`,
       step,
       session: `${stepStart?.actor} ${stepStart?.subject.session}`,
     };

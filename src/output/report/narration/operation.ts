@@ -11,8 +11,10 @@ import {
 import { statementFrame } from '../../../common/text/statement-frame.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
+import { findMissingValue } from '../../../simulator/trace/missing-value.js';
 import { isAborted } from '../../../simulator/trace/partition-state.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { describeMissingValue } from '../errors/sql-error.js';
 import { type Formatter, indent } from '../formatter.js';
 import { listingTexts } from '../listing/code-lines.js';
 import { awaitedGap } from './awaited-gap.js';
@@ -60,7 +62,10 @@ export function operationMoment(request: Request, context: StepContext, causedMo
       const isScriptedActor = operation.unit === 0;
       const isRepeated = isScriptedActor && !operation.arrived && sentOperations.length > 1;
       const values = isRepeated ? sql?.values.map((value, index) => `$${index + 1} = ${sqlValue(value)}`) : [];
-      return operationBrief(operation, world, format, values?.join(', '), request.line);
+      const lines = operationBrief(operation, world, format, values?.join(', '), request.line);
+      const missingValue = findMissingValue(operation, operationsInUnit(actor, operation.unit));
+      if (!missingValue) return lines;
+      return [...lines, { text: describeMissingValue(missingValue, format.language), tone: 'warning' }];
     },
     notes: (format) => {
       const gap = awaitedGap(operation, operationsInUnit(actor, operation.unit), began);

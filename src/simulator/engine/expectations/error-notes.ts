@@ -1,7 +1,8 @@
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone } from '../../trace/event.js';
-import type { ErrorNote } from '../recorder.js';
+import { findMissingValue } from '../../trace/missing-value.js';
+import type { ErrorNote, Recorder } from '../recorder.js';
 import { unexpectedErrors } from './step-expectations.js';
 
 /** Notes on the unexpected SQL errors of a finished step. A repeated message, as with `each`, gives one note. */
@@ -9,16 +10,22 @@ export function errorNotes(
   step: Step,
   stepNumber: number,
   operations: readonly OperationDone[],
-  serverMessages: ReadonlyMap<number, string>,
+  { serverMessages, events }: Pick<Recorder, 'serverMessages' | 'events'>,
 ): ErrorNote[] {
-  const notes = new Map<string, ErrorNote>();
-  for (const { id, name, subject, error } of failedOperations(step, operations)) {
+  const notes = new Map<string, ErrorNote & { readonly operation: OperationDone }>();
+  for (const operation of failedOperations(step, operations)) {
+    const { id, name, subject, error } = operation;
     const message = serverMessages.get(id);
     if (message === undefined || !isSqlOperation(name)) continue;
     const { line } = step;
-    notes.set(message, { step: stepNumber, line, message, statement: subject, position: error?.position ?? null });
+    const position = error?.position ?? null;
+    notes.set(message, { step: stepNumber, line, message, statement: subject, position, operation });
   }
-  return [...notes.values()];
+  // A retry loop repeats an error many times, so search the trace only once for each message.
+  return [...notes.values()].map(({ operation, ...note }) => ({
+    ...note,
+    missingValue: findMissingValue(operation, events),
+  }));
 }
 
 function failedOperations(step: Step, operations: readonly OperationDone[]): readonly OperationDone[] {

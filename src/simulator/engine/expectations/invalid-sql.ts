@@ -10,6 +10,7 @@ import { requestTexts } from '../../programs/request.js';
 import { invalidStatementCodes, listDeclaredErrors } from '../../scenario/declared-errors.js';
 import type { Scenario, Step } from '../../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
+import { findMissingValue, findRejectedName, type MissingValue } from '../../trace/missing-value.js';
 import { ScenarioFailed } from '../scenario-failed.js';
 import type { World } from '../world/world.js';
 
@@ -17,6 +18,7 @@ export interface InvalidStatement {
   readonly operation: OperationDone;
   readonly code: string;
   readonly message: string;
+  readonly missingValue: MissingValue | null;
 }
 
 /** Invalid SQL stopped a search. */
@@ -31,7 +33,7 @@ export class InvalidSqlFound extends ScenarioFailed implements ReplayableError {
     const { actor } = found.operation;
     const statement = quoteStatement(found.operation, scenario);
     const line = findCodeLine(found.operation, scenario) ?? findStepLine(found.operation, scenario);
-    super(actor, line, { kind: 'postgres', message: found.message }, statement);
+    super(actor, line, { kind: 'postgres', message: found.message, missingValue: found.missingValue }, statement);
     this.mayBeDataError = mayBeDataError(found.operation, scenario);
   }
 }
@@ -51,7 +53,8 @@ export function findInvalidSql(
     const declared = [...(spec?.expectedErrors ?? []), ...listDeclaredErrors(operation.actor, steps)];
     if (spec?.externalHandler || declared.includes(code) || lacksKnownField(operation, world)) return [];
     const message = world.recorder.serverMessages.get(operation.id) ?? code;
-    return { operation, code, message: operation.source ? `${message} (${operation.source})` : message };
+    const missingValue = findMissingValue(operation, world.recorder.events);
+    return { operation, code, message: operation.source ? `${message} (${operation.source})` : message, missingValue };
   });
 }
 
@@ -60,15 +63,12 @@ export function mayBeDataError({ actor, error }: OperationDone, { processes }: S
   return !error?.position && Boolean(findInstanceSpec(actor, processes));
 }
 
-const leadingNamedParameter = /^:(\w+)/;
-
 /**
  * A `:name` without a value is a syntax error. If another input of the scenario has that field, the input is malformed
  * and the code is fine.
  */
-function lacksKnownField({ sql, error }: OperationDone, { options: { scenario, branch } }: World): boolean {
-  const textFromError = sql && error?.position ? sql.text.slice(textOffset(sql.text, error.position)) : '';
-  const name = leadingNamedParameter.exec(textFromError)?.[1];
+function lacksKnownField(operation: OperationDone, { options: { scenario, branch } }: World): boolean {
+  const name = findRejectedName(operation);
   if (name === undefined) return false;
   const inputs = branch.steps.map((step) => {
     if (step.action === 'run') return step.request && requestTexts(step.request);
