@@ -80,8 +80,11 @@ export interface ErrorArgs {
     /** The key is in the place of an invariant's kind. */
     readonly invariant?: true;
   };
-  /** Inside braces, YAML splits unquoted text at a comma and reads the `rest` as a key without a value. */
-  readonly 'unquoted-text': { readonly rest: string };
+  /**
+   * Inside braces, YAML splits unquoted text at a comma and reads the `rest` as a key without a value. Anywhere, it
+   * reads the text before a colon as a `key`.
+   */
+  readonly 'unquoted-text': { readonly rest: string } | { readonly key: string };
   readonly 'look-alike-letter': LookAlike & { readonly name: string };
   readonly 'actor-runs': { readonly actor: string; readonly example: string };
   /** Here and in other codes, `right` is the correct spelling of `found`. */

@@ -1,7 +1,7 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import type { Span } from '../model/diagnostic.js';
 import type { Expected } from '../model/expected.js';
-import type { LocalText } from '../model/text.js';
+import { LANGUAGES, type LocalText } from '../model/text.js';
 import { type Aliases, addKeyAliases, expectOneSpelling } from './aliases.js';
 import { findSimilarNames } from './nearest.js';
 import {
@@ -243,7 +243,25 @@ export function toLocalText({ en, ru }: ReadText): LocalText {
   return { en, ru };
 }
 
-const bothLanguages = mapping({ en: required(text), ru: required(text) });
+/** Reports a mapping that is really an unquoted text with a colon. Returns false for any other node. */
+function reportColonInText(node: Node, reader: Reader): boolean {
+  const keys = pairsOf(node).flatMap(({ key }) => (isScalar(key) ? sourceOf(key) : []));
+  const [key] = keys;
+  const hasBraces = reader.text[spanOf(node).start] === '{';
+  const hasLanguage = LANGUAGES.some((language) => keys.some((name) => name.toLowerCase() === language));
+  // Several keys of one word each are more likely to be misnamed languages.
+  const isProse = keys.length === 1 || keys.some((name) => name.includes(' '));
+  if (key === undefined || hasBraces || hasLanguage || !isProse) return false;
+  reader.report('unquoted-text', spanOf(pairsOf(node)[0]?.key ?? node), { key });
+  return true;
+}
+
+const translation: typeof text = {
+  ...text,
+  read: (node, reader) => (reportColonInText(node, reader) ? undefined : text.read(node, reader)),
+};
+
+const bothLanguages = mapping({ en: required(translation), ru: required(translation) });
 
 /** One text for both languages, or one for each. */
 export const localText: Rule<ReadText> = {
@@ -254,6 +272,7 @@ export const localText: Rule<ReadText> = {
       const read = text.read(node, reader);
       return read && { en: read.value, ru: read.value, span: read.span, plain: true };
     }
+    if (reportColonInText(node, reader)) return undefined;
     const read = bothLanguages.read(node, reader);
     return read && { en: read.en.value, ru: read.ru.value, span: read.span, plain: false };
   },

@@ -28,8 +28,10 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
       nearest.length > 0 ? suggestNearest(nearest) : `; define it in "actors", or use one of ${formatNames(known)}`;
     return `"${key}" is not an actor or a step type${hint}`;
   },
-  'unquoted-text': ({ rest }) =>
-    `"${rest}" is read as a key without a value, because a comma ends a string inside braces; if it is part of the string before it, quote the whole string`,
+  'unquoted-text': (args) =>
+    'key' in args
+      ? `"${args.key}" is read as a key, because a colon follows it; quote the whole string`
+      : `"${args.rest}" is read as a key without a value, because a comma ends a string inside braces; if it is part of the string before it, quote the whole string`,
   'look-alike-letter': ({ name, meant: intendedName, letter, alphabet }) => {
     const foundAlphabet = alphabet === 'cyrillic' ? 'Cyrillic' : 'Latin';
     const expectedAlphabet = alphabet === 'cyrillic' ? 'Latin' : 'Cyrillic';

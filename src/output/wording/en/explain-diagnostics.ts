@@ -26,8 +26,9 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'Ignoring the key would silently change the scenario. For example, a misspelled fault would never trigger, and every invariant would hold.',
   },
   'unquoted-text': {
-    means: 'Inside braces, a comma ends the value. YAML reads the rest as another key, without a colon or a value.',
-    why: 'The string would lose everything after the comma. Inside {...}, quote strings that contain a comma. On a separate line they need no quotes.',
+    means:
+      'YAML reads a part of an unquoted string as a key: the text before a colon or, inside braces, the text after a comma.',
+    why: 'The string would be split in two. Quote a string that contains ": " or ends with a colon. Inside {...}, also quote one that contains a comma.',
   },
   'look-alike-letter': {
     means:

@@ -40,8 +40,10 @@ export const ru = {
           : `; опишите его в "actors" или выберите из списка: ${formatNames(known)}`;
       return `«${key}» — не актор и не тип шага${hint}`;
     },
-    'unquoted-text': ({ rest }) =>
-      `«${rest}» читается как ключ без значения: в фигурных скобках запятая обрывает строку; если это часть строки, возьмите всю строку в кавычки`,
+    'unquoted-text': (args) =>
+      'key' in args
+        ? `«${args.key}» читается как ключ, потому что дальше стоит двоеточие; возьмите всю строку в кавычки`
+        : `«${args.rest}» читается как ключ без значения: в фигурных скобках запятая обрывает строку; если это часть строки, возьмите всю строку в кавычки`,
     'look-alike-letter': ({ name, meant: intendedName, letter, alphabet }) => {
       const foundAlphabet = alphabet === 'cyrillic' ? 'кириллическая' : 'латинская';
       const expectedAlphabet = alphabet === 'cyrillic' ? 'латинская' : 'кириллическая';

@@ -46,6 +46,30 @@ test('a missing key in the header does not hide the other errors', () => {
   ]);
 });
 
+describe('a colon in an unquoted text', () => {
+  const ask = (answer: string) =>
+    `  - run: p\n    ask:\n      question: Why?\n      right: 1\n      because: So\n      answers:\n        - No\n        - ${answer}`;
+  const header = 'teaches: something';
+
+  test.each([
+    ['  - run: p', ask('Kafka rejects it: the schema is wrong'), '22:11', 'Kafka rejects it'],
+    ['  - run: p', ask('Run: nothing'), '22:11', 'Run'],
+    ['  - run: p', ask('One of these:'), '22:11', 'One of these'],
+    [header, 'teaches:\n  The rule: one\n  Also: two', '4:3', 'The rule'],
+    [header, 'teaches:\n  ru: Правило\n  en:\n    The rule: one', '6:5', 'The rule'],
+  ])('gives one error (%#)', (old, text, position, key) => {
+    expect(diagnose(right.replace(old, text))).toEqual([
+      expect.stringContaining(`x.yaml:${position} error unquoted-text: "${key}" is read as a key`),
+    ]);
+  });
+
+  test.each(['{english: one}', '\n  eng: one\n  rus: два', '\n  EN: one'])('is not suspected in %j', (text) => {
+    const errors = diagnose(right.replace(header, `teaches: ${text}`)).join('\n');
+    expect(errors).toContain('unknown-key');
+    expect(errors).not.toContain('unquoted-text');
+  });
+});
+
 test('the base scenario of these tests is valid', () => {
   expect(diagnose(right)).toEqual([]);
 });
