@@ -35,7 +35,11 @@ export function listCandidates(scenario: Scenario, others: readonly Scenario[]):
 }
 
 function mutateParts(scenario: Scenario): Candidate[] {
-  return listMutants(scenario).map(({ part: { id }, name, text }) => ({ group: id, name, texts: { [id]: text } }));
+  return listMutants(scenario).map(({ part: { id }, name, text, adaptedTexts }) => ({
+    group: id,
+    name,
+    texts: { ...adaptedTexts, [id]: text },
+  }));
 }
 
 /** A solution fits if the target lets the student edit a process of the same name. */

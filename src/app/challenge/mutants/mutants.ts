@@ -7,7 +7,7 @@ import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { LoadedScenario } from '../../load.js';
 import { type AttackResult, attack } from '../attack.js';
-import { findPartError } from '../edited-challenge.js';
+import { findPartError, type PartTexts } from '../edited-challenge.js';
 import { solutionTexts } from '../soundness.js';
 import { splitCode, splitSchema } from './lines.js';
 import { type Mutation, mutateCode, mutateCounters, mutateSchema } from './mutations.js';
@@ -16,6 +16,8 @@ export interface Mutant extends Mutation {
   readonly part: ChallengePart;
   /** The author's solution, laid out like `text`. */
   readonly original: string;
+  /** The other parts that had to change, so that the mutant can run. */
+  readonly adaptedTexts: PartTexts;
 }
 
 export interface GradedMutant extends Mutant {
@@ -32,12 +34,22 @@ export function listMutants(scenario: Scenario): Mutant[] {
     const byText = new Map<string, Mutant>();
     for (const mutation of kind === 'code' ? listCodeMutations(part, solution, scenario) : mutateSchema(solution)) {
       const first = byText.get(mutation.text) ?? mutation;
-      byText.set(mutation.text, { ...first, rank: Math.min(first.rank, mutation.rank), part, original });
+      const adaptedTexts = adaptCodeParts(first, part, scenario);
+      byText.set(mutation.text, { ...first, rank: Math.min(first.rank, mutation.rank), part, original, adaptedTexts });
     }
     byText.delete(original);
     return [...byText.values()];
   });
   return mutants.sort((one, other) => one.rank - other.rank);
+}
+
+function adaptCodeParts({ adaptCode }: Mutation, schema: ChallengePart, { challenge, processes }: Scenario): PartTexts {
+  const entries = present(challenge, 'challenge').parts.flatMap(({ id, kind, of: owner, solution }) => {
+    const usesSchema = kind === 'code' && findDeclared(owner, processes)?.database === schema.of;
+    const adapted = usesSchema && solution !== null ? adaptCode?.(solution) : null;
+    return adapted ? [[id, adapted]] : [];
+  });
+  return Object.fromEntries(entries);
 }
 
 function listCodeMutations(part: ChallengePart, code: string, scenario: Scenario): Mutation[] {
@@ -57,7 +69,8 @@ export async function* gradeMutants(
   const solution = solutionTexts(present(loaded.scenario.challenge, 'challenge'));
   for (const mutant of mutants) {
     if (signal.aborted) return;
-    const result = await attack(loaded, { ...solution, [mutant.part.id]: mutant.text }, server, { signal });
+    const texts = { ...solution, ...mutant.adaptedTexts, [mutant.part.id]: mutant.text };
+    const result = await attack(loaded, texts, server, { signal });
     if (!signal.aborted) yield { ...mutant, result };
   }
 }

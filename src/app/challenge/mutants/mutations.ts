@@ -1,11 +1,14 @@
 // Derives likely bugs from a correct text. A mutation's name is stable, because
 // test/support/mutants/correct.yaml refers to it.
 
+import { type NarrowedKey, narrowKeys } from './keys.js';
 import { type Line, splitCode, splitSchema } from './lines.js';
 
 interface Edit {
   readonly name: string;
   readonly text: string;
+  /** Set if the code may have to follow this change of a schema. */
+  readonly adaptCode?: NarrowedKey['adaptCode'];
 }
 
 export interface Mutation extends Edit {
@@ -56,6 +59,7 @@ export function mutateSchema(schema: string): Mutation[] {
   return [
     ...withRank(ranks.oftenHarmless, deleteLines(lines)),
     ...withRank(ranks.missingLine, dropClauses(lines, [keyClause])),
+    ...withRank(ranks.missingLine, dropKeyColumns(lines)),
     ...withRank(ranks.oftenHarmless, dropClauses(lines, columnClauses)),
   ];
 }
@@ -133,6 +137,12 @@ function dropClauses(lines: readonly Line[], clauses: readonly RegExp[]): Edit[]
         return replaceLine(name, lines, at, text.slice(0, index) + text.slice(index + found.length));
       }),
     ),
+  );
+}
+
+function dropKeyColumns(lines: readonly Line[]): Edit[] {
+  return lines.flatMap((line, at) =>
+    narrowKeys(line).map(({ name, text, adaptCode }) => ({ ...replaceLine(name, lines, at, text), adaptCode })),
   );
 }
 

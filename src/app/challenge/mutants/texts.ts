@@ -14,6 +14,10 @@ export const mutantTexts = {
     en: `This mutant of ${path} has no verdict. ${why.en}`,
     ru: `У этого мутанта ${path} нет вердикта. ${why.ru}`,
   }),
+  adapted: {
+    en: 'ON CONFLICT in the code has the same change.',
+    ru: 'ON CONFLICT в коде изменён так же.',
+  },
   totals: ({ graded, total, budget, won, lost, error, undecided }: MutantTotals): LocalText => ({
     en: `Graded ${graded} of ${total} mutants, likely bugs first (budget: ${budget}): ${won} won, ${lost} lost, ${error} cannot run, ${undecided} undecided.`,
     ru: `Проверено мутантов: ${graded} из ${total}, начиная с вероятных багов (лимит: ${budget}). Засчитано: ${won}, отклонено: ${lost}, не запускается: ${error}, без вердикта: ${undecided}.`,

@@ -78,14 +78,21 @@ export class MutantTester {
   }
 }
 
-function describeSurvivor({ part, original, text, result }: GradedMutant, lang: Language): Finding | null {
+function describeSurvivor(mutant: GradedMutant, lang: Language): Finding | null {
+  const { part, original, text, adaptedTexts, result } = mutant;
   if (result.kind === 'lost' || result.kind === 'mistake') return null;
   const path = `solution.${part.kind}.${part.of}`;
   const heading = result.kind === 'won' ? mutantTexts.wins(path) : mutantTexts.undecided(path, result.why);
   const shownCounts = { ...limits.report, alike: part.kind === 'code' ? 1 : 0 };
   const lines = lineDifference(original.split('\n'), text ? text.split('\n') : [], wordings[lang], shownCounts);
   const diff = lines.filter((line, index) => line !== '  ...' || (index > 0 && index < lines.length - 1));
-  return { code: 'mutant', line: null, text: escapeMultiline([heading[lang], ...diff].join('\n')), frame: [] };
+  const notes = Object.keys(adaptedTexts).length > 0 ? [mutantTexts.adapted[lang]] : [];
+  return {
+    code: 'mutant',
+    line: null,
+    text: escapeMultiline([heading[lang], ...diff, ...notes].join('\n')),
+    frame: [],
+  };
 }
 
 function describeTotals(totals: MutantTotals, lang: Language): Finding {

@@ -46,6 +46,24 @@ test('a schema loses one statement or one constraint at a time', () => {
   ]);
 });
 
+test.each([
+  ['CREATE TABLE t (a int, b int, PRIMARY KEY (a, b));', ['PRIMARY KEY (b));', 'PRIMARY KEY (a));']],
+  ['ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (a, "x,y");', ['DISTINCT ("x,y");', 'DISTINCT (a);']],
+  ['CREATE UNIQUE INDEX i ON t (a, coalesce(b, 0)) WHERE c;', ['t (coalesce(b, 0)) WHERE c;', 't (a) WHERE c;']],
+  ['CREATE TABLE t (a int PRIMARY KEY, b numeric(9, 2), UNIQUE (b)); CREATE INDEX ON t (a, b);', []],
+])('a key loses one column at a time in %s', (schema, endings) => {
+  const narrowed = mutateSchema(schema).filter(({ name }) => name.includes('from the key'));
+  expect(narrowed.map(({ text }, index) => text.slice(-(endings[index]?.length ?? 0)))).toEqual(endings);
+});
+
+test('an ON CONFLICT that names a narrowed key follows it', () => {
+  const [mutation] = mutateSchema('CREATE TABLE t (a int, b int, UNIQUE (a, b));').filter(({ adaptCode }) => adaptCode);
+  const insert = (table: string, target: string) =>
+    `INSERT INTO ${table} VALUES (1, 2) ON CONFLICT ${target}DO NOTHING`;
+  const codes = [insert('t', '(b, A) '), insert('t', ''), insert('other', '(a, b) ')];
+  expect(codes.map((code) => mutation?.adaptCode?.(code))).toEqual([insert('t', '(b) '), null, null]);
+});
+
 test('a challenge borrows only the buggy code that fits it and that no mutation repeats', () => {
   const candidates = listCandidates(load('save-boris'), ['two-billings', 'mend-the-relay'].map(load));
   expect(candidates.filter(({ group }) => group === 'borrowed').map(({ name }) => name)).toEqual([

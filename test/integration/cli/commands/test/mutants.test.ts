@@ -61,6 +61,23 @@ describe('test --mutants', { timeout: 120_000 }, () => {
       expect(JSON.parse(reports[0] ?? '').cases[0].mutants).toMatchSnapshot();
     }));
 
+  test('shows a narrower key that wins, together with its ON CONFLICT', { tags: 'slow' }, () =>
+    inFolder(async (cwd) => {
+      const schema = 'CREATE TABLE tickets (booking text, show text, UNIQUE (booking, show));';
+      const solution = `  solution:
+    schema: { cinema: "${schema}" }
+    code:
+      office: |
+        INSERT INTO tickets VALUES (:booking, :id) ON CONFLICT (booking, show) DO NOTHING
+        commit offset
+`;
+      const { out } = await runTest(cwd, ['--budget', '8'], seats.replace(/ {2}solution:.*/s, solution));
+      expect(out.replace(/\s+/g, ' ')).toContain(
+        `- ${schema} + ${schema.replace('(booking, show)', '(show)')} ON CONFLICT in the code has the same change.`,
+      );
+    }),
+  );
+
   test('does not count a mutant that the budget interrupts', () =>
     inFolder(async (cwd) => {
       const { code, out } = await runTest(cwd, ['--budget', '1ms', '--lang', 'ru']);
