@@ -121,8 +121,14 @@ async function runEntry(entry: SuiteEntry, flags: TestFlags, context: CaseContex
   try {
     const execution = await executeCase(suiteCase, server, options);
     const updateCommand = suggestRerunWith('-u', flags);
+    const runArguments = [
+      'run',
+      pathArgument(source.target),
+      ...flagArguments({ variant: suiteCase.variant ?? undefined }),
+    ];
+    const runCommand = suggestCommand(runArguments.join(' '), flags);
     const result = toCaseResult(
-      { suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame, fullDiff: flags.fullDiff },
+      { suiteCase, file, snapshot: snapshotFile.name, updateCommand, runCommand, frame, fullDiff: flags.fullDiff },
       execution,
       wordings[lang],
     );

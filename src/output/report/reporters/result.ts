@@ -10,6 +10,7 @@ import type { SnapshotResult } from '../../../simulator/suite/snapshot.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { RunFinding } from '../../stored/problems/run-findings.js';
 import { scenarioLine } from '../../stored/snapshot/snapshot.js';
+import { storedWords } from '../../stored/words/en.js';
 import type { VerifyWording } from '../../wording/en/verify.js';
 import type { Wording } from '../../wording/wordings.js';
 import { hintText } from '../errors/failures.js';
@@ -91,6 +92,8 @@ export interface CaseSource {
   readonly snapshot: string;
   /** The shell command that stores the snapshot. */
   readonly updateCommand: string;
+  /** The shell command that shows the case's steps. */
+  readonly runCommand: string;
   /** Whether to print a snapshot diff of any length. */
   readonly fullDiff?: boolean | undefined;
   /** Renders a source line of the scenario. */
@@ -161,7 +164,7 @@ function determineStatus({ runs, snapshot, mismatch }: ExecutedCase): CaseStatus
 }
 
 function snapshotFinding(
-  { suiteCase, snapshot: name, updateCommand, fullDiff }: CaseSource,
+  { suiteCase, snapshot: name, updateCommand, runCommand, fullDiff }: CaseSource,
   { runs, text, snapshot, mismatch }: ExecutedCase,
   cause: LinkedFinding | undefined,
   wording: Wording,
@@ -180,11 +183,15 @@ function snapshotFinding(
     }) as const;
   switch (snapshot.kind) {
     case 'differs': {
-      const stored = splitLines(snapshot.stored);
-      const actual = splitLines(text);
+      const stored = splitSnapshot(snapshot.stored);
+      const actual = splitSnapshot(text);
       const firstDifferentIndex = actual.findIndex((line, index) => line !== stored[index]);
       const diff = snapshotDiff(stored, actual, wording, fullDiff ? Infinity : limits.report.differences);
-      const lines = [differs(name), ...diff, ...advice];
+      const lines = [
+        differs(name),
+        ...diff,
+        ...(canUpdate ? advice : [wording.programReport.toSeeSteps, `$ ${runCommand}`]),
+      ];
       const snapshotLine = firstDifferentIndex < 0 ? actual.length : firstDifferentIndex + 1;
       const line = scenarioLine(suiteCase, runs, snapshotLine);
       // After an SQL error, the diff would distract from PostgreSQL's message.
@@ -214,7 +221,8 @@ function snapshotFinding(
   }
 }
 
-/** Splits text into lines, ignoring a trailing newline. */
-function splitLines(text: string): string[] {
-  return text.replace(/\n$/, '').split('\n');
+/** Omits the command that ends the text of a failed run. It names the scenario by id, which works only for a lesson. */
+function splitSnapshot(text: string): string[] {
+  const lines = text.replace(/\n$/, '').split('\n');
+  return lines.at(-1)?.startsWith(`${storedWords.again} `) ? lines.slice(0, -1) : lines;
 }
