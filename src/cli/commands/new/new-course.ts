@@ -40,7 +40,7 @@ export async function newCourse(id: string, { dir, lang }: ExampleFlags): Promis
     ...files.map(({ path }) => escapeControlChars(path)),
     '',
     texts.next,
-    ...['test --no-snapshots', 'open'].map((args) => `  ${suggestCommand(args, { course, lang }, env)}`),
+    ...['test', 'open'].map((args) => `  ${suggestCommand(args, { course, lang }, env)}`),
     '',
     texts.start(escapeControlChars(course)),
     `  ${escapeControlChars(platform.files.packagePath(texts.manual))}`,

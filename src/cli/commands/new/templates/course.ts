@@ -67,8 +67,10 @@ jobs:
         with:
           node-version: 22
       - run: npm install
-      # ${t({ en: 'To compare whole runs too, commit lessons/__snapshots__ and remove --no-snapshots.', ru: 'Чтобы сверять прогоны целиком, закоммитьте lessons/__snapshots__ и уберите --no-snapshots.' })}
-      - run: npx inbox-sim test ${flags} --no-snapshots --reporter default --reporter github
+      # ${t({ en: 'Checks the snapshots that you commit. Remove "env" to also fail a lesson that has none.', ru: 'Сверяет закоммиченные снапшоты. Уберите "env", чтобы урок без снапшота тоже не проходил.' })}
+      - run: npx inbox-sim test ${flags} --reporter default --reporter github
+        env:
+          CI: "false"
       - run: npx inbox-sim site public ${flags}
       - uses: actions/upload-pages-artifact@v5
         with:

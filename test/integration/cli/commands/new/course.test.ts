@@ -28,12 +28,23 @@ test('the commands of the workflow test a new course and write the folder that i
     expect((await cli(['new', '--template', 'course'], { cwd: folder })).err).toContain('my-course already exists');
     const cwd = join(folder, 'my-course');
     const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
-    const steps: { run?: string; with?: { path?: string } }[] = parse(read('.github/workflows/course.yml')).jobs.test
-      .steps;
-    const commands = steps.flatMap(({ run }) => /(?<=^npx inbox-sim ).*/.exec(run ?? '') ?? []);
-    expect(commands.map((line) => line.split(' ')[0])).toEqual(['test', 'site']);
-    for (const line of commands) expect((await cli(line.split(' '), { cwd, env: { CI: 'true' } })).code).toBe(0);
+    const steps: { run?: string; env?: Record<string, string>; with?: { path?: string } }[] = parse(
+      read('.github/workflows/course.yml'),
+    ).jobs.test.steps;
+    const commands = steps.flatMap(({ run = '', env }) =>
+      run.startsWith('npx inbox-sim ') ? { args: run.split(' ').slice(2), env: { CI: 'true', ...env } } : [],
+    );
+    expect(commands.map(({ args }) => args[0])).toEqual(['test', 'site']);
+    for (const { args, env } of commands) expect((await cli(args, { cwd, env })).code).toBe(0);
     expect(existsSync(join(cwd, steps.at(-1)?.with?.path ?? '', 'lost-reply.html'))).toBe(true);
+
+    const snapshot = 'lessons/__snapshots__/lost-reply.txt';
+    writeFiles(cwd, { [snapshot]: `${read(snapshot)}changed\n` });
+    const [testCommand] = commands;
+    expect(await cli(testCommand?.args ?? [], { cwd, env: testCommand?.env ?? {} })).toMatchObject({
+      code: 1,
+      out: expect.stringContaining(`${snapshot} does not match`),
+    });
 
     const tarball = JSON.parse(read('package.json')).devDependencies['inbox-sim'].replace('file:', '');
     const packed = execFileSync('tar', ['-tzf', tarball], { cwd, encoding: 'utf8' }).trimEnd().split('\n');
