@@ -4,7 +4,7 @@ import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { stepType } from '../../../simulator/scenario/steps/registry.js';
 import type { StepBegan } from '../../../simulator/trace/event.js';
 import type { StepEvents } from '../../../simulator/trace/steps.js';
-import { eventsOf } from '../../../simulator/trace/steps.js';
+import { eventsOf, operationsSentByStep } from '../../../simulator/trace/steps.js';
 import { brokerId } from '../../picture/nodes.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Moment } from './moment.js';
@@ -20,8 +20,20 @@ export function stepHeading(step: StepEvents, wording: Wording, language: Langua
   const { actor, subject, action } = step.began;
   if (action === 'arrivals') return wording.step.arrivals;
   if (action === 'drain') return subject.count === 0 ? wording.step.nothingToDrain : wording.step.drain;
-  const text = stepType(action).heading(subject, step)[language];
+  const text = (findSkipReason(step) ? describeSkip(step.began) : stepType(action).heading(subject, step))[language];
   return actor === null ? text : `${sessionName(actor, subject.session ?? '')} ${text}`;
+}
+
+/** Returns the YAML key that made the step send nothing. */
+export function findSkipReason(step: StepEvents): 'each' | 'unless' | undefined {
+  const { skippedBy } = step.began.subject;
+  // A late reply may fill the variable after the step begins.
+  return skippedBy && operationsSentByStep(step).length === 0 ? skippedBy : undefined;
+}
+
+function describeSkip({ action, subject }: StepBegan): LocalText {
+  const name = action === 'sql' ? statementName(subject.text ?? '') : action;
+  return { en: `skips ${name}`, ru: `пропускает ${name}` };
 }
 
 /**

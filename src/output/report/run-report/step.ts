@@ -9,7 +9,7 @@ import { emptyFetchReason } from '../../../simulator/trace/step-facts.js';
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../../simulator/trace/steps.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
-import { stepHeading } from '../narration/heading.js';
+import { findSkipReason, stepHeading } from '../narration/heading.js';
 import { runsInlineProgram } from '../narration/inline-program.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { partitionNote, transactionNote } from '../narration/places.js';
@@ -65,12 +65,6 @@ export function statementLines(step: StepEvents, format: Formatter): string[] {
   const text = sqlText(hasSeveralOperations ? { ...sql, values: [] } : sql);
   const isOneWord = /^\w+;?$/.test(text);
   return isOneWord && summarizeSql(text).verb !== 'other' ? [] : format.sql(text);
-}
-
-/** Returns the YAML key that made the step send nothing. */
-function findSkipReason(step: StepEvents): 'each' | 'unless' | undefined {
-  // A late reply may fill the variable after the step begins.
-  return operationsSentByStep(step).length === 0 ? step.began.subject.skippedBy : undefined;
 }
 
 /** The text to the right of a heading. */
