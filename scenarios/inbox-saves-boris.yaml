@@ -77,10 +77,10 @@ steps:
     say:
       en: >-
         billing inserts the marker first. event_id is the primary key of inbox, so the table accepts each id only once.
-        RETURNING returns the inserted row, so this order is new. Line 4 tests for that row.
+        The INSERT added a row, so this order is new. "if row" tests for that, with or without RETURNING.
       ru: >-
         Сначала маркер. event_id — первичный ключ inbox, поэтому каждый id попадёт в таблицу только один раз.
-        RETURNING возвращает вставленную строку: значит, заказ новый. Это и проверяет if row.
+        INSERT добавил строку: значит, заказ новый. Это и проверяет if row, с RETURNING или без него.
   - billing: { do: charge }
     say:
       en: The marker is new, so billing charges Boris.
@@ -121,8 +121,8 @@ steps:
         ru: Вторую строку не пускает первичный ключ, а DO NOTHING заменяет ошибку пустым ответом.
   - billing: { do: charge }
     say:
-      en: No row was returned, so the order is a duplicate. billing skips the payment.
-      ru: Строка не вернулась. Значит, это дубль. Платёж billing пропускает.
+      en: No row was added, so the order is a duplicate. billing skips the payment.
+      ru: Строка не добавилась. Значит, это дубль. Платёж billing пропускает.
   - billing: COMMIT
   - billing: { do: bookmark }
     say:
@@ -130,11 +130,11 @@ steps:
       ru: После дубля offset тоже нужно закоммитить. Борис заплатил один раз.
   - say:
       en: >-
-        Every inbox works like this. In the next lesson, a program called history sends the same two INSERTs under
-        short names: tryInbox for the marker, saveHistory for the data.
+        Every inbox works like this: insert the marker, do the work only if the marker is new, and commit both in one
+        transaction. The offset is committed last.
       ru: >-
-        Так устроен любой inbox. В следующем уроке программа history отправит те же два INSERT под короткими именами:
-        tryInbox — маркер, saveHistory — данные.
+        Так устроен любой inbox: вставить маркер, выполнить работу, только если он новый, и закоммитить всё одной
+        транзакцией. Offset коммитится последним.
 
 end:
   tables:
