@@ -60,8 +60,8 @@ export const challenge = {
     undoOnly: 'No other fault can be added. Undo your move:',
     whichFault: 'What happens?',
     undo: 'Undo the last move',
-    undone: (remainingMoves: number) =>
-      remainingMoves === 0 ? 'No faults left.' : `${pluralize(remainingMoves, 'move')} left.`,
+    undone: (faults: number) =>
+      faults === 0 ? 'The run has no faults again.' : `The run now has ${pluralize(faults, 'fault')}.`,
     impossible: 'That fault cannot be injected there. Choose another.',
     operations: {
       fetch: (name: string, event: string) => `${name} reads ${event || 'nothing'} from Kafka`,

@@ -58,7 +58,7 @@ export const challenge: ChallengeWording = {
     undoOnly: 'Ещё один сбой внести некуда. Отмените ход:',
     whichFault: 'Что произойдёт?',
     undo: 'Отменить последний ход',
-    undone: (remainingMoves) => (remainingMoves === 0 ? 'Сбоев больше нет.' : `Осталось ходов: ${remainingMoves}.`),
+    undone: (faults) => (faults === 0 ? 'Прогон снова идёт без сбоев.' : `Теперь сбоев в прогоне: ${faults}.`),
     impossible: 'Такой сбой здесь невозможен. Выберите другой.',
     operations: {
       fetch: (name, event) => (event ? `${name} читает ${event} из Kafka` : `${name} не находит в Kafka новых записей`),
