@@ -1,6 +1,7 @@
 // Builds a challenge's scenario with the student's edits applied.
 
 import { present } from '../../common/base/assert.js';
+import { limits } from '../../common/base/limits.js';
 import { isWarning } from '../../common/model/diagnostic.js';
 import { findDeclared } from '../../common/model/instance-name.js';
 import { findSourceRange, withBlocks } from '../../common/yaml/rewrite.js';
@@ -24,7 +25,6 @@ export interface EditedChallenge {
   readonly file: LoadedScenario['file'];
 }
 
-const maxCharacters = 4000;
 const yamlPathOf = ({ kind, of: owner }: ChallengePart) => [kind === 'code' ? 'processes' : 'databases', owner, kind];
 
 export { normalizeTypography };
@@ -86,7 +86,8 @@ export function findPartError(
   text: string,
   { processes }: Scenario,
 ): StudentCodeError | null {
-  if (text.trim().length > maxCharacters) return new StudentCodeError(id, null, challengeTexts.tooLong(maxCharacters));
+  if (text.trim().length > limits.partCharacters)
+    return new StudentCodeError(id, null, challengeTexts.tooLong(limits.partCharacters));
   try {
     if (kind === 'code') parseCode(text, findDeclared(owner, processes)?.program as CodeRole);
     return null;

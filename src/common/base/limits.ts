@@ -234,6 +234,8 @@ export const limits = {
   },
   /** A solution file that is loaded into the page or the menu, which display and store all of it. */
   loadedSolutionBytes: 64 * 1024,
+  /** The length of one part of a solution, without the whitespace around it. */
+  partCharacters: 4000,
   /** The terminal's editor indents all lines again after each key. */
   editorLines: 300,
   /** How many errors of such a file are shown. */

@@ -119,8 +119,8 @@ export const challenge = {
     openExternally: (editor: string) => `Open it in ${editor}`,
     keys: ['Esc done', 'Ctrl-X cut line', 'Ctrl-U paste it', 'Ctrl-Z undo'],
     notesPage: (page: number, total: number) => `Tab: more help (${page} of ${total})`,
-    tooLong: (lines: number, kibibytes: number) =>
-      `Nothing was inserted, because the text would exceed ${lines} lines or ${kibibytes} KiB.`,
+    tooLong: (lines: number, characters: number) =>
+      `Nothing was inserted: the text would exceed ${lines} lines or ${characters} characters.`,
     whichLine: 'Which line?',
     append: 'Add lines at the end',
     done: 'Done',

@@ -114,7 +114,8 @@ export const challenge: ChallengeWording = {
     openExternally: (editor) => `Открыть в ${editor}`,
     keys: ['Esc готово', 'Ctrl-X вырезать строку', 'Ctrl-U вставить её', 'Ctrl-Z отменить'],
     notesPage: (page, total) => `Tab: листать справку (${page} из ${total})`,
-    tooLong: (lines, kibibytes) => `Текст не вставлен: получилось бы больше ${lines} строк или ${kibibytes} КиБ.`,
+    tooLong: (lines, characters) =>
+      `Текст не вставлен: получилось бы больше ${lines} строк или ${characters} символов.`,
     whichLine: 'Какая строка?',
     append: 'Добавить строки в конец',
     done: 'Готово',

@@ -33,8 +33,8 @@ const toLineEnd = (buffer: TextBuffer) => buffer.moveTo(buffer.state.row, Infini
 const commands: Readonly<Record<string, (buffer: TextBuffer) => void>> = {
   left: (buffer) => buffer.moveByCharacter(-1),
   right: (buffer) => buffer.moveByCharacter(1),
-  up: (buffer) => buffer.moveTo(buffer.state.row - 1),
-  down: (buffer) => buffer.moveTo(buffer.state.row + 1),
+  up: (buffer) => buffer.moveByRow(-1),
+  down: (buffer) => buffer.moveByRow(1),
   pageup: (buffer) => buffer.moveTo(0, 0),
   pagedown: (buffer) => buffer.moveTo(Infinity, Infinity),
   home: toLineStart,
@@ -65,7 +65,6 @@ export class CodeEditor {
   #codeHeight = 0;
   #scrolledRows = 0;
   #tabCount = 0;
-  #wasRefused = false;
 
   constructor(
     private readonly context: GameContext,
@@ -98,16 +97,12 @@ export class CodeEditor {
   }
 
   #type(text: string): void {
-    const all = this.#buffer.state.lines.join('\n') + text;
-    if (Buffer.byteLength(all) > limits.loadedSolutionBytes || splitLines(all).length > limits.editorLines)
-      this.#wasRefused = true;
-    else this.#apply((buffer) => buffer.insert(normalizeTypography(text)));
+    this.#apply((buffer) => buffer.insert(normalizeTypography(text)));
   }
 
   #apply(command: (buffer: TextBuffer) => void): void {
     const { lines } = this.#buffer.state;
     command(this.#buffer);
-    this.#wasRefused = false;
     if (this.#buffer.state.lines !== lines) this.task.onChange(this.#buffer.text);
   }
 
@@ -127,10 +122,8 @@ export class CodeEditor {
       Math.min(this.#scrolledRows, cursor.row, rows.length - codeHeight),
     );
     this.#scrolledRows = top;
-    const refusal = format
-      .prose(texts.editor.tooLong(limits.editorLines, limits.loadedSolutionBytes / 1024), 0)
-      .map(paint.warning);
-    const pages = splitIntoPages(this.#wasRefused ? [refusal] : this.task.listNotes(), noteHeight);
+    const refusal = format.prose(texts.editor.tooLong(limits.editorLines, limits.partCharacters), 0).map(paint.warning);
+    const pages = splitIntoPages(this.#buffer.isRefused ? [refusal] : this.task.listNotes(), noteHeight);
     const page = this.#tabCount % pages.length;
     const pageLabel = pages.length > 1 ? ` ${texts.editor.notesPage(page + 1, pages.length)} ` : '';
     const divider = paint.quiet(`──${pageLabel}`.padEnd(columns - 1, '─'));

@@ -1,3 +1,4 @@
+import { tokenize } from '../../../../servers/postgres/sql/lexer.js';
 import { splitInstructions } from '../../../../simulator/programs/inline/split.js';
 
 const handlerStartPattern = /^on /;
@@ -6,16 +7,25 @@ const blockEndPattern = /^(?:else|end)\b/;
 
 /** Indents code by its blocks, so that a line that is inserted or moved shows where it now belongs. */
 export function reindent(lines: readonly string[]): string[] {
-  const instructionsByLine = new Map(splitInstructions(lines.join('\n')).map(({ line, words }) => [line, words]));
+  const code = lines.join('\n');
+  const continuedLines = findContinuedLines(code);
+  const instructionsByLine = new Map(splitInstructions(code).map(({ line, words }) => [line, words]));
   let depth = 0;
   return lines.map((line, index) => {
     const instruction = instructionsByLine.get(index + 1);
-    // Leave continuation lines alone, because they may be inside a string literal.
     if (instruction === undefined) return line;
     if (handlerStartPattern.test(instruction)) depth = 0;
     if (blockEndPattern.test(instruction)) depth = Math.max(0, depth - 1);
     const margin = '  '.repeat(depth);
     if (blockStartPattern.test(instruction)) depth++;
-    return margin + line.trimStart();
+    return continuedLines.has(index + 1) ? line : margin + line.trimStart();
   });
+}
+
+/** The 1-based lines that begin inside a token, such as a string. Their leading spaces belong to it. */
+function findContinuedLines(code: string): Set<number> {
+  const lines = tokenize(code).flatMap(({ start, text }) =>
+    [...text.matchAll(/\n/g)].map(({ index }) => code.slice(0, start + index + 1).split('\n').length),
+  );
+  return new Set(lines);
 }

@@ -1,3 +1,4 @@
+import { limits } from '../../../../common/base/limits.js';
 import { splitGraphemes } from '../../../../common/text/layout.js';
 
 /** A text and its cursor. `row` and `column` are 0-based, and `column` counts UTF-16 code units. */
@@ -18,6 +19,9 @@ export class TextBuffer {
   #cutLines: string[] = [];
   /** The state after the last cut. Consecutive cuts collect their lines. */
   #afterCut: TextState | null = null;
+  /** The state after the last vertical move, and the column at which consecutive ones began. */
+  #afterRowMove: { readonly state: TextState; readonly column: number } | null = null;
+  #afterRefusal: TextState | null = null;
 
   constructor(
     lines: readonly string[],
@@ -34,12 +38,17 @@ export class TextBuffer {
     return this.reindent(this.state.lines).join('\n').trimEnd();
   }
 
+  /** Whether the last command inserted nothing, because the text would be too long. */
+  get isRefused(): boolean {
+    return this.state === this.#afterRefusal;
+  }
+
   get #line(): string {
     return this.state.lines[this.state.row] ?? '';
   }
 
   /** Keeps the cursor inside the text, and between graphemes. */
-  moveTo(wantedRow: number, wantedColumn = this.state.column): void {
+  moveTo(wantedRow: number, wantedColumn: number): void {
     const { lines } = this.state;
     const row = Math.max(0, Math.min(wantedRow, lines.length - 1));
     let column = 0;
@@ -48,6 +57,13 @@ export class TextBuffer {
       column += length;
     }
     this.state = { lines, row, column };
+  }
+
+  /** Returns to the same column after a shorter line. */
+  moveByRow(direction: Direction): void {
+    const { column } = this.#afterRowMove?.state === this.state ? this.#afterRowMove : this.state;
+    this.moveTo(this.state.row + direction, column);
+    this.#afterRowMove = { state: this.state, column };
   }
 
   moveByCharacter(direction: Direction): void {
@@ -69,7 +85,20 @@ export class TextBuffer {
     else this.moveTo(row, target);
   }
 
+  /** Inserts nothing if the grader would reject the result as too long, or if it has too many lines. */
   insert(text: string): void {
+    const before = this.state;
+    const lineCount = before.lines.length + text.split('\n').length - 1;
+    // Indenting a huge paste would be slow. The empty last line does not count.
+    if (text.trim().length <= limits.partCharacters && lineCount <= limits.editorLines + 1) {
+      this.#splice(text);
+      if (this.text.trim().length <= limits.partCharacters) return;
+      this.undo();
+    }
+    this.#afterRefusal = before;
+  }
+
+  #splice(text: string): void {
     const { lines, row, column } = this.state;
     const rest = this.#line.slice(column);
     const inserted = (this.#line.slice(0, column) + text).split('\n');
@@ -127,6 +156,7 @@ export class TextBuffer {
 
   #change(state: TextState): void {
     this.#history.push(this.state);
+    this.#afterRefusal = null;
     this.state = state;
   }
 

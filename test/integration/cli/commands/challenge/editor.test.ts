@@ -14,7 +14,8 @@ describe('the text buffer', () => {
     backspace: (buffer: TextBuffer) => buffer.deleteOver(() => buffer.moveByCharacter(-1)),
     delete: (buffer: TextBuffer) => buffer.deleteOver(() => buffer.moveByCharacter(1)),
     deleteWord: (buffer: TextBuffer) => buffer.deleteOver(() => buffer.moveByWord(-1)),
-    down: (buffer: TextBuffer) => buffer.moveTo(buffer.state.row + 1),
+    down: (buffer: TextBuffer) => buffer.moveByRow(1),
+    left: (buffer: TextBuffer) => buffer.moveByCharacter(-1),
     lineUp: (buffer: TextBuffer) => buffer.moveLine(-1),
     cut: (buffer: TextBuffer) => buffer.cutLine(),
     paste: (buffer: TextBuffer) => buffer.pasteLines(),
@@ -28,6 +29,9 @@ describe('the text buffer', () => {
     ['|', ['backspace', 'delete', 'cut', 'paste', 'lineUp', 'down'], '|'],
     ['я😀|и\u0306!', ['backspace', 'delete'], 'я|!'],
     ['a|\n😀', ['down'], 'a\n|😀'],
+    ['abc|d\na\nabcd', ['down', 'down'], 'abcd\na\nabc|d'],
+    ['abc|d\nab\nabcd', ['down', 'left', 'down'], 'abcd\nab\na|bcd'],
+    ["SELECT 'a\n   b'; SELECT $$c\n d$$; if row|", ['enter'], "SELECT 'a\n   b'; SELECT $$c\n d$$; if row\n|"],
     ['commit offset |', ['deleteWord'], 'commit |'],
     ['if row\nend\nCOM|MIT', ['lineUp'], 'if row\n  COM|MIT\nend'],
     ['|a\nb\nc\nd', ['cut', 'cut', 'down', 'paste'], 'c\na\nb\n|d'],
@@ -38,13 +42,37 @@ describe('the text buffer', () => {
     const startRow = markedLines.findIndex((line) => line.includes('|'));
     const startLines = before.replace('|', '').split('\n');
     const buffer = new TextBuffer(startLines, 0, reindent);
-    buffer.moveTo(startRow, markedLines[startRow]?.indexOf('|'));
+    buffer.moveTo(startRow, markedLines[startRow]?.indexOf('|') ?? 0);
     for (const name of names) commands[name](buffer);
     const { lines, row, column } = buffer.state;
     const shown = lines.map((line, index) => (index === row ? `${line.slice(0, column)}|${line.slice(column)}` : line));
     expect(shown.join('\n').trimEnd()).toBe(after);
     for (const _ of names) buffer.undo();
     expect(buffer.state.lines).toEqual([...startLines, '']);
+  });
+
+  const longest = ['a', 'b'.repeat(3998)];
+  const tallest = Array.from({ length: 300 }, () => 'a');
+
+  test.each([
+    ['a letter', longest, (buffer: TextBuffer) => buffer.insert('c')],
+    ['Enter', longest, commands.enter],
+    ['Enter in the last allowed line', tallest, commands.enter],
+    ['the indentation of a new line', ['if row', 'b'.repeat(3992)], commands.enter],
+  ])('refuses %s beyond the limit', (_, lines, command) => {
+    const buffer = new TextBuffer(lines, 1, reindent);
+    command(buffer);
+    expect([buffer.isRefused, buffer.state]).toEqual([true, { lines: [...lines, ''], row: 1, column: 0 }]);
+  });
+
+  test('pastes cut lines up to the limit', () => {
+    const buffer = new TextBuffer(longest, 0, reindent);
+    buffer.cutLine();
+    const results = [1, 2].map(() => {
+      buffer.pasteLines();
+      return [buffer.isRefused, buffer.text];
+    });
+    expect(results).toEqual([false, true].map((isRefused) => [isRefused, longest.join('\n')]));
   });
 });
 
@@ -59,8 +87,8 @@ test('one choice opens the editor, which follows the cursor, and Ctrl-C keeps th
     student.terminal.press(`${'SELECT 1\r'.repeat(30)}SELECT '${'界'.repeat(40)}'`);
     await student.expectScreen(/\n 31 {2}SELECT\n {5}'界{36}\n {5}界{4}'INSERT.*\n──/);
     expect(student.emulator.cursor).toEqual({ row: 17, column: 14 });
-    student.terminal.press('abc'.repeat(22_000));
-    await student.expectScreen(editor.tooLong(300, 64));
+    student.terminal.press('abc'.repeat(1400));
+    await student.expectScreen(editor.tooLong(300, 4000));
     student.terminal.press(`${keys.undo}BEGIN\r`);
     await student.expectScreen(/1 {2}BEGIN\n {2}2 {2}INSERT/);
     student.terminal.press('\u0003');
