@@ -23,6 +23,7 @@ import {
 import { CulpritSearch, needsHint } from './culprit-search.js';
 import { Draft } from './draft.js';
 import { CodeEditor, type EditTask } from './editor/code-editor.js';
+import { type LastAttack, recallFindings } from './editor/earlier-findings.js';
 import { configuredEditor, editInFile } from './editor/external-editor.js';
 import { LineEditor } from './editor/line-editor.js';
 import { FileMenu, type PendingLoad } from './file-menu.js';
@@ -48,6 +49,7 @@ export class FixGame implements Game {
   /** What the last attack found. The editor repeats it, because it covers the report. */
   #findings: string[][] = [];
   #hintRowsAtAttack = 0;
+  #lastAttack: LastAttack | null = null;
 
   constructor(
     private readonly context: GameContext,
@@ -181,6 +183,7 @@ export class FixGame implements Game {
     await this.stop();
     const result = await attackWithProgress(this.#draft.texts, this.context);
     this.#isAttacked = true;
+    this.#lastAttack = { result, texts: this.#draft.texts };
     this.#hintRowsAtAttack = this.#hints.lines().length;
     this.#loss = result.kind === 'lost' ? result : null;
     this.#blame = findBlame(result);
@@ -261,7 +264,9 @@ export class FixGame implements Game {
   /** Whatever the student saw last comes first. */
   #orderAdvice(): string[][] {
     const hints = this.#hints.lines();
-    return hints.length > this.#hintRowsAtAttack ? [hints, ...this.#findings] : [...this.#findings, hints];
+    const { screen } = this.context;
+    const findings = recallFindings(this.#findings, this.#lastAttack, this.#editableParts, this.#draft.texts, screen);
+    return hints.length > this.#hintRowsAtAttack ? [hints, ...findings] : [...findings, hints];
   }
 
   #listHelp(part: ChallengePart): string[][] {

@@ -121,6 +121,7 @@ export const challenge = {
     notesPage: (page: number, total: number) => `Tab: more help (${page} of ${total})`,
     tooLong: (lines: number, characters: number) =>
       `Nothing was inserted: the text would exceed ${lines} lines or ${characters} characters.`,
+    beforeEdit: 'Before your edit:',
     whichLine: 'Which line?',
     append: 'Add lines at the end',
     done: 'Done',

@@ -116,6 +116,7 @@ export const challenge: ChallengeWording = {
     notesPage: (page, total) => `Tab: листать справку (${page} из ${total})`,
     tooLong: (lines, characters) =>
       `Текст не вставлен: получилось бы больше ${lines} строк или ${characters} символов.`,
+    beforeEdit: 'До вашей правки:',
     whichLine: 'Какая строка?',
     append: 'Добавить строки в конец',
     done: 'Готово',

@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { keepsLineNumbers } from '../../../../../src/cli/commands/challenge/editor/earlier-findings.js';
 import { reindent } from '../../../../../src/cli/commands/challenge/editor/indentation.js';
 import { TextBuffer } from '../../../../../src/cli/commands/challenge/editor/text-buffer.js';
 import { challengeWordings } from '../../../../../src/output/wording/challenge-wordings.js';
@@ -76,6 +77,17 @@ describe('the text buffer', () => {
   });
 });
 
+test.each([
+  ['a x c', true],
+  ['a b c d', true],
+  ['x a b c', false],
+  ['a c', false],
+  ['a c b', false],
+  ['b c d', false],
+])('the lines "a b c" keep their numbers in "%s": %s', (after, expected) => {
+  expect(keepsLineNumbers(['a', 'b', 'c'], after.split(' '))).toBe(expected);
+});
+
 test('one choice opens the editor, which follows the cursor, and Ctrl-C keeps the code', () =>
   inFolder(async (cwd) => {
     const student = new Student(['save-boris'], cwd);
@@ -108,6 +120,21 @@ test('the editor repeats every error of the last attack, below a later hint', ()
     await student.openEditor('billing code');
     await student.expectScreen(/─\nHint 1: [\s\S]*BEGN[\s\S]*inbx/);
   }));
+
+test('the editor hides the explanation of a loss while its line numbers are wrong', { tags: 'slow' }, () =>
+  inFolder(async (cwd) => {
+    const student = new Student(['save-boris'], cwd);
+    await student.read();
+    await student.pick('Attack');
+    await student.openEditor('billing code');
+    const explanation = /\n✗ .*paid.*\n {2}\S/;
+    await student.expectScreen(explanation);
+    student.terminal.press('\r');
+    await student.expectScreen(/─\nBefore your edit:\n✗ .*paid.*\nValues: /);
+    student.terminal.press(keys.undo);
+    await student.expectScreen(explanation);
+  }),
+);
 
 test('after a win outside the menu, Enter opens the next lesson', { tags: 'slow' }, () =>
   inFolder(async (cwd) => {
